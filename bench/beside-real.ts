@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BUILD } from './places.ts';
 import { type Answer, moment, type Operation, type Task } from './raw-client.ts';
-import { freePorts, leaderOf, realSide, SERVED, type Side, type Standing } from './sides.ts';
+import { freePorts, leaderOf, type RunningEnsemble, realSide, SERVED, type Side } from './sides.ts';
 
 export interface Compared {
   readonly name: string;
@@ -93,7 +93,7 @@ async function starts(client: Client, sides: readonly Side[], servers: number): 
   return rows;
 }
 
-async function leaderDies(client: Client, standing: Standing, rows: Rows, side: number) {
+async function leaderDies(client: Client, standing: RunningEnsemble, rows: Rows, side: number) {
   const { ports } = standing;
   const leader = await leaderOf(ports);
   if (leader === undefined) throw new Error('there is no leader');
@@ -110,7 +110,7 @@ async function leaderDies(client: Client, standing: Standing, rows: Rows, side: 
 /** Measures reads and writes per second, alternating between both running servers. */
 async function loads(client: Client, sides: readonly Side[], servers: number): Promise<Rows> {
   const rows = new Rows();
-  const standing: Standing[] = [];
+  const standing: RunningEnsemble[] = [];
   try {
     for (const { launch } of sides) standing.push(await launch(await freePorts(servers)));
     for (const { ports } of standing) await client.ask({ task: 'first write', ports });
@@ -131,7 +131,7 @@ async function loads(client: Client, sides: readonly Side[], servers: number): P
 
 async function inTurns(
   client: Client,
-  standing: readonly Standing[],
+  standing: readonly RunningEnsemble[],
   { connections, operation }: { readonly connections: number; readonly operation: Operation },
   rows: Rows,
 ): Promise<void> {

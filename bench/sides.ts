@@ -14,7 +14,7 @@ import { CLI } from './places.ts';
 import { realClassPath } from './real-class-path.ts';
 
 /** A running ensemble, real or simulated. */
-export interface Standing {
+export interface RunningEnsemble {
   /** Where clients connect, by server. */
   readonly ports: readonly number[];
   /** Sends SIGKILL to the server at this index of {@link ports}. */
@@ -27,7 +27,7 @@ export interface Standing {
 export interface Side {
   readonly name: string;
   /** Starts the servers, without waiting until they serve. */
-  launch(ports: readonly number[]): Promise<Standing>;
+  launch(ports: readonly number[]): Promise<RunningEnsemble>;
 }
 
 const KEYS = {
@@ -47,7 +47,7 @@ export function realSide(): Side {
   return { name: 'Apache', launch: (ports) => launchReal(classPath, ports) };
 }
 
-async function launchReal(classPath: string, ports: readonly number[]): Promise<Standing> {
+async function launchReal(classPath: string, ports: readonly number[]): Promise<RunningEnsemble> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-zookeeper-'));
   const peers = await freePorts(2 * ports.length);
   const members =
@@ -80,7 +80,7 @@ async function launchReal(classPath: string, ports: readonly number[]): Promise<
 
 export const SERVED: Side = { name: 'Quorate', launch: launchServed };
 
-async function launchServed(ports: readonly number[]): Promise<Standing> {
+async function launchServed(ports: readonly number[]): Promise<RunningEnsemble> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-quorate-'));
   const [control] = await freePorts(1);
   const file = join(folder, 'cluster.yaml');

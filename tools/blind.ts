@@ -17,11 +17,11 @@ import { parseArgs } from 'node:util';
 import { MAX_STORMS_IN_FLIGHT } from '../core/explore/explore.ts';
 import { diagnose } from '../core/explore/finding/causes.ts';
 import { formatFindingFile } from '../core/explore/finding/file.ts';
-import { openSubject } from '../core/explore/open-subject.ts';
-import type { Action, Storm } from '../core/explore/storm/storm.ts';
+import { prepareScenarioUnderTest } from '../core/explore/open-subject.ts';
+import type { Storm, StormAction } from '../core/explore/storm/storm.ts';
 import { StormGenerator } from '../core/explore/storm/storm-generator.ts';
-import type { TestSubject } from '../core/explore/subject.ts';
-import { type Trial, Trials } from '../core/explore/trial.ts';
+import type { ScenarioUnderTest } from '../core/explore/subject.ts';
+import { StormRunner, type Trial } from '../core/explore/trial.ts';
 import { RandomStream } from '../core/kernel/random.ts';
 import { RunPool } from '../core/pool/run-pool.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
@@ -76,10 +76,10 @@ mkdirSync(FOLDER, { recursive: true });
 const pool = new RunPool(1, 'inline');
 const runner = new TrialRunner(pool, FOLDER);
 const { loaded } = await loadScenarios([`clusters/explored/${system}.yaml`]);
-const own = await openSubject(loaded[0] as LoadedScenario, 0, runner, true);
+const own = await prepareScenarioUnderTest(loaded[0] as LoadedScenario, 0, runner, true);
 const plugins = resolve('test/fixtures/plugins/mutants.js');
-const SWITCH: Action = { step: {}, isOwn: true };
-const subject: TestSubject = {
+const SWITCH: StormAction = { step: {}, isOwn: true };
+const subject: ScenarioUnderTest = {
   ...own,
   written: applyClusterLayers(own.written, [{ plugins }]),
   baseStorm(random) {
@@ -87,7 +87,7 @@ const subject: TestSubject = {
     return { ...storm, actions: storm.actions.toSpliced(-1, 0, SWITCH) };
   },
 };
-const trials = new Trials(runner, [subject]);
+const trials = new StormRunner(runner, [subject]);
 
 function play(storm: Storm, errors: readonly string[]): Promise<Trial> {
   const names = errors.includes(USUAL)

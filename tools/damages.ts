@@ -15,7 +15,7 @@ import type { Registry } from '../core/plugin/registry.ts';
 import { savedOutcomePath } from '../core/real/compare/saved.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
-import { registryOf } from '../core/scenario/run/machines.ts';
+import { loadClusterRegistry } from '../core/scenario/run/machines.ts';
 import { scoresOf } from '../test/real/damages/score.ts';
 import { type Daemon, SYSTEMS, type System } from './damage-targets.ts';
 
@@ -61,7 +61,7 @@ async function writeScenario(system: System): Promise<void> {
   mkdirSync(folder, { recursive: true });
   write([], []);
   const scenario = (await loadScenarios([file])).scenarios[0]!;
-  const registry = await registryOf(scenario, IMPORT_SOURCE);
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
   const kinds = damagesOf(system, scenario, registry);
   const drawn = new Set<Damage>();
   while (drawn.size < system.share) drawn.add(pick(pick(kinds)));

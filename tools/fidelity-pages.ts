@@ -6,13 +6,13 @@ import { SUBCOMMANDS as OF_HADOOP } from '../plugins/hadoop-common/scripts/hadoo
 import type { Subcommands } from '../plugins/hadoop-common/scripts/subcommands.ts';
 import * as hbase from '../plugins/hbase/absent.ts';
 import { COMMANDS as OF_HBASE } from '../plugins/hbase/scripts/hbase.ts';
-import { allCommands, modelled } from '../plugins/hbase/shell/commands/index.ts';
+import { allCommands, modelledCommands } from '../plugins/hbase/shell/commands/index.ts';
 import * as hdfs from '../plugins/hdfs-ha/absent.ts';
 import { SUBCOMMANDS as OF_HDFS } from '../plugins/hdfs-ha/scripts/hdfs.ts';
 import { ABSENT as OF_WEBHDFS } from '../plugins/hdfs-ha/webhdfs/namenode-operations.ts';
 import * as journalnode from '../plugins/journalnode/absent.ts';
 import { ABSENT_REQUESTS } from '../plugins/kerberos/kadmin/requests.ts';
-import { REASONS } from '../plugins/linux/commands/unmodelled.ts';
+import { UNMODELLED_REASONS } from '../plugins/linux/commands/unmodelled.ts';
 import { ABSENT_PROGRAMS } from '../plugins/linux/lib/errors.ts';
 import * as mapreduce from '../plugins/mapreduce/absent.ts';
 import { SUBCOMMANDS as OF_MAPRED } from '../plugins/mapreduce/scripts/mapred.ts';
@@ -41,7 +41,11 @@ const webHdfs = Object.values(OF_WEBHDFS).flatMap((ops) => ops.map((op) => `op=$
 
 /** By the name of the page. */
 export const ABSENT: Readonly<Record<string, Absent>> = {
-  hosts: { tools: [['programs', [...Object.keys(REASONS), ...splitList(ABSENT_PROGRAMS)].sort()]] },
+  hosts: {
+    tools: [
+      ['programs', [...Object.keys(UNMODELLED_REASONS), ...splitList(ABSENT_PROGRAMS)].sort()],
+    ],
+  },
   zookeeper: { tools: [['keytool', splitList(OF_KEYTOOL)]] },
   kerberos: { tools: [['kadmin.local', splitList(ABSENT_REQUESTS)]] },
   hdfs: {
@@ -65,7 +69,7 @@ export const ABSENT: Readonly<Record<string, Absent>> = {
   hbase: {
     tools: [
       ['hbase', [...hbaseDaemons, ...splitList(hbase.ABSENT_TOOLS)].sort()],
-      ['hbase shell', Object.keys(allCommands).filter((name) => !(name in modelled))],
+      ['hbase shell', Object.keys(allCommands).filter((name) => !(name in modelledCommands))],
       ...ofTools(hbase.ABSENT_OPTIONS),
     ],
     routes: hbase.ABSENT_ROUTES,

@@ -20,7 +20,7 @@ import type { Keyword, Keywords } from '../core/scenario/grammar/word.ts';
 import { toFlowYaml } from '../core/scenario/schema/examples.ts';
 import { asSentence } from '../core/scenario/schema/words.ts';
 import { COMMON_STEP_KEYS } from '../core/scenario/verbs/common.ts';
-import { definitionOf, VERB_NAMES, type Verb } from '../core/scenario/verbs/index.ts';
+import { VERB_NAMES, type Verb, verbDefinition } from '../core/scenario/verbs/index.ts';
 import { code, entry, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
 import { pieceLink } from './plugins-page.ts';
 import { builtInRegistry } from './schema-pages.ts';
@@ -126,7 +126,7 @@ function wordEntry(name: string, word: Keyword): string {
 }
 
 function verbSection(verb: Verb): string {
-  const word = definitionOf(verb);
+  const word = verbDefinition(verb);
   const { about, example, beside: own } = word;
   const beside =
     Object.keys(own).length === 0

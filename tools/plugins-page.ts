@@ -8,7 +8,7 @@ import {
   faultLasts,
   type PluginDefinition,
 } from '../core/plugin/define.ts';
-import { qualifiedName, type Registry, subjectOf } from '../core/plugin/registry.ts';
+import { qualifiedName, type Registry, unqualifiedName } from '../core/plugin/registry.ts';
 import { subPluginsOf } from '../core/plugin/reserved.ts';
 import { STANDARD_MEASURES } from '../core/plugin/workload.ts';
 import { toFlowYaml } from '../core/scenario/schema/examples.ts';
@@ -77,7 +77,7 @@ function pieceTable(registry: Registry): string {
       const part = registry.plugins.find(
         ({ name: own, configuration, workloads }) =>
           subPluginsOf(plugin).includes(own) &&
-          Object.keys({ ...configuration, ...workloads }).includes(subjectOf(name)),
+          Object.keys({ ...configuration, ...workloads }).includes(unqualifiedName(name)),
       );
       return `[\`${name}\`](${pieceLink(part?.name ?? plugin, anchor, name)})`;
     });

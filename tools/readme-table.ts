@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Assessment } from '../core/assess/assessment.ts';
-import { grid } from '../core/assess/report/grid.ts';
+import { failureTable } from '../core/assess/report/grid.ts';
 import { filledIn, table } from './markdown.ts';
 
 const COMMAND = ['assess', 'clusters/full-stack/conf'];
@@ -22,7 +22,7 @@ const json = report
     }).stdout;
 const assessment = JSON.parse(json) as Assessment;
 const shown = assessment.rows.filter(({ name }) => SHOWN.test(name));
-const { head, rows } = grid(shown, assessment);
+const { head, rows } = failureTable(shown, assessment);
 const title = `\`npx quorate ${COMMAND.join(' ')}\`: ${shown.length} of ${assessment.rows.length} rows`;
 const cells = rows.map((row) => row.map(({ text }) => text));
 const block = table([title, ...head.slice(1)], cells);

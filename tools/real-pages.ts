@@ -1,7 +1,7 @@
 /** What the docs say about the real software: the events that logs show, and the compared scenarios. */
 
 import { findSavedOutcome, type SavedOutcome } from '../core/real/compare/saved.ts';
-import { eventFieldsOf } from '../core/real/hosts/daemons.ts';
+import { loggedEventFields } from '../core/real/hosts/daemons.ts';
 import { loadRealPlugins } from '../core/real/plugins.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import { KNOWN_DIFFERENCES } from '../test/real/known-differences.ts';
@@ -18,7 +18,7 @@ interface Compared extends SavedOutcome {
 export async function realPage(): Promise<string> {
   const roles = (await loadRealPlugins()).flatMap((side) => Object.values(side.roles ?? {}));
   const signs = roles.flatMap((role) => role.events ?? []);
-  const events = new Map(signs.map((sign) => [sign.kind, eventFieldsOf(sign).sort()]));
+  const events = new Map(signs.map((sign) => [sign.kind, loggedEventFields(sign).sort()]));
   const rows = [...events].map(([kind, fields]) => [code(kind), fields.map(code).join(', ')]);
   return filledIn('docs/real.md', { events: table(['Event', 'Fields'], rows) });
 }

@@ -1,7 +1,7 @@
 /** docs/releases.md: the covered releases, and what differs in each, from the tables of the plugins. */
 
 import type { PluginDefinition } from '../core/plugin/define.ts';
-import { productsOf, type ReleaseDifference, releaseLine } from '../core/plugin/releases.ts';
+import { declaredProducts, type ReleaseDifference, releaseLine } from '../core/plugin/releases.ts';
 import { asSentence } from '../core/scenario/schema/words.ts';
 import hadoopCommon from '../plugins/hadoop-common/index.ts';
 import hbase from '../plugins/hbase/index.ts';
@@ -15,7 +15,7 @@ import { code, filledIn, table } from './markdown.ts';
 const PLUGINS = [hadoopCommon, journalnode, hdfs, yarn, zookeeper, hbase] as PluginDefinition[];
 
 export function releasesPage(): string {
-  const products = productsOf(PLUGINS).map(({ name, modelled, covered }) => [
+  const products = declaredProducts(PLUGINS).map(({ name, modelled, covered }) => [
     code(name),
     modelled,
     covered.map(releaseLine).join(', '),

@@ -10,7 +10,7 @@ import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
 import { PageFolder } from '../core/cli/commands/ui/page-files.ts';
 import { buildPlaygroundPage } from '../core/cli/commands/ui/playground.ts';
-import { webPage } from '../core/report/web/page.ts';
+import { buildWebPage } from '../core/report/web/page.ts';
 import { toFragment } from '../ui/page/address.ts';
 import { TUTORIALS } from './lesson-pages.ts';
 import { slugs } from './slugs.ts';
@@ -28,11 +28,11 @@ const LINKS = [
 rmSync(SITE, { recursive: true, force: true });
 const found = await new PageFolder('clusters').read();
 const app = buildPlaygroundPage(found, { mode: 'site', title: 'Quorate', links: LINKS });
-write(APP, await webPage(app));
+write(APP, await buildWebPage(app));
 // The lab beside a tutorial has a page of its own, which starts sooner.
 for (const lab of Object.values(TUTORIALS)) {
   const own = await new PageFolder(lab).read();
-  write(htmlOf(lab), await webPage(buildPlaygroundPage(own, { mode: 'site' })));
+  write(htmlOf(lab), await buildWebPage(buildPlaygroundPage(own, { mode: 'site' })));
 }
 const pages = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...globSync('docs/**/*.md')];
 for (const page of pages) write(htmlOf(page), documentOf(page));

@@ -3,14 +3,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyChange } from '../plugin/failure-mode.ts';
 import { uniqueBy } from '../plugin/lists.ts';
-import type { KnownMode } from '../trials/failure-modes.ts';
+import type { ResolvedFailureMode } from '../trials/failure-modes.ts';
 import type { Assessment, Change, ChangedKey, Decision, Outcome, Row } from './assessment.ts';
-import { type Baseline, withCheckedEdits } from './baseline.ts';
-import { summaryOf } from './explain.ts';
-import { PlanCheck } from './plan-check.ts';
+import { type Baseline, baselineWithCheckedEdits } from './baseline.ts';
+import { summarizeFailureMode } from './explain.ts';
+import { KeyChangeVerifier } from './plan-check.ts';
 import type { RowTrial } from './row-trial.ts';
-import { editsOf, FailingRow, outageLengthMs, type Plan, Search, TARGET_SHARE } from './search.ts';
-import { pauseTolerance } from './tolerances.ts';
+import {
+  FailingRow,
+  type KeyChangePlan,
+  KeyChangeSearch,
+  keyChangesOfPlan,
+  outageLengthMs,
+  TARGET_SHARE_OF_LIMIT,
+} from './search.ts';
+import { measurePauseTolerance } from './tolerances.ts';
 
 /** A search tries few runs per row. If the full check finds a run over its target, the search is repeated with it. */
 const MAX_SEARCHES = 3;
@@ -30,7 +37,7 @@ export interface Advice extends Pick<Assessment, 'rows' | 'changes' | 'decisions
 }
 
 interface Solution {
-  readonly plan: Plan;
+  readonly plan: KeyChangePlan;
   readonly rows: readonly FailingRow[];
   /** The cluster with the plan applied. `after` holds its trials, keyed by row name. */
   readonly changed: Baseline;
@@ -38,12 +45,13 @@ interface Solution {
 }
 
 /** @throws Interrupted */
-export async function advise(
+export async function proposeChanges(
   trials: readonly RowTrial[],
   baseline: Baseline,
   options: AdviceOptions,
 ): Promise<Advice> {
-  const isSafe = ({ saferFix }: KnownMode) => options.allowsUnsafe || saferFix === undefined;
+  const isSafe = ({ saferFix }: ResolvedFailureMode) =>
+    options.allowsUnsafe || saferFix === undefined;
   const safe = await solve(trials, baseline, isSafe, 'changed/', options);
   const latest = trials.map((trial) => safe.after.get(trial.failure.name) ?? trial);
   const needsUnsafeChange = (trial: RowTrial) =>
@@ -78,7 +86,7 @@ export async function advise(
 async function solve(
   trials: readonly RowTrial[],
   baseline: Baseline,
-  isAllowed: (mode: KnownMode) => boolean,
+  isAllowed: (mode: ResolvedFailureMode) => boolean,
   folder: string,
   { checksAll, onRound }: AdviceOptions,
 ): Promise<Solution> {
@@ -87,16 +95,16 @@ async function solve(
     .map((trial) => new FailingRow(trial))
     .filter(({ attempts }) => attempts.size > 0);
   const modes = baseline.modes.filter((mode) => mode.set && isAllowed(mode));
-  let plan: Plan = [];
-  let check: PlanCheck | undefined;
+  let plan: KeyChangePlan = [];
+  let check: KeyChangeVerifier | undefined;
   for (let open = rows, searches = 1; open.length > 0 && searches <= MAX_SEARCHES; searches++) {
-    const search = new Search(baseline, modes, open, plan, onRound);
+    const search = new KeyChangeSearch(baseline, modes, open, plan, onRound);
     const found = await search.mildest(await search.strongest());
-    if (isDeepStrictEqual(editsOf(found), editsOf(plan))) break;
-    const changed = await withCheckedEdits(baseline, editsOf(found), folder);
+    if (isDeepStrictEqual(keyChangesOfPlan(found), keyChangesOfPlan(plan))) break;
+    const changed = await baselineWithCheckedEdits(baseline, keyChangesOfPlan(found), folder);
     if (!changed) break;
     plan = found;
-    check = new PlanCheck(changed, rows);
+    check = new KeyChangeVerifier(changed, rows);
     onRound(plan.length, rows.length);
     open = await check.missedRows();
   }
@@ -117,14 +125,16 @@ function matchingModes({ name }: Pick<Row, 'name'>, { plan, rows }: Solution) {
 function withModes(row: Row, solutions: readonly Solution[]): Row {
   const wanted = solutions.flatMap((solution) => matchingModes(row, solution));
   const cells = row.cells.map((cell, at) => {
-    const helped = wanted.flatMap(([mode, cells]) => (cells.has(at) ? summaryOf(mode) : []));
+    const helped = wanted.flatMap(([mode, cells]) =>
+      cells.has(at) ? summarizeFailureMode(mode) : [],
+    );
     const modes = uniqueBy([...helped, ...(cell.modes ?? [])], ({ id }) => id);
     return modes.length > 0 && !cell.holds ? { ...cell, modes } : cell;
   });
   return { ...row, cells };
 }
 
-function withAfter(row: Row, solution: Solution, modes: readonly KnownMode[]): Row {
+function withAfter(row: Row, solution: Solution, modes: readonly ResolvedFailureMode[]): Row {
   const trial = solution.after.get(row.name);
   if (!trial) return row;
   const wanted = matchingModes(row, solution).map(([mode]) => mode);
@@ -154,18 +164,26 @@ function decisionsOf(solution: Solution, baseline: Baseline): Decision[] {
   });
 }
 
-function changeOf(modes: readonly KnownMode[], plan: Plan, baseline: Baseline): Change {
+function changeOf(
+  modes: readonly ResolvedFailureMode[],
+  plan: KeyChangePlan,
+  baseline: Baseline,
+): Change {
   const set = modes.flatMap((mode) =>
     keysOf(mode, plan).map((key) => changedKey(key, mode, baseline)),
   );
   return { id: modes[0]!.id, set, price: modes.flatMap(({ cost }) => cost ?? []).join(' ') };
 }
 
-function keysOf(mode: KnownMode, plan: Plan): KeyChange[] {
+function keysOf(mode: ResolvedFailureMode, plan: KeyChangePlan): KeyChange[] {
   return plan.flatMap((edit) => (edit.mode === mode ? edit.keys : []));
 }
 
-function changedKey(change: KeyChange, mode: KnownMode, { setting }: Baseline): ChangedKey {
+function changedKey(
+  change: KeyChange,
+  mode: ResolvedFailureMode,
+  { setting }: Baseline,
+): ChangedKey {
   const { file, key, value, readers, restart, floor } = change;
   const { hosts } = setting.cluster;
   const before =
@@ -198,12 +216,12 @@ function costMeter({ plan, changed }: Solution, baseline: Baseline) {
     const oldTimeoutsMs = timeouts.map(({ floor }) => floor!.present);
     const newTimeoutsMs = timeouts.map(({ value }) => Number(value));
     const [before, after] = await Promise.all([
-      pauseTolerance(role, baseline, oldTimeoutsMs),
-      pauseTolerance(role, changed, newTimeoutsMs),
+      measurePauseTolerance(role, baseline, oldTimeoutsMs),
+      measurePauseTolerance(role, changed, newTimeoutsMs),
     ]);
     return before && after ? [{ role, before, after }] : [];
   };
-  return async (mode: KnownMode): Promise<Pick<Change, 'pauses'>> => {
+  return async (mode: ResolvedFailureMode): Promise<Pick<Change, 'pauses'>> => {
     const roles = [...new Set(keysOf(mode, plan).flatMap(({ floor }) => floor?.pauses ?? []))];
     for (const role of roles) if (!measured.has(role)) measured.set(role, measure(role));
     const pauses = (await Promise.all(roles.map((role) => measured.get(role)!))).flat();
@@ -216,5 +234,5 @@ function bestLimitOf(trials: readonly RowTrial[], { setting }: Baseline): number
   const cells = trials.flatMap(({ row }) => row.cells.filter(({ unknown }) => !unknown));
   const longestMs = Math.max(0, ...cells.map(outageLengthMs).filter(Number.isFinite));
   if (longestMs <= setting.limitMs) return undefined;
-  return Math.ceil(longestMs / TARGET_SHARE / LIMIT_STEP_MS) * LIMIT_STEP_MS;
+  return Math.ceil(longestMs / TARGET_SHARE_OF_LIMIT / LIMIT_STEP_MS) * LIMIT_STEP_MS;
 }

@@ -1,7 +1,7 @@
 /** Finds equivalent hosts, so that testing one covers the others. */
 
 import { type HostPlan, namesOf } from '../plugin/cluster-plan.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 
 /** How many equivalent workers are simulated: two in each of three racks, or twice the usual replicas. */
 const MAX_ALIKE = 6;
@@ -66,7 +66,7 @@ function settingsOf({ conf }: HostPlan): ReadonlyMap<string, string> {
 }
 
 /** Picks a few of many equivalent hosts, round-robin from a few racks. */
-export function pickRepresentatives(
+export function pickRepresentativeHosts(
   group: readonly HostPlan[],
   rackOf: (host: string) => string | undefined,
 ): HostPlan[] {

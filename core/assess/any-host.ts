@@ -2,16 +2,16 @@
 
 import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import {
+  buildWorkloadEntries,
   clientsRecoverSteps,
   clientsWorkStep,
+  listServices,
   nothingLostChecks,
   outageLimitChecks,
-  servicesOf,
-  workloadsOf,
 } from '../trials/services.ts';
-import { yamlText } from '../trials/yaml-text.ts';
+import { formatYaml } from '../trials/yaml-text.ts';
 
 export const ANY_HOST = 'any-host.yaml';
 /** Above this many hosts, only two hosts of each group with the same daemons are tested. */
@@ -19,7 +19,7 @@ const MAX_LOST = 10;
 const LOST = '${{ matrix.lost }}';
 
 export function anyHostScenario({ plugins, plan, client }: ImportedCluster): string {
-  const services = servicesOf(plugins, plan);
+  const services = listServices(plugins, plan);
   const isAlone = plan.hosts.length === 1;
   const servers = plan.hosts.filter(({ name }) => name !== client);
   const lost = isAlone ? plan.hosts[0]!.roles : hostsToLose(servers);
@@ -30,11 +30,11 @@ export function anyHostScenario({ plugins, plan, client }: ImportedCluster): str
   const comment = `yaml-language-server: $schema=./schemas/scenario.json
 
 One scenario for each ${each}: it ${loses} while clients work. Which ${each} may fail?${others}`;
-  return yamlText(comment, {
+  return formatYaml(comment, {
     name: `${LOST} ${loses}, and clients go on`,
     cluster: `./${CLUSTER_FILE}`,
     matrix: { lost },
-    workloads: workloadsOf(services, client),
+    workloads: buildWorkloadEntries(services, client),
     timeline: [
       clientsWorkStep(services),
       { wait: '10s' },

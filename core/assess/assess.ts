@@ -5,29 +5,29 @@
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { formatList } from '../plugin/problem.ts';
 import { OrderedScheduler } from '../pool/ordered-scheduler.ts';
 import { Secrets } from '../reduce/secrets.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
 import { ensureClientHost } from '../trials/client-host.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
-import { isPluginDeployed, serviceNameOf, servicesOf } from '../trials/services.ts';
+import { isPluginDeployed, listServices, serviceNameOf } from '../trials/services.ts';
 import { describeStartTimes, type StartTimes } from '../trials/start-times.ts';
-import type { DetectedCluster, Target } from '../trials/target.ts';
+import type { DetectedCluster, UserCluster } from '../trials/target.ts';
 import { requireDaemons } from '../trials/target.ts';
-import { type AdviceOptions, advise } from './advice.ts';
-import { HostEquivalence, pickRepresentatives } from './alike.ts';
+import { type AdviceOptions, proposeChanges } from './advice.ts';
+import { HostEquivalence, pickRepresentativeHosts } from './alike.ts';
 import type { Assessment, Row } from './assessment.ts';
 import { type BaselineOptions, findBaseline } from './baseline.ts';
-import { possibleNames, singleFailures } from './failures.ts';
+import { possibleFailureNames, singleFailures } from './failures.ts';
 import { compareOutcomes } from './outcome.ts';
 import { podAssumptions } from './pod-rows.ts';
 import { withReleases } from './releases.ts';
 import { createTrials, type RowTrial } from './row-trial.ts';
-import { marginsOf } from './tolerances.ts';
-import { ignoredKeys, otherWarnings } from './user-keys.ts';
+import { measureMargins } from './tolerances.ts';
+import { formatImportantWarnings, ignoredKeys } from './user-keys.ts';
 import { Interrupted, type RunContext } from './variant.ts';
 
 const NO_FAULT = { name: 'no fault', alike: [], singlePoints: [] };
@@ -46,7 +46,7 @@ export interface AssessOptions
   readonly isInterrupted: () => boolean;
 }
 
-export interface Progress extends Pick<AdviceOptions, 'onRound'> {
+export interface AssessProgress extends Pick<AdviceOptions, 'onRound'> {
   onClusterDetected(detected: DetectedCluster): void | Promise<void>;
   onRow(row: Row, number: number, total: number): void;
 }
@@ -59,10 +59,10 @@ export interface AssessResult {
 
 /** @throws QuorateError assess/… */
 export async function assess(
-  target: Target,
+  target: UserCluster,
   context: RunContext,
   options: AssessOptions,
-  progress: Progress,
+  progress: AssessProgress,
 ): Promise<AssessResult> {
   const { cluster: original, path, source } = target;
   const { model, registry } = original;
@@ -87,9 +87,9 @@ export async function assess(
     likeness,
     rackOf,
     pods: target.pods,
-    masters: [...masterRolesOf(registry.plugins).keys()],
+    masters: [...masterRoleQuorums(registry.plugins).keys()],
   };
-  if (options.only) requireMatch(possibleNames(layout), options.only);
+  if (options.only) requireMatch(possibleFailureNames(layout), options.only);
   const ignored = ignoredKeys(original);
   // Start the baseline first: it collects the secrets in the files, which the messages below must hide.
   const finding = findBaseline(context, small, {
@@ -118,7 +118,7 @@ export async function assess(
     ? singleFailures({
         ...layout,
         leaders: await baseline.leaders(options.seed),
-        masters: [...masterRolesOf(working).keys()],
+        masters: [...masterRoleQuorums(working).keys()],
       })
     : [];
   if (options.only)
@@ -129,10 +129,12 @@ export async function assess(
   const failures = all.filter(({ name }) => options.only?.test(name) ?? true);
   const trials = await runRows(createTrials(failures, baseline!), options, progress);
   const advice = await (baseline && trials.length === failures.length && !options.isInterrupted()
-    ? advise(trials, baseline, { ...options, onRound: progress.onRound }).catch(unlessInterrupted)
+    ? proposeChanges(trials, baseline, { ...options, onRound: progress.onRound }).catch(
+        unlessInterrupted,
+      )
     : undefined);
   const margins = await (baseline && options.measuresMargins
-    ? marginsOf(baseline).catch(unlessInterrupted)
+    ? measureMargins(baseline).catch(unlessInterrupted)
     : undefined);
   const { rows = trials.map(rowSoFar), changes = [], files: changed = [], ...more } = advice ?? {};
   const interrupted = options.isInterrupted();
@@ -156,7 +158,7 @@ export async function assess(
     changes,
     ...more,
     ignoredKeys: ignored,
-    warnings: otherWarnings(whole),
+    warnings: formatImportantWarnings(whole),
     ...(only && { only: { text: only.text, skipped: all.length - failures.length } }),
     ...(notRun.length > 0 && { notRun }),
     ...(interrupted && !advice && { isAdviceIncomplete: true }),
@@ -178,7 +180,7 @@ function requireMatch(names: readonly string[], only: NonNullable<AssessOptions[
 async function runRows(
   trials: readonly RowTrial[],
   { jobs }: AssessOptions,
-  progress: Progress,
+  progress: AssessProgress,
 ): Promise<RowTrial[]> {
   const inFlight = new OrderedScheduler({
     count: trials.length,
@@ -213,19 +215,19 @@ function unlessInterrupted(error: unknown): undefined {
 
 /** Keeps only a few of many equivalent workers. Keeps all if there are user stages, which may name any host. */
 function fewerHosts(
-  { cluster }: Target,
+  { cluster }: UserCluster,
   likeness: HostEquivalence,
   rackOf: (host: string) => string | undefined,
   allHosts: boolean,
 ) {
-  const masters = masterRolesOf(cluster.registry.plugins);
+  const masters = masterRoleQuorums(cluster.registry.plugins);
   const keepsAll = allHosts || [...cluster.stages.values()].some(({ at }) => at);
   const workers = cluster.model.hosts.filter(
     ({ roles }) => !keepsAll && roles.length > 0 && !roles.some((role) => masters.has(role)),
   );
   const leftOut = new Set<string>();
   const assumptions = groupBy(workers, (host) => likeness.of(host)).flatMap((group) => {
-    const few = pickRepresentatives(group, rackOf);
+    const few = pickRepresentativeHosts(group, rackOf);
     if (few.length === group.length) return [];
     for (const host of group) if (!few.includes(host)) leftOut.add(host.name);
     return `${few.length} of the ${group.length} hosts that are like ${few[0]!.name} are simulated (\`--all-hosts\` simulates all). What takes longer with more hosts or more data is not measured.`;
@@ -235,12 +237,12 @@ function fewerHosts(
 
 function pluginsWithMasters({ model, registry }: LoadedCluster): PluginDefinition[] {
   return registry.plugins.filter(
-    (plugin) => isPluginDeployed(plugin, model) && masterRolesOf([plugin]).size > 0,
+    (plugin) => isPluginDeployed(plugin, model) && masterRoleQuorums([plugin]).size > 0,
   );
 }
 
-function unmeasuredServiceNotes({ cluster }: Target): string[] {
-  const served = servicesOf(cluster.registry.plugins, cluster.model).map(({ plugin }) => plugin);
+function unmeasuredServiceNotes({ cluster }: UserCluster): string[] {
+  const served = listServices(cluster.registry.plugins, cluster.model).map(({ plugin }) => plugin);
   const idle = pluginsWithMasters(cluster).filter((plugin) => !served.includes(plugin));
   if (idle.length === 0) return [];
   const names = formatList(idle.map(serviceNameOf));

@@ -11,33 +11,33 @@ import type { Step } from '../scenario/model.ts';
 import type { Check } from '../scenario/step-parts.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
 import { outputLines } from '../trials/facts.ts';
-import { failureModesOf, type KnownMode } from '../trials/failure-modes.ts';
+import { listFailureModes, type ResolvedFailureMode } from '../trials/failure-modes.ts';
 import {
+  listServices,
   type Service,
   serviceNameOf,
-  servicesOf,
   servicesWithFailedClients,
 } from '../trials/services.ts';
 import { toPlainData } from '../trials/yaml-text.ts';
 import type { BrokenService, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
-import { leadersAt, lossesOf, outcomeOf } from './outcome.ts';
-import { faultFreeScenario, startupScenario, type TrialSetting } from './scenarios.ts';
-import { keysNamedIn } from './user-keys.ts';
+import { countLosses, leadersAt, outcomeFromResult } from './outcome.ts';
+import { faultFreeScenario, startupScenario, type TrialConfig } from './scenarios.ts';
+import { findKeysInLog } from './user-keys.ts';
 import { ClusterVariant, type RunContext } from './variant.ts';
 
 /** A cluster on which all remaining services work. */
 export interface Baseline {
   readonly variant: ClusterVariant;
-  readonly setting: TrialSetting;
+  readonly setting: TrialConfig;
   readonly outcome: Outcome;
-  readonly modes: readonly KnownMode[];
+  readonly modes: readonly ResolvedFailureMode[];
   /** The leaders after a start with this seed. @throws Interrupted */
   leaders(seed: number): Promise<Leaders>;
 }
 
 export type BaselineOptions = Pick<
-  TrialSetting,
+  TrialConfig,
   'client' | 'seed' | 'limitMs' | 'waitMs' | 'guesses' | 'ignoredKeys'
 >;
 
@@ -69,7 +69,7 @@ export async function findBaseline(
     const cluster = await variant.cluster();
     whole ??= cluster;
     const { model, registry } = cluster;
-    const services = servicesOf(registry.plugins, model).filter(
+    const services = listServices(registry.plugins, model).filter(
       ({ plugin }) => !idle.has(plugin.name),
     );
     const setting = { ...options, cluster: model, registry, services };
@@ -96,7 +96,7 @@ export async function findBaseline(
           ? 'its clients do not succeed'
           : failure.message,
       log,
-      keys: keysNamedIn(log, plugin, first),
+      keys: findKeysInLog(log, plugin, first),
       scenario,
     });
     if (!plugin || unstarted.has(plugin.name)) return { baseline: undefined, broken, files };
@@ -106,13 +106,16 @@ export async function findBaseline(
 }
 
 /** Returns the baseline with changed keys. For speed, assumes that it starts up like the unchanged cluster. */
-export async function withEdits(baseline: Baseline, edits: readonly ConfEdit[]): Promise<Baseline> {
+export async function baselineWithEdits(
+  baseline: Baseline,
+  edits: readonly ConfEdit[],
+): Promise<Baseline> {
   const { context, draft } = baseline.variant;
   const changedDraft = { ...draft, edits: [...draft.edits, ...edits] };
   const variant = new ClusterVariant(context, changedDraft, 'tried/');
   const { model, registry } = await variant.cluster();
   // Recompute the workloads, since their options may depend on the keys.
-  const changed = servicesOf(registry.plugins, model);
+  const changed = listServices(registry.plugins, model);
   const services = baseline.setting.services.map((service) => ({
     ...service,
     workload: changed.find(({ handle }) => handle === service.handle)!.workload,
@@ -121,10 +124,10 @@ export async function withEdits(baseline: Baseline, edits: readonly ConfEdit[]):
 }
 
 /**
- * Like {@link withEdits}, but first runs the changed cluster without a fault. Undefined if a service breaks.
+ * Like {@link baselineWithEdits}, but first runs the changed cluster without a fault. Undefined if a service breaks.
  * @throws Interrupted
  */
-export async function withCheckedEdits(
+export async function baselineWithCheckedEdits(
   { variant: { context, draft }, setting }: Baseline,
   edits: readonly ConfEdit[],
   folder: string,
@@ -139,17 +142,17 @@ export async function withCheckedEdits(
 
 async function baselineOf(
   variant: ClusterVariant,
-  given: TrialSetting,
+  given: TrialConfig,
   run: RunOutput,
 ): Promise<Baseline> {
   // Drop the data-loss check for workloads that verify nothing, since it would fail every row.
-  const unverified = given.services.filter((service) => !lossesOf(service, run.result));
+  const unverified = given.services.filter((service) => !countLosses(service, run.result));
   const services = given.services.map((service) =>
     unverified.includes(service) ? { ...service, harms: [] } : service,
   );
   const setting = { ...given, services };
   const { result } = unverified.length > 0 ? await variant.run(faultFreeScenario(setting)) : run;
-  const outcome = outcomeOf(result, setting, variant.save(faultFreeScenario(setting)));
+  const outcome = outcomeFromResult(result, setting, variant.save(faultFreeScenario(setting)));
   const cells = outcome.cells.map((cell, at) => {
     if (cell.lost) return cell;
     const unknown = `The workload \`${services[at]!.handle}\` does not verify its results, so losses are not seen. Call \`operations.verified\` at its end.`;
@@ -162,7 +165,7 @@ async function baselineOf(
     variant,
     setting,
     outcome: { ...outcome, cells, holds: outcome.holds && unverified.length === 0 },
-    modes: failureModesOf(setting.registry, setting.cluster),
+    modes: listFailureModes(setting.registry, setting.cluster),
     leaders(seed) {
       if (!leaders.has(seed))
         leaders.set(seed, variant.run(startupScenario(seed, setting)).then(leadersOf));

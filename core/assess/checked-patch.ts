@@ -7,7 +7,7 @@ import { createQuotableLineTest } from '../reduce/quotable.ts';
 import { Secrets } from '../reduce/secrets.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { clusterFiles } from '../trials/cluster-files.ts';
-import type { Target } from '../trials/target.ts';
+import type { UserCluster } from '../trials/target.ts';
 import { canDiff, type LineFilter, replacedLines } from './diff.ts';
 
 export interface CheckedPatch extends Patch {
@@ -15,7 +15,7 @@ export interface CheckedPatch extends Patch {
 }
 
 export async function checkedPatch(
-  target: Target,
+  target: UserCluster,
   edits: readonly ConfEdit[],
 ): Promise<CheckedPatch> {
   const { cluster: original } = target;
@@ -35,7 +35,7 @@ export async function checkedPatch(
 
 /** Returns why the last edit cannot be patched, or undefined if it can. Earlier edits are already verified. */
 async function rejectionOfLast(
-  target: Target,
+  target: UserCluster,
   edits: readonly ConfEdit[],
   mayQuote: LineFilter,
 ): Promise<string | undefined> {

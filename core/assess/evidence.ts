@@ -8,7 +8,7 @@ import type { Service } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Cell } from './assessment.ts';
 
-export function evidenceOf(
+export function collectFailureEvidence(
   cell: Cell,
   { name, workload }: Service,
   result: ScenarioResult,

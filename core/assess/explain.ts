@@ -5,14 +5,14 @@ import type { PluginDefinition } from '../plugin/define.ts';
 import { formatList } from '../plugin/problem.ts';
 import {
   findSinglePoints,
-  masterRolesOf,
+  masterRoleQuorums,
   type SinglePointOfFailure,
 } from '../scenario/single-points.ts';
-import type { Evidence, KnownMode } from '../trials/failure-modes.ts';
+import type { Evidence, ResolvedFailureMode } from '../trials/failure-modes.ts';
 import type { Cell, Outcome, Row } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
 import type { Injection, SingleFailure } from './failures.ts';
-import { dependsOn, type TrialSetting } from './scenarios.ts';
+import { dependsOn, type TrialConfig } from './scenarios.ts';
 
 /** The real value of a guessed time-out may be longer by this factor. */
 const GUESS_FACTOR = 3;
@@ -40,7 +40,7 @@ export function explainRow(
       ...(stoppedBy.length > 0 && {
         singlePoints: stoppedBy.map((point) => formatSinglePoint(point, setting)),
       }),
-      ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summaryOf) }),
+      ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summarizeFailureMode) }),
     };
   });
   // A service without clients has no cell, so its single points are reported for the row.
@@ -48,7 +48,7 @@ export function explainRow(
     ({ role }) =>
       injection!.fault.fault !== 'disk' &&
       !services.some(({ plugin }) => plugin === ownerOf(role, setting)) &&
-      masterRolesOf(setting.registry.plugins).has(role),
+      masterRoleQuorums(setting.registry.plugins).has(role),
   );
   const texts = [
     ...cells.flatMap((cell) => cell.singlePoints ?? []),
@@ -58,30 +58,34 @@ export function explainRow(
   return { name, alike, ...outcome, cells, holds, singlePoints: [...new Set(texts)] };
 }
 
-export function summaryOf({ id, why, fix }: KnownMode): NonNullable<Cell['modes']>[number] {
+export function summarizeFailureMode({
+  id,
+  why,
+  fix,
+}: ResolvedFailureMode): NonNullable<Cell['modes']>[number] {
   return { id, why, fix };
 }
 
 function pointsOf(
   { hosts, role }: Injection,
-  { cluster, registry }: TrialSetting,
+  { cluster, registry }: TrialConfig,
 ): SinglePointOfFailure[] {
   const isLost = (host: string, lost: string) =>
     hosts.some(({ name }) => name === host) && (role ?? lost) === lost;
   return findSinglePoints(cluster, registry, isLost);
 }
 
-function ownerOf(role: string, { registry }: TrialSetting): PluginDefinition | undefined {
+function ownerOf(role: string, { registry }: TrialConfig): PluginDefinition | undefined {
   return registry.plugins.find(
-    (plugin) => masterRolesOf([plugin]).has(role) || plugin.roles?.[role],
+    (plugin) => masterRoleQuorums([plugin]).has(role) || plugin.roles?.[role],
   );
 }
 
-function countGuess(role: string, { guesses }: TrialSetting): Guess | undefined {
+function countGuess(role: string, { guesses }: TrialConfig): Guess | undefined {
   return guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
 }
 
-function formatSinglePoint({ role, advice }: SinglePointOfFailure, setting: TrialSetting): string {
+function formatSinglePoint({ role, advice }: SinglePointOfFailure, setting: TrialConfig): string {
   if (!countGuess(role, setting)) return advice;
   return `No file says how many ${role}s there are. If the guess is right, ${advice}`;
 }
@@ -89,8 +93,8 @@ function formatSinglePoint({ role, advice }: SinglePointOfFailure, setting: Tria
 function uncertaintyOfFailure(
   cell: Cell,
   points: readonly SinglePointOfFailure[],
-  modes: readonly KnownMode[],
-  setting: TrialSetting,
+  modes: readonly ResolvedFailureMode[],
+  setting: TrialConfig,
 ): string | undefined {
   if (points.length > 0) {
     const guesses = points.map(({ role }) => countGuess(role, setting));
@@ -109,9 +113,9 @@ function uncertaintyOfPass(
   cell: Cell,
   plugin: PluginDefinition,
   injection: Injection,
-  setting: TrialSetting,
+  setting: TrialConfig,
 ): string | undefined {
-  const masters = masterRolesOf(setting.registry.plugins);
+  const masters = masterRoleQuorums(setting.registry.plugins);
   for (const guess of setting.guesses.filter(({ kind }) => kind === 'hosts')) {
     // Assume the worst case for the guessed host count: the group consists only of the failing hosts.
     const hosts = setting.cluster.hosts.filter(
@@ -140,7 +144,7 @@ function uncertainCountText(role: string, { supply }: Guess): string {
 }
 
 /** Returns an explanation if the outage exceeds the limit only because of guessed time-outs. */
-function uncertaintyOfKeys(cell: Cell, setting: TrialSetting): string | undefined {
+function uncertaintyOfKeys(cell: Cell, setting: TrialConfig): string | undefined {
   const { outageMs = 0, outage } = cell;
   for (const { keys, supply } of setting.guesses) {
     const spent = (outage?.spent ?? []).filter(({ key: formula = '' }) =>

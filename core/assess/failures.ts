@@ -2,11 +2,11 @@
 
 import type { Pod } from '../import/index.ts';
 import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { leadingStates } from '../plugin/service.ts';
 import type { HostEquivalence } from './alike.ts';
-import { replacementSteps } from './pod-rows.ts';
+import { podReplacementSteps } from './pod-rows.ts';
 
 /** Role -> the hosts on which it leads. */
 export type Leaders = ReadonlyMap<string, readonly string[]>;
@@ -57,7 +57,7 @@ export function singleFailures(layout: ClusterLayout): SingleFailure[] {
 }
 
 /** All names that rows can have, for any choice of leaders. */
-export function possibleNames(layout: Omit<ClusterLayout, 'leaders'>): string[] {
+export function possibleFailureNames(layout: Omit<ClusterLayout, 'leaders'>): string[] {
   const { cluster, masters } = layout;
   const led = (host: string): Leaders => new Map(masters.map((role) => [role, [host]]));
   const ofLeaders = cluster.hosts
@@ -118,7 +118,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
     const pod = pods.get(first.name);
     if (!pod) return failures;
     const name = `a pod is replaced (${first.name})`;
-    const injection = { name, ...replacementSteps(first, pod, registry), hosts: [first], leads };
+    const injection = { name, ...podReplacementSteps(first, pod, registry), hosts: [first], leads };
     return [...failures, { name, alike, injections: [injection] }];
   });
 }

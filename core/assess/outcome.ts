@@ -7,10 +7,14 @@ import type { ScenarioResult } from '../scenario/result.ts';
 import type { Service } from '../trials/services.ts';
 import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
-import type { TrialSetting } from './scenarios.ts';
+import type { TrialConfig } from './scenarios.ts';
 
 /** `file`: the scenario's file, if it is saved. */
-export function outcomeOf(result: ScenarioResult, setting: TrialSetting, file = ''): Outcome {
+export function outcomeFromResult(
+  result: ScenarioResult,
+  setting: TrialConfig,
+  file = '',
+): Outcome {
   const cells = setting.services.map((service) => cellOf(service, result, setting, file));
   const { failure, passed, steps, caveats = [] } = result;
   const isShownByCells =
@@ -32,13 +36,13 @@ export function outcomeOf(result: ScenarioResult, setting: TrialSetting, file = 
 function cellOf(
   service: Service,
   result: ScenarioResult,
-  { limitMs }: TrialSetting,
+  { limitMs }: TrialConfig,
   file: string,
 ): Cell {
   const measure = measuresOf(service, result)['longest-outage'];
   const outageMs = measure && measure.value / 1_000;
   const isLong = outageMs === undefined || outageMs > limitMs;
-  const lost = lossesOf(service, result);
+  const lost = countLosses(service, result);
   return {
     service: service.name,
     holds: !isLong && !hasLoss({ lost }),
@@ -50,7 +54,7 @@ function cellOf(
   };
 }
 
-export function lossesOf(service: Service, result: ScenarioResult): Cell['lost'] {
+export function countLosses(service: Service, result: ScenarioResult): Cell['lost'] {
   const measures = measuresOf(service, result);
   if (!measures.lost) return undefined;
   const counts = service.harms.map((name) => [name, measures[name]?.value ?? 0] as const);
@@ -79,7 +83,7 @@ function compareOutages(a: Cell, b: Cell): number {
 }
 
 /** The worst of several runs, service by service. */
-export function worstOf(outcomes: readonly Outcome[]): Outcome {
+export function mergeWorstOutcomes(outcomes: readonly Outcome[]): Outcome {
   const cells = outcomes[0]!.cells.map((_, at) => {
     const all = outcomes.map((outcome) => outcome.cells[at]!);
     const [longest] = all.toSorted((a, b) => compareOutages(b, a));
@@ -144,7 +148,7 @@ export function leadersAt(chart: RunChart | undefined, timeMs: number): Leaders 
 export function daemonsDownAt(
   timeMs: number,
   { result, chart }: RunOutput,
-  setting: TrialSetting,
+  setting: TrialConfig,
 ): Daemon[] {
   const before = processesAt(chart, (faultTimeMs(result) ?? timeMs) - 1);
   const after = processesAt(chart, timeMs - 1);

@@ -3,10 +3,10 @@
 import type { Outcome } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { createTrials, type RowTrial } from './row-trial.ts';
-import type { Sample } from './sample.ts';
+import type { AttemptResult } from './sample.ts';
 import type { FailingRow } from './search.ts';
 
-export class PlanCheck {
+export class KeyChangeVerifier {
   /** One for each row. */
   private readonly trials: readonly RowTrial[];
 
@@ -53,7 +53,7 @@ export class PlanCheck {
 }
 
 /** Treats an outage that was cut short as ending there, since it may still meet a long target. */
-function outcomeSoFar({ outcome, isCutShort }: Sample): Outcome {
+function outcomeSoFar({ outcome, isCutShort }: AttemptResult): Outcome {
   if (!isCutShort) return outcome;
   return { ...outcome, cells: outcome.cells.map((cell) => ({ ...cell, needsOperator: false })) };
 }

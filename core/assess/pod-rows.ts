@@ -14,7 +14,7 @@ const GRACE_PERIOD = '30s';
 const GONE_MS = 20_000;
 
 /** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
-export function replacementSteps(
+export function podReplacementSteps(
   { name: host, roles: own }: HostPlan,
   pod: Pod,
   registry: Registry,

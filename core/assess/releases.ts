@@ -3,8 +3,8 @@
 import { compareVersions } from '../machine/release.ts';
 import {
   type Product,
+  releaseDifferencesFor,
   releaseLine,
-  releaseOf,
   runningProducts,
   simulatedVersion,
 } from '../plugin/releases.ts';
@@ -59,12 +59,14 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
   const owner = plugins.find(({ releases }) => releases?.product.name === product.name)!;
   const isSet = (key: string) =>
     model.hosts.every(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
-  const now = releaseOf(plugins, model.software, owner.name).defaults;
+  const now = releaseDifferencesFor(plugins, model.software, owner.name).defaults;
   const found = new Map<string, Candidate>();
   for (const version of product.covered) {
     if (compareVersions(version, product.modelled) < 0) continue;
     const named = { ...model.software, [product.name]: version };
-    for (const [key, value] of Object.entries(releaseOf(plugins, named, owner.name).defaults)) {
+    for (const [key, value] of Object.entries(
+      releaseDifferencesFor(plugins, named, owner.name).defaults,
+    )) {
       const assumedValue = now[key] ?? declaredKey(registry, key)?.default;
       if (found.has(key) || value === assumedValue || isSet(key)) continue;
       const { name, title } = product;

@@ -1,12 +1,18 @@
 /** Runs one single failure until its worst case is known, and combines the runs into a row. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Cell, Outcome, Row } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { explainRow } from './explain.ts';
 import type { Injection, SingleFailure } from './failures.ts';
-import { compareCells, compareOutcomes, hasLoss, lossesOf, worstOf } from './outcome.ts';
-import { fullSample, type Sample, shortSample } from './sample.ts';
+import {
+  compareCells,
+  compareOutcomes,
+  countLosses,
+  hasLoss,
+  mergeWorstOutcomes,
+} from './outcome.ts';
+import { type AttemptResult, runUntilRecovery, runUntilVerdict } from './sample.ts';
 import { type Attempt, faultScenario, repairScenario } from './scenarios.ts';
 
 /** The minimum number of runs per row, even if its outages are short. */
@@ -29,11 +35,11 @@ export function createTrials(failures: readonly SingleFailure[], baseline: Basel
 }
 
 export class RowTrial {
-  private samples: Sample[] = [];
+  private samples: AttemptResult[] = [];
   /** Attempts to run before any new ones. */
   private readonly queued: Attempt[] = [];
   /** The short runs, as they were before {@link waitForRecovery} replaced some. */
-  private shortSamples: readonly Sample[] | undefined;
+  private shortSamples: readonly AttemptResult[] | undefined;
   private deciding: Promise<this> | undefined;
   private sampling: Promise<void> | undefined;
   private finished: Row | undefined;
@@ -50,7 +56,9 @@ export class RowTrial {
 
   /** Before {@link finish}, an outage that has not ended is a lower bound. */
   get row(): Row {
-    return this.finished ?? this.toRow(worstOf(this.samples.map(({ outcome }) => outcome)));
+    return (
+      this.finished ?? this.toRow(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)))
+    );
   }
 
   get isFinished(): boolean {
@@ -58,8 +66,8 @@ export class RowTrial {
   }
 
   /** Returns the run in which the cell at index `at` is worst. */
-  worstSample(at: number): Sample {
-    const cellOf = ({ outcome }: Sample) => outcome.cells[at]!;
+  worstSample(at: number): AttemptResult {
+    const cellOf = ({ outcome }: AttemptResult) => outcome.cells[at]!;
     return this.samples.reduce((worst, sample) =>
       compareCells(cellOf(sample), cellOf(worst)) > 0 ? sample : worst,
     );
@@ -73,8 +81,8 @@ export class RowTrial {
   }
 
   /** @throws Interrupted */
-  async run(attempt: Attempt): Promise<Sample> {
-    const sample = await shortSample(attempt, this.baseline);
+  async run(attempt: Attempt): Promise<AttemptResult> {
+    const sample = await runUntilVerdict(attempt, this.baseline);
     this.samples.push(sample);
     return sample;
   }
@@ -99,7 +107,7 @@ export class RowTrial {
       checked[at]!,
       ...others.map(({ outcome }) => withLossesOf(checked[at]!, outcome)),
     ]);
-    const worst = worstOf(outcomes);
+    const worst = mergeWorstOutcomes(outcomes);
     const cells = worst.cells.map((cell, at) => {
       const outages = outagesOf(this.samplesOf(this.worstSample(at).attempt.injection), at);
       if (outages.length === 0) return cell;
@@ -127,15 +135,15 @@ export class RowTrial {
     return this.samples.every(({ outcome }) => outcome.holds);
   }
 
-  private get worstFirst(): Sample[] {
+  private get worstFirst(): AttemptResult[] {
     return sortWorstFirst(this.samples);
   }
 
-  private samplesOf(injection: Injection): Sample[] {
+  private samplesOf(injection: Injection): AttemptResult[] {
     return this.samples.filter(({ attempt }) => attempt.injection === injection);
   }
 
-  private sampleNumbered(number: number): Sample | undefined {
+  private sampleNumbered(number: number): AttemptResult | undefined {
     return this.samples.find(({ attempt }) => attempt.number === number);
   }
 
@@ -165,7 +173,7 @@ export class RowTrial {
   }
 
   /** Returns how many runs an injection needs: more if another seed or fault time could change a verdict. */
-  private runsNeeded(samples: readonly Sample[]): number {
+  private runsNeeded(samples: readonly AttemptResult[]): number {
     const { limitMs, services } = this.baseline.setting;
     if (this.allPass && samples.some(({ hitKnownBug }) => hitKnownBug)) return RUNS.nearPassing;
     const needed = services.map((_, at) => {
@@ -212,7 +220,7 @@ export class RowTrial {
   /** Repeats truncated runs to their end. One run per service and time-out is enough, since the rest would end alike. */
   private async waitForRecovery(): Promise<void> {
     const seen = new Set<string>();
-    const isNew = (sample: Sample) => {
+    const isNew = (sample: AttemptResult) => {
       const size = seen.size;
       for (const { service, needsOperator, outage } of sample.outcome.cells)
         if (needsOperator) seen.add(`${service} ${outage?.spent.at(-1)?.key}`);
@@ -220,7 +228,9 @@ export class RowTrial {
     };
     const samples = await Promise.all(
       this.samples.map((sample) =>
-        sample.isCutShort && isNew(sample) ? fullSample(sample.attempt, this.baseline) : sample,
+        sample.isCutShort && isNew(sample)
+          ? runUntilRecovery(sample.attempt, this.baseline)
+          : sample,
       ),
     );
     this.samples = samples.map((sample) =>
@@ -229,7 +239,7 @@ export class RowTrial {
   }
 
   /** Saves the worst run of each injection and each service, and one that has a problem. */
-  private saveWorst(): Sample[] {
+  private saveWorst(): AttemptResult[] {
     const { variant, setting } = this.baseline;
     const { worstFirst } = this;
     const worst = new Set([
@@ -248,7 +258,7 @@ export class RowTrial {
   }
 
   /** Repeats the run with a repair if the clients never recovered, so that they can verify their data. */
-  private async withDataChecked(sample: Sample): Promise<Outcome> {
+  private async withDataChecked(sample: AttemptResult): Promise<Outcome> {
     const { variant, setting } = this.baseline;
     const { attempt, leaders, outcome, downAtRepair, isCutShort } = sample;
     if (outcome.cells.every(({ lost }) => lost)) return outcome;
@@ -257,7 +267,7 @@ export class RowTrial {
     const file = variant.save(scenario);
     const { result } = await variant.run(scenario);
     const cells = outcome.cells.map((cell, at) => {
-      const lost = cell.lost ?? lossesOf(setting.services[at]!, result);
+      const lost = cell.lost ?? countLosses(setting.services[at]!, result);
       return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
     });
     const note =
@@ -267,7 +277,7 @@ export class RowTrial {
   }
 }
 
-function sortWorstFirst(samples: readonly Sample[]): Sample[] {
+function sortWorstFirst(samples: readonly AttemptResult[]): AttemptResult[] {
   return samples.toSorted((a, b) => compareOutcomes(b.outcome, a.outcome));
 }
 
@@ -278,14 +288,14 @@ function isClearlyWorse(cell: Cell, other: Cell): boolean {
 }
 
 /** Returns the outages of the service at index `at`, skipping runs that left out its clients. */
-function outagesOf(samples: readonly Sample[], at: number): number[] {
+function outagesOf(samples: readonly AttemptResult[], at: number): number[] {
   return samples.flatMap(({ outcome, wasMeasured }) =>
     wasMeasured[at] ? (outcome.cells[at]!.outageMs ?? []) : [],
   );
 }
 
 /** Discards unfinished outages. An equivalent run that was continued to its end supplies their length. */
-function withoutOpenOutages(sample: Sample): Sample {
+function withoutOpenOutages(sample: AttemptResult): AttemptResult {
   const cells = sample.outcome.cells.map((cell) =>
     cell.needsOperator ? { ...cell, outageMs: undefined, needsOperator: false } : cell,
   );

@@ -1,23 +1,23 @@
 /** Runs one single failure once, with one seed and at one moment. */
 
 import type { ScenarioResult } from '../scenario/result.ts';
-import { violationsOf } from '../trials/facts.ts';
+import { violationsOfKind } from '../trials/facts.ts';
 import type { Evidence } from '../trials/failure-modes.ts';
 import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
-import { evidenceOf } from './evidence.ts';
+import { collectFailureEvidence } from './evidence.ts';
 import type { Injection, Leaders } from './failures.ts';
-import { daemonsDownAt, faultTimeMs, leadersAt, outcomeOf } from './outcome.ts';
+import { daemonsDownAt, faultTimeMs, leadersAt, outcomeFromResult } from './outcome.ts';
 import {
   type Attempt,
+  attemptSeed,
+  configForAttempt,
   faultScenario,
   isTemporary,
   REPAIR_AFTER_MS,
-  seedOf,
-  settingOfAttempt,
 } from './scenarios.ts';
 
-export interface Sample {
+export interface AttemptResult {
   readonly attempt: Attempt;
   /** Undefined if the worst-case timing could not be set up. */
   readonly leaders: Leaders | undefined;
@@ -41,24 +41,31 @@ const VERDICT_SLACK_MS = 75_000;
 const MAX_SKIPPED_SEEDS = 2;
 
 /** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
-export async function shortSample(attempt: Attempt, baseline: Baseline): Promise<Sample> {
+export async function runUntilVerdict(
+  attempt: Attempt,
+  baseline: Baseline,
+): Promise<AttemptResult> {
   const { limitMs, waitMs } = baseline.setting;
   const short = await runSample(attempt, baseline, Math.min(waitMs, limitMs + VERDICT_SLACK_MS));
   // Several slow operations in sequence can outlast the short run even though no client hangs.
   const isUndecided = short.isCutShort && !short.outcome.cells.some((cell) => cell.needsOperator);
-  return isUndecided ? fullSample(short.attempt, baseline) : short;
+  return isUndecided ? runUntilRecovery(short.attempt, baseline) : short;
 }
 
-export function fullSample(attempt: Attempt, baseline: Baseline): Promise<Sample> {
+export function runUntilRecovery(attempt: Attempt, baseline: Baseline): Promise<AttemptResult> {
   return runSample(attempt, baseline, baseline.setting.waitMs);
 }
 
-async function runSample(attempt: Attempt, baseline: Baseline, waitMs: number): Promise<Sample> {
+async function runSample(
+  attempt: Attempt,
+  baseline: Baseline,
+  waitMs: number,
+): Promise<AttemptResult> {
   const { variant, setting } = baseline;
   const { injection } = attempt;
   const notes: string[] = [];
   let leaders: Leaders | undefined =
-    injection.leads.length > 0 ? await baseline.leaders(seedOf(attempt, setting)) : new Map();
+    injection.leads.length > 0 ? await baseline.leaders(attemptSeed(attempt, setting)) : new Map();
   let run = await variant.run(faultScenario(attempt, { ...setting, waitMs }, leaders));
   const { failure } = run.result;
   if (failure?.exit === 1 && faultTimeMs(run.result) === undefined) {
@@ -71,7 +78,7 @@ async function runSample(attempt: Attempt, baseline: Baseline, waitMs: number): 
     run = await variant.run(faultScenario(attempt, { ...setting, waitMs }, leaders));
   }
   const { result, chart } = run;
-  const outcome = outcomeOf(result, settingOfAttempt(attempt, setting));
+  const outcome = outcomeFromResult(result, configForAttempt(attempt, setting));
   const faultMs = faultTimeMs(result);
   const host = injection.hosts[0]!.name;
   const leading = leadersAt(chart, (faultMs ?? 0) - 1);
@@ -94,7 +101,7 @@ async function runSample(attempt: Attempt, baseline: Baseline, waitMs: number): 
     leaders,
     outcome: { ...outcome, cells, notes, down },
     evidence: cells.map((cell, at) =>
-      evidenceOf(cell, setting.services[at]!, result, injection.fault, setting.limitMs),
+      collectFailureEvidence(cell, setting.services[at]!, result, injection.fault, setting.limitMs),
     ),
     wasMeasured: measured.map(Boolean),
     isCutShort: waitMs < setting.waitMs && faultMs !== undefined && hasWaitingClients(result),
@@ -112,7 +119,7 @@ function unaffectedCell(service: string): Cell {
 }
 
 function hasWaitingClients({ failure }: ScenarioResult): boolean {
-  const missed = violationsOf(failure?.violations ?? [], 'measure');
+  const missed = violationsOfKind(failure?.violations ?? [], 'measure');
   return missed.some(({ measure }) => measure.endsWith('.unserved'));
 }
 

@@ -8,21 +8,21 @@ import type { Registry } from '../plugin/registry.ts';
 import { leadingStates } from '../plugin/service.ts';
 import { startCommand } from '../scenario/check/start-roles.ts';
 import type { ClusterModel } from '../scenario/model.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
 import {
   allServedChecks,
+  buildWorkloadEntries,
   clientsRecoverSteps,
   clientsWorkStep,
   nothingLostChecks,
   outageLimitChecks,
   type Service,
-  workloadsOf,
 } from '../trials/services.ts';
-import { type Plain, yamlText } from '../trials/yaml-text.ts';
+import { formatYaml, type Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './assessment.ts';
 import type { Injection, Leaders } from './failures.ts';
 
-export interface TrialSetting {
+export interface TrialConfig {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
   readonly services: readonly Service[];
@@ -65,9 +65,9 @@ const FIRST_MOMENT_MS = 10_000;
 /** Not a multiple of any usual heartbeat, so that each run hits another phase. */
 const MOMENT_STRIDE_MS = 3_700;
 
-export function seedOf(
+export function attemptSeed(
   { number, skipped = 0 }: Omit<Attempt, 'injection'>,
-  { seed }: TrialSetting,
+  { seed }: TrialConfig,
 ): number {
   return seed + number * SEED_STRIDE + skipped * SKIP_STRIDE;
 }
@@ -77,11 +77,11 @@ export function isTemporary({ fault }: Injection): boolean {
 }
 
 /** Only starts the cluster, to find the leaders. */
-export function startupScenario(seed: number, setting: TrialSetting): ScenarioText {
+export function startupScenario(seed: number, setting: TrialConfig): ScenarioText {
   return scenario('the start', { ...setting, seed, services: [] }, { timeline: [{ wait: '1ms' }] });
 }
 
-export function faultFreeScenario(setting: TrialSetting): ScenarioText {
+export function faultFreeScenario(setting: TrialConfig): ScenarioText {
   const timeline = [
     clientsWorkStep(setting.services),
     ...clientsRecoverSteps(setting.services, '5m'),
@@ -92,10 +92,10 @@ export function faultFreeScenario(setting: TrialSetting): ScenarioText {
 /** The fault lasts until the clients have recovered. Without `leaders`, no leadership is moved before it. */
 export function faultScenario(
   attempt: Attempt,
-  rowSetting: TrialSetting,
+  rowSetting: TrialConfig,
   leaders: Leaders | undefined,
 ): ScenarioText {
-  const setting = settingOfAttempt(attempt, rowSetting);
+  const setting = configForAttempt(attempt, rowSetting);
   const { injection } = attempt;
   const { services } = setting;
   const within = durationOf(setting.waitMs);
@@ -117,11 +117,11 @@ export function faultScenario(
 /** The same fault, followed by an operator's repair, so that the clients can check their data. */
 export function repairScenario(
   attempt: Attempt,
-  rowSetting: TrialSetting,
+  rowSetting: TrialConfig,
   leaders: Leaders | undefined,
   ended: readonly Daemon[],
 ): ScenarioText {
-  const setting = settingOfAttempt(attempt, rowSetting);
+  const setting = configForAttempt(attempt, rowSetting);
   const { injection } = attempt;
   const { stage, steps } = untilFault(attempt, setting, leaders);
   const startsMs = Object.values(setting.cluster.restartTimes ?? {}).map(({ maxMs }) => maxMs);
@@ -143,7 +143,7 @@ export function disturbanceScenario(
   fault: Plain,
   forMs: number,
   number: number,
-  setting: TrialSetting,
+  setting: TrialConfig,
 ): ScenarioText {
   const { services } = setting;
   const timeline = [
@@ -161,7 +161,7 @@ export function disturbanceScenario(
 }
 
 /** Returns the setting with only the services and workloads that this attempt runs. */
-export function settingOfAttempt(attempt: Attempt, setting: TrialSetting): TrialSetting {
+export function configForAttempt(attempt: Attempt, setting: TrialConfig): TrialConfig {
   const { injection, number, isWorstCase } = attempt;
   // The first run of a row has all clients, so that each cell is measured.
   if (injection.role !== undefined)
@@ -177,16 +177,16 @@ export function settingOfAttempt(attempt: Attempt, setting: TrialSetting): Trial
 }
 
 /** Leaves out the clients of services that do not depend on this role, since clients dominate the cost of a run. */
-export function withAffectedServices(role: string, setting: TrialSetting): TrialSetting {
+export function withAffectedServices(role: string, setting: TrialConfig): TrialConfig {
   const services = setting.services.filter(({ plugin }) => dependsOn(plugin, role, setting));
   return services.length > 0 ? { ...setting, services } : setting;
 }
 
 /** Whether the role belongs to this plugin, or to one that it requires. */
-export function dependsOn(plugin: PluginDefinition, role: string, setting: TrialSetting): boolean {
+export function dependsOn(plugin: PluginDefinition, role: string, setting: TrialConfig): boolean {
   const required = setting.registry.plugins.filter(({ name }) => plugin.requires?.[name]);
   return (
-    masterRolesOf([plugin]).has(role) ||
+    masterRoleQuorums([plugin]).has(role) ||
     plugin.roles?.[role] !== undefined ||
     required.some((other) => dependsOn(other, role, setting))
   );
@@ -195,7 +195,7 @@ export function dependsOn(plugin: PluginDefinition, role: string, setting: Trial
 /** For a role without clients, checks that another host takes over within the limit. */
 function takeovers(
   { hosts, leads, fault }: Injection,
-  { cluster, registry, services, limitMs }: TrialSetting,
+  { cluster, registry, services, limitMs }: TrialConfig,
 ): object[] {
   return leads.flatMap((role) => {
     const { plugin, definition } = registry.roles.get(role)!;
@@ -213,7 +213,7 @@ function takeovers(
 
 function untilFault(
   { injection, number }: Attempt,
-  setting: TrialSetting,
+  setting: TrialConfig,
   leaders: Leaders | undefined,
 ) {
   const { services, cluster } = setting;
@@ -240,7 +240,7 @@ function untilFault(
 function untilOperation(
   { role, hosts }: Injection,
   number: number,
-  { services }: TrialSetting,
+  { services }: TrialConfig,
   isBusy: boolean,
 ): object[] {
   const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
@@ -255,7 +255,7 @@ function untilOperation(
   return [{ wait, within, 'if possible': true }];
 }
 
-function handOver(role: string, to: HostPlan, leaders: Leaders, setting: TrialSetting) {
+function handOver(role: string, to: HostPlan, leaders: Leaders, setting: TrialConfig) {
   const { cluster, registry } = setting;
   const from = cluster.hosts.find(({ name }) => name === leaders.get(role)?.[0]);
   if (!from || leaders.get(role)?.includes(to.name)) return [];
@@ -275,7 +275,7 @@ function handOver(role: string, to: HostPlan, leaders: Leaders, setting: TrialSe
   ];
 }
 
-function start(role: string, host: readonly string[], { registry }: TrialSetting): object {
+function start(role: string, host: readonly string[], { registry }: TrialConfig): object {
   return { host, run: startCommand(role, registry.roles.get(role)!.definition), exit: 'any' };
 }
 
@@ -290,7 +290,7 @@ interface Parts {
 
 function scenario(
   name: string,
-  setting: TrialSetting,
+  setting: TrialConfig,
   { stage = [], timeline, never = [], attempt = { number: 0 }, hasLimit = true }: Parts,
 ): ScenarioText {
   const { services, client, limitMs } = setting;
@@ -301,14 +301,14 @@ function scenario(
     ...nothingLostChecks(services),
     ...(hasLimit ? outageLimitChecks(services, durationOf(limitMs)) : []),
   ];
-  const text = yamlText('Written by `quorate assess`.', {
+  const text = formatYaml('Written by `quorate assess`.', {
     name,
     ...(stage.length > 0
       ? { cluster: { extends: file, stages }, start: 'handed-over' }
       : { cluster: file }),
-    seed: seedOf(attempt, setting),
+    seed: attemptSeed(attempt, setting),
     ...(never.length > 0 && { never }),
-    ...(services.length > 0 && { workloads: workloadsOf(services, client) }),
+    ...(services.length > 0 && { workloads: buildWorkloadEntries(services, client) }),
     timeline: timeline.filter(
       (step) => (step as { expect?: { length?: number } }).expect?.length !== 0,
     ),

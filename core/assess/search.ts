@@ -1,19 +1,18 @@
 /** Searches for the fewest and mildest changes of keys with which failing rows meet the limit. */
 
 import type { KeyChange } from '../plugin/failure-mode.ts';
-import { groupBy } from '../plugin/group-by.ts';
-import { uniqueBy } from '../plugin/lists.ts';
-import type { KnownMode } from '../trials/failure-modes.ts';
-import { lastPassing, ROUND_VALUES } from '../trials/ladder.ts';
+import { groupBy, uniqueBy } from '../plugin/lists.ts';
+import type { ResolvedFailureMode } from '../trials/failure-modes.ts';
+import { findLastPassingIndex, ROUND_VALUES } from '../trials/ladder.ts';
 import type { Cell, Outcome } from './assessment.ts';
-import { type Baseline, withEdits } from './baseline.ts';
+import { type Baseline, baselineWithEdits } from './baseline.ts';
 import { compareOutcomes, hasLoss } from './outcome.ts';
 import type { RowTrial } from './row-trial.ts';
-import { fullSample, type Sample, shortSample } from './sample.ts';
+import { type AttemptResult, runUntilRecovery, runUntilVerdict } from './sample.ts';
 import type { Attempt } from './scenarios.ts';
 
 /** An outage should take at most this share of the limit. */
-export const TARGET_SHARE = 0.85;
+export const TARGET_SHARE_OF_LIMIT = 0.85;
 /** A change often uncovers the next time-out, which needs another round. */
 const MAX_ROUNDS = 5;
 /** The minimum share by which a change must shorten an outage. Smaller gains may be noise. */
@@ -24,19 +23,19 @@ const MILDER_FACTOR = { belowLimit: 1.03, aboveLimit: 1.1 };
 const CHECK_FACTOR = { belowLimit: 1.06, aboveLimit: 1.15 };
 
 /** One key with a floor, or the keys of a failure mode that only work together. */
-export interface Edit {
-  readonly mode: KnownMode;
+export interface PlannedKeyChange {
+  readonly mode: ResolvedFailureMode;
   readonly keys: readonly KeyChange[];
 }
 
-export type Plan = readonly Edit[];
+export type KeyChangePlan = readonly PlannedKeyChange[];
 
 /** The state of the search for one failing row. Cells are identified by their positions. */
 export class FailingRow {
   /** A failing cell -> its worst run. The search repeats only these runs. */
   attempts: ReadonlyMap<number, Attempt>;
   /** A failure mode -> the cells that match it. */
-  readonly matches = new Map<KnownMode, Set<number>>();
+  readonly matches = new Map<ResolvedFailureMode, Set<number>>();
   /** The cells that a key change may fix: they have no single point of failure and depend on no guess. */
   readonly fixable: readonly number[];
   /** The longest outage that the search accepts for each fixable cell. */
@@ -86,8 +85,8 @@ export class FailingRow {
   }
 }
 
-export class Search {
-  private readonly probes = new Map<string, Promise<Sample>>();
+export class KeyChangeSearch {
+  private readonly probes = new Map<string, Promise<AttemptResult>>();
   private readonly clusters = new Map<string, Promise<Baseline>>();
   private readonly targetMs: number;
   /** Each row's best outcomes from earlier searches. Keeping them ensures that its targets never get stricter. */
@@ -96,19 +95,19 @@ export class Search {
   /** `previous`: the plan that other rows need. The search may add keys to it or lower its values, but keeps them. */
   constructor(
     private readonly baseline: Baseline,
-    private readonly modes: readonly KnownMode[],
+    private readonly modes: readonly ResolvedFailureMode[],
     private readonly rows: readonly FailingRow[],
-    private readonly previous: Plan,
+    private readonly previous: KeyChangePlan,
     private readonly onRound: (changes: number, rows: number) => void,
   ) {
-    this.targetMs = TARGET_SHARE * baseline.setting.limitMs;
+    this.targetMs = TARGET_SHARE_OF_LIMIT * baseline.setting.limitMs;
     this.earlierBest = new Map(rows.map((row) => [row, row.best]));
     for (const row of rows)
       for (const at of row.fixable) this.matchModes(row, at, row.trial.worstSample(at));
   }
 
   /** The changes of all matching modes, at their floors. Also sets the targets of the rows. */
-  async strongest(): Promise<Plan> {
+  async strongest(): Promise<KeyChangePlan> {
     for (let round = 1; ; round++) {
       const plan = this.planOfMatches();
       if (plan.length === 0) return plan;
@@ -126,7 +125,7 @@ export class Search {
   }
 
   /** Drops the changes that are not needed to meet the targets, then raises each value as far as possible. */
-  async mildest(strongest: Plan): Promise<Plan> {
+  async mildest(strongest: KeyChangePlan): Promise<KeyChangePlan> {
     let plan = strongest;
     // Relax keys that shorten the tolerated pause first, since they are the most costly.
     const ordered = strongest
@@ -142,23 +141,23 @@ export class Search {
         plan.map((other) => (other === edit && at >= 0 ? withValue(edit, values[at]!) : other));
       const passes = (at: number) => this.meetsTargets(planWith(at), edit.mode);
       const first = this.previousEdit(edit) ? values.length - 1 : Math.floor(values.length / 2);
-      plan = planWith(await lastPassing(values.length, first, passes));
+      plan = planWith(await findLastPassingIndex(values.length, first, passes));
     }
     return plan;
   }
 
-  private previousEdit({ keys }: Edit): Edit | undefined {
+  private previousEdit({ keys }: PlannedKeyChange): PlannedKeyChange | undefined {
     return this.previous.find((edit) => edit.keys[0]!.key === keys[0]!.key);
   }
 
-  private matchModes(row: FailingRow, at: number, { outcome, evidence }: Sample): void {
+  private matchModes(row: FailingRow, at: number, { outcome, evidence }: AttemptResult): void {
     if (outcome.cells[at]!.holds) return;
     for (const mode of this.modes.filter((mode) => mode.matches(evidence[at]!)))
       row.matches.set(mode, new Set([...(row.matches.get(mode) ?? []), at]));
   }
 
   /** If two modes change the same key, the first one wins. */
-  private planOfMatches(): Plan {
+  private planOfMatches(): KeyChangePlan {
     const modes = this.modes.filter((mode) => this.rows.some(({ matches }) => matches.has(mode)));
     const edits = modes.flatMap((mode) =>
       groupBy(mode.set!, ({ key, floor }) => (floor ? key : '')).map((keys) => ({ mode, keys })),
@@ -168,14 +167,14 @@ export class Search {
   }
 
   /** Runs only the group's first row, and uses the result to update the matches and targets of every row. */
-  private async tryPlan(group: RowGroup, plan: Plan, runsToEnd: boolean): Promise<void> {
+  private async tryPlan(group: RowGroup, plan: KeyChangePlan, runsToEnd: boolean): Promise<void> {
     const [first] = group;
     const samples = await Promise.all(
       [...new Set(first.attempts.values())].map(async (attempt) => {
         const short = await this.probe(plan, attempt, this.targetMs);
         const isOpen = first.fixable.some((at) => short.outcome.cells[at]!.needsOperator);
         return runsToEnd && short.isCutShort && isOpen
-          ? this.probe(plan, attempt, this.targetMs, fullSample)
+          ? this.probe(plan, attempt, this.targetMs, runUntilRecovery)
           : short;
       }),
     );
@@ -198,7 +197,7 @@ export class Search {
   }
 
   /** Reruns the rows that the changed mode affects, smallest margin first, and stops at the first miss. */
-  private async meetsTargets(plan: Plan, changed: KnownMode): Promise<boolean> {
+  private async meetsTargets(plan: KeyChangePlan, changed: ResolvedFailureMode): Promise<boolean> {
     const affected = this.rows.filter((row) => row.attemptsFor(changed.set!).length > 0);
     const rows = groupSimilar(affected).map(([first]) => first);
     for (const row of rows.toSorted((a, b) => marginMs(a) - marginMs(b))) {
@@ -214,7 +213,7 @@ export class Search {
   }
 
   /** Returns round values between the floor and the current value. Skips time-outs as long as the target. */
-  private milderValues(edit: Edit): number[] {
+  private milderValues(edit: PlannedKeyChange): number[] {
     const [first] = edit.keys;
     if (!first?.floor) return [];
     const { present, unit } = first.floor;
@@ -228,13 +227,25 @@ export class Search {
   }
 
   /** One run with a plan. Results are cached. */
-  private probe(plan: Plan, attempt: Attempt, limitMs: number, run = shortSample): Promise<Sample> {
-    const edits = editsOf(plan);
+  private probe(
+    plan: KeyChangePlan,
+    attempt: Attempt,
+    limitMs: number,
+    run = runUntilVerdict,
+  ): Promise<AttemptResult> {
+    const edits = keyChangesOfPlan(plan);
     const planId = JSON.stringify(edits);
-    const cluster = this.clusters.get(planId) ?? withEdits(this.baseline, edits);
+    const cluster = this.clusters.get(planId) ?? baselineWithEdits(this.baseline, edits);
     this.clusters.set(planId, cluster);
     const { injection, number, isWorstCase } = attempt;
-    const id = [planId, injection.name, number, isWorstCase, limitMs, run === shortSample].join();
+    const id = [
+      planId,
+      injection.name,
+      number,
+      isWorstCase,
+      limitMs,
+      run === runUntilVerdict,
+    ].join();
     const sample =
       this.probes.get(id) ??
       cluster.then((changed) =>
@@ -258,7 +269,7 @@ function groupSimilar(rows: readonly FailingRow[]): RowGroup[] {
   return groupBy(sorted, signatureOf) as [FailingRow, ...FailingRow[]][];
 }
 
-export function editsOf(plan: Plan): KeyChange[] {
+export function keyChangesOfPlan(plan: KeyChangePlan): KeyChange[] {
   return plan.flatMap(({ keys }) => keys.map(({ file, key, value }) => ({ file, key, value })));
 }
 
@@ -275,10 +286,10 @@ function marginMs({ targetsMs, best }: FailingRow): number {
   return Math.min(Number.MAX_SAFE_INTEGER, ...margins);
 }
 
-function affectsPauses({ keys }: Edit): boolean {
+function affectsPauses({ keys }: PlannedKeyChange): boolean {
   return keys.some(({ floor }) => floor?.pauses?.length);
 }
 
-function withValue({ mode, keys }: Edit, value: number): Edit {
+function withValue({ mode, keys }: PlannedKeyChange, value: number): PlannedKeyChange {
   return { mode, keys: keys.map((key) => ({ ...key, value: String(value) })) };
 }

@@ -2,16 +2,16 @@
 
 import type { RunOutput } from '../pool/run-pool.ts';
 import type { Band } from '../scenario/chart.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
-import { lastPassing, ROUND_VALUES } from '../trials/ladder.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
+import { findLastPassingIndex, ROUND_VALUES } from '../trials/ladder.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Margin, Tolerance } from './assessment.ts';
 import type { Baseline } from './baseline.ts';
-import { daemonsDownAt, faultTimeMs, hasLoss, lossesOf } from './outcome.ts';
+import { countLosses, daemonsDownAt, faultTimeMs, hasLoss } from './outcome.ts';
 import {
+  attemptSeed,
   disturbanceScenario,
-  seedOf,
-  type TrialSetting,
+  type TrialConfig,
   withAffectedServices,
 } from './scenarios.ts';
 
@@ -39,7 +39,7 @@ interface Scale {
  * @param timeoutsMs the time-outs that probably determine the result
  * @throws Interrupted
  */
-export function pauseTolerance(
+export function measurePauseTolerance(
   role: string,
   baseline: Baseline,
   timeoutsMs: readonly number[] = [],
@@ -53,9 +53,9 @@ export function pauseTolerance(
 }
 
 /** The margins of each master and worker role. @throws Interrupted */
-export async function marginsOf(baseline: Baseline): Promise<Margin[]> {
+export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
   const { registry, cluster, services } = baseline.setting;
-  const masters = masterRolesOf(registry.plugins);
+  const masters = masterRoleQuorums(registry.plugins);
   const workers = services.flatMap(({ plugin }) => plugin.service?.workers ?? []);
   const roles = [...masters.keys(), ...workers].filter((role) =>
     cluster.hosts.some((host) => host.roles.includes(role)),
@@ -82,7 +82,7 @@ export async function marginsOf(baseline: Baseline): Promise<Margin[]> {
   const margins = roles.map(async (role) => {
     const isMaster = masters.has(role);
     const [pause, fsync, packetLoss] = await Promise.all([
-      pauseTolerance(role, baseline),
+      measurePauseTolerance(role, baseline),
       isMaster && fsyncMs > 0 && tolerance(role, baseline, slowDisk, role),
       isMaster && cluster.hosts.length > 1 && tolerance(role, baseline, lossyLink, role),
     ]);
@@ -104,7 +104,7 @@ async function tolerance(
   const hosts = setting.cluster.hosts.filter(({ roles }) => roles.includes(role));
   let wasInjected = false;
   const survives = async (at: number, number: number) => {
-    const leaders = await baseline.leaders(seedOf({ number }, setting));
+    const leaders = await baseline.leaders(attemptSeed({ number }, setting));
     const leader = leaders.get(role)?.[0];
     // The last run targets a follower, since a slow disk that a leader survives may get a follower dropped.
     const follower = hosts.find(({ name }) => name !== leader)?.name;
@@ -115,7 +115,7 @@ async function tolerance(
     return isUnharmed(run, role, setting, only);
   };
   const first = values.findLastIndex((value) => value < guess);
-  let at = await lastPassing(values.length, first, (index) => survives(index, 0));
+  let at = await findLastPassingIndex(values.length, first, (index) => survives(index, 0));
   for (let number = 1; number < MOMENTS; number++)
     while (at >= 0 && !(await survives(at, number))) at--;
   if (!wasInjected) return undefined;
@@ -123,15 +123,15 @@ async function tolerance(
 }
 
 /** A disturbed worker only matters to the clients of its own service. */
-function settingFor(role: string, setting: TrialSetting): TrialSetting {
+function settingFor(role: string, setting: TrialConfig): TrialConfig {
   const { registry, services } = setting;
   const own = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));
-  const isWorker = own.length > 0 && !masterRolesOf(registry.plugins).has(role);
+  const isWorker = own.length > 0 && !masterRoleQuorums(registry.plugins).has(role);
   return isWorker ? { ...setting, services: own } : withAffectedServices(role, setting);
 }
 
 /** No failover, no abort and no lost work. */
-function isUnharmed(run: RunOutput, role: string, setting: TrialSetting, only?: string): boolean {
+function isUnharmed(run: RunOutput, role: string, setting: TrialConfig, only?: string): boolean {
   const { result, chart } = run;
   const faultMs = faultTimeMs(result);
   if (faultMs === undefined || !chart) return false;
@@ -147,7 +147,7 @@ function isUnharmed(run: RunOutput, role: string, setting: TrialSetting, only?: 
     return plugin.service?.workers?.includes(role) && Boolean(failed?.value || unknown?.value);
   });
   const losesData = setting.services.some((service) =>
-    hasLoss({ lost: lossesOf(service, result) }),
+    hasLoss({ lost: countLosses(service, result) }),
   );
   return result.passed && !failsWork && !losesData;
 }

@@ -24,7 +24,7 @@ export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
 }
 
 /** Formats the warnings that matter on a real cluster. Leaves out any that the cluster `earlier` has too. */
-export function otherWarnings(draft: ClusterDraft, earlier?: ClusterDraft): string[] {
+export function formatImportantWarnings(draft: ClusterDraft, earlier?: ClusterDraft): string[] {
   const known = earlier && placesByWarning(earlier);
   return [...placesByWarning(draft)].flatMap(([text, [first, ...others]]) => {
     const also = others.length > 0 ? ` (also ${others.join(', ')})` : '';
@@ -70,7 +70,7 @@ export function configuredValue(
 }
 
 /** Lists the keys that these log lines mention by name or by value, followed by the plugin's warnings. */
-export function keysNamedIn(
+export function findKeysInLog(
   log: readonly string[],
   plugin: PluginDefinition | undefined,
   { original, secrets }: ClusterDraft,

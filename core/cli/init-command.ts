@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ANY_HOST, anyHostScenario } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
-import { CLUSTER_FILE, hostTable, importCluster } from '../import/index.ts';
+import { CLUSTER_FILE, formatHostTable, importCluster } from '../import/index.ts';
 import { formatList } from '../plugin/problem.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/registry.ts';
 import { secretNamesIn } from '../reduce/secrets.ts';
@@ -63,7 +63,7 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
   const next = isInstalled ? [run] : ['npm install', run];
   if (imported) {
-    const table = hostTable(imported).map((line) => `        ${line}`);
+    const table = formatHostTable(imported).map((line) => `        ${line}`);
     lines.push('', `  read  ${imported.source}`, '', ...table, '');
     for (const note of [...imported.assumptions, ...secretNotes(imported.files)])
       lines.push(`${page.style.yellow(' note ')}  ${note}`);

@@ -2,7 +2,7 @@
 
 import { fstatSync, writeFileSync } from 'node:fs';
 import type { Writable } from 'node:stream';
-import { fileReason } from '../errors/file-reason.ts';
+import { describeFileError } from '../errors/file-reason.ts';
 
 /**
  * Prevents errors of a standard stream from ending the process.
@@ -20,7 +20,7 @@ export function tolerateWriteErrors(
     // A closed pipe, as in `quorate run … | head`, needs no warning.
     isMissing = error.code !== 'EPIPE';
     if (isMissing)
-      process.stderr.write(`warning: ${name} cannot be written: ${fileReason(error)}\n`);
+      process.stderr.write(`warning: ${name} cannot be written: ${describeFileError(error)}\n`);
   };
   stream.on('error', onError);
   if (fstatSync(stream.fd).isFile()) {

@@ -10,7 +10,7 @@ export interface PlainError {
 }
 
 /** Converts an error to plain data. Anything but a `QuorateError` becomes an internal error. */
-export function plainError(error: unknown): PlainError {
+export function toPlainError(error: unknown): PlainError {
   if (error instanceof QuorateError) {
     const { code, parameters, detail } = error;
     return { code, parameters, detail };

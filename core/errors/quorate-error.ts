@@ -23,7 +23,7 @@ export class QuorateError extends TranslatableError {
     /** A JavaScript stack or other detail, shown beside the message and never hashed. */
     detail?: Text,
   ) {
-    const { message, hint } = errorTexts(code, ERRORS[code], facts);
+    const { message, hint } = renderErrorEntry(code, ERRORS[code], facts);
     super(message, { hint });
     const { messages: _, ...parameters } = render(facts);
     this.parameters = parameters;
@@ -66,7 +66,7 @@ export function allErrors(error: QuorateError): readonly QuorateError[] {
 }
 
 /** Renders the message and hint of an entry in the error or warning table. */
-export function errorTexts(code: string, entry: ErrorEntry, facts: Facts) {
+export function renderErrorEntry(code: string, entry: ErrorEntry, facts: Facts) {
   return {
     message: createMessage(code, facts, fillPlaceholders(entry.message, facts)),
     hint: createMessage(`${code}/hint`, facts, fillPlaceholders(entry.hint, facts)),

@@ -20,7 +20,7 @@ import { cachedDataVersionTag } from 'node:v8';
 import type { Script } from 'node:vm';
 import { threadId } from 'node:worker_threads';
 import { crc32 } from 'node:zlib';
-import { readWrapped } from './read-between.ts';
+import { readWithPrefixAndSuffix } from './read-between.ts';
 
 /** After the bytecode: the checksum, and one byte for the state. */
 const TRAILER_BYTES = 5;
@@ -55,7 +55,7 @@ export class BytecodeCache {
   /** Calls `compile` with the script's cached bytecode, or with undefined if none matches this exact source. */
   use(name: string, source: Buffer, compile: (bytecode: Buffer | undefined) => Script): Script {
     const sourceSum = crc32(source);
-    const bytes = readWrapped(join(this.folder, name));
+    const bytes = readWithPrefixAndSuffix(join(this.folder, name));
     const bytecode = bytes && checked(bytes, sourceSum);
     const isComplete = bytes?.at(-1) === STATE_COMPLETE;
     const script = compile(bytecode);

@@ -10,8 +10,8 @@ import { useHostLocale } from './host-locale.ts';
 import {
   type ActiveMachine,
   type Callable,
-  functionsOf,
   isSimulated,
+  listFunctionNames,
   setActiveMachineGetter,
   type TrapRule,
   throwForbiddenCall,
@@ -50,8 +50,8 @@ export function forbidCalls(active: ActiveMachine): void {
   trap(performance, ['now'], 'performance.', MONOTONIC);
   trap(process, ['hrtime', 'uptime'], 'process.', MONOTONIC);
   trap(process, ['exit', 'kill', 'abort'], 'process.', EXIT);
-  trap(nodeCrypto, functionsOf(nodeCrypto, /^random/), 'crypto.', RANDOM);
-  trap(nodeFs, functionsOf(nodeFs), 'fs.', DISK);
+  trap(nodeCrypto, listFunctionNames(nodeCrypto, /^random/), 'crypto.', RANDOM);
+  trap(nodeFs, listFunctionNames(nodeFs), 'fs.', DISK);
   trapDate();
   syncBuiltinESMExports();
 }
@@ -87,7 +87,7 @@ function trapDate(): void {
 /** Traps functions of a built-in module; by default all of them. */
 function trapModule(id: string, rule: TrapRule, names?: readonly string[]): void {
   const module = process.getBuiltinModule(id)!;
-  trap(module, names ?? functionsOf(module), `${id}.`, rule);
+  trap(module, names ?? listFunctionNames(module), `${id}.`, rule);
 }
 
 function trapTime(): void {
@@ -119,7 +119,7 @@ function trapTime(): void {
 }
 
 function trapRandomness(): void {
-  const keys = functionsOf(nodeCrypto, /^(generate|create(DiffieHellman|ECDH)|getDiffie)/);
+  const keys = listFunctionNames(nodeCrypto, /^(generate|create(DiffieHellman|ECDH)|getDiffie)/);
   const others = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt'];
   trap(nodeCrypto, [...keys, ...others], 'crypto.', RANDOM);
   trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', RANDOM);
@@ -150,7 +150,7 @@ function trapIo(): void {
 
 function trapMachine(): void {
   trapModule('os', MACHINE);
-  trapModule('v8', MACHINE, functionsOf(process.getBuiltinModule('v8'), /Heap/));
+  trapModule('v8', MACHINE, listFunctionNames(process.getBuiltinModule('v8'), /Heap/));
   const use = ['cpuUsage', 'memoryUsage', 'resourceUsage', 'getActiveResourcesInfo'];
   trap(process, [...use, 'availableMemory', 'constrainedMemory'], 'process.', MACHINE);
   const ids = ['getuid', 'geteuid', 'getgid', 'getegid', 'getgroups'];

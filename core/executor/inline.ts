@@ -5,7 +5,7 @@ import type { Executor, WindowRequest, WindowResult } from '../kernel/executor.t
 import type { Message } from '../kernel/message.ts';
 import type { HostProbe } from '../machine/control.ts';
 import type { Machine } from '../machine/machine.ts';
-import { windowResultOf } from './outside-executor.ts';
+import { takeWindowResult } from './outside-executor.ts';
 
 export class InlineExecutor implements Executor {
   private readonly byLane: ReadonlyMap<number, Machine>;
@@ -15,7 +15,7 @@ export class InlineExecutor implements Executor {
   }
 
   async start(): Promise<readonly WindowResult[]> {
-    return this.machines.map((machine) => windowResultOf(machine.lane));
+    return this.machines.map((machine) => takeWindowResult(machine.lane));
   }
 
   window(
@@ -26,7 +26,7 @@ export class InlineExecutor implements Executor {
       const machine = this.take(requests[at]!);
       const running = machine.lane.run(requests[at]!.end);
       if (running) return this.windowAsync(requests, at, running, results);
-      results.push(windowResultOf(machine.lane));
+      results.push(takeWindowResult(machine.lane));
     }
     return results;
   }
@@ -35,7 +35,7 @@ export class InlineExecutor implements Executor {
     const machine = this.byLane.get(lane)!;
     for (const message of inbox) machine.lane.deliver(message);
     await machine.lane.step();
-    return windowResultOf(machine.lane);
+    return takeWindowResult(machine.lane);
   }
 
   inspect(lane: number, question: PlainValue): PlainValue {
@@ -60,12 +60,12 @@ export class InlineExecutor implements Executor {
     results: WindowResult[],
   ): Promise<readonly WindowResult[]> {
     await running;
-    results.push(windowResultOf(this.byLane.get(requests[from]!.lane)!.lane));
+    results.push(takeWindowResult(this.byLane.get(requests[from]!.lane)!.lane));
     for (let at = from + 1; at < requests.length; at++) {
       const machine = this.take(requests[at]!);
       const more = machine.lane.run(requests[at]!.end);
       if (more) await more;
-      results.push(windowResultOf(machine.lane));
+      results.push(takeWindowResult(machine.lane));
     }
     return results;
   }

@@ -16,7 +16,7 @@ export class OutsideExecutor implements Executor {
   }
 
   async start(): Promise<readonly WindowResult[]> {
-    return [...(await this.hosts.start()), ...[...this.lanes.values()].map(windowResultOf)];
+    return [...(await this.hosts.start()), ...[...this.lanes.values()].map(takeWindowResult)];
   }
 
   window(
@@ -37,7 +37,7 @@ export class OutsideExecutor implements Executor {
     if (!lane) return this.hosts.step!(index, inbox);
     for (const message of inbox) lane.deliver(message);
     lane.step();
-    return windowResultOf(lane);
+    return takeWindowResult(lane);
   }
 
   stop(): Promise<void> {
@@ -48,12 +48,12 @@ export class OutsideExecutor implements Executor {
     const lane = this.lanes.get(index)!;
     for (const message of inbox) lane.deliver(message);
     lane.run(end);
-    return windowResultOf(lane);
+    return takeWindowResult(lane);
   }
 }
 
 /** Collects a lane's output after a window. */
-export function windowResultOf(lane: Lane): WindowResult {
+export function takeWindowResult(lane: Lane): WindowResult {
   return {
     lane: lane.index,
     next: lane.next,

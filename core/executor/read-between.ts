@@ -9,7 +9,7 @@ let reusedBuffer: WeakRef<Buffer> | undefined;
  * Returns a file's bytes with an ASCII prefix and suffix, or undefined if it cannot be read. The buffer
  * is valid until the next call.
  */
-export function readWrapped(file: string, head = '', tail = ''): Buffer | undefined {
+export function readWithPrefixAndSuffix(file: string, head = '', tail = ''): Buffer | undefined {
   let descriptor: number;
   try {
     descriptor = openSync(file, 'r');

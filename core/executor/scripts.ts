@@ -12,7 +12,7 @@ import { isMainThread } from 'node:worker_threads';
 import { crc32 } from 'node:zlib';
 import { BytecodeCache } from './bytecode.ts';
 import { onSaveBytecode } from './compiled.ts';
-import { readWrapped } from './read-between.ts';
+import { readWithPrefixAndSuffix } from './read-between.ts';
 import { v8FlagsFor } from './short-runs.ts';
 
 /** Module path -> bundled script, for modules that are imported by URL. Injected by the build. */
@@ -44,7 +44,11 @@ export function load(name: string): Exports {
   // Node finds source maps only for what it loads itself.
   if (process.sourceMapsEnabled) return outside(filename) as Exports;
   // The build emits only ASCII, so decoding as Latin-1 is safe.
-  const source = readWrapped(filename, '(function (exports, require, __filename) {', '\n})');
+  const source = readWithPrefixAndSuffix(
+    filename,
+    '(function (exports, require, __filename) {',
+    '\n})',
+  );
   if (!source) throw new Error(`${filename} is missing: install quorate again`);
   const text = source.toString('latin1');
   const compile = (cachedData?: Buffer) =>

@@ -35,7 +35,7 @@ export function isSimulated(): boolean {
 }
 
 /** Runs `work` of a simulated process with all traps off. */
-export function untrapped<T>(work: () => T): T {
+export function withoutTraps<T>(work: () => T): T {
   return during('anything', work);
 }
 
@@ -63,7 +63,7 @@ export function trap(
 ): void {
   for (const name of names) {
     wrapFunction(holder, name, (real) => {
-      trap(real, functionsOf(real), `${prefix}${name}.`, rule);
+      trap(real, listFunctionNames(real), `${prefix}${name}.`, rule);
       const api = `${prefix}${name}()`;
       const apply = (_: unknown, self: unknown, parameters: unknown[]): unknown => {
         throwForbiddenCall(api, rule, apply);
@@ -89,7 +89,7 @@ export function wrapFunction(holder: object, name: string, by: (real: Callable) 
 }
 
 /** The functions of a module; by default all but its classes. */
-export function functionsOf(holder: object, named = /^[a-z]/): string[] {
+export function listFunctionNames(holder: object, named = /^[a-z]/): string[] {
   return Object.keys(holder).filter(
     (name) => named.test(name) && typeof (holder as Holder)[name] === 'function',
   );
@@ -118,11 +118,11 @@ function isCalledByUser(called: (...all: never[]) => unknown): boolean {
   const { prepareStackTrace } = Error;
   Reflect.set(Error, 'prepareStackTrace', undefined);
   Error.captureStackTrace(found, called);
-  const frames = untrapped(() => String(found.stack)).split('\n');
+  const frames = withoutTraps(() => String(found.stack)).split('\n');
   Error.prepareStackTrace = prepareStackTrace;
   // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.
   const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
   const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';
-  const build = untrapped(() => fileURLToPath(compiledModule('')));
+  const build = withoutTraps(() => fileURLToPath(compiledModule('')));
   return !/[ (]node:|node_modules/.test(caller) && !caller.includes(build);
 }

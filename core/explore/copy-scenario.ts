@@ -7,14 +7,14 @@ import type { SourceNode } from '../plugin/source.ts';
 import type { StepSources } from '../scenario/check/scope-context.ts';
 import type { Step } from '../scenario/model.ts';
 import { toPlainData } from '../trials/yaml-text.ts';
-import type { Action, Plain } from './storm/storm.ts';
+import type { Plain, StormAction } from './storm/storm.ts';
 
 /** The key paths in a scenario whose one-line values are file paths. */
 const PATH =
   /^cluster( extends)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ script$| use$/;
 
 /** Returns `path` as it should be written in a file in `folder`. */
-export function pathFrom(folder: string, path: string): string {
+export function portablePath(folder: string, path: string): string {
   const relativePath = toPosixPath(relative(folder, path));
   const [, top] = toPosixPath(resolve(path)).split('/');
   // A relative path through the root is no shorter, and breaks when the file is moved.
@@ -25,14 +25,14 @@ export function pathFrom(folder: string, path: string): string {
 }
 
 /** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `folder`. */
-export function toPlain(folder: string, node: SourceNode, section: string): unknown {
+export function copyScenarioSection(folder: string, node: SourceNode, section: string): unknown {
   return toPlainData(node, ({ text, block, at }, keys) => {
     const place = [section, ...keys].join(' ');
     const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
     const isPath =
       PATH.test(place) || isModelFile || (place === 'cluster plugins' && text.startsWith('.'));
     if (!isPath || text.includes('\n')) return text;
-    return block ? `${text}\n` : pathFrom(folder, resolve(dirname(at.file), text));
+    return block ? `${text}\n` : portablePath(folder, resolve(dirname(at.file), text));
   });
 }
 
@@ -40,19 +40,19 @@ export function toPlain(folder: string, node: SourceNode, section: string): unkn
  * Converts a timeline to one action per step. Loops and files are unrolled, and `choose` is decided, so that
  * the shrinker can remove a step without changing what the others do.
  */
-export function actionsOf(
+export function timelineToActions(
   steps: readonly Step[],
   { written, folder }: { readonly written: StepSources; readonly folder: string },
   random: RandomStream | undefined,
-): Action[] {
+): StormAction[] {
   return steps.flatMap((step) => {
     if (step.skip !== undefined) return [];
     if (random && step.verb === 'steps' && isPlainGroup(step)) {
       const chosen = random.shuffle(step.steps).slice(0, step.choose);
       const inner = step.steps.filter((candidate) => chosen.includes(candidate));
-      return actionsOf(inner, { written, folder }, random);
+      return timelineToActions(inner, { written, folder }, random);
     }
-    const plain = toPlain(folder, written.get(step)!, 'timeline') as Plain;
+    const plain = copyScenarioSection(folder, written.get(step)!, 'timeline') as Plain;
     return { step: plain, isOwn: true, kind: step.verb === 'fault' ? step.fault : undefined };
   });
 }

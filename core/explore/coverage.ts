@@ -3,12 +3,12 @@
 import { ENDED_STATE, type RunCoverage, STARTING_STATE } from '../scenario/run/coverage.ts';
 import type { Counts, Coverage } from './exploration.ts';
 import type { Storm } from './storm/storm.ts';
-import type { TestSubject } from './subject.ts';
+import type { ScenarioUnderTest } from './subject.ts';
 
 type Tree = { readonly [key: string]: number | Tree };
 
 /** Returns a coverage with every declared item at 0. */
-export function emptyCoverage({ cluster, registry, generator }: TestSubject): Coverage {
+export function emptyCoverage({ cluster, registry, generator }: ScenarioUnderTest): Coverage {
   const zeros = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 0]));
   const roles = [...registry.roles].filter(([role]) =>
@@ -32,7 +32,7 @@ export function emptyCoverage({ cluster, registry, generator }: TestSubject): Co
   };
 }
 
-export function coverageOf({ actions }: Storm, reach: RunCoverage): Coverage {
+export function stormCoverage({ actions }: Storm, reach: RunCoverage): Coverage {
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
   const byRole = (rows: readonly (readonly string[])[]) => {

@@ -4,7 +4,7 @@ import type { ConfEdit } from '../import/index.ts';
 import type { Shard } from '../report/reporter.ts';
 import type { ShownOperation } from '../scenario/result.ts';
 
-export const SCHEMA = 'quorate-exploration/1';
+export const EXPLORATION_SCHEMA = 'quorate-exploration/1';
 
 export interface Exploration {
   /** The file that was explored. */

@@ -10,15 +10,15 @@ import type { Shard } from '../report/reporter.ts';
 import type { LoadedScenario } from '../scenario/scenario-loader.ts';
 import { RECOVERY_DURING_FAULT_STEP } from '../trials/facts.ts';
 import type { TrialRunner } from '../trials/runner.ts';
-import { addCoverage, coverageOf, emptyCoverage, untestedReason } from './coverage.ts';
+import { addCoverage, emptyCoverage, stormCoverage, untestedReason } from './coverage.ts';
 import type { Coverage, Exploration, Finding } from './exploration.ts';
-import { confLayerOf, type Diagnosis, diagnose } from './finding/causes.ts';
-import { Findings, type FindingsListener } from './finding/findings.ts';
-import { openSubject } from './open-subject.ts';
+import { type Diagnosis, diagnose, fixAsConfLayer } from './finding/causes.ts';
+import { FindingCollector, type FindingsListener } from './finding/findings.ts';
+import { prepareScenarioUnderTest } from './open-subject.ts';
 import type { Storm } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
-import type { TestSubject } from './subject.ts';
-import { type Trial, Trials } from './trial.ts';
+import type { ScenarioUnderTest } from './subject.ts';
+import { StormRunner, type Trial } from './trial.ts';
 
 export interface ExploreOptions {
   /** The total number of storms across all shards. */
@@ -67,15 +67,15 @@ export async function explore(
   options: ExploreOptions,
   listener: ExploreListener,
 ): Promise<ExploreResult> {
-  const subjects: TestSubject[] = [];
+  const subjects: ScenarioUnderTest[] = [];
   for (const [index, scenario] of scenarios.entries())
-    subjects.push(await openSubject(scenario, index, runner, options.vary));
-  return new Explorer(new Trials(runner, subjects), options, listener).run();
+    subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
+  return new Explorer(new StormRunner(runner, subjects), options, listener).run();
 }
 
 class Explorer {
   private readonly guides: readonly StormGenerator[];
-  private readonly findings: Findings;
+  private readonly findings: FindingCollector;
   private readonly notes: Set<string>;
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
@@ -87,13 +87,13 @@ class Explorer {
   private failed = 0;
 
   constructor(
-    private readonly trials: Trials,
+    private readonly trials: StormRunner,
     private readonly options: ExploreOptions,
     private readonly listener: ExploreListener,
   ) {
     const { subjects } = trials;
     this.guides = subjects.map((subject) => new StormGenerator(subject));
-    this.findings = new Findings(trials, listener);
+    this.findings = new FindingCollector(trials, listener);
     this.notes = new Set(subjects.flatMap(({ notes }) => notes));
     this.coverage = subjects.map(emptyCoverage).reduce(addCoverage);
   }
@@ -163,7 +163,7 @@ class Explorer {
     const guide = this.guides[storm.subject]!;
     if (number > 0) this.storms++;
     if (!result.passed) this.failed++;
-    if (reach) this.coverage = addCoverage(this.coverage, coverageOf(storm, reach));
+    if (reach) this.coverage = addCoverage(this.coverage, stormCoverage(storm, reach));
     if (reach && result.passed && number > 0) guide.learn(storm, reach);
     for (const caveat of result.caveats ?? []) {
       if (this.caveats.has(caveat.name)) continue;
@@ -173,7 +173,7 @@ class Explorer {
     for (const diagnosis of diagnoses) {
       const group = await this.findings.add(diagnosis, number);
       // An accepted cause gets no fix: the user has decided to run the cluster as it is.
-      if (group?.cause?.set && group.finding.isCured) guide.addFix(confLayerOf(group.cause));
+      if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
       const { lasting } = diagnosis.trial.storm;
       if (lasting && diagnosis.trial.symptom!.detail === RECOVERY_DURING_FAULT_STEP)
         guide.avoid(lasting);

@@ -11,15 +11,15 @@ import type { ScenarioResult } from '../scenario/result.ts';
 import type { RunCoverage } from '../scenario/run/coverage.ts';
 import type { LoadedScenario } from '../scenario/scenario-loader.ts';
 import { CLIENTS_WORK_STEP } from '../trials/facts.ts';
-import { failureModesOf } from '../trials/failure-modes.ts';
+import { listFailureModes } from '../trials/failure-modes.ts';
 import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
-import { harmMeasures, servicesOf } from '../trials/services.ts';
-import { actionsOf, toPlain } from './copy-scenario.ts';
+import { listServices, measuresThatMustBeZero } from '../trials/services.ts';
+import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
 import { FaultGenerator } from './storm/fault-generator.ts';
-import { scenarioOf } from './storm/scenario.ts';
-import type { Action, Plain, Storm } from './storm/storm.ts';
-import { survivableFaults, targetsOf } from './storm/targets.ts';
-import type { TestSubject } from './subject.ts';
+import { stormToScenario } from './storm/scenario.ts';
+import type { Plain, Storm, StormAction } from './storm/storm.ts';
+import { findFaultTargets, survivableFaults } from './storm/targets.ts';
+import type { ScenarioUnderTest } from './subject.ts';
 
 const COPIED_KEYS = ['start', 'let', 'always', 'never', 'without'];
 const MAX_SEED = 999_999;
@@ -27,16 +27,16 @@ const MAX_SEED = 999_999;
 const MAX_EVENTS = 2_000_000;
 
 /** Runs the scenario once without a storm, to find the checks that pass. `index`: its position in the file's matrix. */
-export async function openSubject(
+export async function prepareScenarioUnderTest(
   loaded: LoadedScenario,
   index: number,
   runner: TrialRunner,
   vary: boolean,
-): Promise<TestSubject> {
+): Promise<ScenarioUnderTest> {
   const runWithoutStorm = async (addsWorkloads: boolean) => {
     const subject = await buildSubject(loaded, index, runner, { vary, addsWorkloads });
     const storm = { ...subject.baseStorm(new RandomStream(0, 'calm')), seed: subject.seed };
-    const { timeline, ...script } = scenarioOf(storm, subject);
+    const { timeline, ...script } = stormToScenario(storm, subject);
     const steps = [...timeline.slice(0, storm.actions.length), { wait: '10s' }];
     const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };
     const { result, reach } = await runner.run(
@@ -56,13 +56,13 @@ export async function openSubject(
 
 /** Drops the checks that fail without a fault, since they would fail in every storm. */
 function withPassingChecks(
-  { subject, result }: { readonly subject: TestSubject; readonly result: ScenarioResult },
+  { subject, result }: { readonly subject: ScenarioUnderTest; readonly result: ScenarioResult },
   ...notes: string[]
-): TestSubject {
+): ScenarioUnderTest {
   const { registry } = subject;
   const harms = result.workloads.flatMap(({ name, workload, measures }) => {
     const ownMeasures = registry.workloads.get(workload)!.definition.measures;
-    const all = harmMeasures(ownMeasures);
+    const all = measuresThatMustBeZero(ownMeasures);
     if (result.passed && !measures.lost)
       notes.push(`The workload \`${name}\` does not verify its results, so losses are not seen.`);
     return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
@@ -102,13 +102,13 @@ async function buildSubject(
   index: number,
   runner: TrialRunner,
   { vary, addsWorkloads, reach }: BuildOptions,
-): Promise<TestSubject> {
+): Promise<ScenarioUnderTest> {
   const { folder } = runner;
   const { registry } = own;
   const nemesis = model.nemesis ?? DEFAULT_NEMESIS;
   const plain = (key: string) => {
     const node = entryOf(root, key)?.value;
-    return node && toPlain(folder, node, key);
+    return node && copyScenarioSection(folder, node, key);
   };
   const usual = addsWorkloads ? defaultWorkloads(own) : {};
   const client = clientOf(own.model, Object.keys(usual).length > 0);
@@ -127,14 +127,14 @@ async function buildSubject(
   const plugins = registry.plugins.flatMap(({ name, storms }) =>
     storms ? { name, ...storms } : [],
   );
-  const targets = targetsOf(cluster, registry, nemesis, clients, reach);
+  const targets = findFaultTargets(cluster, registry, nemesis, clients, reach);
   const commands = plugins.flatMap((plugin) =>
     (plugin.commands?.(cluster, client, Object.values(workloads)) ?? []).map((command) => ({
       ...command,
       plugin: plugin.name,
     })),
   );
-  const isValid = async (actions: readonly Action[]) => {
+  const isValid = async (actions: readonly StormAction[]) => {
     const script = { workloads, let: plain('let'), timeline: actions.map(({ step }) => step) };
     return (await runner.load(written, script)).problems.length === 0;
   };
@@ -150,7 +150,7 @@ async function buildSubject(
   if (generator.kinds.length === 0 || targets.roles.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: model.file });
   const ownActions = (random?: RandomStream) =>
-    actionsOf(model.timeline, { written: steps, folder }, random);
+    timelineToActions(model.timeline, { written: steps, folder }, random);
   const unrolls = await isValid(ownActions(new RandomStream(0, 'calm')));
   const prepares = addsWorkloads && model.start === 'running';
   const prepared = plugins.flatMap((plugin) => (prepares && plugin.prepare?.(cluster)) || []);
@@ -184,7 +184,7 @@ async function buildSubject(
         ),
       ),
     ],
-    causes: failureModesOf(registry, cluster),
+    causes: listFailureModes(registry, cluster),
     notes: invalid.map(
       (kind) => `The example of \`${kind}\` does not fit this cluster. Give it a \`draw\`.`,
     ),
@@ -202,7 +202,7 @@ async function buildSubject(
 }
 
 function defaultWorkloads({ model, registry }: LoadedCluster): Record<string, Plain> {
-  const entries = servicesOf(registry.plugins, model).flatMap(({ plugin, handle, workload }) =>
+  const entries = listServices(registry.plugins, model).flatMap(({ plugin, handle, workload }) =>
     Object.entries(plugin.storms?.workloads?.(model) ?? { [handle]: workload }),
   );
   const isTaken = (name: string) => model.hosts.some((host) => host.name === name);

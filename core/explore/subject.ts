@@ -4,11 +4,11 @@ import type { RandomStream } from '../kernel/random.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { Registry } from '../plugin/registry.ts';
 import type { Nemesis } from '../scenario/nemesis.ts';
-import type { KnownMode } from '../trials/failure-modes.ts';
+import type { ResolvedFailureMode } from '../trials/failure-modes.ts';
 import type { FaultGenerator } from './storm/fault-generator.ts';
-import type { Action, Plain, Storm } from './storm/storm.ts';
+import type { Plain, Storm, StormAction } from './storm/storm.ts';
 
-export interface TestSubject {
+export interface ScenarioUnderTest {
   readonly cluster: ClusterPlan;
   readonly registry: Registry;
   readonly nemesis: Nemesis;
@@ -31,10 +31,10 @@ export interface TestSubject {
   readonly maxEvents: number;
   readonly generator: FaultGenerator;
   /** Faults that the cluster should survive without being healed. */
-  readonly lasting: readonly Action[];
+  readonly lasting: readonly StormAction[];
   /** For each key that storms vary: its choices, as layers of `conf:`. */
   readonly variations: readonly (readonly Plain[])[];
-  readonly causes: readonly KnownMode[];
+  readonly causes: readonly ResolvedFailureMode[];
   /** Notes on faults or checks that are not possible in this cluster. */
   readonly notes: readonly string[];
   /** A storm with only the user's own timeline, and no added fault. */

@@ -6,10 +6,10 @@ import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import type { RunCoverage } from '../scenario/run/coverage.ts';
 import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
-import { type Symptom, symptomOf } from '../trials/symptom.ts';
-import { scenarioOf } from './storm/scenario.ts';
+import { classifyFailure, type Symptom } from '../trials/symptom.ts';
+import { stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
-import type { TestSubject } from './subject.ts';
+import type { ScenarioUnderTest } from './subject.ts';
 
 export interface Trial {
   readonly storm: Storm;
@@ -21,9 +21,9 @@ export interface Trial {
 }
 
 /** The value of `cluster:` for a storm. `isLimited`: adds the limit on events that ends a livelock. */
-export function clusterOf(
+export function buildStormCluster(
   { keys, actions }: Storm,
-  subject: TestSubject,
+  subject: ScenarioUnderTest,
   isLimited: boolean,
 ): unknown {
   const needed = new Set(actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])));
@@ -32,10 +32,10 @@ export function clusterOf(
   return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
 }
 
-export class Trials {
+export class StormRunner {
   constructor(
     readonly runner: TrialRunner,
-    readonly subjects: readonly TestSubject[],
+    readonly subjects: readonly ScenarioUnderTest[],
   ) {}
 
   /** `verifies`: also runs it in threads, and compares the traces. @throws QuorateError explore/invalid-storm */
@@ -47,7 +47,8 @@ export class Trials {
     const { result: other } = await this.runner.run(scenario, { executor: 'threads' });
     if (other.interrupted || other.traceHash === result.traceHash) return trial;
     // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
-    if (other.failure?.exit === 3) return { ...trial, result: other, symptom: symptomOf(other) };
+    if (other.failure?.exit === 3)
+      return { ...trial, result: other, symptom: classifyFailure(other) };
     const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
     const { code, message, hint } = new QuorateError('executor/not-deterministic', parameters);
     const failure = blankFailure({ kind: code, by: code, message, at: scenario.at });
@@ -56,7 +57,7 @@ export class Trials {
       passed: false,
       failure: { ...failure, cure: hint, exit: 3 as const },
     };
-    return { ...trial, result: failed, symptom: symptomOf(failed) };
+    return { ...trial, result: failed, symptom: classifyFailure(failed) };
   }
 
   /** Undefined if the storm is not a valid scenario, as when a step refers to one that was removed. */
@@ -67,11 +68,14 @@ export class Trials {
 
   private load(storm: Storm): ReturnType<TrialRunner['load']> {
     const subject = this.subjects[storm.subject]!;
-    return this.runner.load(clusterOf(storm, subject, true), scenarioOf(storm, subject));
+    return this.runner.load(
+      buildStormCluster(storm, subject, true),
+      stormToScenario(storm, subject),
+    );
   }
 
   private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
     const { result, reach } = await this.runner.run(scenario);
-    return { storm, result, reach, symptom: symptomOf(result) };
+    return { storm, result, reach, symptom: classifyFailure(result) };
   }
 }

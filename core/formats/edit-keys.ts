@@ -28,7 +28,7 @@ export function setKey(
   return setXmlProperty(text, [key, ...deprecated], value);
 }
 
-export function lineEndOf(text: string): string {
+export function detectLineEnding(text: string): string {
   return text.includes('\r\n') ? '\r\n' : '\n';
 }
 
@@ -38,7 +38,7 @@ export function setProperty(text: string, key: string, value: string): string {
   const [, , start, end] = pairs.findLast((pair) => pair.key === key)?.range ?? [];
   const written = value.replaceAll('\\', '\\\\').replaceAll('\n', '\\n');
   if (start !== undefined && end !== undefined) return replaceRange(text, start, end, written);
-  const lineEnd = lineEndOf(text);
+  const lineEnd = detectLineEnding(text);
   return `${text}${text === '' || text.endsWith('\n') ? '' : lineEnd}${key}=${written}${lineEnd}`;
 }
 
@@ -62,7 +62,7 @@ export function setXmlProperty(text: string, names: readonly string[], value: st
       text,
     );
   }
-  const lineEnd = lineEndOf(text);
+  const lineEnd = detectLineEnding(text);
   const last = all.at(-1);
   const gapBefore = (at: number) => /(\r?\n)?[ \t]*$/.exec(text.slice(0, at))?.[0] ?? '';
   const outer = last ? gapBefore(last.property.start) : `${lineEnd}  `;

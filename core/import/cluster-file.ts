@@ -3,7 +3,7 @@
 import { stringify } from 'yaml';
 import type { Versions } from '../plugin/releases.ts';
 import { CLUSTER_FILE } from './imported.ts';
-import type { Layer } from './layers.ts';
+import type { ConfLayer } from './layers.ts';
 
 const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
 
@@ -16,7 +16,7 @@ export interface HostEntry {
     readonly roles?: readonly string[] | undefined;
     readonly daemons?: readonly string[] | undefined;
   };
-  readonly conf: readonly Layer[];
+  readonly conf: readonly ConfLayer[];
   readonly remark?: string | undefined;
 }
 
@@ -24,7 +24,7 @@ export interface ClusterEntries {
   readonly plugins: readonly string[];
   readonly software?: Versions;
   readonly hosts: readonly HostEntry[];
-  readonly conf: readonly Layer[];
+  readonly conf: readonly ConfLayer[];
   readonly without?: readonly { readonly warning: string; readonly because: string }[];
   /** Assumptions that belong to no layer. */
   readonly remarks?: readonly string[];
@@ -51,7 +51,7 @@ function hostText({ name, words, conf, remark }: HostEntry): string {
 }
 
 /** Formats the `conf:` section. Each assumed layer gets a comment with the reason for it. */
-function confText(all: readonly Layer[]): string {
+function confText(all: readonly ConfLayer[]): string {
   const layers = all.filter(
     (layer) => typeof layer === 'string' || Object.keys(layer.conf).length > 0,
   );

@@ -13,9 +13,9 @@ import {
   visit,
   type YAMLMap,
 } from 'yaml';
-import { lineEndOf, replaceRange } from '../formats/edit-keys.ts';
+import { detectLineEnding, replaceRange } from '../formats/edit-keys.ts';
 import type { Span } from '../plugin/source.ts';
-import type { Input } from './input.ts';
+import type { ImportInput } from './input.ts';
 
 type Step = string | number;
 const OPTIONS = { merge: true, uniqueKeys: false, logLevel: 'silent' } as const;
@@ -23,7 +23,7 @@ const OPTIONS = { merge: true, uniqueKeys: false, logLevel: 'silent' } as const;
 /** A YAML or JSON node. A missing node, or one of the wrong type, reads as empty, so callers need no checks. */
 export class DocumentNode {
   private constructor(
-    private readonly input: Input,
+    private readonly input: ImportInput,
     /** The path of its file. */
     readonly file: string,
     private readonly document: Document,
@@ -33,7 +33,7 @@ export class DocumentNode {
   ) {}
 
   /** The documents of a file. With `isNeeded`, syntax errors are reported; otherwise such a document is skipped. */
-  static allIn(input: Input, file: string, isNeeded: boolean): DocumentNode[] {
+  static allIn(input: ImportInput, file: string, isNeeded: boolean): DocumentNode[] {
     const text = (isNeeded ? input.readRequired(file) : input.text(file)) ?? '';
     return [...parseAllDocuments(text, OPTIONS)].flatMap((document, at) => {
       const [error] = document.errors;
@@ -126,7 +126,7 @@ export class DocumentNode {
     const value = change(text.slice(body, end).replace(new RegExp(`^${indent}`, 'gm'), ''));
     const lines = value.trimEnd().replace(/^(?=.)/gm, indent);
     const last = body + text.slice(body, end).trimEnd().length;
-    return replaceRange(text, body, last, lines.replace(/\r?\n/g, lineEndOf(text)));
+    return replaceRange(text, body, last, lines.replace(/\r?\n/g, detectLineEnding(text)));
   }
 
   /** Returns `text` with a value set at a key path below this map. Missing maps are created. */
@@ -157,7 +157,11 @@ export class DocumentNode {
       return insertAt(text, start + 1, node.items.length === 0 ? written : `${gap}${written},`);
     }
     const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
-    return insertAt(text, start, `${isSeq(node) ? '- ' : ''}${written}${lineEndOf(text)}${indent}`);
+    return insertAt(
+      text,
+      start,
+      `${isSeq(node) ? '- ' : ''}${written}${detectLineEnding(text)}${indent}`,
+    );
   }
 
   /** Formats a value as JSON. In a YAML file, a simple word needs no quotes. */

@@ -5,8 +5,8 @@ import { loadScenarios } from '../scenario/load-scenarios.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
 import type { Host } from './hosts.ts';
 import { CLUSTER_FILE, type ImportProblems } from './imported.ts';
-import type { Input } from './input.ts';
-import type { Layers } from './layers.ts';
+import type { ImportInput } from './input.ts';
+import type { ConfLayers } from './layers.ts';
 import type { PluginChoice } from './plugins.ts';
 
 /** A dummy host, which gets the files that are shared by all hosts. */
@@ -33,11 +33,11 @@ export class ImportAborted {
 
 type Entries = Omit<ClusterEntries, 'plugins' | 'conf'>;
 
-export class DraftCompiler {
+export class DraftLoader {
   constructor(
-    private readonly input: Input,
+    private readonly input: ImportInput,
     private readonly choice: PluginChoice,
-    readonly layers: Layers,
+    readonly layers: ConfLayers,
     private readonly into: string,
   ) {}
 

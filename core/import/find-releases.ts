@@ -67,7 +67,7 @@ export function findReleases(
   });
 }
 
-export function versionsOf(found: readonly FoundRelease[]): Versions {
+export function versionsByProduct(found: readonly FoundRelease[]): Versions {
   return Object.fromEntries(found.map(({ product, version }) => [product.name, version]));
 }
 

@@ -4,7 +4,7 @@ import type { MissingConf, PluginDefinition } from '../plugin/define.ts';
 import type { Guess } from './imported.ts';
 import type { Placement } from './placement.ts';
 
-export function guessesOf(
+export function collectGuesses(
   plugins: readonly PluginDefinition[],
   placement: Placement,
   assumed: readonly MissingConf[],

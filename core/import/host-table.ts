@@ -6,7 +6,10 @@ import type { ImportedCluster } from './imported.ts';
 const MAX_ALIKE = 4;
 
 /** Lines of a table in which a `?` marks each guess. */
-export function hostTable({ hosts, client }: Pick<ImportedCluster, 'hosts' | 'client'>): string[] {
+export function formatHostTable({
+  hosts,
+  client,
+}: Pick<ImportedCluster, 'hosts' | 'client'>): string[] {
   const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
   const all = hosts.map(({ name, isGuessed, rack = '', daemons }) => {
     const roles = daemons.map(({ role, isGuessed }) => marked(role, isGuessed)).join(', ');

@@ -57,7 +57,7 @@ export function hostsOfGroup(group: string, size = '1', roles: readonly string[]
   }));
 }
 
-export class Hosts {
+export class HostRegistry {
   readonly all: Host[] = [];
   /** The host that `localhost` in the files refers to. */
   local: Host | undefined;

@@ -7,23 +7,23 @@ import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { ImportSource, NamedHost } from '../plugin/define.ts';
 import { formatList } from '../plugin/problem.ts';
-import { productsOf, runningProducts } from '../plugin/releases.ts';
-import { DraftCompiler, ImportAborted } from './draft.ts';
-import { describeRelease, findReleases, versionsOf } from './find-releases.ts';
-import { guessesOf } from './guesses.ts';
-import { type Host, Hosts } from './hosts.ts';
+import { declaredProducts, runningProducts } from '../plugin/releases.ts';
+import { DraftLoader, ImportAborted } from './draft.ts';
+import { describeRelease, findReleases, versionsByProduct } from './find-releases.ts';
+import { collectGuesses } from './guesses.ts';
+import { type Host, HostRegistry } from './hosts.ts';
 import { CLUSTER_FILE, type ImportedCluster, type ImportProblems } from './imported.ts';
-import { Input } from './input.ts';
-import { Layers } from './layers.ts';
+import { ImportInput } from './input.ts';
+import { ConfLayers } from './layers.ts';
 import { addNamedHosts, assignAddresses, fullyQualifiedName } from './named-hosts.ts';
 import { buildSourcePatch } from './patch.ts';
-import { withoutPlaceholders } from './placeholders.ts';
+import { fillInPlaceholders } from './placeholders.ts';
 import { Placement } from './placement.ts';
 import { choosePlugins } from './plugins.ts';
 import { readSource } from './read-source.ts';
 import { readSmallFiles, type SourceContents } from './reading.ts';
 import { PluginCatalog } from './systems.ts';
-import { loadWithDaemons, loadWithRoles } from './write-cluster.ts';
+import { loadWithExplicitDaemons, loadWithImpliedRoles } from './write-cluster.ts';
 
 /** The name of the host that is added for clients. */
 const CLIENT = 'client';
@@ -38,10 +38,10 @@ export async function importCluster(
   path: string,
   options: { readonly into?: string; readonly edited?: ReadonlyMap<string, string> } = {},
 ): Promise<ImportedCluster | ImportProblems> {
-  const input = new Input(path, options.edited);
+  const input = new ImportInput(path, options.edited);
   const systems = await PluginCatalog.load();
   const written = readSource(input, systems);
-  const reading = written && withoutPlaceholders(input, systems, written);
+  const reading = written && fillInPlaceholders(input, systems, written);
   if (!reading || input.problems.length > 0)
     return { problems: input.problems, sources: input.sources.texts };
   try {
@@ -53,20 +53,20 @@ export async function importCluster(
 }
 
 async function clusterOf(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   reading: SourceContents,
   into: string,
 ): Promise<ImportedCluster> {
   const plain = sourceOf(input, reading);
-  const found = findReleases(productsOf(systems.plugins), reading, plain.texts);
-  const sourceWithReleases = { ...plain, releases: versionsOf(found) };
+  const found = findReleases(declaredProducts(systems.plugins), reading, plain.texts);
+  const sourceWithReleases = { ...plain, releases: versionsByProduct(found) };
   const choice = choosePlugins(input.path, systems, reading, sourceWithReleases);
   const { loaded } = choice;
   const hosts = hostsOf(reading, systems, sourceWithReleases);
   const copies = reading.copies.filter(({ name }) => choice.files.has(name));
-  const layers = new Layers(input, systems, into, copies, hosts);
-  const draft = new DraftCompiler(input, choice, layers, into);
+  const layers = new ConfLayers(input, systems, into, copies, hosts);
+  const draft = new DraftLoader(input, choice, layers, into);
 
   const written = await draft.files();
   let files = written;
@@ -101,9 +101,11 @@ async function clusterOf(
     ...joined,
     ...placement.assumptions,
   ];
-  const placed = { placement, client, remarks, software: versionsOf(releases) };
-  const byFiles = source.listsHosts ? undefined : await loadWithRoles(draft, placed, files, choice);
-  const cluster = byFiles ?? (await loadWithDaemons(draft, placed));
+  const placed = { placement, client, remarks, software: versionsByProduct(releases) };
+  const byFiles = source.listsHosts
+    ? undefined
+    : await loadWithImpliedRoles(draft, placed, files, choice);
+  const cluster = byFiles ?? (await loadWithExplicitDaemons(draft, placed));
 
   const names = [...written.named.map(({ name }) => name), ...(reading.folders ?? [])];
   const named = new Set(names.map((name) => hosts.find(name)));
@@ -128,7 +130,7 @@ async function clusterOf(
     ),
     client,
     assumptions: [...new Set([...remarks, ...layers.assumed.map(({ why }) => why)])],
-    guesses: guessesOf(loaded, placement, layers.assumed),
+    guesses: collectGuesses(loaded, placement, layers.assumed),
     placeInSource(at) {
       const found = layers.locateInSource({ code: '', message: '', at }).at;
       return at.file === CLUSTER_FILE || layers.derived.has(found.file) ? undefined : found;
@@ -138,7 +140,7 @@ async function clusterOf(
 }
 
 /** The facts about the source that plugins get before any file is loaded. */
-function sourceOf(input: Input, reading: SourceContents): ImportSource {
+function sourceOf(input: ImportInput, reading: SourceContents): ImportSource {
   const { machines = [], software = [], isManaged = false, groups = new Map() } = reading;
   const listed = machines.map(
     ({ name, aliases = [], address, roles, likely = [], isExact, start }) => ({
@@ -164,9 +166,9 @@ function hostsOf(
   { machines = [], folders = [], addresses = [], copies }: SourceContents,
   systems: PluginCatalog,
   { texts }: ImportSource,
-): Hosts {
+): HostRegistry {
   const lines = addresses.map(({ name, address }) => `${address} ${name}`);
-  const hosts = new Hosts([texts.get('hosts') ?? '', ...lines].join('\n'));
+  const hosts = new HostRegistry([texts.get('hosts') ?? '', ...lines].join('\n'));
   for (const machine of machines) hosts.addMachine(machine);
   if (folders.length === 0) return hosts;
   const names = copies.flatMap((copy) => systems.hostNamesIn([copy]));
@@ -175,7 +177,11 @@ function hostsOf(
 }
 
 /** Throws if the files name the node of a host-network container, since it is unknown which container runs there. */
-function checkNodeNames(hosts: Hosts, named: readonly NamedHost[], placement: Placement): void {
+function checkNodeNames(
+  hosts: HostRegistry,
+  named: readonly NamedHost[],
+  placement: Placement,
+): void {
   const unknown = named.filter(({ name, role }) => {
     const host = hosts.find(name);
     const runsRole = (other: Host) =>
@@ -192,7 +198,7 @@ function isInTexts({ name, address = name }: Host, { texts }: ImportSource): boo
   return [...texts.values()].some((text) => text.includes(name) || text.includes(address));
 }
 
-function freeName(hosts: Hosts): string {
+function freeName(hosts: HostRegistry): string {
   let name = CLIENT;
   while (hosts.find(name)) name = `test-${name}`;
   return name;

@@ -3,7 +3,7 @@
  * result, and `quorate assess` runs it from memory. See docs/import.md for the sources.
  */
 
-export { hostTable } from './host-table.ts';
+export { formatHostTable } from './host-table.ts';
 export { importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER_FILE } from './imported.ts';

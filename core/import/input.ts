@@ -19,7 +19,7 @@ const MAX_FILE_BYTES = 20_000_000;
 /** Kubernetes keeps duplicates in `..data` and similar folders of a mounted volume. */
 const SKIPPED = /^(node_modules|\.git|\.\..*)$/;
 
-export class Input {
+export class ImportInput {
   /** The folder that the user named, or the parent of the named file. */
   readonly folder: string;
   /** Set if the user named a file. */

@@ -5,18 +5,18 @@ import type { MissingConf } from '../plugin/define.ts';
 import { relativeReference } from '../plugin/paths.ts';
 import type { Problem } from '../plugin/source.ts';
 import { DISK_FILES } from '../scenario/load/disk-files.ts';
-import type { Hosts } from './hosts.ts';
-import type { Input } from './input.ts';
+import type { HostRegistry } from './hosts.ts';
+import type { ImportInput } from './input.ts';
 import type { ConfFile } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** A folder path, or a set of files with the reason why they are assumed (empty for the user's files). */
-export type Layer = string | Pick<MissingConf, 'why' | 'conf'>;
+export type ConfLayer = string | Pick<MissingConf, 'why' | 'conf'>;
 
 /** The folder for files that were extracted from a source, such as a ConfigMap. */
 const DERIVED = 'imported';
 
-export class Layers {
+export class ConfLayers {
   /** Path in the project -> a file that was extracted from the source. */
   readonly derived = new Map<string, ConfFile>();
   /** The files and keys that plugins add. */
@@ -27,11 +27,11 @@ export class Layers {
   readonly #own = new Map<string, Map<string, ConfFile>>();
 
   constructor(
-    private readonly input: Input,
+    private readonly input: ImportInput,
     private readonly systems: PluginCatalog,
     private readonly into: string,
     copies: readonly ConfFile[],
-    hosts: Hosts,
+    hosts: HostRegistry,
   ) {
     const weight = (copy: ConfFile) =>
       copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
@@ -65,14 +65,14 @@ export class Layers {
     ]);
   }
 
-  ofCluster(): Layer[] {
+  ofCluster(): ConfLayer[] {
     const copies = [...this.#shared.values()];
     const written = copies.length === 0 ? [] : [this.#wholeFolder(copies) ?? this.#listed(copies)];
     return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
   }
 
   /** Returns a host's layers. A host-specific file replaces the shared layers, so its assumed keys repeat. */
-  ofHost(host: string): Layer[] {
+  ofHost(host: string): ConfLayer[] {
     const own = this.#own.get(host) ?? new Map<string, ConfFile>();
     const repeated = this.assumed.flatMap(({ conf, host: only }) => {
       const files = Object.entries(conf).filter(([name]) => own.has(name) && only === undefined);
@@ -100,7 +100,7 @@ export class Layers {
       : file;
   }
 
-  #listed(copies: readonly ConfFile[], host?: string): Layer {
+  #listed(copies: readonly ConfFile[], host?: string): ConfLayer {
     const pathOf = (copy: ConfFile) => {
       if (copy.path) return relativeReference(this.into, copy.path);
       const equal = [...this.derived].find(

@@ -2,14 +2,14 @@
 
 import { isIPv4 } from 'node:net';
 import type { NamedHost, RackedHost } from '../plugin/define.ts';
-import { type Host, type Hosts, LOCALHOST, shortName } from './hosts.ts';
+import { type Host, type HostRegistry, LOCALHOST, shortName } from './hosts.ts';
 
 /** The name of the only host, if the files name none but `localhost`. */
 const SINGLE_HOST = 'm1';
 
 /** Adds the named hosts, and resolves `localhost` if the files use it. Returns the assumptions made. */
 export function addNamedHosts(
-  hosts: Hosts,
+  hosts: HostRegistry,
   named: readonly NamedHost[],
   racked: readonly RackedHost[],
 ): string[] {
@@ -36,7 +36,7 @@ export function addNamedHosts(
 
 /** Treats two addresses of one daemon as one host, unless the files also name the second as a separate host. */
 function joinAddresses(
-  hosts: Hosts,
+  hosts: HostRegistry,
   named: readonly NamedHost[],
   names: readonly string[],
 ): string[] {

@@ -1,12 +1,12 @@
 /** Applies key edits to copies of the user's own source files. */
 
 import type { ConfEdit, Patch } from './imported.ts';
-import type { Input } from './input.ts';
+import type { ImportInput } from './input.ts';
 import type { EditedFiles, SourceContents } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
 export function buildSourcePatch(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   reading: SourceContents,
   edits: readonly ConfEdit[],

@@ -6,8 +6,8 @@
 import { basename } from 'node:path';
 import { compact, uniqueBy } from '../plugin/lists.ts';
 import { formatList } from '../plugin/problem.ts';
-import { lineBreaksOf } from '../reduce/text-edits.ts';
-import type { Input } from './input.ts';
+import { keepOnlyNewlines } from '../reduce/text-edits.ts';
+import type { ImportInput } from './input.ts';
 import { type ConfFile, readConfFile, type SourceContents, type SourceHost } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
@@ -45,8 +45,8 @@ interface Placeholder {
   readonly line: number;
 }
 
-export function withoutPlaceholders(
-  input: Input,
+export function fillInPlaceholders(
+  input: ImportInput,
   systems: PluginCatalog,
   reading: SourceContents,
 ): SourceContents {
@@ -101,12 +101,18 @@ export function withoutPlaceholders(
 }
 
 /** The name of the configuration file that is generated from this template. */
-export function templateTarget(systems: PluginCatalog, template: string): string | undefined {
+export function fileGeneratedFromTemplate(
+  systems: PluginCatalog,
+  template: string,
+): string | undefined {
   const name = template.replace(TEMPLATE_ENDING, '');
   return name !== template && systems.hasKeys(name) ? name : undefined;
 }
 
-function scriptsOf(input: Input, { machines = [], texts = new Map() }: SourceContents): string[] {
+function scriptsOf(
+  input: ImportInput,
+  { machines = [], texts = new Map() }: SourceContents,
+): string[] {
   const isScript = (name: string) => /\.(sh|bash)$|^Dockerfile|^Vagrantfile|entrypoint/.test(name);
   const files = input.folderFiles.filter((path) => isScript(basename(path)));
   const all = [
@@ -145,19 +151,19 @@ function defaultsIn(scripts: readonly string[]): Map<string, string> {
 
 /** Finds templates that have a placeholder or are named by a script. Distributions also ship unused ones. */
 function templatesOf(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   reading: SourceContents,
   scripts: readonly string[],
 ): ConfFile[] {
   const files = input.folderFiles.flatMap((path) => {
-    const name = templateTarget(systems, basename(path));
+    const name = fileGeneratedFromTemplate(systems, basename(path));
     return name
       ? readConfFile(input, systems, path, name).map((copy) => ({ template: basename(path), copy }))
       : [];
   });
   const inline = [...(reading.texts ?? [])].flatMap(([template, text]) => {
-    const name = templateTarget(systems, template);
+    const name = fileGeneratedFromTemplate(systems, template);
     return name
       ? { template, copy: { name, text, edit: () => `Set the key in \`${template}\`.` } }
       : [];
@@ -277,10 +283,10 @@ class PlaceholderFiller {
 
 /** Removes comments without changing line numbers. */
 function withoutComments(text: string): string {
-  return text.replace(/<!--.*?-->/gs, lineBreaksOf).replace(/^[ \t]*#.*/gm, '');
+  return text.replace(/<!--.*?-->/gs, keepOnlyNewlines).replace(/^[ \t]*#.*/gm, '');
 }
 
-function withText(input: Input, copy: ConfFile, text: string): ConfFile {
+function withText(input: ImportInput, copy: ConfFile, text: string): ConfFile {
   if (text === copy.text) return copy;
   const { path, locate } = copy;
   return {
@@ -292,7 +298,7 @@ function withText(input: Input, copy: ConfFile, text: string): ConfFile {
 }
 
 /** Locates a placeholder in the source. @param from the line of its key, where the search starts */
-function placeOf(input: Input, copy: ConfFile, from: number, placeholder: string) {
+function placeOf(input: ImportInput, copy: ConfFile, from: number, placeholder: string) {
   const lines = copy.text.split('\n');
   const index = Math.max(
     from - 1,

@@ -3,7 +3,7 @@
 import type { DraftCluster, DraftHost, ImportSource, PluginDefinition } from '../plugin/define.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { HostFiles } from './draft.ts';
-import type { Host, Hosts } from './hosts.ts';
+import type { Host, HostRegistry } from './hosts.ts';
 
 export class Placement {
   readonly assumptions: string[] = [];
@@ -13,7 +13,7 @@ export class Placement {
   /** `written`: the user's files. `completed`: those files with the keys that plugins assume. */
   constructor(
     private readonly plugins: readonly PluginDefinition[],
-    private readonly known: Hosts,
+    private readonly known: HostRegistry,
     private readonly source: ImportSource,
     written: HostFiles,
     private readonly completed: HostFiles,

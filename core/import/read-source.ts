@@ -3,8 +3,8 @@
 import { basename, sep } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { formatList } from '../plugin/problem.ts';
-import type { Input } from './input.ts';
-import { templateTarget } from './placeholders.ts';
+import type { ImportInput } from './input.ts';
+import { fileGeneratedFromTemplate } from './placeholders.ts';
 import type { SourceContents, SourceReader } from './reading.ts';
 import { readBlueprint } from './sources/blueprint.ts';
 import { readClouderaProcesses } from './sources/cloudera.ts';
@@ -13,7 +13,12 @@ import { readCompose } from './sources/compose.ts';
 import { readConfPage } from './sources/conf-page.ts';
 import { readEnvFiles } from './sources/env-file.ts';
 import { readPlainFolder } from './sources/folder.ts';
-import { chartsOf, customResourceIn, isTemplate, readKubernetes } from './sources/kubernetes.ts';
+import {
+  findCustomResourceKind,
+  findHelmCharts,
+  isTemplate,
+  readKubernetes,
+} from './sources/kubernetes.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** Formats with more information on the hosts come first. */
@@ -32,8 +37,8 @@ const SOURCES: readonly SourceReader[] = [
  * Undefined if `input` has problems.
  * @throws QuorateError import/chart-not-rendered, import/archive, command-line/no-conf-files
  */
-export function readSource(input: Input, systems: PluginCatalog): SourceContents | undefined {
-  const [chart] = chartsOf(input).filter(
+export function readSource(input: ImportInput, systems: PluginCatalog): SourceContents | undefined {
+  const [chart] = findHelmCharts(input).filter(
     (candidate) => !input.file || input.file.startsWith(candidate + sep),
   );
   for (const source of SOURCES) {
@@ -51,10 +56,11 @@ export function readSource(input: Input, systems: PluginCatalog): SourceContents
     const folder = chart === process.cwd() ? '.' : near || '<chart>';
     throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: folder });
   }
-  const kind = customResourceIn(input, systems);
+  const kind = findCustomResourceKind(input, systems);
   if (kind !== undefined) throw new QuorateError('import/operator', { kind });
   const template =
-    manifest ?? input.candidates(/./).find((path) => templateTarget(systems, basename(path)));
+    manifest ??
+    input.candidates(/./).find((path) => fileGeneratedFromTemplate(systems, basename(path)));
   if (template !== undefined)
     throw new QuorateError('import/only-templates', {
       path: input.path,
@@ -73,8 +79,8 @@ export function readSource(input: Input, systems: PluginCatalog): SourceContents
   });
 }
 
-function hasOnlyCharts(input: Input, systems: PluginCatalog): boolean {
-  const charts = chartsOf(input);
+function hasOnlyCharts(input: ImportInput, systems: PluginCatalog): boolean {
+  const charts = findHelmCharts(input);
   const known = systems.confFilesAmong(input.candidates(/./));
   return known.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
 }

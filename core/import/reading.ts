@@ -2,12 +2,15 @@
 
 import { basename, dirname } from 'node:path';
 import type { Span } from '../plugin/source.ts';
-import type { Input } from './input.ts';
+import type { ImportInput } from './input.ts';
 import type { Pod } from './pods.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** Reads one format. Returns undefined if the input is not in it. */
-export type SourceReader = (input: Input, systems: PluginCatalog) => SourceContents | undefined;
+export type SourceReader = (
+  input: ImportInput,
+  systems: PluginCatalog,
+) => SourceContents | undefined;
 
 export interface SourceContents {
   /** For messages: "the Compose file `compose.yaml`". */
@@ -98,7 +101,7 @@ export function keySetterFor(
 
 /** Reads a file of the user. The list is empty if it cannot be read. */
 export function readConfFile(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   path: string,
   name = basename(path),
@@ -143,7 +146,7 @@ const MAX_TEXT_LENGTH = 1_000_000;
 
 /** Returns name -> text for the source's small files. If several have the same name, the longest wins. */
 export function readSmallFiles(
-  input: Input,
+  input: ImportInput,
   { texts = new Map(), copies, foreign = [] }: SourceContents,
 ): Map<string, string> {
   const usable =

@@ -3,7 +3,7 @@
 import type { HostPlan } from '../plugin/define.ts';
 import type { Versions } from '../plugin/releases.ts';
 import type { HostEntry } from './cluster-file.ts';
-import type { DraftCompiler, HostFiles, LoadedDraft } from './draft.ts';
+import type { DraftLoader, HostFiles, LoadedDraft } from './draft.ts';
 import type { Host } from './hosts.ts';
 import type { Placement } from './placement.ts';
 import type { PluginChoice } from './plugins.ts';
@@ -17,7 +17,10 @@ export interface PlacedCluster {
 }
 
 /** Loads the cluster with `daemons:` at each host. @throws ImportAborted */
-export function loadWithDaemons(draft: DraftCompiler, placed: PlacedCluster): Promise<LoadedDraft> {
+export function loadWithExplicitDaemons(
+  draft: DraftLoader,
+  placed: PlacedCluster,
+): Promise<LoadedDraft> {
   return draft.load(entriesOf(draft, placed, (host) => ({ daemons: rolesOf(placed, host) })));
 }
 
@@ -25,8 +28,8 @@ export function loadWithDaemons(draft: DraftCompiler, placed: PlacedCluster): Pr
  * Loads the cluster with `roles:` only where the files assign none, so that later edits of the files take effect.
  * Undefined if the files would place a daemon elsewhere.
  */
-export async function loadWithRoles(
-  draft: DraftCompiler,
+export async function loadWithImpliedRoles(
+  draft: DraftLoader,
   placed: PlacedCluster,
   files: HostFiles,
   { loaded, listed }: PluginChoice,
@@ -56,7 +59,7 @@ function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[]
 
 /** `wordsOf` is called without a host for the added client. */
 function entriesOf(
-  { layers }: DraftCompiler,
+  { layers }: DraftLoader,
   { placement, client, remarks, software }: PlacedCluster,
   wordsOf: (host?: Host) => HostEntry['words'],
 ) {

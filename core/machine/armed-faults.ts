@@ -1,18 +1,18 @@
 /** Faults that the host itself fires at the nth system call or event of a process, so they have no latency. */
 
-import type { Trap } from './control.ts';
+import type { ArmedFault } from './control.ts';
 import type { Process } from './process.ts';
 
 export class ArmedFaults {
-  private traps: { trap: Trap; left: number }[] = [];
+  private traps: { trap: ArmedFault; left: number }[] = [];
 
-  constructor(private readonly fire: (trap: Trap, process: Process) => void) {}
+  constructor(private readonly fire: (trap: ArmedFault, process: Process) => void) {}
 
   get hasTraps(): boolean {
     return this.traps.length > 0;
   }
 
-  arm(trap: Trap): void {
+  arm(trap: ArmedFault): void {
     this.traps.push({ trap, left: trap.nth });
   }
 

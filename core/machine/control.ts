@@ -74,7 +74,7 @@ export type HostCommand =
       readonly watch: boolean;
     }
   | { readonly verb: 'unprobe'; readonly id: number }
-  | { readonly verb: 'arm'; readonly trap: Trap }
+  | { readonly verb: 'arm'; readonly trap: ArmedFault }
   | { readonly verb: 'disarm'; readonly id: string };
 
 /** `^C` goes to the foreground program, `^D` to the program that reads the keyboard. */
@@ -96,7 +96,7 @@ export type HostProbe =
   | { readonly kind: 'errors' };
 
 /** Runs `actions` before or after the nth matching call or event on this host. */
-export interface Trap {
+export interface ArmedFault {
   readonly id: string;
   readonly pid?: number;
   readonly when: 'before' | 'after';

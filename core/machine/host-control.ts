@@ -4,7 +4,7 @@ import { english, messageToNotes } from '../errors/message.ts';
 import type { PlainValue } from '../kernel/codec.ts';
 import { ArmedFaults } from './armed-faults.ts';
 import { type Caveat, CERTAIN_BUG, describeCaveat } from './caveat.ts';
-import type { HostCommand, HostProbe, Trap } from './control.ts';
+import type { ArmedFault, HostCommand, HostProbe } from './control.ts';
 import type { Host } from './host.ts';
 import { EVENT_KIND } from './kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from './network/address-change.ts';
@@ -136,7 +136,7 @@ export class HostControl {
       disk.replaceSynced(HOSTS_FILE, updateHostsFile(text, change, net.hostName));
   }
 
-  private fireTrap(trap: Trap, process: Process): void {
+  private fireTrap(trap: ArmedFault, process: Process): void {
     this.machine.lane.emit(EVENT_KIND.fired, { id: trap.id }, process.pid);
     for (const action of trap.actions) this.execute(action);
   }

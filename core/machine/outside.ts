@@ -38,7 +38,7 @@ export type OutsideInput =
   | { readonly kind: 'stop' };
 
 /** The interface to real programs. Their replies arrive only as inputs. */
-export interface OutsideGate {
+export interface OutsideGateway {
   /** Reports a host's listening ports. A host without power cannot refuse connections. */
   listening(host: string, powered: boolean, ports: readonly number[]): void;
   dial(connection: number, port: number): void;
@@ -81,7 +81,7 @@ interface OpenConnection {
 export class OutsideHost {
   readonly lane: Lane;
   readonly net: NetworkStack;
-  private readonly gate: OutsideGate | undefined;
+  private readonly gate: OutsideGateway | undefined;
   private readonly owner = new Process(0, 0, PROGRAM, [], 'root');
   private readonly open = new Map<number, OpenConnection>();
   private readonly pendingSyns = new Map<number, Packet>();
@@ -95,7 +95,7 @@ export class OutsideHost {
       readonly ports: readonly number[];
       /** Whether real programs and hosts share a machine and its loopback interface (mixed ensembles). */
       readonly isLocal: boolean;
-      readonly gate: OutsideGate | undefined;
+      readonly gate: OutsideGateway | undefined;
     },
   ) {
     this.gate = options.gate;

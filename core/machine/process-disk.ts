@@ -4,7 +4,7 @@
  */
 
 import { DiskAccess, ROOT } from './disk/access.ts';
-import type { Done } from './disk/device.ts';
+import type { DiskCallback } from './disk/device.ts';
 import type { Host } from './host.ts';
 import type { Process } from './process.ts';
 import { type Disk, type FileStat, type SymbolicLink, SystemError } from './system.ts';
@@ -102,14 +102,14 @@ export class ProcessDisk implements Disk {
   }
 
   fsync(path: string): Promise<void>;
-  fsync(path: string, done: Done): void;
-  fsync(path: string, done?: Done): Promise<void> | void {
+  fsync(path: string, done: DiskCallback): void;
+  fsync(path: string, done?: DiskCallback): Promise<void> | void {
     return this.asyncCall('fsync', done, (complete) => this.machine.disk.fsync(path, complete));
   }
 
   rename(from: string, to: string): Promise<void>;
-  rename(from: string, to: string, done: Done): void;
-  rename(from: string, to: string, done?: Done): Promise<void> | void {
+  rename(from: string, to: string, done: DiskCallback): void;
+  rename(from: string, to: string, done?: DiskCallback): Promise<void> | void {
     for (const path of [from, to]) this.access.checkEntry(path);
     return this.asyncCall('rename', done, (complete) =>
       this.machine.disk.rename(from, to, complete),
@@ -139,12 +139,12 @@ export class ProcessDisk implements Disk {
   /** A call that takes time and completes in a new event. */
   private asyncCall(
     name: string,
-    done: Done | undefined,
-    start: (complete: Done) => void,
+    done: DiskCallback | undefined,
+    start: (complete: DiskCallback) => void,
   ): Promise<void> | void {
     const { machine, process } = this;
     process.enterSyscall(name);
-    const begin = (complete: Done) =>
+    const begin = (complete: DiskCallback) =>
       start((error) => {
         machine.control.armed.onCheckpoint(process, 'after', name);
         machine.enter(process, () => complete(error));

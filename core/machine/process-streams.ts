@@ -11,7 +11,7 @@ import {
   type Source,
   textSource,
   toBytes,
-  writeIfPossible,
+  writeIgnoringErrors,
 } from './streams.ts';
 import type { SpawnOptions, StreamSource, StreamTarget } from './system.ts';
 
@@ -53,7 +53,7 @@ export function attachStreams(
   for (const sink of sinks) if (sink instanceof BytePipe) sink.addWriter();
   process.logFile = streams.logFile;
   if (streams.logFile) machine.table.logs.set(process.program.name, streams.logFile);
-  process.writeStderr = (text) => writeIfPossible(streams.stderr, text);
+  process.writeStderr = (text) => writeIgnoringErrors(streams.stderr, text);
   process.onExit.push((status) => {
     for (const sink of sinks) sink.close();
     terminal?.shellEnded(status.code);

@@ -164,13 +164,13 @@ export class ProcessOutput implements OutputStream {
     this.process.enterSyscall('write');
     if (text.length === 0) return;
     const data = typeof text === 'string' ? text : immutableCopy(text);
-    if (this.process.program.jvm) writeIfPossible(this.sink, data);
+    if (this.process.program.jvm) writeIgnoringErrors(this.sink, data);
     else this.sink.write(data);
   }
 }
 
 /** Writes as much as the disk accepts and ignores the error. */
-export function writeIfPossible(sink: Sink, data: string | Uint8Array): void {
+export function writeIgnoringErrors(sink: Sink, data: string | Uint8Array): void {
   try {
     sink.write(data);
   } catch (error) {

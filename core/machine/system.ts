@@ -92,7 +92,7 @@ export interface Timer {
 }
 
 /** The peer that a time-out waits for: a connection, `host`, `host:port`, or a session id. */
-export type Awaited = Connection | string;
+export type AwaitedPeer = Connection | string;
 
 /** Marks a timer as a *time-out*. Its expiry is traced, so that failure reports can name it as a cause. */
 export interface TimerOrigin {
@@ -103,7 +103,7 @@ export interface TimerOrigin {
   /** The full delay of the key, if the timer covers only a part of it. 0: no limit. */
   readonly limitMs?: number;
   /** The peers that it waits for. Failure reports look for a fault that made them silent. */
-  readonly awaits?: Awaited | readonly Awaited[];
+  readonly awaits?: AwaitedPeer | readonly AwaitedPeer[];
 }
 
 export interface Random {

@@ -3,7 +3,7 @@
 import { english, messageToNotes } from '../errors/message.ts';
 import type { Lane } from '../kernel/lane.ts';
 import { EVENT_KIND } from './kinds.ts';
-import type { Awaited, TimerOrigin } from './system.ts';
+import type { AwaitedPeer, TimerOrigin } from './system.ts';
 
 export function emitTimeOut(lane: Lane, origin: TimerOrigin, ms: number, pid: number): void {
   const { label, key = '', limitMs = ms, awaits = [] } = origin;
@@ -12,6 +12,6 @@ export function emitTimeOut(lane: Lane, origin: TimerOrigin, ms: number, pid: nu
   lane.emit(EVENT_KIND.timeout, data, pid, [...peers, ...messageToNotes(label)]);
 }
 
-function describePeer(peer: Awaited): string {
+function describePeer(peer: AwaitedPeer): string {
   return String(typeof peer === 'object' && 'remoteProcess' in peer ? peer.remoteProcess : peer);
 }

@@ -6,7 +6,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import { isInput } from './inputs.ts';
 import { hasOutputMark, readFileHead } from './marks.ts';
 import { checkOutput } from './outputs.ts';
-import { makeFolderOf, replaceFile, withWriteErrors } from './write-file.ts';
+import { createParentFolder, replaceFile, withWriteErrors } from './write-file.ts';
 
 const MANIFEST = '.quorate-output';
 const MANIFEST_HEADER =
@@ -55,7 +55,7 @@ export function writeOutputFolder(folder: string, files: ReadonlyMap<string, str
   writeManifest(folder, [...earlier, ...added]);
   for (const name of earlier) if (!files.has(name)) remove(folder, name);
   for (const [name, text] of files) {
-    makeFolderOf(join(folder, name));
+    createParentFolder(join(folder, name));
     replaceFile(join(folder, name), text);
   }
   writeManifest(folder, [...files.keys()]);

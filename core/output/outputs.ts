@@ -10,10 +10,10 @@ import { forgetInputs, isInput } from './inputs.ts';
 import { hasOutputMark, readFileHead } from './marks.ts';
 import {
   commitTempFile,
+  createParentFolder,
   createTempFile,
   followLinks,
   isStream,
-  makeFolderOf,
   replaceFile,
   unwritableError,
   withWriteErrors,
@@ -81,12 +81,12 @@ export function checkOutput(path: string, { isCustom = false }: OutputOptions = 
     : SOURCE_NAME.test(path) || DOCUMENT.test(head);
   if (isUsers && head !== '' && !hasOutputMark(head))
     throw new QuorateError('command-line/not-our-file', { path });
-  makeFolderOf(path);
+  createParentFolder(path);
   withWriteErrors(path, () => rmSync(createTempFile(path)));
 }
 
 /** The path to which another thread must append for the open output `path`. */
-export function appendTarget(path: string): string {
+export function pathForAppending(path: string): string {
   const output = outputs.find((other) => other.path === path);
   if (!output || output.isStream) return path;
   if (!process.listeners('exit').includes(discardOutputs)) process.on('exit', discardOutputs);

@@ -15,7 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { fileReason } from '../errors/file-reason.ts';
+import { describeFileError } from '../errors/file-reason.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 
 /** Names of open descriptors, which may lead to a regular file that the shell has opened. */
@@ -70,7 +70,7 @@ export function commitTempFile(draft: string, path: string): void {
 }
 
 /** Creates the folder of a file. @throws QuorateError command-line/unwritable */
-export function makeFolderOf(path: string): void {
+export function createParentFolder(path: string): void {
   withWriteErrors(path, () => {
     const folder = dirname(path);
     if (!statSync(folder, { throwIfNoEntry: false })) mkdirSync(folder, { recursive: true });
@@ -87,7 +87,7 @@ export function withWriteErrors<T>(path: string, work: () => T): T {
 }
 
 export function unwritableError(path: string, error: unknown): QuorateError {
-  return new QuorateError('command-line/unwritable', { path, why: fileReason(error) });
+  return new QuorateError('command-line/unwritable', { path, why: describeFileError(error) });
 }
 
 /** Like `realpath`, but the file need not exist. */

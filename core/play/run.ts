@@ -5,7 +5,7 @@ import { didYouMean } from '../plugin/names.ts';
 import { formatList } from '../plugin/problem.ts';
 import { drawFailure } from '../report/failure.ts';
 import { fitLines } from '../report/fit.ts';
-import { runFacts, runNotes } from '../report/outcome.ts';
+import { formatRunFacts, runNotes } from '../report/outcome.ts';
 import { type Style, styleFor } from '../report/style.ts';
 import { transcript } from '../report/transcript.ts';
 import type { Failure, ScenarioResult, StepResult } from '../scenario/result.ts';
@@ -105,7 +105,7 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
       '',
       ...this.#failure(style, columns),
       ...runNotes(result, false).map(({ text }) => ` ${style.yellow('note')}  ${text}`),
-      ` ${result.passed ? style.green('passed') : style.red('failed')}  ${runFacts(result).join('   ')}`,
+      ` ${result.passed ? style.green('passed') : style.red('failed')}  ${formatRunFacts(result).join('   ')}`,
     ];
     return `${fitLines(lines, columns).join('\n')}\n`;
   }

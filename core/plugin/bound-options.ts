@@ -9,22 +9,24 @@ import { comparisonBounds, parseBytes, parsePercent } from './quantity.ts';
 import { mapValues } from './records.ts';
 
 /** Thrown if a placeholder in a comparison expands to something that is not a valid number. */
-export class BoundNumberError extends TranslatableError {}
+export class PlaceholderNumberError extends TranslatableError {}
 
 type ComparisonMatcher = Extract<Matcher, { kind: 'comparison' }>;
 
 /** Returns a comparison with its number filled in. @throws BoundNumberError */
-export function fillQuantity(matcher: ComparisonMatcher, value: NameResolver): Matcher {
+export function resolveComparison(matcher: ComparisonMatcher, value: NameResolver): Matcher {
   const { comparison, unit, text } = matcher;
   const filled = comparison.operands.map((operand) => expandPlaceholders(operand, value).trim());
   const [first = 0, second = first] = comparison.operands.map((operand, at) => {
     const parsed = parse(filled[at] ?? '', unit);
     if ('value' in parsed) return parsed.value;
     const seen = filled[at] === '' ? term('nothing') : `\`${filled[at]}\``;
-    throw new BoundNumberError(msg`[is-which] \`${operand}\` is ${seen}, which ${parsed.wrong}`);
+    throw new PlaceholderNumberError(
+      msg`[is-which] \`${operand}\` is ${seen}, which ${parsed.wrong}`,
+    );
   });
   if (second < first) {
-    throw new BoundNumberError(
+    throw new PlaceholderNumberError(
       `\`${text}\` is ${filled.join('..')}, which has an end before its start`,
     );
   }
@@ -57,7 +59,7 @@ function fillNumbers(option: unknown, value: NameResolver): unknown {
   if (Array.isArray(option)) return option.map((item) => fillNumbers(item, value));
   if (!option || Object.getPrototypeOf(option) !== Object.prototype) return option;
   const fields = option as Record<string, unknown>;
-  if (fields.kind === 'comparison') return fillQuantity(option as ComparisonMatcher, value);
+  if (fields.kind === 'comparison') return resolveComparison(option as ComparisonMatcher, value);
   return mapValues(fields, (item) => fillNumbers(item, value));
 }
 

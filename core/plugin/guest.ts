@@ -12,7 +12,7 @@ import type { Process } from '../machine/process.ts';
 import type { ProcessSystem } from '../machine/process-system.ts';
 import type { Connection, System } from '../machine/system.ts';
 
-export { untrapped } from '../executor/traps.ts';
+export { withoutTraps } from '../executor/traps.ts';
 export type { Inode } from '../machine/disk/device.ts';
 export { loginEnvironment } from '../machine/host.ts';
 export {

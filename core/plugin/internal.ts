@@ -19,8 +19,8 @@ export { compareVersions, type Release } from '../machine/release.ts';
 export { joinBytes } from '../machine/streams.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
 export { matchesNamePattern, UNUSED_VALUE } from './configuration-keys.ts';
-export { matcherText } from './match.ts';
-export { measureText } from './measurement.ts';
+export { matcherToMessage } from './match.ts';
+export { measureToMessage } from './measurement.ts';
 export type { Product, ReleaseDifference, ReleaseTable, Versions } from './releases.ts';
 export {
   rejectUnmodelledOptions,

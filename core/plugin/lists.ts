@@ -25,3 +25,13 @@ export function maxBy<T>(items: readonly T[], score: (item: T) => number): T | u
 export function unique<T>(items: readonly T[]): T[] {
   return [...new Set(items)];
 }
+
+/** A substitute for `Map.groupBy`, which Node 20 lacks. Groups are in the order of their first items. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return [...groups.values()];
+}

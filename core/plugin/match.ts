@@ -2,12 +2,12 @@
 
 import { english, joinTexts, msg, type Text, TranslatableError } from '../errors/message.ts';
 import type { TraceValue } from '../machine/system.ts';
-import { fillQuantity } from './bound-options.ts';
+import { resolveComparison } from './bound-options.ts';
 import { compact } from './lists.ts';
 import type { Matcher } from './matcher.ts';
-import { type Captures, contentLines, matchLine, matchText, type NameResolver } from './pattern.ts';
+import { type Captures, matchLine, matchText, type NameResolver, trimmedLines } from './pattern.ts';
 import { expandPlaceholders } from './placeholders.ts';
-import { quantityText } from './quantity.ts';
+import { quantityToMessage } from './quantity.ts';
 
 export type { Captures, NameResolver } from './pattern.ts';
 
@@ -40,7 +40,7 @@ export function matchValue(
     case 'matches':
       return new RegExp(matcher.pattern, 'mu').test(textOf(seen)) ? {} : undefined;
     case 'lines':
-      return matchSet(matcher, contentLines(textOf(seen)), value);
+      return matchSet(matcher, trimmedLines(textOf(seen)), value);
     case 'not':
       return matchValue(matcher.matcher, seen, value) === undefined ? {} : undefined;
     case 'quantity': {
@@ -48,7 +48,7 @@ export function matchValue(
       return number >= matcher.min && number <= matcher.max ? {} : undefined;
     }
     case 'comparison':
-      return matchValue(fillQuantity(matcher, value), seen, value);
+      return matchValue(resolveComparison(matcher, value), seen, value);
     case 'every':
       return mergeCaptures(matcher.matchers.map((part) => matchValue(part, seen, value)));
   }
@@ -66,7 +66,7 @@ function containsPart(text: string, part: string, value: NameResolver): Captures
   if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, value);
   // Without a wildcard, only the literal search above can match.
   if (!part.includes('<')) return undefined;
-  for (const line of contentLines(text)) {
+  for (const line of trimmedLines(text)) {
     const captures = matchLine(`<...>${part}<...>`, line, value);
     if (captures) return captures;
   }
@@ -131,10 +131,10 @@ function numberOf(value: TraceValue): number {
 }
 
 export function describeMatcher(matcher: Matcher): string {
-  return english(matcherText(matcher));
+  return english(matcherToMessage(matcher));
 }
 
-export function matcherText(matcher: Matcher): Text {
+export function matcherToMessage(matcher: Matcher): Text {
   const and = msg`[saw-and] , and `;
   const quoted = (texts: readonly string[]) => texts.map((text) => JSON.stringify(text)).join(', ');
   switch (matcher.kind) {
@@ -153,11 +153,11 @@ export function matcherText(matcher: Matcher): Text {
       return joinTexts(compact(parts), and);
     }
     case 'not':
-      return msg`[not] not ${matcherText(matcher.matcher)}`;
+      return msg`[not] not ${matcherToMessage(matcher.matcher)}`;
     case 'quantity':
     case 'comparison':
-      return quantityText(matcher.text);
+      return quantityToMessage(matcher.text);
     case 'every':
-      return joinTexts(matcher.matchers.map(matcherText), and);
+      return joinTexts(matcher.matchers.map(matcherToMessage), and);
   }
 }

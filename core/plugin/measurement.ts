@@ -25,23 +25,23 @@ export type Measurement =
     }
   | ({ readonly missing: string } & Translatable);
 
-export function measurementOf(value: NonNullable<MeasureValue>, unit: MeasureUnit) {
+export function toMeasurement(value: NonNullable<MeasureValue>, unit: MeasureUnit) {
   return typeof value === 'number' ? { value, unit } : { value: value.atLeast, unit, isOpen: true };
 }
 
 /** Formats a value with its unit: `612ms`, `3`, `9.7 a second`. */
 export function describeMeasure(value: number, unit: MeasureUnit): string {
-  return english(measureText(value, unit));
+  return english(measureToMessage(value, unit));
 }
 
 /** Formats a value with its unit, prefixed with "at least" if `isOpen`. */
 export function formatValueOrLowerBound(value: number, unit: MeasureUnit, isOpen = false): Text {
   return isOpen
-    ? concat`${term('at least')} ${measureText(value, unit)}`
-    : measureText(value, unit);
+    ? concat`${term('at least')} ${measureToMessage(value, unit)}`
+    : measureToMessage(value, unit);
 }
 
-export function measureText(value: number, unit: MeasureUnit): Text {
+export function measureToMessage(value: number, unit: MeasureUnit): Text {
   if (unit === 'count') return String(value);
   if (unit === 'per second') return msg`[per-second] ${Number(value.toFixed(1))} a second`;
   if (value < 1_000) return `${Math.round(value)} us`;

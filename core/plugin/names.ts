@@ -43,11 +43,11 @@ function spellingDistance(a: string, b: string): number {
 
 /** Returns ``did you mean `run`?``, or undefined if no candidate is near. */
 export function didYouMean(word: string, candidates: Iterable<string>): Text | undefined {
-  return suggest(nearest(word, candidates));
+  return formatSuggestion(nearest(word, candidates));
 }
 
 /** Returns ``did you mean `run`?``, or undefined without a name. */
-export function suggest(name: string | undefined): Text | undefined {
+export function formatSuggestion(name: string | undefined): Text | undefined {
   return name === undefined ? undefined : msg`[did-you-mean] did you mean \`${name}\`?`;
 }
 
@@ -63,7 +63,7 @@ export function reportChoice(
 }
 
 /** Suggests a name, with or without its plugin; otherwise lists all names. */
-export function nameHint(name: string, names: readonly string[], things: string): Text {
+export function unknownNameHint(name: string, names: readonly string[], things: string): Text {
   const qualified = names.find((candidate) => candidate.endsWith(`/${name}`));
   if (qualified !== undefined) return msg`[write] write \`${qualified}\``;
   return (

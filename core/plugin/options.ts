@@ -1,7 +1,7 @@
 /** Parses the options of a fault or expectation, as declared with `t.*`. */
 
 import { msg, type Text } from '../errors/message.ts';
-import { nearSpelling, suggest } from './names.ts';
+import { formatSuggestion, nearSpelling } from './names.ts';
 import { collectInto, createScalarNode, formatList, report } from './problem.ts';
 import type { MapEntry, Problem, SourceNode, Span } from './source.ts';
 import type { Options, ReadContext, Values } from './type.ts';
@@ -44,7 +44,7 @@ export function readOptions<O extends Options>(
       nearSpelling(key, [...unset, ...beside]) ??
       guessOptionByValue(options, unset, value, context);
     if (meant !== undefined) misspelt.add(meant);
-    const hint = suggest(meant) ?? optionList;
+    const hint = formatSuggestion(meant) ?? optionList;
     report(context, 'language/unknown-option', { option: key, owner }, keyAt, hint);
     isValid = false;
   }

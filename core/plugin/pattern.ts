@@ -72,7 +72,7 @@ export function matchText(
   value: NameResolver,
 ): Captures | undefined {
   if (LITERAL.test(expected)) return expected.trimEnd() === seen.trimEnd() ? {} : undefined;
-  return matchSegments(compileSegments(expected, value), contentLines(seen));
+  return matchSegments(compileSegments(expected, value), trimmedLines(seen));
 }
 
 export function matchLine(
@@ -84,7 +84,7 @@ export function matchLine(
 }
 
 /** Returns the lines without trailing spaces and trailing empty lines. */
-export function contentLines(text: string): string[] {
+export function trimmedLines(text: string): string[] {
   const lines = text.split(/\r?\n/).map((line) => line.trimEnd());
   while (lines.length > 0 && lines.at(-1) === '') lines.pop();
   return lines;
@@ -99,10 +99,10 @@ interface LinePattern {
 /** Splits an expected text at its `...` lines, and compiles the other lines. */
 function compileSegments(expected: string, value: NameResolver): LinePattern[][] {
   const segments: LinePattern[][] = [[]];
-  for (const line of contentLines(expected)) {
+  for (const line of trimmedLines(expected)) {
     // A placeholder that fills the whole line can expand to several lines.
     const isPlaceholder = /^\$\{\{[^}]*\}\}$/.test(line);
-    const filled = isPlaceholder ? contentLines(expandPlaceholders(line, value)) : [];
+    const filled = isPlaceholder ? trimmedLines(expandPlaceholders(line, value)) : [];
     if (line.trim() === '...') segments.push([]);
     else if (filled.length <= 1) segments.at(-1)!.push(compileLine(line, value));
     else for (const part of filled) segments.at(-1)!.push(literalLine(part));

@@ -4,9 +4,9 @@ import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { PluginDefinition } from './define.ts';
 import { prepareDocuments } from './document.ts';
 import { BUILT_IN_PLUGINS, subPluginsOf } from './reserved.ts';
-import { shapeErrors } from './shape.ts';
+import { validatePluginShape } from './shape.ts';
 
-export const ALWAYS_LOADED = 'linux';
+export const BASE_PLUGIN = 'linux';
 
 /** Resolves and loads plugins: by import, or from objects that the caller provides. */
 export interface PluginSource {
@@ -27,7 +27,7 @@ export async function loadPluginsFrom(
   specifiers: readonly string[],
   baseDir: string,
 ): Promise<PluginDefinition[]> {
-  const wanted = [ALWAYS_LOADED, ...specifiers.filter((specifier) => specifier !== ALWAYS_LOADED)];
+  const wanted = [BASE_PLUGIN, ...specifiers.filter((specifier) => specifier !== BASE_PLUGIN)];
   const plugins: PluginDefinition[] = [];
   const isMissing = (name: string) =>
     !wanted.includes(name) && !plugins.some((plugin) => plugin.name === name);
@@ -59,7 +59,7 @@ export function validatePlugin(value: unknown, label: string): PluginDefinition 
   const why = whyNoPlugin(value);
   if (why !== undefined) throw new QuorateError('plugin/no-plugin', { name: label, why });
   const plugin = value as PluginDefinition;
-  if (!valid.has(plugin)) throwAll(shapeErrors(plugin, plugin.name));
+  if (!valid.has(plugin)) throwAll(validatePluginShape(plugin, plugin.name));
   if (BUILT_IN_PLUGINS.includes(plugin.name) && plugin.name !== label) {
     throw new QuorateError('plugin/same-name', { name: plugin.name });
   }

@@ -2,7 +2,7 @@
 
 import type { ErrorEntry } from '../errors/entry.ts';
 import { concat, type Facts, msg, render, type Text, term } from '../errors/message.ts';
-import { errorTexts } from '../errors/quorate-error.ts';
+import { renderErrorEntry } from '../errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../errors/table.ts';
 import { WARNINGS, type WarningCode } from '../errors/warnings.ts';
 import type { Problem, ScalarNode, SourceNode, Span } from './source.ts';
@@ -48,7 +48,7 @@ export function warning(code: WarningCode, facts: Facts, at: Span, hint?: Text):
 }
 
 function fromEntry(code: string, entry: ErrorEntry, facts: Facts, at: Span, hint?: Text): Problem {
-  const texts = errorTexts(code, entry, facts);
+  const texts = renderErrorEntry(code, entry, facts);
   return render({ code, message: texts.message, at, hint: hint ?? texts.hint });
 }
 

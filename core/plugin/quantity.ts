@@ -119,7 +119,7 @@ export function splitComparison(text: string): Comparison | { wrong: Text; hint:
 }
 
 /** Returns a quantity as the user wrote it, with comparison words such as `at least` marked for translation. */
-export function quantityText(text: string): Text {
+export function quantityToMessage(text: string): Text {
   const comparison = splitComparison(text);
   if ('wrong' in comparison || !text.startsWith(comparison.word)) return text;
   return concat`${term(comparison.word)}${text.slice(comparison.word.length)}`;

@@ -64,7 +64,10 @@ export function makeRegistry(plugins: readonly PluginDefinition[]): Registry {
 }
 
 /** Adds the roles and the workload of a cluster's programs. */
-export function withPrograms(registry: Registry, programs: readonly ProgramPlan[] = []): Registry {
+export function addProgramRoles(
+  registry: Registry,
+  programs: readonly ProgramPlan[] = [],
+): Registry {
   if (programs.length === 0) return registry;
   const plugins = registry.plugins.map((plugin) => {
     const { roleOf } = plugin;
@@ -165,7 +168,7 @@ export function qualifiedName(plugin: string, kind: Kind, key: string): string {
 }
 
 /** Returns `leader` for `scheduler/leader`. An expectation's subject is the option with this name. */
-export function subjectOf(name: string): string {
+export function unqualifiedName(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
 
@@ -175,7 +178,7 @@ export function isDaemonRole({ roles, plugins }: Registry, program: string): boo
 }
 
 /** Returns the event kinds of a plugin, with their prefix. */
-export function eventsOf(registry: Registry, plugin: string): readonly string[] {
+export function eventKindsOfPlugin(registry: Registry, plugin: string): readonly string[] {
   return [...registry.events].flatMap(([kind, piece]) => (piece.plugin === plugin ? [kind] : []));
 }
 

@@ -48,14 +48,16 @@ type Plugins = readonly {
   readonly roles?: object;
 }[];
 
-export function productsOf(plugins: Plugins): Product[] {
+export function declaredProducts(plugins: Plugins): Product[] {
   const products = plugins.flatMap(({ releases }) => releases?.product ?? []);
   return [...new Map(products.map((product) => [product.name, product])).values()];
 }
 
 /** The products that have one of these roles. */
 export function runningProducts(plugins: Plugins, roles: readonly string[]): Product[] {
-  return productsOf(plugins.filter((plugin) => roles.some((role) => role in (plugin.roles ?? {}))));
+  return declaredProducts(
+    plugins.filter((plugin) => roles.some((role) => role in (plugin.roles ?? {}))),
+  );
 }
 
 /** Returns the major and minor version: `3.4` for `3.4.2`. */
@@ -76,14 +78,18 @@ export function simulatedVersion({ covered }: Product, version: string): string 
 }
 
 /** Returns the release differences of a cluster. With `plugin`, uses the client versions that it bundles. */
-export function releaseOf(plugins: Plugins, named: Versions = {}, plugin?: string): Release {
+export function releaseDifferencesFor(
+  plugins: Plugins,
+  named: Versions = {},
+  plugin?: string,
+): Release {
   const own = plugins.find(({ name }) => name === plugin)?.releases?.product;
   const versions = { ...named, ...own?.bundles?.(named) };
   const differences = plugins.flatMap(({ releases }) => {
     const version = releases && versions[releases.product.name];
     if (!releases || version === undefined) return [];
     const simulated = simulatedVersion(releases.product, version);
-    return releases.differences.filter((range) => isInRange(simulated, range));
+    return releases.differences.filter((range) => isVersionInRange(simulated, range));
   });
   const keys = differences.filter((difference) => 'key' in difference);
   return {
@@ -95,7 +101,7 @@ export function releaseOf(plugins: Plugins, named: Versions = {}, plugin?: strin
   };
 }
 
-export function isInRange(version: string, { since, before }: VersionRange): boolean {
+export function isVersionInRange(version: string, { since, before }: VersionRange): boolean {
   if (since !== undefined && compareVersions(version, since) < 0) return false;
   return before === undefined || compareVersions(version, before) < 0;
 }

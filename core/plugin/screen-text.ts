@@ -1,7 +1,7 @@
 /** Compares the expected text of a transcript with the actual screen, and updates it. */
 
 import { maxBy } from './lists.ts';
-import { contentLines, matchLine, matchText, type NameResolver } from './pattern.ts';
+import { matchLine, matchText, type NameResolver, trimmedLines } from './pattern.ts';
 
 /** Returns the index of the first differing line, or `expected.length` if the screen has extra lines. */
 export function firstDifference(
@@ -44,8 +44,8 @@ export function rewriteScreen(
   seen: string,
   value: NameResolver,
 ): readonly string[] {
-  const fresh = contentLines(seen);
-  const old = contentLines(expected.join('\n'));
+  const fresh = trimmedLines(seen);
+  const old = trimmedLines(expected.join('\n'));
   const plans = new Map<number, Alignment>();
   const width = fresh.length + 1;
   for (let at = old.length; at >= 0; at--) {

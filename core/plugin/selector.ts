@@ -4,7 +4,7 @@
  */
 
 import { concat, msg, type Text } from '../errors/message.ts';
-import { didYouMean, findHostByName, nearest, suggest } from './names.ts';
+import { didYouMean, findHostByName, formatSuggestion, nearest } from './names.ts';
 import { formatList, type ProblemSink, report } from './problem.ts';
 import type { ScalarNode, SourceNode, Span } from './source.ts';
 import type { ReadContext } from './type.ts';
@@ -96,7 +96,7 @@ function hostHint(text: string, context: ReadContext): Text {
   if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
     return msg`[hosts] the hosts are ${formatList(context.hosts)}`;
   }
-  return suggest(meant)!;
+  return formatSuggestion(meant)!;
 }
 
 function readBound(name: string, node: ScalarNode, context: ReadContext): Selector | undefined {

@@ -1,7 +1,7 @@
 /** Validates the structure of a plugin, since JavaScript does not detect misspelt keys. */
 
 import { QuorateError } from '../errors/quorate-error.ts';
-import { nearest, suggest } from './names.ts';
+import { formatSuggestion, nearest } from './names.ts';
 import { formatList } from './problem.ts';
 import { isRecord } from './records.ts';
 
@@ -206,7 +206,7 @@ const SERVICE: Shape = {
 };
 
 /** Returns all errors in the structure of a plugin. `plugin` is its name. */
-export function shapeErrors(value: object, plugin: string): readonly QuorateError[] {
+export function validatePluginShape(value: object, plugin: string): readonly QuorateError[] {
   const errors = checkShape(value, PLUGIN, plugin);
   const { service, storms } = value as { service?: unknown; storms?: unknown };
   if (isRecord(storms)) errors.push(...checkShape(storms, STORMS, plugin, 'its `storms`'));
@@ -235,7 +235,7 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
       // A misspelt key is not also reported as missing.
       const meant = nearest(key, keys);
       if (meant !== undefined) missing.delete(meant);
-      const hint = suggest(meant) ?? `its keys are ${formatList(keys)}`;
+      const hint = formatSuggestion(meant) ?? `its keys are ${formatList(keys)}`;
       errors.push(new QuorateError('plugin/unknown-key', { plugin, key, where }, hint));
       continue;
     }

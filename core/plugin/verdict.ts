@@ -10,13 +10,13 @@ import type {
   Options,
   Verdict,
 } from './define.ts';
-import { matcherText, textOf } from './match.ts';
+import { matcherToMessage, textOf } from './match.ts';
 import type { Matcher } from './matcher.ts';
 import { mapValues } from './records.ts';
 import type { Values } from './type.ts';
 
 /** Returns a verdict that holds if all verdicts hold, and otherwise describes the failed ones. */
-export function allOf(verdicts: readonly Verdict[]): Verdict {
+export function combineVerdicts(verdicts: readonly Verdict[]): Verdict {
   const failing = verdicts.filter(({ holds }) => !holds);
   const shown = failing.length > 0 ? failing : verdicts;
   return {
@@ -78,7 +78,7 @@ function bind(name: string, matcher: Matcher, world: MatchContext): BoundMatcher
       const holds = world.test(matcher, seen);
       const wanted = holds
         ? ''
-        : msg`[saw-expected]  (expected ${mapText(matcherText(matcher), (text) => world.filled(text))})`;
+        : msg`[saw-expected]  (expected ${mapText(matcherToMessage(matcher), (text) => world.filled(text))})`;
       const when = about
         ? msg`[reported-by] , as ${about.host} said at ${(about.time / 1e6).toFixed(3)} s`
         : '';

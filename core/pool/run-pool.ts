@@ -5,7 +5,7 @@ import { Piscina } from 'piscina';
 import { fromPlainError } from '../errors/plain-error.ts';
 import type { QuorateError } from '../errors/quorate-error.ts';
 import { compiledModule } from '../executor/compiled.ts';
-import { appendTarget, failOutput } from '../output/outputs.ts';
+import { failOutput, pathForAppending } from '../output/outputs.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../plugin/loader.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
 import { abortedResult, threadDiedError } from '../scenario/aborted-run.ts';
@@ -127,7 +127,7 @@ export class RunPool {
         port: port2,
         interrupt: flag.buffer as SharedArrayBuffer,
         reached,
-        traceFile: request.traceFile && appendTarget(request.traceFile),
+        traceFile: request.traceFile && pathForAppending(request.traceFile),
         stops: client?.stops,
       };
       const answer = (await this.pool.run(task, { transferList: [port2], signal: abort.signal }))!;

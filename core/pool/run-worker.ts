@@ -2,7 +2,7 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import { english } from '../errors/message.ts';
-import { type PlainError, plainError } from '../errors/plain-error.ts';
+import { type PlainError, toPlainError } from '../errors/plain-error.ts';
 import { saveBytecode } from '../executor/compiled.ts';
 import { importPlugin } from '../plugin/loader.ts';
 import type { RealOptions } from '../real/run.ts';
@@ -23,7 +23,7 @@ import { runScenario } from '../scenario/run/run.ts';
 
 export type PlainRunOptions = Omit<
   RunOptions,
-  'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'visitor'
+  'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'client'
 > & {
   /** For the executor `real`. */
   readonly real?: RealOptions | undefined;
@@ -83,7 +83,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<WorkerR
   try {
     const { result, trace, chart, reach } = await (await loadRunner(task.options))(scenario, {
       ...task.options,
-      visitor: task.stops && remoteClient(port, task.stops),
+      client: task.stops && remoteClient(port, task.stops),
       fenced: true,
       interrupted: () => Atomics.load(flag, 0) !== 0,
       onStep: (step) => post({ kind: 'step', step }),
@@ -94,7 +94,7 @@ export default async function runWorker(task: RunTask | WarmUp): Promise<WorkerR
     if (traceFile === undefined) return { result, lines, chart, reach };
     return { result, lines: [], chart, traceLost: await append(traceFile, lines) };
   } catch (error) {
-    return { error: plainError(error) };
+    return { error: toPlainError(error) };
   } finally {
     port.close();
     saveBytecode();

@@ -17,7 +17,9 @@ export interface RealPlugin extends RealDefinition {
 }
 
 /** Returns the plugins that support real runs, in dependency order. */
-export async function realPluginsOf({ plugins }: Pick<Registry, 'plugins'>): Promise<RealPlugin[]> {
+export async function loadRealPluginsFor({
+  plugins,
+}: Pick<Registry, 'plugins'>): Promise<RealPlugin[]> {
   const names = BUILT_IN_PLUGINS.filter((name) => plugins.some((plugin) => plugin.name === name));
   return loadRealPlugins(names);
 }

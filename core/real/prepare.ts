@@ -1,14 +1,14 @@
 /** Prepares real runs: finds unsupported steps, and installs the software. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { IMPORT_SOURCE } from '../plugin/loader.ts';
 import type { Versions } from '../plugin/releases.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import { registryOf } from '../scenario/run/machines.ts';
+import { loadClusterRegistry } from '../scenario/run/machines.ts';
 import { type Installation, install } from './machine/install.ts';
-import { realPluginsOf } from './plugins.ts';
+import { loadRealPluginsFor } from './plugins.ts';
 import { installationKey, type RealOptions } from './run.ts';
-import { commandsOf, type UnsupportedFeature, unsupportedFeaturesOf } from './unsupported.ts';
+import { commandNamesIn, findUnsupportedFeatures, type UnsupportedFeature } from './unsupported.ts';
 
 export const DEFAULT_SLACK_MS = 30_000;
 
@@ -20,8 +20,8 @@ export interface PrepareOptions {
 }
 
 export async function findUnsupported(scenario: ScenarioModel): Promise<UnsupportedFeature[]> {
-  const registry = await registryOf(scenario, IMPORT_SOURCE);
-  return unsupportedFeaturesOf(scenario, registry, await realPluginsOf(registry));
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
+  return findUnsupportedFeatures(scenario, registry, await loadRealPluginsFor(registry));
 }
 
 /** Installs each set of releases that the scenarios name. @throws QuorateError of {@link install} */
@@ -41,13 +41,15 @@ async function installFor(
 ): Promise<Installation> {
   const versions = { ...software, ...scenarios[0]?.cluster.software };
   const registries = await Promise.all(
-    scenarios.map((scenario) => registryOf(scenario, IMPORT_SOURCE)),
+    scenarios.map((scenario) => loadClusterRegistry(scenario, IMPORT_SOURCE)),
   );
-  const realPlugins = await realPluginsOf({
+  const realPlugins = await loadRealPluginsFor({
     plugins: registries.flatMap(({ plugins }) => plugins),
   });
   const packages = Object.assign({}, ...realPlugins.map((real) => real.packages));
-  const commands = scenarios.flatMap(commandsOf).filter((name) => Object.hasOwn(packages, name));
+  const commands = scenarios
+    .flatMap(commandNamesIn)
+    .filter((name) => Object.hasOwn(packages, name));
   const programs = Object.fromEntries(commands.map((name) => [name, packages[name]]));
   return install({ plugins: realPlugins, versions, programs, onProgress });
 }

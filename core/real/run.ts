@@ -2,14 +2,14 @@
 
 import { IMPORT_SOURCE } from '../plugin/loader.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import { registryOf } from '../scenario/run/machines.ts';
+import { loadClusterRegistry } from '../scenario/run/machines.ts';
 import type { RunOptions } from '../scenario/run/options.ts';
 import type { RunReport } from '../scenario/run/run.ts';
 import { simulate } from '../scenario/run/simulate.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
 import type { Installation } from './machine/install.ts';
-import { realPluginsOf } from './plugins.ts';
+import { loadRealPluginsFor } from './plugins.ts';
 import { withSlack } from './slack.ts';
 
 export interface RealOptions {
@@ -29,11 +29,11 @@ export async function runReal(
   { installations, slackMs }: RealOptions,
 ): Promise<RunReport> {
   const { mounts, versions } = installations[installationKey(scenario)]!;
-  const registry = await registryOf(scenario, IMPORT_SOURCE);
-  const plugins = await realPluginsOf(registry);
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
+  const plugins = await loadRealPluginsFor(registry);
   const clock = new WallClock(scenario.cluster.hosts.length + 1);
   const relaxed = withSlack(scenario, slackMs, registry);
-  const { result, past } = await simulate(relaxed, {
+  const { result, reader } = await simulate(relaxed, {
     ...options,
     plugins: IMPORT_SOURCE,
     realTime: { pace: clock, slackMs },
@@ -47,7 +47,7 @@ export async function runReal(
   };
   return {
     result: { ...result, real },
-    trace: options.keepTrace ? past.trace : [],
-    chart: options.keepChart ? past.chart() : undefined,
+    trace: options.keepTrace ? reader.trace : [],
+    chart: options.keepChart ? reader.chart() : undefined,
   };
 }

@@ -22,7 +22,7 @@ export function withSlack(
   registry: Registry,
 ): ScenarioModel {
   const isDuration = (measure: string) =>
-    measureSpecOf(measure, scenario, registry)?.unit === 'duration';
+    findMeasureSpec(measure, scenario, registry)?.unit === 'duration';
   const faults = allSteps(scenario.timeline).flatMap((step) =>
     step.verb === 'fault' ? [step.as] : [],
   );
@@ -105,7 +105,7 @@ function anyPositive(matcher: Matcher): Matcher {
 }
 
 /** The specification of a measure of a plugin, or of a workload of this scenario. */
-export function measureSpecOf(
+export function findMeasureSpec(
   measure: string,
   { workloads }: ScenarioModel,
   registry: Registry,

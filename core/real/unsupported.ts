@@ -15,7 +15,7 @@ import { allSteps } from '../scenario/model.ts';
 import { collectChecks } from '../scenario/run/checks/check-run.ts';
 import { WORKLOAD_KIND } from '../scenario/run/workloads/operations.ts';
 import type { Check } from '../scenario/step-parts.ts';
-import { eventFieldsOf } from './hosts/daemons.ts';
+import { loggedEventFields } from './hosts/daemons.ts';
 import { isReadOnly } from './machine/sandbox.ts';
 import type { RealPlugin } from './plugins.ts';
 
@@ -49,7 +49,7 @@ const HOST_EVENTS: readonly string[] = [
 ];
 
 /** Reports each unsupported feature once, at its first use. */
-export function unsupportedFeaturesOf(
+export function findUnsupportedFeatures(
   scenario: ScenarioModel,
   registry: Registry,
   realPlugins: readonly RealPlugin[],
@@ -65,7 +65,7 @@ export function unsupportedFeaturesOf(
       checker.ofStep(step).map(at(step.at)),
     ),
     ...collectChecks(scenario)
-      .flatMap(leafChecksOf)
+      .flatMap(flattenChecks)
       .flatMap((check) => checker.ofCheck(check).map(at(check.at))),
   ];
   const by = scenario.fails?.by;
@@ -76,7 +76,7 @@ export function unsupportedFeaturesOf(
 }
 
 /** The programs that the steps of a scenario seem to run. */
-export function commandsOf({ setup, timeline }: ScenarioModel): string[] {
+export function commandNamesIn({ setup, timeline }: ScenarioModel): string[] {
   return allSteps([...setup, ...timeline]).flatMap((step) =>
     step.verb === 'run' ? commandsIn(step.text) : [],
   );
@@ -92,7 +92,7 @@ class SupportChecker {
   ) {
     const roles = realPlugins.flatMap((real) => Object.values(real.roles ?? {}));
     for (const sign of roles.flatMap((role) => role.events ?? [])) {
-      const fields = eventFieldsOf(sign);
+      const fields = loggedEventFields(sign);
       const others = this.events.get(sign.kind) ?? fields;
       const common = fields.filter((field) => others.includes(field));
       this.events.set(sign.kind, common);
@@ -180,6 +180,6 @@ function commandsIn(text: string): string[] {
   return commandWords(text).map((word) => basename(word));
 }
 
-export function leafChecksOf(check: Check): Extract<Check, { kind: 'check' }>[] {
-  return check.kind === 'check' ? [check] : check.checks.flatMap(leafChecksOf);
+export function flattenChecks(check: Check): Extract<Check, { kind: 'check' }>[] {
+  return check.kind === 'check' ? [check] : check.checks.flatMap(flattenChecks);
 }

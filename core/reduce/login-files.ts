@@ -2,7 +2,7 @@
 
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import type { Secrets } from './secrets.ts';
-import { lineBreaksOf } from './text-edits.ts';
+import { keepOnlyNewlines } from './text-edits.ts';
 
 const STRING = String.raw`"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?`;
 /** Matches a string or a comment. In JAAS, a single slash also starts a comment. */
@@ -27,7 +27,7 @@ const KERBEROS_KEYS = [
 export function reduceJaas(text: string, secrets: Secrets): string {
   let isModelled = false;
   return text
-    .replace(JAAS_COMMENT, (all, string) => string ?? lineBreaksOf(all))
+    .replace(JAAS_COMMENT, (all, string) => string ?? keepOnlyNewlines(all))
     .replace(JAAS_ITEM, (all, module, head, name, value) => {
       if (module !== undefined) isModelled = JAAS_MODULES.test(module);
       const isRead = module !== undefined || (isModelled && JAAS_OPTIONS.includes(name));

@@ -32,7 +32,7 @@ const JAVA_PROPERTIES = [
 
 type ValueReducer = (key: string, value: string) => string;
 
-export class ReducedFiles {
+export class ConfFileReducer {
   /** The files that plugins declare, by their names under `conf:`. */
   private readonly declared: Registry['configurationFiles'];
   private readonly commands: ReadonlySet<string>;

@@ -4,9 +4,9 @@
  */
 
 import { isSecretName, type Secrets } from './secrets.ts';
-import { type Part, shellParts, shellTokens, type Token } from './shell-words.ts';
+import { type ShellWordPart, shellParts, shellTokens, type Token } from './shell-words.ts';
 
-export interface ScriptReaders {
+export interface ScriptReadRules {
   readonly secrets: Secrets;
   readsVariable(name: string): boolean;
   /** Whether the simulation reads this Java system property. */
@@ -40,7 +40,7 @@ export class ScriptReducer {
   /** The variables that the retained parts of scripts refer to. Each call of `reduce` may add more. */
   readonly used = new Set<string>();
 
-  constructor(private readonly readers: ScriptReaders) {}
+  constructor(private readonly readers: ScriptReadRules) {}
 
   /** @param isOutputUsed false for a script that only sets variables */
   reduce(text: string, isOutputUsed: boolean): string {
@@ -103,14 +103,14 @@ export class ScriptReducer {
     return name + index + sign + this.value(shellParts(quote + raw.slice(start.length)), false);
   }
 
-  private value(parts: readonly Part[], isRead: boolean): string {
+  private value(parts: readonly ShellWordPart[], isRead: boolean): string {
     if (isRead) return this.withoutUnreadOptions(parts);
     const { secrets } = this.readers;
     if (parts.every(({ kind }) => kind === 'text' || kind === 'quote')) {
       const texts = parts.filter(({ kind }) => kind === 'text').map(({ raw }) => raw);
       return secrets.standIn(texts.join('')) || parts.map(({ raw }) => raw).join('');
     }
-    const hide = (part: Part) => {
+    const hide = (part: ShellWordPart) => {
       if (part.kind === 'text') return secrets.standIn(part.raw);
       // Write `$A` as `${A}`, so that a following placeholder does not become part of the variable name.
       return part.kind === 'variable' ? `\${${part.raw.slice(1)}}` : this.expansion(part, false);
@@ -118,7 +118,7 @@ export class ScriptReducer {
     return parts.map(hide).join('');
   }
 
-  private withoutUnreadOptions(parts: readonly Part[]): string {
+  private withoutUnreadOptions(parts: readonly ShellWordPart[]): string {
     const others = parts.filter(({ kind }) => kind !== 'text');
     const masked = parts.map(({ kind, raw }) =>
       kind === 'text' ? raw.replace(/[\uE000\uE001]/g, '') : kind === 'quote' ? QUOTE : EXPANSION,
@@ -144,7 +144,7 @@ export class ScriptReducer {
     return result + restore(text.slice(rest), true);
   }
 
-  private expansion({ kind, raw }: Part, isRead: boolean): string {
+  private expansion({ kind, raw }: ShellWordPart, isRead: boolean): string {
     if (kind === 'arithmetic' || (kind === 'variable' && isRead))
       return this.markNames(raw, /(\w+)/g);
     if (kind === 'command') {

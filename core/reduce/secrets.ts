@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { lineBreaksOf } from './text-edits.ts';
+import { keepOnlyNewlines } from './text-edits.ts';
 
 const SECRET_NAME =
   /passw(or)?d|passphrase|pwd|secret|(access|api|account|private)[._-]?key|[._-](pass|token)$/i;
@@ -54,7 +54,7 @@ export class Secrets {
   inFile(name: string, text: string): string {
     if (/(secret|passw)[^/]*$/i.test(name) && !text.startsWith('#!'))
       return `${this.hide(text.trim())}\n`;
-    return this.inText(text.replace(COMMENT, lineBreaksOf));
+    return this.inText(text.replace(COMMENT, keepOnlyNewlines));
   }
 
   inText(text: string): string {

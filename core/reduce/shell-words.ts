@@ -1,13 +1,13 @@
 /** Splits shell text into words and operators. The tokens, joined, are the text without its comments. */
 
-export interface Part {
+export interface ShellWordPart {
   /** `variable`: `$A` or `$1`. `braces`: `${…}`. `command`: `$(…)` or backticks. */
   readonly kind: 'text' | 'quote' | 'variable' | 'braces' | 'command' | 'arithmetic';
   readonly raw: string;
 }
 
 export type Token =
-  | { readonly kind: 'word'; readonly raw: string; readonly parts: readonly Part[] }
+  | { readonly kind: 'word'; readonly raw: string; readonly parts: readonly ShellWordPart[] }
   | { readonly kind: 'blank' | 'operator' | 'heredoc'; readonly raw: string };
 
 const BLANK = /([ \t]|\\\n)+/y;
@@ -25,7 +25,7 @@ export function shellTokens(text: string): Token[] {
 }
 
 /** Splits text in which blanks do not end a word, such as the default in `${NAME:-word}`. */
-export function shellParts(text: string): Part[] {
+export function shellParts(text: string): ShellWordPart[] {
   return new Scanner(text).parts(undefined, 0);
 }
 
@@ -84,9 +84,9 @@ class Scanner {
     ];
   }
 
-  parts(end: RegExp | undefined, depth: number): Part[] {
-    const parts: Part[] = [];
-    const add = (kind: Part['kind'], raw = '') => {
+  parts(end: RegExp | undefined, depth: number): ShellWordPart[] {
+    const parts: ShellWordPart[] = [];
+    const add = (kind: ShellWordPart['kind'], raw = '') => {
       const joined = kind === 'text' && parts.at(-1)?.kind === 'text' ? parts.pop()!.raw : '';
       if (joined + raw !== '') parts.push({ kind, raw: joined + raw });
     };
@@ -112,7 +112,7 @@ class Scanner {
     return parts;
   }
 
-  private skipExpansion(isArithmetic: boolean, depth: number): Part['kind'] | undefined {
+  private skipExpansion(isArithmetic: boolean, depth: number): ShellWordPart['kind'] | undefined {
     if (isArithmetic || this.text.startsWith('$((', this.at)) {
       const end = this.text.indexOf('))', this.at);
       this.at = end < 0 ? this.text.length : end + 2;

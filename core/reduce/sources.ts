@@ -10,7 +10,7 @@ import type { MapNode, ScalarNode, SourceNode } from '../plugin/source.ts';
 import { asList, entryOf } from '../scenario/check/shape.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { LoadedFiles } from '../scenario/load-files.ts';
-import { ReducedFiles } from './reduced-files.ts';
+import { ConfFileReducer } from './reduced-files.ts';
 import { isSecretName, Secrets } from './secrets.ts';
 import { reduceXml } from './xml.ts';
 import { type ConfReducer, YamlFile } from './yaml.ts';
@@ -126,7 +126,7 @@ function confFilesOf(
 class SourceReducer implements ConfReducer {
   isChanged = false;
   private readonly secrets: Secrets;
-  private readonly files: ReducedFiles;
+  private readonly files: ConfFileReducer;
   private readonly quotedLines: ReadonlySet<string>;
   /** A removed value or line -> its replacement. */
   private readonly removed = new Map<string, string>();
@@ -139,7 +139,7 @@ class SourceReducer implements ConfReducer {
     private readonly hasExercise: boolean,
   ) {
     this.secrets = new Secrets(steps, unreduced);
-    this.files = new ReducedFiles(clusters, this.secrets, steps);
+    this.files = new ConfFileReducer(clusters, this.secrets, steps);
     this.quotedLines = new Set(steps.split('\n').map((line) => line.trim()));
   }
 

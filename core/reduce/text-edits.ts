@@ -19,6 +19,6 @@ export function applyEdits(text: string, edits: readonly TextEdit[]): string {
 }
 
 /** Returns only the newlines of a text. Replacing the text with them preserves later line numbers. */
-export function lineBreaksOf(text: string): string {
+export function keepOnlyNewlines(text: string): string {
   return text.replace(/[^\n]/g, '');
 }

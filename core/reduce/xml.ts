@@ -7,7 +7,7 @@ import {
   readHadoopXml,
   writeHadoopXml,
 } from '../formats/hadoop-xml.ts';
-import { applyEdits, lineBreaksOf, type TextEdit } from './text-edits.ts';
+import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
 export interface XmlReducer {
   reduceValue(key: string, value: string): string;
@@ -28,7 +28,7 @@ export function reduceXml(text: string, reducer: XmlReducer): string {
     const { start, end } = node;
     if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
       const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), reducer);
-      return isKept ? [] : [{ start, end, text: lineBreaksOf(written(node)) }];
+      return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
     }
     if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
     const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
@@ -36,7 +36,7 @@ export function reduceXml(text: string, reducer: XmlReducer): string {
     const value = isValue ? reducer.reduceValue(key.trim(), node.text) : node.text;
     if (value === node.text && node.children.length <= 1 && !written(node).includes('<!--'))
       return [];
-    const padding = lineBreaksOf(written(node)).slice(lineBreaksOf(value).length);
+    const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
     return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];
   };
   const document = parseXml(text, { includeOffsets: true, preserveComments: true });

@@ -11,7 +11,7 @@ import {
   parseDocument,
   type Scalar,
 } from 'yaml';
-import { applyEdits, lineBreaksOf, type TextEdit } from './text-edits.ts';
+import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
 export interface ConfReducer {
   /** `file` is the file's name under `conf:`. */
@@ -76,11 +76,11 @@ export class YamlFile {
     // The first line that has text sets the indentation of a block.
     if (!/^\|[+-]?\s/.test(written) || /^\n*[ \t]/.test(value)) {
       const text = JSON.stringify(value.includes('\n') ? value : `${value}\n`);
-      return { start, end, text: text + lineBreaksOf(written) };
+      return { start, end, text: text + keepOnlyNewlines(written) };
     }
     const [, indent = ''] = /\n( *)\S/.exec(written) ?? [];
     const block = `${/^\S+/.exec(written)}\n${value.replace(/^(?=.)/gm, indent)}`;
-    const padding = lineBreaksOf(written).slice(lineBreaksOf(block).length);
+    const padding = keepOnlyNewlines(written).slice(keepOnlyNewlines(block).length);
     return { start, end, text: block + (padding || (block.endsWith('\n') ? '' : '\n')) };
   }
 

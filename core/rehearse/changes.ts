@@ -2,10 +2,10 @@
 
 import { ignoredKeys } from '../assess/user-keys.ts';
 import { typeOfKey } from '../plugin/configuration-keys.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Setting } from '../plugin/procedure.ts';
 import type { Change, Changes } from './rehearsal.ts';
-import type { Roles } from './roles.ts';
+import type { RoleCatalog } from './roles.ts';
 import { changesBetween, settingId } from './settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters, throwUnsupported } from './subject.ts';
 
@@ -19,7 +19,7 @@ function changesOnHosts({ cluster, target }: RolloutClusters) {
   });
 }
 
-export function changesOf(subject: RolloutClusters, roles: Roles): Changes {
+export function listRolloutChanges(subject: RolloutClusters, roles: RoleCatalog): Changes {
   const { target, next } = subject;
   const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
@@ -52,7 +52,7 @@ export function changesOf(subject: RolloutClusters, roles: Roles): Changes {
   return { settings, added: roles.sorted(added), removed: roles.sorted(removed) };
 }
 
-function isSimulated({ file, key }: Setting, { registry }: Roles): boolean {
+function isSimulated({ file, key }: Setting, { registry }: RoleCatalog): boolean {
   if (key === undefined || !registry.configurationFiles.get(file)?.definition.reads) return true;
   return [...registry.configurationFiles.values()].some(({ definition }) => {
     const type = typeOfKey(definition, key);
@@ -61,7 +61,7 @@ function isSimulated({ file, key }: Setting, { registry }: Roles): boolean {
 }
 
 /** @throws QuorateError rehearse/unsupported, listing every change that cannot be planned */
-export function refuseUnplannable(subject: RolloutClusters, roles: Roles): void {
+export function refuseUnplannable(subject: RolloutClusters, roles: RoleCatalog): void {
   const { registry } = roles;
   const refusals = new Map<string, { what: string; why: string }>();
   for (const { change, staying } of changesOnHosts(subject)) {

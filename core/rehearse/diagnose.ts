@@ -1,45 +1,45 @@
 /** Diagnoses a failed plan: finds the step that loses data and the setting at fault, and tests the rollback. */
 
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
-import { lastPassing } from '../trials/ladder.ts';
-import { restartAll } from './faults.ts';
+import { findLastPassingIndex } from '../trials/ladder.ts';
+import { restartAllSteps } from './faults.ts';
 import { createMemberListTest, type GeneratedPlan, makePlan, planRollback } from './make-plan.ts';
 import {
+  daemonsRunningAt,
   findFatalCrash,
-  isHarm,
+  findTrialProblems,
+  isDataProblem,
   longestOutagePerService,
-  outagesOf,
-  problemsOf,
-  runningAt,
+  outagesByStep,
   stepTimes,
 } from './outcome.ts';
-import { daemonsOf, type Plan, type PlanStep } from './plan.ts';
+import { listDaemons, type Plan, type PlanStep } from './plan.ts';
 import type { Change, Problem, RollbackResult, StepReport } from './rehearsal.ts';
 import { changesBetween, settingId, withEdits } from './settings.ts';
 import { hostNamed } from './subject.ts';
 import {
   healthCheckSteps,
   type RehearsalContext,
+  type RehearsalTrial,
   runTrial,
   splitAtClientStart,
-  type Trial,
 } from './trial.ts';
 
 /** Finds the step that loses data by running prefixes of the plan, since clients verify data only at the end. */
 export async function findDataLossStep(
   context: RehearsalContext,
   plan: Plan,
-  trial: Trial,
+  trial: RehearsalTrial,
 ): Promise<number | undefined> {
   const { seed } = trial.script;
   const times = stepTimes(trial);
-  const lastSafe = await lastPassing(times.length - 1, times.length - 2, async (at) => {
+  const lastSafe = await findLastPassingIndex(times.length - 1, times.length - 2, async (at) => {
     const { number, toMs } = times[at]!;
-    const ending = restartAll(context, runningAt(trial, toMs));
+    const ending = restartAllSteps(context, daemonsRunningAt(trial, toMs));
     const steps = splitAtClientStart(plan.steps.slice(0, number));
     const name = 'a part of the plan';
     const part = await runTrial(context, { name, plan, ...steps, ending, isTolerant: true, seed });
-    return !problemsOf(part, context.limitMs).some(isHarm);
+    return !findTrialProblems(part, context.limitMs).some(isDataProblem);
   });
   return times[lastSafe + 1]?.number;
 }
@@ -48,7 +48,7 @@ export async function findDataLossStep(
  * Bisects the changed settings to find the first that makes `fails` true. Every attempt restarts the same
  * daemons, so that a failure caused by the restart alone is not blamed on a setting.
  */
-export async function findCulprit(
+export async function findBreakingSetting(
   context: RehearsalContext,
   changes: readonly Change[],
   fails: (context: RehearsalContext, plan: Plan) => Promise<boolean>,
@@ -59,7 +59,7 @@ export async function findCulprit(
   const ordinary = changes.filter((change) => !hosts.some((host) => isMemberList(change, host)));
   const ids = [...new Set(ordinary.map(settingId))];
   if (ids.length === 0) return undefined;
-  const readers = daemonsOf(hosts).filter(({ role }) =>
+  const readers = listDaemons(hosts).filter(({ role }) =>
     ordinary.some(({ restart }) => restart.includes(role)),
   );
   const withFirst = (count: number): ClusterPlan => ({
@@ -70,11 +70,15 @@ export async function findCulprit(
       return { ...host, conf: withEdits(host.conf, reverted) };
     }),
   });
-  const lastGood = await lastPassing(ids.length, Math.floor(ids.length / 2), async (count) => {
-    const partial = { ...subject, target: withFirst(count) };
-    const plan = makePlan(partial, roles, readers);
-    return !(await fails({ ...context, subject: partial }, plan));
-  });
+  const lastGood = await findLastPassingIndex(
+    ids.length,
+    Math.floor(ids.length / 2),
+    async (count) => {
+      const partial = { ...subject, target: withFirst(count) };
+      const plan = makePlan(partial, roles, readers);
+      return !(await fails({ ...context, subject: partial }, plan));
+    },
+  );
   return ordinary.find((change) => settingId(change) === ids[lastGood]);
 }
 
@@ -82,7 +86,7 @@ export async function findCulprit(
 export async function runRollback(
   context: RehearsalContext,
   plan: GeneratedPlan,
-  trial: Trial,
+  trial: RehearsalTrial,
   problem: Problem,
 ): Promise<RollbackResult> {
   const { subject, roles, limitMs } = context;
@@ -118,15 +122,18 @@ export async function runRollback(
   });
   return {
     steps: stepReports([...done, ...back], [run]).slice(number),
-    outages: longestOutagePerService(outagesOf(run)),
-    problems: problemsOf(run, limitMs),
+    outages: longestOutagePerService(outagesByStep(run)),
+    problems: findTrialProblems(run, limitMs),
     scenario: run.save(),
   };
 }
 
 /** Reports each step with its longest duration and outages across the trials. */
-export function stepReports(steps: readonly PlanStep[], trials: readonly Trial[]): StepReport[] {
-  const [times, outages] = [trials.flatMap(stepTimes), trials.flatMap(outagesOf)];
+export function stepReports(
+  steps: readonly PlanStep[],
+  trials: readonly RehearsalTrial[],
+): StepReport[] {
+  const [times, outages] = [trials.flatMap(stepTimes), trials.flatMap(outagesByStep)];
   return steps.map(({ title, why, commands: all, preparesClients, pod }, at) => {
     // For a pod replacement, list only the checks: the operator does not type the other commands.
     const commands = all.filter(({ within }) => pod === undefined || within !== undefined);

@@ -1,13 +1,13 @@
 /** Writes the difference between the files of all hosts as `configure` and `write` steps. */
 
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { SettingChange } from '../plugin/procedure.ts';
 import type { Plain } from '../trials/yaml-text.ts';
-import { changesBetween, type Files, settingValue } from './settings.ts';
+import { changesBetween, type HostConfFiles, settingValue } from './settings.ts';
 import { CHANGED_UNUSED_VALUE, hostNamed, type RolloutClusters } from './subject.ts';
 
-type FilesByHost = ReadonlyMap<string, Files>;
+type FilesByHost = ReadonlyMap<string, HostConfFiles>;
 
 /** Hosts with the same edits of a file share a step. */
 export function editCommands(
@@ -44,7 +44,7 @@ function configureStep(changes: readonly SettingChange[]): Plain {
 }
 
 /** Builds a `write` step. The runbook shows its note instead of `content`, which lacks the unread values. */
-function writeStep(change: SettingChange, path: string, wanted: Files): Plain {
+function writeStep(change: SettingChange, path: string, wanted: HostConfFiles): Plain {
   const { file, before = '', after = '' } = change;
   const linesOnlyIn = (text: string, other: string) =>
     text.split('\n').filter((line) => line.trim() && !other.split('\n').includes(line));

@@ -1,15 +1,25 @@
 /** Tests failover after the plan: kills each master daemon once, while clients use the new configuration. */
 
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { leadingStates } from '../plugin/service.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
 import type { Plain } from '../trials/yaml-text.ts';
-import { hasTrialStarted, longestOutagePerService, outagesOf, problemsOf } from './outcome.ts';
+import {
+  findTrialProblems,
+  hasTrialStarted,
+  longestOutagePerService,
+  outagesByStep,
+} from './outcome.ts';
 import type { Plan, PlanStep } from './plan.ts';
 import type { FailoverResult, Problem } from './rehearsal.ts';
-import { durationText } from './roles.ts';
-import { clientProgressSteps, type RehearsalContext, runTrial, type Trial } from './trial.ts';
+import { formatMillis } from './roles.ts';
+import {
+  clientProgressSteps,
+  type RehearsalContext,
+  type RehearsalTrial,
+  runTrial,
+} from './trial.ts';
 
 interface Failover extends PlanStep {
   readonly role: string;
@@ -38,7 +48,7 @@ export async function failOverMasters(
   do {
     const script = { name: 'failovers after the plan', plan, stage: plan.steps, steps: pending };
     const trial = await runTrial(context, { ...script, hasNewClients: true });
-    const [problem] = problemsOf(trial, limitMs);
+    const [problem] = findTrialProblems(trial, limitMs);
     const scenario = trial.save();
     if (problem && !hasTrialStarted(trial)) return { failovers, problems: [problem] };
     const failedAt = problem
@@ -46,7 +56,7 @@ export async function failOverMasters(
       : pending.length;
     for (const [at, { role, hosts }] of pending.slice(0, failedAt + 1).entries()) {
       const outages = longestOutagePerService(
-        outagesOf(trial).filter(({ step }) => step === plan.steps.length + at + 1),
+        outagesByStep(trial).filter(({ step }) => step === plan.steps.length + at + 1),
       );
       const own = at === failedAt ? problem && { ...problem, step: undefined } : undefined;
       const failsBefore = own !== undefined && (await failsInOld(context, role));
@@ -62,7 +72,7 @@ export async function failOverMasters(
 }
 
 /** Names the daemon killed last: `NameNode on m1`, or just `a NameNode` if only the final checks failed. */
-function victimOf({ chart, result }: Trial, role: string): string {
+function victimOf({ chart, result }: RehearsalTrial, role: string): string {
   const [host] = chart?.faults.at(-1)?.hosts ?? [];
   return host && result.failure?.step !== 'end' ? `${role} on ${host}` : `a ${role}`;
 }
@@ -72,12 +82,12 @@ async function failsInOld(context: RehearsalContext, role: string): Promise<bool
     (step) => step.role === role,
   );
   const trial = await runTrial(context, { name: 'failovers before the plan', steps });
-  return problemsOf(trial, context.limitMs).length > 0;
+  return findTrialProblems(trial, context.limitMs).length > 0;
 }
 
 function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[] {
   const { roles } = context;
-  const masters = masterRolesOf(roles.registry.plugins);
+  const masters = masterRoleQuorums(roles.registry.plugins);
   const groups = roles.order.flatMap((role) => {
     const hosts = cluster.hosts.filter((host) => masters.has(role) && host.roles.includes(role));
     const needed = masters.get(role) === 'one' ? 2 : 3;
@@ -87,7 +97,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
   });
   return groups.map(({ role, group }, number) => {
     const hosts = group.map(({ name }) => name);
-    const within = durationText(context.limitMs);
+    const within = formatMillis(context.limitMs);
     const goOn = (at: number) => clientProgressSteps(context, within, `killed-${number}-${at}`);
     const restart = (names: readonly string[]) => [
       ...names.map((host) => roles.startStep({ host, role })),

@@ -1,39 +1,39 @@
 /** Injects one failure in each intermediate state of a plan. The plan halts there, as an operator would. */
 
 import type { DaemonSpan } from '../assess/outcome.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
 import { type Service, servicesWithFailedClients } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
-import { changingRoles } from './make-plan.ts';
+import { rolesGainingOrLosingDaemons } from './make-plan.ts';
 import {
-  isHarm,
+  daemonsRunningAt,
+  findTrialProblems,
+  isDataProblem,
   longestOutagePerService,
-  outagesOf,
-  problemsOf,
+  outagesByStep,
   processEvents,
-  runningAt,
   stepTimes,
 } from './outcome.ts';
 import {
   type Daemon,
   daemonId,
-  daemonsOf,
+  intersectDaemons,
+  listDaemons,
   type Plan,
   type PlanStep,
-  shared,
-  without,
+  subtractDaemons,
 } from './plan.ts';
 import type { FaultResult } from './rehearsal.ts';
-import { durationText } from './roles.ts';
+import { formatMillis } from './roles.ts';
 import {
   clientProgressSteps,
   type RehearsalContext,
+  type RehearsalTrial,
   runTrial,
   splitAtClientStart,
-  type Trial,
 } from './trial.ts';
 
-export interface Injection {
+export interface RolloutFault {
   readonly step: number;
   readonly down: Daemon | undefined;
   readonly lost: Daemon;
@@ -44,17 +44,21 @@ export interface Injection {
 }
 
 /** Lists the faults to inject. `trial` is the fault-free run, which shows each state's daemons and leaders. */
-export function injectionsOf(context: RehearsalContext, plan: Plan, trial: Trial): Injection[] {
+export function listRolloutFaults(
+  context: RehearsalContext,
+  plan: Plan,
+  trial: RehearsalTrial,
+): RolloutFault[] {
   const { subject } = context;
-  const masters = masterRolesOf(subject.cluster.registry.plugins);
-  const changing = changingRoles(subject);
+  const masters = masterRoleQuorums(subject.cluster.registry.plugins);
+  const changing = rolesGainingOrLosingDaemons(subject);
   // Every step of a rolling restart begins in the same state, so earlier steps can be skipped.
   const isRestart = !subject.next && plan.path === undefined;
   return stepTimes(trial).flatMap(({ number, fromMs, toMs }) => {
     const step = plan.steps[number - 1]!;
     const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
     const inState = (role: string, down: Daemon | undefined, last: PlanStep, all: DaemonSpan[]) => {
-      const running = without(all, down ? [down] : []);
+      const running = subtractDaemons(all, down ? [down] : []);
       const peers = peersOf(context, role, down?.host, running);
       // While a quorum's membership changes, its members are not interchangeable, so try the loss of each.
       const tried =
@@ -70,12 +74,14 @@ export function injectionsOf(context: RehearsalContext, plan: Plan, trial: Trial
     const { down } = step;
     const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
     if (role === undefined) return [];
-    const after = () => inState(role, undefined, step, runningAt(trial, toMs));
+    const after = () => inState(role, undefined, step, daemonsRunningAt(trial, toMs));
     if (!down) return after();
     const daemon = { host: down.host, role };
     const untilStop = { ...step, commands: down.commands };
-    const during = inState(role, daemon, untilStop, runningAt(trial, fromMs));
-    const returns = runningAt(trial, toMs).some((other) => daemonId(other) === daemonId(daemon));
+    const during = inState(role, daemon, untilStop, daemonsRunningAt(trial, fromMs));
+    const returns = daemonsRunningAt(trial, toMs).some(
+      (other) => daemonId(other) === daemonId(daemon),
+    );
     return [...during, ...(returns && masters.has(role) && changing.includes(role) ? after() : [])];
   });
 }
@@ -83,13 +89,13 @@ export function injectionsOf(context: RehearsalContext, plan: Plan, trial: Trial
 /** Returns the first role whose daemons start or stop in this period. Used for user-written steps. */
 function roleChangedIn(
   { subject, roles }: RehearsalContext,
-  trial: Trial,
+  trial: RehearsalTrial,
   fromMs: number,
   toMs: number,
 ) {
-  const daemons = daemonsOf([...subject.cluster.model.hosts, ...subject.target.hosts]);
+  const daemons = listDaemons([...subject.cluster.model.hosts, ...subject.target.hosts]);
   const changed = processEvents(trial).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
-  return roles.sorted(shared(changed, daemons))[0]?.role;
+  return roles.sorted(intersectDaemons(changed, daemons))[0]?.role;
 }
 
 /** Returns the running daemons of the role in the same redundancy group as `host`, the leader first. */
@@ -121,7 +127,7 @@ export class FaultTrials {
   ) {}
 
   /** @throws Interrupted */
-  async run(injection: Injection): Promise<FaultResult> {
+  async run(injection: RolloutFault): Promise<FaultResult> {
     const { context, plan } = this;
     const { step, down, lost, steps, running } = injection;
     const isWholeHost = await this.survivesLossOf(lost.host);
@@ -131,10 +137,10 @@ export class FaultTrials {
       : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
     const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
     const script = { name, plan, ...failing, isTolerant: true };
-    const ending = clientProgressSteps(context, durationText(context.limitMs));
+    const ending = clientProgressSteps(context, formatMillis(context.limitMs));
     const held = await runTrial(context, { ...script, ending });
     const outages = longestOutagePerService(
-      outagesOf(held).filter((outage) => (outage.step ?? 0) >= steps.length),
+      outagesByStep(held).filter((outage) => (outage.step ?? 0) >= steps.length),
     );
     const { failure } = held.result;
     const waiting = failure ? servicesWithFailedClients(held.services, failure) : [];
@@ -144,16 +150,16 @@ export class FaultTrials {
     const stopped = held.services.filter(isStopped).map((service) => service.name);
     // Blocked clients cannot verify their data, so a failed run is repeated with a repair at the end.
     const repair = [
-      { wait: durationText(context.limitMs) },
+      { wait: formatMillis(context.limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),
-      ...restartAll(context, running),
+      ...restartAllSteps(context, running),
     ];
     const last =
       failure && failure.kind !== 'invariant'
         ? await runTrial(context, { ...script, name: `${name}, and is repaired`, ending: repair })
         : held;
-    const harm = problemsOf(last, context.limitMs).find(isHarm);
-    const needs = masterRolesOf(context.roles.registry.plugins).get(lost.role);
+    const harm = findTrialProblems(last, context.limitMs).find(isDataProblem);
+    const needs = masterRoleQuorums(context.roles.registry.plugins).get(lost.role);
     const left = running.filter(
       ({ role, host }) => role === lost.role && host !== lost.host,
     ).length;
@@ -181,10 +187,11 @@ export class FaultTrials {
     const known = this.survivals.get(host);
     if (known) return known;
     const steps = [{ title: 'the failure', commands: powerOff(host) }];
-    const ending = clientProgressSteps(context, durationText(context.limitMs));
+    const ending = clientProgressSteps(context, formatMillis(context.limitMs));
     const script = { name: `${host} loses power`, steps, ending, isTolerant: true };
     const survives = runTrial(context, script).then(
-      (trial) => trial.result.passed && outagesOf(trial).every(({ ms }) => ms <= context.limitMs),
+      (trial) =>
+        trial.result.passed && outagesByStep(trial).every(({ ms }) => ms <= context.limitMs),
     );
     this.survivals.set(host, survives);
     return survives;
@@ -203,11 +210,14 @@ function powerOff(host: string): Plain[] {
  * Returns steps that start the `running` daemons and every daemon common to the old and new clusters.
  * They are started twice, because some abort again if their dependencies are not up yet.
  */
-export function restartAll(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
+export function restartAllSteps(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
   const { subject, roles } = context;
-  const [before, after] = [daemonsOf(subject.cluster.model.hosts), daemonsOf(subject.target.hosts)];
-  const staying = shared(before, after);
-  const others = without(shared(running, [...before, ...after]), staying);
+  const [before, after] = [
+    listDaemons(subject.cluster.model.hosts),
+    listDaemons(subject.target.hosts),
+  ];
+  const staying = intersectDaemons(before, after);
+  const others = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
   const starts = roles.sorted([...staying, ...others]).map((daemon) => roles.startStep(daemon));
   const round = { steps: [{ wait: '20s' }, { parallel: starts }], repeat: 2 };
   return [round, ...clientProgressSteps(context, roles.patience)];

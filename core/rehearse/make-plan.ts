@@ -5,14 +5,14 @@ import type { Setting } from '../plugin/procedure.ts';
 import {
   type Daemon,
   daemonId,
-  daemonsOf,
+  intersectDaemons,
+  listDaemons,
   type Plan,
   type PlanStep,
-  shared,
-  without,
+  subtractDaemons,
 } from './plan.ts';
 import { type ClusterState, Planner, type TrackedStep } from './planner.ts';
-import type { Roles } from './roles.ts';
+import type { RoleCatalog } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters, throwUnsupported } from './subject.ts';
 
@@ -27,25 +27,25 @@ export interface GeneratedPlan extends Plan {
  */
 export function makePlan(
   subject: RolloutClusters,
-  roles: Roles,
+  roles: RoleCatalog,
   restarts: readonly Daemon[],
 ): GeneratedPlan {
   const { target } = subject;
   const { hosts } = subject.cluster.model;
   const files = new Map(hosts.map(({ name, conf }) => [name, conf]));
   const forced = new Set(restarts.map(daemonId));
-  const daemons = daemonsOf(hosts).map((daemon) => ({
+  const daemons = listDaemons(hosts).map((daemon) => ({
     ...daemon,
     loaded: forced.has(daemonId(daemon)) ? undefined : files.get(daemon.host),
   }));
   const initial = { files, daemons };
   const planner = new Planner(subject, roles, initial, target);
-  const wanted = daemonsOf(target.hosts);
+  const wanted = listDaemons(target.hosts);
   const isMemberList = createMemberListTest(subject, roles);
   const ordinaryEdits = (host: HostPlan, { conf }: HostPlan) =>
     changesBetween(host.conf, conf, roles.registry).filter((change) => !isMemberList(change, host));
-  const missing = () => roles.sorted(without(wanted, planner.state.daemons));
-  const surplus = () => roles.sorted(without(planner.state.daemons, wanted)).toReversed();
+  const missing = () => roles.sorted(subtractDaemons(wanted, planner.state.daemons));
+  const surplus = () => roles.sorted(subtractDaemons(planner.state.daemons, wanted)).toReversed();
 
   for (const daemon of missing()) {
     if (!roles.procedureOf(daemon.role)?.add) continue;
@@ -64,7 +64,7 @@ export function makePlan(
       const changes = changesBetween(before.get(host)!, now.conf, roles.registry);
       return changes.some((change) => roles.reads(role, change, now));
     });
-    planner.updateAll(without(readers, surplus()));
+    planner.updateAll(subtractDaemons(readers, surplus()));
   }
   for (const { host, role } of leaving) {
     planner.task = `the removal of ${role} from ${host}`;
@@ -83,7 +83,12 @@ export function makePlan(
 }
 
 /** Plans a new daemon. If a daemon that is being removed has the same id, plans a move instead. */
-function add({ host, role }: Daemon, surplus: readonly Daemon[], planner: Planner, roles: Roles) {
+function add(
+  { host, role }: Daemon,
+  surplus: readonly Daemon[],
+  planner: Planner,
+  roles: RoleCatalog,
+) {
   const procedure = roles.procedureOf(role)!;
   const { id } = roles.registry.roles.get(role)!.definition;
   const to = hostNamed(planner.target.hosts, host)!;
@@ -97,14 +102,16 @@ function add({ host, role }: Daemon, surplus: readonly Daemon[], planner: Planne
 }
 
 /** Returns the roles that gain or lose daemons. */
-export function changingRoles(subject: RolloutClusters): string[] {
+export function rolesGainingOrLosingDaemons(subject: RolloutClusters): string[] {
   const { added, removed } = daemonChanges(subject);
   return [...new Set([...removed, ...added].map(({ role }) => role))];
 }
 
 /** Returns a test for whether a setting is the member list of a role that gains or loses daemons. */
-export function createMemberListTest(subject: RolloutClusters, roles: Roles) {
-  const procedures = changingRoles(subject).flatMap((role) => roles.procedureOf(role) ?? []);
+export function createMemberListTest(subject: RolloutClusters, roles: RoleCatalog) {
+  const procedures = rolesGainingOrLosingDaemons(subject).flatMap(
+    (role) => roles.procedureOf(role) ?? [],
+  );
   return (setting: Setting, host: HostPlan) =>
     procedures.some((procedure) => procedure.isMemberList?.(setting, host));
 }
@@ -115,14 +122,14 @@ export function createMemberListTest(subject: RolloutClusters, roles: Roles) {
  */
 export function planRollback(
   subject: RolloutClusters,
-  roles: Roles,
+  roles: RoleCatalog,
   states: readonly ClusterState[],
   crashed: readonly Daemon[],
 ): readonly PlanStep[] {
   const last = states.at(-1)!;
-  const dead = shared(last.daemons, crashed);
+  const dead = intersectDaemons(last.daemons, crashed);
   const daemons = [
-    ...without(last.daemons, dead),
+    ...subtractDaemons(last.daemons, dead),
     ...dead.map((daemon) => ({ ...daemon, loaded: undefined })),
   ];
   const old = subject.cluster.model;
@@ -133,12 +140,12 @@ export function planRollback(
     (state, at) => states[at + 1] && states[at + 1]!.files !== state.files,
   );
   for (const { files, daemons: running } of [...stages.toReversed(), states[0]!]) {
-    for (const { host, role } of without(planner.state.daemons, running).toReversed())
+    for (const { host, role } of subtractDaemons(planner.state.daemons, running).toReversed())
       planner.step(`Stop ${role} on ${host}`, [planner.stop(host, role)]);
     planner.edit('Restore the files', (host) =>
       changesBetween(host.conf, files.get(host.name)!, roles.registry),
     );
-    for (const { host, role } of roles.sorted(without(running, planner.state.daemons)))
+    for (const { host, role } of roles.sorted(subtractDaemons(running, planner.state.daemons)))
       planner.step(`Start ${role} on ${host}`, [planner.start(host, role)]);
     for (const daemon of planner.state.daemons.toReversed()) planner.updateDaemon(daemon);
   }

@@ -1,6 +1,6 @@
 /** Reads a run step by step: times, outages, the daemons that ran, and what went wrong. */
 
-import { type DaemonSpan, daemonSpans, lossesOf } from '../assess/outcome.ts';
+import { countLosses, type DaemonSpan, daemonSpans } from '../assess/outcome.ts';
 import { compact } from '../plugin/lists.ts';
 import { humanDuration } from '../report/units.ts';
 import type { Failure, StepResult } from '../scenario/result.ts';
@@ -9,7 +9,7 @@ import { servicesWithFailedClients } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './plan.ts';
 import type { Outage, Problem } from './rehearsal.ts';
-import { LEAD_IN_STEP_COUNT, type Trial } from './trial.ts';
+import { LEAD_IN_STEP_COUNT, type RehearsalTrial } from './trial.ts';
 
 export interface StepTime {
   /** The step's number in the plan. */
@@ -35,7 +35,7 @@ const MAX_LOG_COLUMNS = 300;
 const GRACE_MS = 1_000;
 
 /** Returns the timing of each script step that started. */
-export function stepTimes({ result, script }: Trial): StepTime[] {
+export function stepTimes({ result, script }: RehearsalTrial): StepTime[] {
   const timeline = result.steps.filter(({ setup }) => !setup);
   const tops = timeline.filter(({ depth }) => depth === 0);
   return script.steps.flatMap((_, at) => {
@@ -51,12 +51,12 @@ export function stepTimes({ result, script }: Trial): StepTime[] {
   });
 }
 
-export function runningAt(trial: Trial, timeMs: number): DaemonSpan[] {
+export function daemonsRunningAt(trial: RehearsalTrial, timeMs: number): DaemonSpan[] {
   return daemonSpans(trial.chart).filter(({ fromMs, toMs }) => fromMs < timeMs && timeMs <= toMs);
 }
 
 /** Returns the starts and exits of daemon processes, in time order. */
-export function processEvents(trial: Trial): ProcessEvent[] {
+export function processEvents(trial: RehearsalTrial): ProcessEvent[] {
   const events = (trial.chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
     bands.flatMap(({ role, spans }) =>
       spans.flatMap(({ fromMs, toMs }, at) => {
@@ -73,7 +73,7 @@ export function processEvents(trial: Trial): ProcessEvent[] {
 }
 
 /** Returns a function that maps a time to the last step begun by then, ignoring steps that only wait. */
-function createStepLookup(trial: Trial): (timeMs: number) => number | undefined {
+function createStepLookup(trial: RehearsalTrial): (timeMs: number) => number | undefined {
   const times = stepTimes(trial);
   const waits = ({ wait, expect, run = '' }: Plain) =>
     wait !== undefined || (expect !== undefined && run === '') || /^sleep \S+$/.test(String(run));
@@ -81,7 +81,7 @@ function createStepLookup(trial: Trial): (timeMs: number) => number | undefined 
   return (timeMs) => (acting.findLast(({ fromMs }) => fromMs <= timeMs) ?? times[0])?.number;
 }
 
-export function outagesOf(trial: Trial): TimedOutage[] {
+export function outagesByStep(trial: RehearsalTrial): TimedOutage[] {
   const stepAt = createStepLookup(trial);
   const startMs = stepTimes(trial)[0]?.fromMs ?? Infinity;
   return trial.services.flatMap(({ name: service, handle }) => {
@@ -103,12 +103,12 @@ export function longestOutagePerService(outages: readonly Outage[]): Outage[] {
 }
 
 /** Whether the cluster started and its clients worked, so that the steps could begin. */
-export function hasTrialStarted({ result }: Trial): boolean {
+export function hasTrialStarted({ result }: RehearsalTrial): boolean {
   return result.steps.some(({ setup, passed }) => !setup && passed);
 }
 
 /** Returns the problems of a trial, ordered by step. */
-export function problemsOf(trial: Trial, limitMs: number): Problem[] {
+export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
   const { failure, caveats = [] } = trial.result;
   const stepAt = createStepLookup(trial);
   const bugs = caveats
@@ -129,7 +129,7 @@ export function problemsOf(trial: Trial, limitMs: number): Problem[] {
 }
 
 /** Whether the problem damages data, rather than availability. */
-export function isHarm({ kind }: Problem): boolean {
+export function isDataProblem({ kind }: Problem): boolean {
   return kind === 'loss' || kind === 'invariant';
 }
 
@@ -138,8 +138,8 @@ export function sortProblemsByStep(problems: readonly Problem[]): Problem[] {
   return problems.toSorted((a, b) => rank(a) - rank(b));
 }
 
-function outageProblems(trial: Trial, limitMs: number): Problem[] {
-  const tooLong = outagesOf(trial).filter(({ ms }) => ms > limitMs);
+function outageProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
+  const tooLong = outagesByStep(trial).filter(({ ms }) => ms > limitMs);
   return trial.services.flatMap(({ name, handle }) => {
     const own = tooLong.filter(({ service }) => service === name);
     const step = Math.min(...own.map((outage) => outage.step ?? 0));
@@ -154,18 +154,18 @@ function outageProblems(trial: Trial, limitMs: number): Problem[] {
 }
 
 /** Returns a message suffix naming a daemon still starting when the step began, the usual cause of an outage. */
-function notReady(trial: Trial, step: number): string {
+function notReady(trial: RehearsalTrial, step: number): string {
   const time = stepTimes(trial).find(({ number }) => number === step);
-  const starting = runningAt(trial, time?.fromMs ?? 0).filter(
+  const starting = daemonsRunningAt(trial, time?.fromMs ?? 0).filter(
     ({ standing }) => standing === 'seeks',
   );
   const names = starting.map(({ role, host, state }) => `${role} on ${host} is still ${state}`);
   return names.length > 0 ? `; the step begins while ${names[0]}` : '';
 }
 
-function lossProblems({ services, result }: Trial): Problem[] {
+function lossProblems({ services, result }: RehearsalTrial): Problem[] {
   return services.flatMap((service) => {
-    const counts = Object.entries(lossesOf(service, result) ?? {});
+    const counts = Object.entries(countLosses(service, result) ?? {});
     if (counts.length === 0) return [];
     const what = counts.map(([measure, count]) => `\`${measure}\` is ${count}`).join(', ');
     const reason = `clients of ${service.name} lose data or get wrong answers (${what})`;
@@ -173,7 +173,7 @@ function lossProblems({ services, result }: Trial): Problem[] {
   });
 }
 
-function problemOf(failure: Failure, trial: Trial): Problem {
+function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
   const { kind, message, atMs, expected, actual, log: quote } = failure;
   const log = clipped(quote?.lines ?? []);
   const times = stepTimes(trial);
@@ -219,7 +219,7 @@ function problemOf(failure: Failure, trial: Trial): Problem {
 }
 
 /** The daemon whose abort ended the run, if one did. */
-export function findFatalCrash(trial: Trial): ProcessEvent | undefined {
+export function findFatalCrash(trial: RehearsalTrial): ProcessEvent | undefined {
   const { failure } = trial.result;
   const isCrash = failure?.kind === 'never' && failure.expected?.includes('process/exited');
   return isCrash ? processEvents(trial).findLast(({ isStart }) => !isStart) : undefined;

@@ -36,19 +36,27 @@ export function daemonId({ host, role }: Daemon): string {
   return `${host} ${role}`;
 }
 
-export function daemonsOf(hosts: readonly { name: string; roles: readonly string[] }[]): Daemon[] {
+export function listDaemons(
+  hosts: readonly { name: string; roles: readonly string[] }[],
+): Daemon[] {
   return hosts.flatMap(({ name, roles }) =>
     [...new Set(roles)].map((role) => ({ host: name, role })),
   );
 }
 
 /** Returns the daemons in `all` that are not in `others`. */
-export function without<T extends Daemon>(all: readonly T[], others: readonly Daemon[]): T[] {
+export function subtractDaemons<T extends Daemon>(
+  all: readonly T[],
+  others: readonly Daemon[],
+): T[] {
   const ids = new Set(others.map(daemonId));
   return all.filter((daemon) => !ids.has(daemonId(daemon)));
 }
 
 /** Returns the daemons in `all` that are also in `others`. */
-export function shared<T extends Daemon>(all: readonly T[], others: readonly Daemon[]): T[] {
-  return without(all, without(all, others));
+export function intersectDaemons<T extends Daemon>(
+  all: readonly T[],
+  others: readonly Daemon[],
+): T[] {
+  return subtractDaemons(all, subtractDaemons(all, others));
 }

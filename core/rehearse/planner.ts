@@ -5,19 +5,19 @@ import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import type { Rollout, SettingChange, SettingEdit, ShellCommand } from '../plugin/procedure.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import { editCommands } from './edit-commands.ts';
-import { type Daemon, type PlanStep, shared, without } from './plan.ts';
-import { podReplacement } from './pods.ts';
-import type { Roles } from './roles.ts';
-import { changesBetween, type Files, withEdits } from './settings.ts';
+import { type Daemon, intersectDaemons, type PlanStep, subtractDaemons } from './plan.ts';
+import { podReplacementStep } from './pods.ts';
+import type { RoleCatalog } from './roles.ts';
+import { changesBetween, type HostConfFiles, withEdits } from './settings.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
 
 export interface RunningDaemon extends Daemon {
   /** The configuration that the daemon last loaded. Undefined forces a restart. */
-  readonly loaded: Files | undefined;
+  readonly loaded: HostConfFiles | undefined;
 }
 
 export interface ClusterState {
-  readonly files: ReadonlyMap<string, Files>;
+  readonly files: ReadonlyMap<string, HostConfFiles>;
   /** Ordered by their latest start or refresh, oldest first. */
   readonly daemons: readonly RunningDaemon[];
 }
@@ -38,7 +38,7 @@ export class Planner implements Rollout {
 
   constructor(
     private readonly subject: RolloutClusters,
-    private readonly roles: Roles,
+    private readonly roles: RoleCatalog,
     public state: ClusterState,
     readonly target: ClusterPlan,
   ) {}
@@ -162,7 +162,7 @@ export class Planner implements Rollout {
   }
 
   private running(daemon: Daemon): RunningDaemon | undefined {
-    return shared(this.state.daemons, [daemon])[0];
+    return intersectDaemons(this.state.daemons, [daemon])[0];
   }
 
   /** Returns the commands that reload the changed settings, or undefined if the daemon needs a restart. */
@@ -182,7 +182,7 @@ export class Planner implements Rollout {
     const plain = (commands: readonly ShellCommand[]) =>
       commands.map((command) => this.plainOf(command));
     const starts = roles.map((each) => this.start(host, each));
-    const step = podReplacement(this.subject, host, this.steps.length, {
+    const step = podReplacementStep(this.subject, host, this.steps.length, {
       stops: plain(roles.toReversed().map((each) => this.stop(host, each))),
       starts: plain(starts),
       checks: plain(roles.flatMap((each) => this.checks(host, each))),
@@ -214,7 +214,7 @@ export class Planner implements Rollout {
     if (!effect) return this.state;
     const { files, daemons } = this.state;
     const daemon = { host, role: effect.role, loaded: files.get(host) };
-    const others = without(daemons, [daemon]);
+    const others = subtractDaemons(daemons, [daemon]);
     this.state = { files, daemons: effect.is === 'stop' ? others : [...others, daemon] };
     return this.state;
   }

@@ -4,7 +4,7 @@ import { podReplacementFault } from '../import/index.ts';
 import { compact } from '../plugin/lists.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { PlanStep } from './plan.ts';
-import { durationText } from './roles.ts';
+import { formatMillis } from './roles.ts';
 import type { RolloutClusters } from './subject.ts';
 
 /** The time from the end of the old pod to the start of the new one. */
@@ -19,7 +19,7 @@ export interface PodCommands {
 }
 
 /** Returns the step that replaces the pod `host`. `number` makes the step's fault handles unique. */
-export function podReplacement(
+export function podReplacementStep(
   { pods, variant }: RolloutClusters,
   host: string,
   number: number,
@@ -30,7 +30,7 @@ export function podReplacement(
   const [gone, unnamed] = [`replaced-${number}`, `unnamed-${number}`];
   const replace = [
     { host, run: 'sync' },
-    { ...podReplacementFault(host, pod), for: durationText(POD_DOWN_MS), as: gone },
+    { ...podReplacementFault(host, pod), for: formatMillis(POD_DOWN_MS), as: gone },
     { wait: gone },
     ...starts,
   ];
@@ -40,15 +40,15 @@ export function podReplacement(
     return { title, why, commands: [...stops, ...replace, ...checks], pod: host };
   }
   const run = readiness?.command && variant.draft.secrets.inText(readiness.command);
-  const probe = run ? [{ host, run, every: durationText(readiness.periodMs), within }] : checks;
+  const probe = run ? [{ host, run, every: formatMillis(readiness.periodMs), within }] : checks;
   const commands = compact<Plain>([
     ...stops,
     resolvesWhenReady && { fault: 'unresolvable', host, as: unnamed, 'if possible': true },
     ...replace,
-    readiness?.initialDelayMs && { wait: durationText(readiness.initialDelayMs) },
+    readiness?.initialDelayMs && { wait: formatMillis(readiness.initialDelayMs) },
     ...(readiness ? probe : []),
     resolvesWhenReady && { heal: unnamed },
-    statefulSet.minReadyMs && { wait: durationText(statefulSet.minReadyMs) },
+    statefulSet.minReadyMs && { wait: formatMillis(statefulSet.minReadyMs) },
   ]);
   const gate = readiness
     ? 'its readiness probe passes'

@@ -8,22 +8,22 @@ import { findBaseline } from '../assess/baseline.ts';
 import { Interrupted } from '../assess/variant.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { OrderedScheduler } from '../pool/ordered-scheduler.ts';
-import { changesOf, refuseUnplannable } from './changes.ts';
-import { findCulprit, findDataLossStep, runRollback, stepReports } from './diagnose.ts';
+import { listRolloutChanges, refuseUnplannable } from './changes.ts';
+import { findBreakingSetting, findDataLossStep, runRollback, stepReports } from './diagnose.ts';
 import { failOverMasters, type PostPlanFailovers } from './failovers.ts';
-import { FaultTrials, injectionsOf } from './faults.ts';
+import { FaultTrials, listRolloutFaults } from './faults.ts';
 import { type GeneratedPlan, makePlan } from './make-plan.ts';
-import { hasTrialStarted, problemsOf, sortProblemsByStep } from './outcome.ts';
-import { daemonsOf, type Plan } from './plan.ts';
+import { findTrialProblems, hasTrialStarted, sortProblemsByStep } from './outcome.ts';
+import { listDaemons, type Plan } from './plan.ts';
 import type { FaultResult, Rehearsal } from './rehearsal.ts';
-import { assumptionsOf, unknownsOf, warningsOf } from './remarks.ts';
+import { listRehearsalAssumptions, listRehearsalWarnings, listUncertainties } from './remarks.ts';
 import {
-  clientsOf,
   healthCheckSteps,
   type RehearsalContext,
+  type RehearsalTrial,
   runTrial,
+  servicesForTrial,
   splitAtClientStart,
-  type Trial,
 } from './trial.ts';
 
 export interface RehearseOptions {
@@ -31,7 +31,7 @@ export interface RehearseOptions {
   readonly jobs: number;
 }
 
-export interface Progress {
+export interface RehearseProgress {
   onPlan(steps: number): void;
   onFault(fault: FaultResult, number: number, total: number): void;
 }
@@ -43,7 +43,7 @@ const SEED_OFFSETS = [0, 1_000];
 export function generateRolloutPlan({ subject, roles }: RehearsalContext): GeneratedPlan {
   const { next, old, cluster } = subject;
   refuseUnplannable(subject, roles);
-  const plan = makePlan(subject, roles, next ? [] : daemonsOf(cluster.model.hosts));
+  const plan = makePlan(subject, roles, next ? [] : listDaemons(cluster.model.hosts));
   if (plan.steps.length > 0) return plan;
   if (next) throw new QuorateError('rehearse/no-change', { old: old.path, new: next.path });
   throw new QuorateError('rehearse/unsupported', {
@@ -56,7 +56,7 @@ export async function rehearse(
   context: RehearsalContext,
   plan: Plan | GeneratedPlan,
   options: RehearseOptions,
-  progress: Progress,
+  progress: RehearseProgress,
 ): Promise<Rehearsal> {
   const { subject, roles, limitMs } = context;
   let rehearsal: Rehearsal = {
@@ -67,9 +67,9 @@ export async function rehearse(
     plan: plan.path,
     seeds: SEED_OFFSETS.map((offset) => context.seed + offset),
     limitMs,
-    services: clientsOf(subject, false).map(({ name }) => name),
+    services: servicesForTrial(subject, false).map(({ name }) => name),
     broken: [],
-    changes: changesOf(subject, roles),
+    changes: listRolloutChanges(subject, roles),
     steps: stepReports(plan.steps, []),
     scenario: undefined,
     problems: [],
@@ -79,7 +79,7 @@ export async function rehearse(
     failovers: [],
     unknowns: [],
     warnings: [],
-    assumptions: assumptionsOf(context, plan),
+    assumptions: listRehearsalAssumptions(context, plan),
   };
   progress.onPlan(plan.steps.length);
   try {
@@ -99,14 +99,15 @@ async function* findings(
   plan: Plan | GeneratedPlan,
   { seeds, changes }: Rehearsal,
   options: RehearseOptions,
-  progress: Progress,
+  progress: RehearseProgress,
 ): AsyncGenerator<Partial<Rehearsal>> {
   const { subject, limitMs } = context;
   const trials = await Promise.all(seeds.map((seed) => runPlan(context, plan, seed)));
-  const trial = trials.find((candidate) => problemsOf(candidate, limitMs).length > 0) ?? trials[0]!;
+  const trial =
+    trials.find((candidate) => findTrialProblems(candidate, limitMs).length > 0) ?? trials[0]!;
   const broken = hasTrialStarted(trial) ? [] : await brokenServices(context);
   if (broken.length > 0) return yield { broken, status: 'fail' };
-  let problems = problemsOf(trial, limitMs);
+  let problems = findTrialProblems(trial, limitMs);
   if (problems.some(({ kind }) => kind === 'loss')) {
     const step = await findDataLossStep(context, plan, trial);
     problems = sortProblemsByStep(
@@ -114,7 +115,12 @@ async function* findings(
     );
   }
   const steps = stepReports(plan.steps, trials);
-  yield { steps, problems, scenario: trial.save(), warnings: warningsOf(context, plan, trial) };
+  yield {
+    steps,
+    problems,
+    scenario: trial.save(),
+    warnings: listRehearsalWarnings(context, plan, trial),
+  };
 
   let after: PostPlanFailovers | undefined;
   let faults: FaultResult[] | undefined;
@@ -141,20 +147,22 @@ async function* findings(
     const fails = async (other: RehearsalContext, partial: Plan) => {
       if (failedRoles)
         return (await failOverMasters(other, partial, failedRoles)).problems.length > 0;
-      return problemsOf(await runPlan(other, partial, trial.script.seed!), limitMs).length > 0;
+      return (
+        findTrialProblems(await runPlan(other, partial, trial.script.seed!), limitMs).length > 0
+      );
     };
     const [culprit, wayBack] = await Promise.all([
-      findCulprit(context, changes.settings, fails),
+      findBreakingSetting(context, changes.settings, fails),
       runRollback(context, plan, trial, first),
     ]);
     yield { culprit, wayBack };
   }
-  const { texts, spoilsFailure } = unknownsOf(context, plan, changes, trial, problems);
+  const { texts, spoilsFailure } = listUncertainties(context, plan, changes, trial, problems);
   const isFailure = problems.length > 0 && !spoilsFailure;
   yield { unknowns: texts, status: isFailure ? 'fail' : texts.length > 0 ? 'unknown' : 'pass' };
 }
 
-function runPlan(context: RehearsalContext, plan: Plan, seed: number): Promise<Trial> {
+function runPlan(context: RehearsalContext, plan: Plan, seed: number): Promise<RehearsalTrial> {
   const { endChecks = [] } = plan;
   const deployed =
     endChecks.length > 0 ? [{ name: 'the hosts have the keys of NEW', expect: endChecks }] : [];
@@ -175,11 +183,11 @@ async function brokenServices(context: RehearsalContext): Promise<readonly Broke
 async function injectFaults(
   context: RehearsalContext,
   plan: Plan,
-  trial: Trial,
+  trial: RehearsalTrial,
   jobs: number,
-  progress: Progress,
+  progress: RehearseProgress,
 ): Promise<FaultResult[]> {
-  const injections = injectionsOf(context, plan, trial);
+  const injections = listRolloutFaults(context, plan, trial);
   const trials = new FaultTrials(context, plan);
   const flights = new OrderedScheduler({
     count: injections.length,

@@ -1,23 +1,26 @@
 /** The notes that accompany a rehearsal's verdict: assumptions, warnings, and reasons for uncertainty. */
 
-import { lossesOf } from '../assess/outcome.ts';
-import { otherWarnings } from '../assess/user-keys.ts';
+import { countLosses } from '../assess/outcome.ts';
+import { formatImportantWarnings } from '../assess/user-keys.ts';
 import { compact } from '../plugin/lists.ts';
 import { joinNames } from '../report/document/wording.ts';
 import { humanDuration } from '../report/units.ts';
 import { describeStartTimes } from '../trials/start-times.ts';
 import { guessedDaemons } from '../trials/target.ts';
-import { processEvents, runningAt, stepTimes } from './outcome.ts';
-import { daemonsOf, type Plan, without } from './plan.ts';
+import { daemonsRunningAt, processEvents, stepTimes } from './outcome.ts';
+import { listDaemons, type Plan, subtractDaemons } from './plan.ts';
 import { POD_DOWN_MS } from './pods.ts';
 import type { Changes, Problem } from './rehearsal.ts';
 import { changesBetween } from './settings.ts';
 import { hostNamed } from './subject.ts';
-import type { RehearsalContext, Trial } from './trial.ts';
+import type { RehearsalContext, RehearsalTrial } from './trial.ts';
 
 const MAX_NAMES = 6;
 
-export function assumptionsOf({ subject, roles }: RehearsalContext, plan: Plan): string[] {
+export function listRehearsalAssumptions(
+  { subject, roles }: RehearsalContext,
+  plan: Plan,
+): string[] {
   const { old, next, variant, cluster, leftOut, pods } = subject;
   const { secrets, startTimes = {} } = variant.draft;
   const imported = [...old.assumptions, ...(next?.assumptions ?? [])].map((text) =>
@@ -27,7 +30,7 @@ export function assumptionsOf({ subject, roles }: RehearsalContext, plan: Plan):
   const added = cluster.model.hosts
     .map(({ name }) => name)
     .filter((name) => name !== subject.client && !hostNamed(old.cluster.model.hosts, name));
-  const unplanned = [...new Set(daemonsOf(cluster.model.hosts).map(({ role }) => role))].filter(
+  const unplanned = [...new Set(listDaemons(cluster.model.hosts).map(({ role }) => role))].filter(
     (role) => !roles.procedureOf(role),
   );
   const isGenerated = plan.path === undefined;
@@ -50,22 +53,26 @@ export function assumptionsOf({ subject, roles }: RehearsalContext, plan: Plan):
   ]);
 }
 
-export function warningsOf(context: RehearsalContext, plan: Plan, trial: Trial): string[] {
+export function listRehearsalWarnings(
+  context: RehearsalContext,
+  plan: Plan,
+  trial: RehearsalTrial,
+): string[] {
   const { nextDraft, variant } = context.subject;
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
   return [
-    ...otherWarnings(nextDraft, variant.draft),
+    ...formatImportantWarnings(nextDraft, variant.draft),
     ...earlyProbes(plan, trial),
     ...leftOutdated(context, plan, trial),
     ...caveats.map(({ text }) => `${text}.`),
   ];
 }
 
-function earlyProbes({ steps }: Plan, trial: Trial): string[] {
+function earlyProbes({ steps }: Plan, trial: RehearsalTrial): string[] {
   const early = stepTimes(trial).flatMap(({ number, toMs }) =>
-    runningAt(trial, toMs).filter(
+    daemonsRunningAt(trial, toMs).filter(
       ({ host, standing }) => host === steps[number - 1]!.pod && standing === 'seeks',
     ),
   );
@@ -77,32 +84,38 @@ function earlyProbes({ steps }: Plan, trial: Trial): string[] {
 }
 
 /** Warns about daemons that read a changed key, but that the user's plan never restarts. */
-function leftOutdated({ subject, roles }: RehearsalContext, plan: Plan, trial: Trial): string[] {
+function leftOutdated(
+  { subject, roles }: RehearsalContext,
+  plan: Plan,
+  trial: RehearsalTrial,
+): string[] {
   const [first] = stepTimes(trial);
   if (plan.path === undefined || !first || !trial.result.passed) return [];
   const restarted = processEvents(trial).filter(
     ({ isStart, atMs }) => isStart && atMs >= first.fromMs,
   );
-  const outdated = without(daemonsOf(subject.target.hosts), restarted).filter(({ host, role }) => {
-    const was = hostNamed(subject.cluster.model.hosts, host)!;
-    const is = hostNamed(subject.target.hosts, host)!;
-    return changesBetween(was.conf, is.conf, roles.registry).some(
-      (change) =>
-        roles.reads(role, change, is) &&
-        !roles.procedureOf(role)?.refreshedWith?.(change, is, subject.target),
-    );
-  });
+  const outdated = subtractDaemons(listDaemons(subject.target.hosts), restarted).filter(
+    ({ host, role }) => {
+      const was = hostNamed(subject.cluster.model.hosts, host)!;
+      const is = hostNamed(subject.target.hosts, host)!;
+      return changesBetween(was.conf, is.conf, roles.registry).some(
+        (change) =>
+          roles.reads(role, change, is) &&
+          !roles.procedureOf(role)?.refreshedWith?.(change, is, subject.target),
+      );
+    },
+  );
   const names = outdated.map(({ host, role }) => `${role} on ${host}`);
   const warning = `The plan does not restart ${joinNames(names, MAX_NAMES)}, which still run with values of OLD.`;
   return names.length > 0 ? [warning] : [];
 }
 
 /** Lists why the result is uncertain. With `spoilsFailure`, a failure may be due to the simulation alone. */
-export function unknownsOf(
+export function listUncertainties(
   context: RehearsalContext,
   plan: Plan,
   changes: Changes,
-  trial: Trial,
+  trial: RehearsalTrial,
   problems: readonly Problem[],
 ) {
   const { old, pods } = context.subject;
@@ -134,7 +147,7 @@ export function unknownsOf(
     ({ notSimulated }) => notSimulated === 'bears-on-recovery',
   );
   const reachedEnd = result.failure?.step === 'end' || result.passed;
-  const unverified = services.filter((service) => reachedEnd && !lossesOf(service, result));
+  const unverified = services.filter((service) => reachedEnd && !countLosses(service, result));
   const texts = compact([
     ...ofFailure,
     ...ofPods,

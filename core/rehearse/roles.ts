@@ -7,18 +7,18 @@ import type { Registry } from '../plugin/registry.ts';
 import { readyCheck, sortByDependencies, startCommand } from '../scenario/check/start-roles.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { ClusterModel } from '../scenario/model.ts';
-import { failureModesOf } from '../trials/failure-modes.ts';
+import { listFailureModes } from '../trials/failure-modes.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './plan.ts';
 
 /** The time-out of a check, in addition to the start time of the slowest daemon. */
 const PATIENCE_MS = 600_000;
 
-export function durationText(ms: number): string {
+export function formatMillis(ms: number): string {
   return formatDuration(Math.round(ms) * 1_000);
 }
 
-export class Roles {
+export class RoleCatalog {
   readonly registry: Registry;
   /** All roles in start order: dependencies first. */
   readonly order: readonly string[];
@@ -38,12 +38,12 @@ export class Roles {
       Object.keys({ ...procedures, ...roles }),
     );
     this.order = [...new Set([...roles, ...registry.roles.keys()])];
-    const changes = failureModesOf(registry, model).flatMap(({ set = [] }) => set);
+    const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
     this.knownReaders = new Map(
       changes.flatMap(({ key, restart }) => (restart ? [[key, restart]] : [])),
     );
     const startsMs = Object.values(model.restartTimes ?? {}).map(({ maxMs }) => maxMs);
-    this.patience = durationText(PATIENCE_MS + Math.max(0, ...startsMs));
+    this.patience = formatMillis(PATIENCE_MS + Math.max(0, ...startsMs));
   }
 
   procedureOf(role: string): Procedure | undefined {

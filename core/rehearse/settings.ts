@@ -4,18 +4,22 @@ import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { Setting, SettingChange, SettingEdit } from '../plugin/procedure.ts';
 import type { Registry } from '../plugin/registry.ts';
 
-export type Files = HostPlan['conf'];
+export type HostConfFiles = HostPlan['conf'];
 
 export function settingId({ file, key = '' }: Setting): string {
   return `${file} ${key}`;
 }
 
 /** An empty file counts as a missing one, since no step deletes files. */
-export function settingValue(files: Files, { file, key }: Setting): string | undefined {
+export function settingValue(files: HostConfFiles, { file, key }: Setting): string | undefined {
   return key === undefined ? files[file]?.text || undefined : files[file]?.keys[key];
 }
 
-export function changesBetween(from: Files, to: Files, registry: Registry): SettingChange[] {
+export function changesBetween(
+  from: HostConfFiles,
+  to: HostConfFiles,
+  registry: Registry,
+): SettingChange[] {
   return Object.keys({ ...from, ...to }).flatMap((file) => {
     if (from[file] === to[file]) return [];
     const format = registry.configurationFiles.get(file)?.definition.format;
@@ -32,10 +36,10 @@ export function changesBetween(from: Files, to: Files, registry: Registry): Sett
 
 /** Applies the edits to a copy. Key edits leave `text` unchanged. `pathOf` gives the path of a new file. */
 export function withEdits(
-  files: Files,
+  files: HostConfFiles,
   edits: readonly SettingEdit[],
   pathOf: (file: string) => string = (file) => file,
-): Files {
+): HostConfFiles {
   const edited = { ...files };
   for (const { file, key, after } of edits) {
     const plan = edited[file] ?? { name: file, path: pathOf(file), text: '', keys: {} };

@@ -1,30 +1,30 @@
 /** Builds the simulated cluster of a rehearsal: the old cluster, plus the hosts that the new one adds. */
 
-import { HostEquivalence, pickRepresentatives } from '../assess/alike.ts';
+import { HostEquivalence, pickRepresentativeHosts } from '../assess/alike.ts';
 import { ClusterVariant, type RunContext } from '../assess/variant.ts';
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
 import type { Pod } from '../import/index.ts';
 import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { Secrets } from '../reduce/secrets.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
-import { masterRolesOf } from '../scenario/single-points.ts';
+import { masterRoleQuorums } from '../scenario/single-points.ts';
 import { ensureClientHost } from '../trials/client-host.ts';
 import type { ClusterDraft } from '../trials/cluster-files.ts';
 import type { StartTimes } from '../trials/start-times.ts';
-import type { Target } from '../trials/target.ts';
+import type { UserCluster } from '../trials/target.ts';
 import { requireDaemons } from '../trials/target.ts';
-import { daemonsOf, without } from './plan.ts';
+import { listDaemons, subtractDaemons } from './plan.ts';
 import { changesBetween, settingValue, withEdits } from './settings.ts';
 
 /** The placeholder for the new value of a changed key that the simulation does not read. */
 export const CHANGED_UNUSED_VALUE = `${UNUSED_VALUE}, changed`;
 
 export interface RolloutClusters {
-  readonly old: Target;
+  readonly old: UserCluster;
   /** Undefined for a rolling restart. */
-  readonly next: Target | undefined;
+  readonly next: UserCluster | undefined;
   readonly variant: ClusterVariant;
   /** The cluster loaded from the files of `variant`. */
   readonly cluster: LoadedCluster;
@@ -45,8 +45,8 @@ export interface RolloutClustersOptions {
 
 /** @throws QuorateError assess/no-daemons, rehearse/unsupported */
 export async function loadRolloutClusters(
-  old: Target,
-  next: Target | undefined,
+  old: UserCluster,
+  next: UserCluster | undefined,
   context: RunContext,
   { startTimes, allHosts }: RolloutClustersOptions,
 ): Promise<RolloutClusters> {
@@ -82,9 +82,9 @@ export async function loadRolloutClusters(
 }
 
 /** Returns the host's roles after the rollout. A master does not move if its host is a guess in both clusters. */
-function rolesAfter(host: HostPlan, wanted: HostPlan, old: Target, next = old): string[] {
-  const masters = masterRolesOf(old.cluster.registry.plugins);
-  const guessedHosts = ({ hosts }: Target, role: string) =>
+function rolesAfter(host: HostPlan, wanted: HostPlan, old: UserCluster, next = old): string[] {
+  const masters = masterRoleQuorums(old.cluster.registry.plugins);
+  const guessedHosts = ({ hosts }: UserCluster, role: string) =>
     hosts.flatMap(({ name, daemons }) =>
       daemons.some((daemon) => daemon.role === role && daemon.isGuessed) ? name : [],
     );
@@ -97,8 +97,8 @@ function rolesAfter(host: HostPlan, wanted: HostPlan, old: Target, next = old): 
 }
 
 export function daemonChanges({ cluster, target }: RolloutClusters) {
-  const [before, after] = [daemonsOf(cluster.model.hosts), daemonsOf(target.hosts)];
-  return { added: without(after, before), removed: without(before, after) };
+  const [before, after] = [listDaemons(cluster.model.hosts), listDaemons(target.hosts)];
+  return { added: subtractDaemons(after, before), removed: subtractDaemons(before, after) };
 }
 
 /** @throws QuorateError rehearse/unsupported, unless there are no changes */
@@ -157,11 +157,11 @@ function withFreeAddresses(hosts: readonly HostPlan[]): HostPlan[] {
 function alikeWorkers(
   before: readonly HostPlan[],
   after: readonly HostPlan[],
-  { cluster, hosts }: Target,
+  { cluster, hosts }: UserCluster,
 ): RolloutClusters['leftOut'] {
   // User-defined stages may refer to any host, so keep all hosts.
   if ([...cluster.stages.values()].some(({ at }) => at)) return [];
-  const masters = masterRolesOf(cluster.registry.plugins);
+  const masters = masterRoleQuorums(cluster.registry.plugins);
   const sides = [before, after].map((all) => ({
     byName: new Map(all.map((host) => [host.name, host])),
     likeness: new HostEquivalence(all),
@@ -176,7 +176,7 @@ function alikeWorkers(
     sides.map(({ byName, likeness }) => byName.has(name) && likeness.of(byName.get(name)!)).join();
   const racks = new Map(hosts.map(({ name, rack }) => [name, rack]));
   return groupBy(workers, kindOf).flatMap((group) => {
-    const few = pickRepresentatives(group, (name) => racks.get(name));
+    const few = pickRepresentativeHosts(group, (name) => racks.get(name));
     const others = group.filter((host) => !few.includes(host)).map(({ name }) => name);
     return others.length > 0 ? { like: few[0]!.name, hosts: others } : [];
   });

@@ -5,20 +5,20 @@ import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { RunOutput } from '../pool/run-pool.ts';
 import {
   allServedChecks,
+  buildWorkloadEntries,
+  listServices,
   nothingLostChecks,
   outageLimitChecks,
   type Service,
-  servicesOf,
-  workloadsOf,
 } from '../trials/services.ts';
-import { type Plain, yamlText } from '../trials/yaml-text.ts';
-import { daemonsOf, type Plan, type PlanStep } from './plan.ts';
-import { durationText, type Roles } from './roles.ts';
+import { formatYaml, type Plain } from '../trials/yaml-text.ts';
+import { listDaemons, type Plan, type PlanStep } from './plan.ts';
+import { formatMillis, type RoleCatalog } from './roles.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
 
 export interface RehearsalContext {
   readonly subject: RolloutClusters;
-  readonly roles: Roles;
+  readonly roles: RoleCatalog;
   readonly seed: number;
   readonly limitMs: number;
 }
@@ -40,7 +40,7 @@ export interface TrialScript {
   readonly seed?: number | undefined;
 }
 
-export interface Trial extends RunOutput {
+export interface RehearsalTrial extends RunOutput {
   readonly script: TrialScript;
   readonly services: readonly Service[];
   /** Adds the trial's scenario file to the output, and returns its path. */
@@ -68,7 +68,7 @@ export function clientProgressSteps(
   within: string,
   handle = 'settled',
 ): Plain[] {
-  const expect = allServedChecks(clientsOf(subject, false), handle);
+  const expect = allServedChecks(servicesForTrial(subject, false), handle);
   return [
     { wait: NOTICE, as: handle },
     ...(expect.length > 0 ? [{ name: 'clients go on', expect, within }] : []),
@@ -78,7 +78,7 @@ export function clientProgressSteps(
 /** Returns steps that check that all daemons of the cluster are running and that its clients make progress. */
 export function healthCheckSteps(context: RehearsalContext, { hosts }: ClusterPlan): Plain[] {
   const { roles } = context;
-  const expect = roles.readyChecks(daemonsOf(hosts));
+  const expect = roles.readyChecks(listDaemons(hosts));
   return [
     { name: 'all daemons run', expect, within: roles.patience },
     ...clientProgressSteps(context, roles.patience),
@@ -86,9 +86,12 @@ export function healthCheckSteps(context: RehearsalContext, { hosts }: ClusterPl
 }
 
 /** @throws Interrupted */
-export async function runTrial(context: RehearsalContext, script: TrialScript): Promise<Trial> {
+export async function runTrial(
+  context: RehearsalContext,
+  script: TrialScript,
+): Promise<RehearsalTrial> {
   const { variant } = context.subject;
-  const services = clientsOf(context.subject, script.hasNewClients ?? false);
+  const services = servicesForTrial(context.subject, script.hasNewClients ?? false);
   const scenario = { name: script.name, text: scenarioText(context, script, services) };
   const end = await variant.run(scenario, { keepOutages: true });
   let file: string | undefined;
@@ -108,22 +111,22 @@ function scenarioText(
   }));
   const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
   const file = `./${CLUSTER_FILE}`;
-  const roles = new Set(daemonsOf(subject.target.hosts).map(({ role }) => role));
+  const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
   // `code` comes first, since it rules out most events cheaply.
   const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', code, program }));
   const checks = [
     ...nothingLostChecks(services),
-    ...(isTolerant ? [] : outageLimitChecks(services, durationText(limitMs))),
+    ...(isTolerant ? [] : outageLimitChecks(services, formatMillis(limitMs))),
   ];
-  return yamlText('Written by `quorate rehearse`.', {
+  return formatYaml('Written by `quorate rehearse`.', {
     name,
     ...(prepared.length > 0
       ? { cluster: { extends: file, stages: { prepared } }, start: 'prepared' }
       : { cluster: file }),
     seed,
     params: plan?.params,
-    ...(services.length > 0 && { workloads: workloadsOf(services, subject.client) }),
+    ...(services.length > 0 && { workloads: buildWorkloadEntries(services, subject.client) }),
     ...(!isTolerant && { never: crashes }),
     timeline: [
       services.length > 0
@@ -138,7 +141,7 @@ function scenarioText(
 }
 
 /** Returns the services with their workloads. Unless `areNew`, clients know the old and the new daemons. */
-export function clientsOf({ cluster, target }: RolloutClusters, areNew: boolean): Service[] {
+export function servicesForTrial({ cluster, target }: RolloutClusters, areNew: boolean): Service[] {
   const { model, registry } = cluster;
   const both = model.hosts.map((host) => {
     const next = hostNamed(target.hosts, host.name);
@@ -147,7 +150,7 @@ export function clientsOf({ cluster, target }: RolloutClusters, areNew: boolean)
       : host;
   });
   const known = areNew ? target : { ...model, hosts: both };
-  return servicesOf(registry.plugins, areNew ? target : model).map((service) => {
+  return listServices(registry.plugins, areNew ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
     const [usual, derived] = [model, known].map((plan) => definition?.fromCluster?.({}, plan));
     const isSame = JSON.stringify(usual) === JSON.stringify(derived);

@@ -9,10 +9,10 @@ import type { ListNode, MapNode } from '../plugin/source.ts';
 import { entryOf } from '../scenario/check/shape.ts';
 import { readYaml } from '../scenario/load/read-yaml.ts';
 import { TrialRunner } from '../trials/runner.ts';
-import { type Plain, toPlainData, yamlText } from '../trials/yaml-text.ts';
+import { formatYaml, type Plain, toPlainData } from '../trials/yaml-text.ts';
 import { createMemberListTest } from './make-plan.ts';
 import type { Plan } from './plan.ts';
-import type { Roles } from './roles.ts';
+import type { RoleCatalog } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { CHANGED_UNUSED_VALUE, hostNamed, type RolloutClusters } from './subject.ts';
 
@@ -22,7 +22,7 @@ const NEW_FOLDER = '/root/new';
 export async function readUserPlan(
   path: string,
   subject: RolloutClusters,
-  roles: Roles,
+  roles: RoleCatalog,
 ): Promise<Plan | ImportProblems> {
   const status = statSync(path, { throwIfNoEntry: false });
   if (!status) throw new QuorateError('input/no-such-file', { path });
@@ -33,7 +33,7 @@ export async function readUserPlan(
   // Validate the file through `use`, so that problems point to lines of the user's file.
   const scenario = { cluster: `./${CLUSTER_FILE}`, timeline: [{ use: fromRoot(resolve(path)) }] };
   const runner = new TrialRunner(context.pool, relative(process.cwd(), context.root));
-  const loaded = await runner.read([['(plan).yaml', yamlText('', scenario)], ...files]);
+  const loaded = await runner.read([['(plan).yaml', formatYaml('', scenario)], ...files]);
   if (loaded.problems.length > 0) return loaded;
   const [, text = ''] = [...loaded.sources].find(([file]) => resolve(file) === resolve(path)) ?? [];
   const root = readYaml(path, text).root as MapNode;
@@ -77,7 +77,7 @@ function stagedFiles({ target }: RolloutClusters): Plain[] {
  * Returns checks that the changed keys have their new values, so that a plan that deploys nothing fails.
  * Member lists are skipped, since daemons may rewrite them.
  */
-function deployedKeys(subject: RolloutClusters, roles: Roles): Plain[] {
+function deployedKeys(subject: RolloutClusters, roles: RoleCatalog): Plain[] {
   const isMemberList = createMemberListTest(subject, roles);
   const escaped = (text: string) => text.trim().replace(/[^\w\s]/g, '\\$&');
   return subject.target.hosts.flatMap((host) => {

@@ -5,7 +5,7 @@
 
 import { uniqueBy } from '../plugin/lists.ts';
 import { drawFailure, prepareReportWidths } from './failure.ts';
-import { caseName, caveatText, type Outcome, outcomeOf } from './outcome.ts';
+import { formatCaveat, type Outcome, outcomeOf, testCaseName } from './outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
 import { formatNote } from './style.ts';
 import { TextReporter } from './text-reporter.ts';
@@ -54,6 +54,6 @@ class DotReporter extends TextReporter {
       (scenario.caveats ?? []).map((caveat) => ({ scenario, caveat })),
     );
     for (const { scenario, caveat } of uniqueBy(all, (entry) => entry.caveat.name))
-      this.print([formatNote(`${caseName(scenario)}: ${caveatText(caveat)}`, this.style)]);
+      this.print([formatNote(`${testCaseName(scenario)}: ${formatCaveat(caveat)}`, this.style)]);
   }
 }

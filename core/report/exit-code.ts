@@ -11,7 +11,7 @@ export type StopSignal = 'SIGINT' | 'SIGTERM';
 export const USAGE_EXIT = 2;
 export const SIGNAL_EXIT: Readonly<Record<StopSignal, number>> = { SIGINT: 130, SIGTERM: 143 };
 
-export function exitCodeOf(
+export function exitCodeForRun(
   scenarios: readonly ScenarioReport[],
   problems: readonly { readonly code: string }[],
   interrupted: StopSignal | undefined,

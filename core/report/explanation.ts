@@ -1,6 +1,6 @@
 /** Formats an explanation of a scenario or cluster as text, designed for 80 columns. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type {
   ExplainedFile,
   ExplainedHost,

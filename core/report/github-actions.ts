@@ -5,13 +5,13 @@
 
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
-import { fileReason } from '../errors/file-reason.ts';
+import { describeFileError } from '../errors/file-reason.ts';
 import { compact } from '../plugin/lists.ts';
 import type { Problem, Span } from '../plugin/source.ts';
 import { formatError } from './error.ts';
 import { drawFailure } from './failure.ts';
 import { summaryMarkdown } from './github-summary.ts';
-import { outcomeOf, runFacts, runNotes, summarizeFailure } from './outcome.ts';
+import { formatRunFacts, outcomeOf, runNotes, summarizeFailure } from './outcome.ts';
 import { groupWarnings } from './problems.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
 import { TextReporter } from './text-reporter.ts';
@@ -89,7 +89,7 @@ class GitHubActionsReporter extends TextReporter {
     try {
       appendFileSync(page, markdown);
     } catch (error) {
-      process.stderr.write(`warning: ${page} cannot be written: ${fileReason(error)}\n`);
+      process.stderr.write(`warning: ${page} cannot be written: ${describeFileError(error)}\n`);
     }
   }
 
@@ -97,7 +97,7 @@ class GitHubActionsReporter extends TextReporter {
     const { style, options } = this;
     const mark = { passed: '✓', failed: '✗', broken: '✗', interrupted: '?', skipped: '-' };
     const title = `${mark[outcomeOf(scenario)]} ${scenario.name}`;
-    const facts = runFacts(scenario).join('   ');
+    const facts = formatRunFacts(scenario).join('   ');
     this.command('group', {}, `${title}   ${facts}`);
     this.print(transcript(scenario, { style, columns: options.columns }));
     this.command('endgroup', {}, '');

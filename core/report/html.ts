@@ -7,7 +7,7 @@ import { english, render } from '../errors/message.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { Reporter, ReporterOptions, RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
 import { EmbeddedRuns } from './web/kept-runs.ts';
-import { htmlPage, webPage } from './web/page.ts';
+import { buildWebPage, renderHtmlPage } from './web/page.ts';
 import { headline, type ShownRun, staticReport } from './web/still.ts';
 
 /** The static report shows up to this many failures, or the first run if all passed. */
@@ -55,8 +55,8 @@ class HtmlReporter implements Reporter {
     const title = headline(summary, info.mode);
     const readFile = (file: string) => files.get(file) ?? options.readFile(file);
     const still = await staticReport({ info, summary, shown, readFile, redact });
-    if (!only) return options.write(htmlPage(english(title), { still }));
-    const page = await webPage({
+    if (!only) return options.write(renderHtmlPage(english(title), { still }));
+    const page = await buildWebPage({
       embedded: {
         mode: 'report',
         ...render({ title }),

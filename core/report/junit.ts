@@ -3,10 +3,10 @@
  * the session unless the scenario passed.
  */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Problem } from '../plugin/source.ts';
 import { drawFailure, type FailureOptions } from './failure.ts';
-import { caseName, outcomeOf, runFacts, runNotes, toTestCases } from './outcome.ts';
+import { formatRunFacts, outcomeOf, runNotes, testCaseName, toTestCases } from './outcome.ts';
 import { formatProblems } from './problems.ts';
 import type {
   ReportedError,
@@ -94,12 +94,12 @@ function testCase(
 function scenarioCase(scenario: ScenarioReport, format: FailureOptions): Case {
   const { file, failure, wallTimeMs } = scenario;
   const outcome = outcomeOf(scenario);
-  const name = caseName(scenario);
+  const name = testCaseName(scenario);
   const time = wallTimeMs / 1_000;
   if (scenario.skipped !== undefined) {
     return testCase(file, name, 'skipped', time, element('skipped', { message: scenario.skipped }));
   }
-  const lines = [...runFacts(scenario), ...runNotes(scenario).map(({ text }) => text)];
+  const lines = [...formatRunFacts(scenario), ...runNotes(scenario).map(({ text }) => text)];
   if (outcome === 'passed') {
     return testCase(file, name, 'passed', time, element('system-out', {}, lines.join('\n')));
   }

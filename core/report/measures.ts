@@ -7,7 +7,7 @@ import { formatTable } from './width.ts';
 const INDENT = '   ';
 
 /** Counts precede times. Measures without a value are omitted. */
-export function measureTable(
+export function formatMeasureTable(
   { workloads, measures }: Pick<ScenarioResult, 'workloads' | 'measures'>,
   style: Style,
 ): string[] {

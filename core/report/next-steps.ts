@@ -11,7 +11,7 @@ import { truncate } from './width.ts';
 const COMMAND_WIDTH = 32;
 
 /** `m1 was the active NameNode until 65.4 s. m2 took over 1.4 s later.` */
-export function takeoverLines(scenario: ScenarioReport): string[] {
+export function formatTakeovers(scenario: ScenarioReport): string[] {
   return lastTakeovers(scenario).map(({ of, before, after, fromMs, toMs }) => {
     const later = humanDuration(toMs - fromMs);
     return `   ${before} was the ${of} until ${humanDuration(fromMs)}. ${after} took over ${later} later.`;

@@ -28,7 +28,7 @@ export function outcomeBadge(outcome: Outcome, style: Style): string {
 }
 
 /** The name, with the seed if it is not the default: unique in a sweep. */
-export function caseName({ name, seed, failureOfSeeds }: ScenarioReport): string {
+export function testCaseName({ name, seed, failureOfSeeds }: ScenarioReport): string {
   if (failureOfSeeds !== undefined) return `${name} (all ${failureOfSeeds} seeds)`;
   return seed === 1 ? name : `${name} (seed ${seed})`;
 }
@@ -44,7 +44,7 @@ export function toTestCases(report: ScenarioReport): readonly ScenarioReport[] {
 }
 
 /** `3.2 s of virtual time in 0.21 s, seed 7, trace 7f3a…`: the facts that identify a run. */
-export function runFacts(scenario: ScenarioReport): string[] {
+export function formatRunFacts(scenario: ScenarioReport): string[] {
   const { virtualTimeMs, wallTimeMs, seed, traceHash, determinism } = scenario;
   if (scenario.real) {
     const versions = formatVersions(scenario.real.versions);
@@ -78,7 +78,7 @@ export function runNotes(scenario: ScenarioReport, invariants = true): Note[] {
   if (invariants && idle.length > 0) {
     addNote(`${pluralize(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
   }
-  for (const caveat of scenario.caveats ?? []) addNote(caveatText(caveat));
+  for (const caveat of scenario.caveats ?? []) addNote(formatCaveat(caveat));
   if (scenario.real) {
     const slack = `time limits have a slack of ${humanDuration(scenario.real.slackMs)}`;
     addNote(
@@ -109,7 +109,7 @@ export function runNotes(scenario: ScenarioReport, invariants = true): Note[] {
   return notes;
 }
 
-export function caveatText({ text, program, hosts, atMs }: CaveatResult): string {
+export function formatCaveat({ text, program, hosts, atMs }: CaveatResult): string {
   return `${text}   ${program} on ${hosts.join(', ')}, at ${formatTimestamp(atMs)} s`;
 }
 

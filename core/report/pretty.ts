@@ -4,9 +4,9 @@
  */
 
 import { drawFailure, prepareReportWidths } from './failure.ts';
-import { measureTable } from './measures.ts';
-import { formatNextSteps, takeoverLines } from './next-steps.ts';
-import { outcomeBadge, outcomeOf, runFacts, runNotes } from './outcome.ts';
+import { formatMeasureTable } from './measures.ts';
+import { formatNextSteps, formatTakeovers } from './next-steps.ts';
+import { formatRunFacts, outcomeBadge, outcomeOf, runNotes } from './outcome.ts';
 import type {
   Reporter,
   ReporterOptions,
@@ -15,7 +15,7 @@ import type {
   ScenarioRef,
   ScenarioReport,
 } from './reporter.ts';
-import { seedTable } from './seed-table.ts';
+import { formatSeedTable } from './seed-table.ts';
 import { formatNote } from './style.ts';
 import { formatSeedFailure, SweepSummary } from './sweep.ts';
 import { TextReporter } from './text-reporter.ts';
@@ -48,7 +48,7 @@ class PrettyReporter extends TextReporter {
     if (showsSession && scenario.skipped === undefined) {
       const session = this.session(scenario);
       isBrief = session.isBrief;
-      lines.push(...session.lines, ...measureTable(scenario, style));
+      lines.push(...session.lines, ...formatMeasureTable(scenario, style));
     }
     if (failure) lines.push(...drawFailure(scenario, { ...options, style }), '');
     for (const { text, at } of runNotes(scenario, options.verbose)) {
@@ -67,7 +67,7 @@ class PrettyReporter extends TextReporter {
     const brief = !verbose && whole.length > LONG_SESSION;
     const shown = brief ? transcript(scenario, { style, columns, brief }) : whole;
     const isBrief = shown.length < whole.length;
-    const after = scenario.passed ? takeoverLines(scenario) : [];
+    const after = scenario.passed ? formatTakeovers(scenario) : [];
     if (after.length > 0) after.unshift('');
     const heading = `   ${style.bold(scenario.name)}   ${style.dim(scenario.file)}`;
     return { lines: ['', heading, ...shown, ...after, ''], isBrief };
@@ -101,7 +101,7 @@ class PrettyReporter extends TextReporter {
   onRunEnd(summary: RunSummary): void {
     this.print(this.sweepEnd());
     const { scenarios, interrupted, problems } = summary;
-    if (this.info?.seeds) this.print(seedTable(scenarios, this.style));
+    if (this.info?.seeds) this.print(formatSeedTable(scenarios, this.style));
     const isOne = this.info?.scenarios.length === 1 && scenarios.length === 1;
     this.printEnd(summary, isOne && !interrupted && problems.length === 0);
   }
@@ -109,7 +109,7 @@ class PrettyReporter extends TextReporter {
   /** `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */
   private verdict(scenario: ScenarioReport): string {
     const { style } = this;
-    const facts = style.dim(scenario.skipped ?? runFacts(scenario).join('   '));
+    const facts = style.dim(scenario.skipped ?? formatRunFacts(scenario).join('   '));
     return `${outcomeBadge(outcomeOf(scenario), style)} ${style.bold(scenario.name)}   ${facts}`;
   }
 }

@@ -1,6 +1,6 @@
 /** Formats problems in files: location, message, marked excerpt and suggestion. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Problem } from '../plugin/source.ts';
 import { formatExcerpt } from './excerpt.ts';
 import { maskValues } from './mask-values.ts';

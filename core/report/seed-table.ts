@@ -1,6 +1,6 @@
 /** The table at the end of a sweep: how each measure is distributed over the seeds. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { type Distribution, distributions, STATISTICS } from '../scenario/over-seeds.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
@@ -24,7 +24,7 @@ function distributionsByScenario(
   });
 }
 
-export function seedTable(reports: readonly ScenarioReport[], style: Style): string[] {
+export function formatSeedTable(reports: readonly ScenarioReport[], style: Style): string[] {
   const measured = distributionsByScenario(reports);
   if (measured.length === 0) return [];
   const statistics = Object.keys(STATISTICS) as (keyof typeof STATISTICS)[];

@@ -1,7 +1,7 @@
 /** Reports many seeds of one scenario: the first failure in full, others on one line. */
 
 import { uniqueBy } from '../plugin/lists.ts';
-import { caveatText, outcomeBadge } from './outcome.ts';
+import { formatCaveat, outcomeBadge } from './outcome.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { formatNote } from './style.ts';
@@ -78,7 +78,7 @@ export class SweepSummary {
         caveats?.some(({ name }) => name === first.name),
       );
       const seeds = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
-      return formatNote(`${caveatText(first)}, with ${seeds}`, style);
+      return formatNote(`${formatCaveat(first)}, with ${seeds}`, style);
     });
   }
 }

@@ -1,11 +1,11 @@
 /** Test Anything Protocol, version 14: a test point per scenario and seed. */
 
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Problem } from '../plugin/source.ts';
 import type { CauseLink } from '../scenario/result.ts';
 import { withoutControls } from './clean.ts';
 import { otherOperationErrors } from './failure.ts';
-import { caseName, runFacts, runNotes, toTestCases } from './outcome.ts';
+import { formatRunFacts, runNotes, testCaseName, toTestCases } from './outcome.ts';
 import type { Reporter, ReporterOptions, RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
 
 export function tapReporter({ write }: ReporterOptions): Reporter {
@@ -45,12 +45,12 @@ class TapReporter implements Reporter {
     const { file, passed, skipped } = scenario;
     if (skipped !== undefined) {
       const why = skipped.replaceAll('\n', ' ');
-      return this.point(true, `${file} > ${caseName(scenario)}`, ` # SKIP ${why}`);
+      return this.point(true, `${file} > ${testCaseName(scenario)}`, ` # SKIP ${why}`);
     }
-    await this.point(passed, `${file} > ${caseName(scenario)}`, '', diagnosis(scenario));
+    await this.point(passed, `${file} > ${testCaseName(scenario)}`, '', diagnosis(scenario));
     if (scenario.failureOfSeeds) return;
     const notes = runNotes(scenario).map(({ text }) => text);
-    for (const line of [runFacts(scenario).join(', '), ...notes]) {
+    for (const line of [formatRunFacts(scenario).join(', '), ...notes]) {
       this.line(`# ${line.replaceAll('\n', ' ')}`);
     }
   }

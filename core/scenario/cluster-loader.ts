@@ -6,9 +6,9 @@ import { msg } from '../errors/message.ts';
 import { allErrors, QuorateError } from '../errors/quorate-error.ts';
 import { getOrCreate } from '../machine/threads.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
-import { ALWAYS_LOADED, type PluginSource, requiredBuiltIns } from '../plugin/plugin-source.ts';
+import { BASE_PLUGIN, type PluginSource, requiredBuiltIns } from '../plugin/plugin-source.ts';
 import { collectInto, report } from '../plugin/problem.ts';
-import { makeRegistry, type Registry, withPrograms } from '../plugin/registry.ts';
+import { addProgramRoles, makeRegistry, type Registry } from '../plugin/registry.ts';
 import type { Versions } from '../plugin/releases.ts';
 import { subPluginsOf } from '../plugin/reserved.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/source.ts';
@@ -19,7 +19,7 @@ import type { ConfOrigins } from './check/origins.ts';
 import { readPrograms } from './check/programs.ts';
 import type { ScopeContext, StepSources } from './check/scope-context.ts';
 import { entryOf, expectMap, scalarsAt } from './check/shape.ts';
-import { withSoftware } from './check/software.ts';
+import { overrideProductVersions } from './check/software.ts';
 import { readStages, type Stages } from './check/stages.ts';
 import { Warnings } from './check/warnings.ts';
 import { documentChecker } from './document-schemas.ts';
@@ -113,7 +113,7 @@ export class ClusterLoader {
     if (!plugins) return undefined;
     const { sources, software, use } = this.context;
     const { registry, folders } = plugins;
-    const root = withSoftware(extended, software, registry);
+    const root = overrideProductVersions(extended, software, registry);
     const warnings = new Warnings(root, registry, this);
     const checkDocument = await documentChecker(registry, folders, sources).catch((error) =>
       this.#reportError(error, entryOf(root, 'plugins')?.keyAt ?? root.at),
@@ -197,7 +197,7 @@ export class ClusterLoader {
       for (const part of subPluginsOf(plugin.name)) await add(part, from);
     };
     const added = (source.added ?? []).map((text) => ({ text, at }));
-    for (const { text, at } of [{ text: ALWAYS_LOADED, at: root.at }, ...wanted, ...added]) {
+    for (const { text, at } of [{ text: BASE_PLUGIN, at: root.at }, ...wanted, ...added]) {
       try {
         await add(text, at);
         for (const part of IMPLIED_PLUGINS[text] ?? []) await add(part, at);
@@ -212,8 +212,8 @@ export class ClusterLoader {
       const { problem } = collectInto(this.problems);
       const programs = readPrograms({ cluster: root, registry: loaded, sources, problem });
       if (!programs) return undefined;
-      const listed = names.filter((name) => name !== ALWAYS_LOADED);
-      return { registry: withPrograms(loaded, programs), folders, programs, plugins: listed };
+      const listed = names.filter((name) => name !== BASE_PLUGIN);
+      return { registry: addProgramRoles(loaded, programs), folders, programs, plugins: listed };
     } catch (error) {
       return this.#reportError(error, at);
     }

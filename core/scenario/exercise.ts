@@ -57,7 +57,7 @@ export const FIX_HANDLE = 'cure';
 export const SYMPTOM_HANDLE = 'symptom';
 
 /** The `note` of the step that replaces the solution on a homework site. */
-export const WITHHELD_NOTE = 'withheld';
+export const HIDDEN_SOLUTION_NOTE = 'withheld';
 
 /** All help texts, in the order in which they are revealed: hints, reason, fix. */
 export function exerciseHelpTexts({ hints, reason, cure }: ExerciseTexts): readonly string[] {

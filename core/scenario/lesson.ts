@@ -15,7 +15,7 @@ export interface LessonSection extends SectionText {
 }
 
 /** Splits a timeline into the sections of a lesson. Empty if no step has `lesson`. */
-export function sectionsOf(timeline: readonly Step[]): LessonSection[] {
+export function lessonSections(timeline: readonly Step[]): LessonSection[] {
   const sections: (LessonSection & { steps: Step[] })[] = [];
   for (const { step, path } of walk(timeline, '')) {
     if (step.lesson) sections.push({ ...step.lesson, path, name: step.name, steps: [] });

@@ -4,7 +4,7 @@
  */
 
 import { render, type Translatable } from '../errors/message.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import type { Matcher } from '../plugin/matcher.ts';
 import { formatValueOrLowerBound } from '../plugin/measurement.ts';
 import { mapValues } from '../plugin/records.ts';

@@ -7,7 +7,7 @@ import { readScenario } from './check/scenario.ts';
 import type { StepSources } from './check/scope-context.ts';
 import { entryOf } from './check/shape.ts';
 import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
-import { axesOf, cellTitle, mergeProblems, readMatrix } from './expand/matrix.ts';
+import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
@@ -64,7 +64,7 @@ export async function loadScenarioFile(
   const entries = root.entries.filter(({ key }) => key !== 'params' && key !== 'matrix');
   const loadCluster = cachedClusterLoader(file, context);
   const timelineEnd = lastTimelineLine(root, context.sources.texts.get(file) ?? '');
-  const shared = { file, timelineEnd, axes: axesOf(cells), use: context.use, given };
+  const shared = { file, timelineEnd, axes: matrixAxisValues(cells), use: context.use, given };
   const scenarios: LoadedScenario[] = [];
   const results = cells.map((cell) => ({ cell, problems: [] as Problem[] }));
   for (const { cell, problems: own } of results) {

@@ -13,7 +13,7 @@ export interface SinglePointOfFailure extends Translatable {
 }
 
 /** Maps each master role to how many of its processes must be working. */
-export function masterRolesOf(
+export function masterRoleQuorums(
   plugins: Registry['plugins'],
 ): ReadonlyMap<string, 'one' | 'majority'> {
   return new Map(
@@ -32,7 +32,7 @@ export function findSinglePoints(
 ): SinglePointOfFailure[] {
   const workers = registry.plugins.flatMap(({ service }) => service?.workers ?? []);
   const needed = [
-    ...masterRolesOf(registry.plugins),
+    ...masterRoleQuorums(registry.plugins),
     ...workers.map((role) => [role, 'one'] as const),
   ];
   return needed.flatMap(([role, needs]) => {

@@ -7,7 +7,9 @@ import type { Span } from '../plugin/source.ts';
 import type { Micros } from './cluster-model.ts';
 
 /** Returns a step's translatable title. If the step has no translations, only the leading verb is translated. */
-export function titleOf(step: Pick<StepBase, 'title' | 'messages'> & { verb: string }): Text {
+export function translatableTitle(
+  step: Pick<StepBase, 'title' | 'messages'> & { verb: string },
+): Text {
   const { verb, title, messages } = step;
   if (messages) return messageAt(step, 'title');
   return title.startsWith(verb) ? concat`${term(verb)}${title.slice(verb.length)}` : title;

@@ -6,7 +6,7 @@
 
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import type { OutsideGate, OutsideInput } from '../machine/outside.ts';
+import type { OutsideGateway, OutsideInput } from '../machine/outside.ts';
 import { type HostPlan, isNamed } from '../plugin/cluster-plan.ts';
 import type { RoleServing } from '../plugin/role.ts';
 import type { WebPort } from '../scenario/run/live/serving.ts';
@@ -21,7 +21,7 @@ import { PortListener } from './port-listener.ts';
 import type { TlsPort } from './tls/served-tls.ts';
 import { TlsTerminator } from './tls/tls-terminator.ts';
 import { FORBIDDEN_RESPONSE, WebGuard } from './web-guard.ts';
-import { LinkRewriter, localAuthority } from './web-links.ts';
+import { createAuthorityMapper, LinkRewriter } from './web-links.ts';
 
 export class Gateway {
   readonly lanes = new Map<number, LaneGateway>();
@@ -53,7 +53,7 @@ export class Gateway {
   }
 }
 
-class LaneGateway implements OutsideGate {
+class LaneGateway implements OutsideGateway {
   private readonly listeners: PortListener[] = [];
   private readonly endpoints: Endpoint[] = [];
   /** `m1:9870`: ports with web pages. */
@@ -143,7 +143,7 @@ class LaneGateway implements OutsideGate {
 
   private linksOf(host: string, port: number): LinkRewriter | undefined {
     if (!this.web.has(`${host}:${port}`)) return undefined;
-    return new LinkRewriter(localAuthority(host, this.endpoints, this.gateway.hosts));
+    return new LinkRewriter(createAuthorityMapper(host, this.endpoints, this.gateway.hosts));
   }
 
   dial(connection: number, port: number): void {

@@ -8,7 +8,7 @@ import type { ClusterModel } from '../scenario/model.ts';
 import { servedRole } from '../scenario/run/live/serving.ts';
 import type { Neighbour, PortForward } from './endpoints.ts';
 import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
-import { type ServedTls, servedTls, type UserStores } from './tls/served-tls.ts';
+import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
 
 export interface PortPlan {
   /** Ports of this machine for the hosts' client ports. 0 or a missing host: a free port. */
@@ -45,7 +45,7 @@ export function planPorts(
   const forwarding = parseForwarding(cluster, options);
   const servers = cluster.hosts.filter(({ name }) => name in ports);
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
-  return { ports, ...forwarding, web: options.web, tls: servedTls(servers, role, options) };
+  return { ports, ...forwarding, web: options.web, tls: planTlsPorts(servers, role, options) };
 }
 
 /** Returns what the plugin of the served role declares about serving it. */

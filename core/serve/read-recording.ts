@@ -1,7 +1,7 @@
 /** Reads a recording for a replay. */
 
 import { readFileSync } from 'node:fs';
-import { fileReason } from '../errors/file-reason.ts';
+import { describeFileError } from '../errors/file-reason.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { Message } from '../kernel/message.ts';
 import { registerInputFile } from '../output/inputs.ts';
@@ -65,7 +65,7 @@ function readLines(path: string): Line[] {
   try {
     text = readFileSync(path, 'utf8');
   } catch (error) {
-    throw noRecording(path, fileReason(error));
+    throw noRecording(path, describeFileError(error));
   }
   // Drop the text after the last line end: it is an incomplete line if the process was killed.
   const lines = text.split('\n').slice(0, -1);

@@ -1,7 +1,7 @@
 /** The thread of a served run and its real sockets. Answers the main thread with plain data. */
 
 import type { MessagePort } from 'node:worker_threads';
-import { type PlainError, plainError } from '../errors/plain-error.ts';
+import { type PlainError, toPlainError } from '../errors/plain-error.ts';
 import { saveBytecode } from '../executor/compiled.ts';
 import { setCurrentExecutor } from '../executor/fence.ts';
 import type { PlainValue } from '../kernel/codec.ts';
@@ -13,7 +13,7 @@ import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { PauseState } from '../scenario/run/live/interactive-client.ts';
 import type { LiveConnection, ServedRunApi, WebPort } from '../scenario/run/live/serving.ts';
-import { registryOf } from '../scenario/run/machines.ts';
+import { loadClusterRegistry } from '../scenario/run/machines.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { buildFingerprint, packageVersion } from '../scenario/version.ts';
@@ -72,10 +72,10 @@ export default async function serveWorker(
   try {
     // Install the traps before any plugin loads, since a module may keep references to the original functions.
     setCurrentExecutor(undefined);
-    const serving = servingDeclaration(await registryOf(task.scenario, IMPORT_SOURCE));
+    const serving = servingDeclaration(await loadClusterRegistry(task.scenario, IMPORT_SOURCE));
     return { result: await new ServedWorker(task, serving).run() };
   } catch (error) {
-    return { error: plainError(error) };
+    return { error: toPlainError(error) };
   } finally {
     task.port.close();
     saveBytecode();

@@ -100,7 +100,7 @@ function mayBecomeLink(head: string, body: Buffer): boolean {
 }
 
 /** Returns the address mapping for responses of `host`. */
-export function localAuthority(
+export function createAuthorityMapper(
   host: string,
   endpoints: readonly Endpoint[],
   hosts: readonly HostPlan[],

@@ -8,16 +8,16 @@ import { fileURLToPath } from 'node:url';
 import { setKey } from '../formats/edit-keys.ts';
 import { CLUSTER_FILE, type ConfEdit } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
-import { groupBy } from '../plugin/group-by.ts';
+import { groupBy } from '../plugin/lists.ts';
 import { toPosixPath } from '../plugin/paths.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
 import type { SourceNode } from '../plugin/source.ts';
-import { ReducedFiles } from '../reduce/reduced-files.ts';
+import { ConfFileReducer } from '../reduce/reduced-files.ts';
 import type { Secrets } from '../reduce/secrets.ts';
 import { entryOf } from '../scenario/check/shape.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { formatStartTimes, type StartTimes } from './start-times.ts';
-import { toPlainData, yamlText } from './yaml-text.ts';
+import { formatYaml, toPlainData } from './yaml-text.ts';
 
 export interface ClusterDraft {
   readonly original: LoadedCluster;
@@ -43,7 +43,7 @@ export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<s
     const isPath = key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text));
     return isPath ? from(resolve(dirname(at.file), text)) : draft.secrets.inText(text);
   }) as { readonly stages?: object };
-  const reduced = new ReducedFiles([original], draft.secrets, JSON.stringify(sections));
+  const reduced = new ConfFileReducer([original], draft.secrets, JSON.stringify(sections));
   const files = new Map<string, string>();
   const shared: Record<string, string> = {};
   const own = new Map(hosts.map(({ name }) => [name, {} as Record<string, string>]));
@@ -82,7 +82,7 @@ export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<s
     ...(Object.keys(startTimes).length > 0 && { 'restart-times': formatStartTimes(startTimes) }),
     ...(draft.stages && { stages: { ...sections.stages, ...draft.stages } }),
   };
-  return files.set(CLUSTER_FILE, yamlText(HEAD, data));
+  return files.set(CLUSTER_FILE, formatYaml(HEAD, data));
 }
 
 function hostEntry(

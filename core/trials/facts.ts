@@ -24,13 +24,13 @@ export function extractFailureFacts(
   const { violations = [], outages = [], causes = [], timeouts = [] } = failure ?? {};
   const step = steps.find(({ path, passed }) => path === failure?.step && !passed)?.name;
   const noRecovery = PHASES[step ?? ''];
-  const [daemon] = violationsOf(violations, 'daemon');
-  const [stuck] = violationsOf(violations, 'stuck-workload');
-  const [missed] = violationsOf(violations, 'measure');
+  const [daemon] = violationsOfKind(violations, 'daemon');
+  const [stuck] = violationsOfKind(violations, 'stuck-workload');
+  const [missed] = violationsOfKind(violations, 'measure');
   const owner = workloads.find(
     ({ name }) => name === stuck?.workload || missed?.measure.startsWith(`${name}.`),
   );
-  const harm = noRecovery ? undefined : findSoleHarm(violations)?.measure;
+  const harm = noRecovery ? undefined : findOnlyDataViolation(violations)?.measure;
   const ofOutages = outageFacts(outages);
   return {
     service: undefined,
@@ -38,7 +38,7 @@ export function extractFailureFacts(
     isOverLimit: false,
     workload: noRecovery && violations.some(isOfCluster) ? undefined : owner?.workload,
     daemon: daemon && { role: daemon.role, state: daemon.state },
-    leaderless: violationsOf(violations, 'no-leader').map(({ role }) => role),
+    leaderless: violationsOfKind(violations, 'no-leader').map(({ role }) => role),
     harms: harm === undefined ? [] : [harm.slice(owner ? owner.name.length + 1 : 0)],
     isUnverified: stuck !== undefined,
     invariant: failure?.kind === 'invariant' ? failure.by : undefined,
@@ -80,7 +80,7 @@ export function faultFacts(step: Plain, kind = String(step.fault)): FaultFacts {
   };
 }
 
-export function violationsOf<K extends Violation['kind']>(
+export function violationsOfKind<K extends Violation['kind']>(
   violations: readonly Violation[],
   ...kinds: readonly K[]
 ): Extract<Violation, { kind: K }>[] {
@@ -90,7 +90,7 @@ export function violationsOf<K extends Violation['kind']>(
 }
 
 /** Returns the only violation if it is a measure that must be 0, such as `lost`. Otherwise undefined. */
-export function findSoleHarm([first, more]: readonly Violation[]) {
+export function findOnlyDataViolation([first, more]: readonly Violation[]) {
   const isHarm = !more && first?.kind === 'measure' && first.mustBeZero;
   return isHarm && first.value !== undefined ? first : undefined;
 }

@@ -15,7 +15,7 @@ export interface Evidence {
   readonly report?: string;
 }
 
-export interface KnownMode extends Omit<FailureMode, 'matches' | 'needs' | 'change'> {
+export interface ResolvedFailureMode extends Omit<FailureMode, 'matches' | 'needs' | 'change'> {
   readonly id: string;
   /** The key changes that fix the failure mode; undefined if no key does. */
   readonly set: readonly KeyChange[] | undefined;
@@ -25,8 +25,8 @@ export interface KnownMode extends Omit<FailureMode, 'matches' | 'needs' | 'chan
 }
 
 /** Returns the failure modes that can occur in this cluster, in plugin order. */
-export function failureModesOf(registry: Registry, cluster: ClusterPlan): KnownMode[] {
-  const declared = [...registry.failureModes].map(([id, { definition }]): KnownMode => {
+export function listFailureModes(registry: Registry, cluster: ClusterPlan): ResolvedFailureMode[] {
+  const declared = [...registry.failureModes].map(([id, { definition }]): ResolvedFailureMode => {
     const { matches, needs = () => true, change, ...texts } = definition;
     return {
       ...texts,
@@ -43,7 +43,7 @@ export function failureModesOf(registry: Registry, cluster: ClusterPlan): KnownM
   return [...declared, ...adapted].filter(({ set }) => set?.length !== 0);
 }
 
-function fromCure({ when, set, price }: Cure, plugin: string): KnownMode {
+function fromCure({ when, set, price }: Cure, plugin: string): ResolvedFailureMode {
   const keys = set.map(({ key }) => key);
   return {
     id: `${plugin}/${keys.join('+')}`,
@@ -56,7 +56,7 @@ function fromCure({ when, set, price }: Cure, plugin: string): KnownMode {
   };
 }
 
-function fromCause(cause: KnownCause, plugin: string): KnownMode {
+function fromCause(cause: KnownCause, plugin: string): ResolvedFailureMode {
   const { name, when, logged, fault, why, cure, set } = cause;
   return {
     id: `${plugin}/${name}`,

@@ -10,7 +10,7 @@ export const ROUND_VALUES: readonly number[] = [
  * Returns the last index that passes, or -1. Assumes that all indexes below a passing index pass too.
  * Uses exponential search from `first`, then bisects, so a correct guess takes only two tests.
  */
-export async function lastPassing(
+export async function findLastPassingIndex(
   count: number,
   first: number,
   passes: (index: number) => Promise<boolean>,

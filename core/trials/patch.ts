@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { isMap, isScalar, parseDocument } from 'yaml';
-import { lineEndOf, replaceRange, setKey } from '../formats/edit-keys.ts';
+import { detectLineEnding, replaceRange, setKey } from '../formats/edit-keys.ts';
 import { insertAt } from '../import/document.ts';
 import type { ConfEdit, Patch } from '../import/index.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
@@ -52,7 +52,7 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   const old = document.getIn(keys, true);
   if (isScalar(old)) {
     const [start, end] = old.range!;
-    const lineEnd = old.type?.startsWith('BLOCK') ? lineEndOf(text) : '';
+    const lineEnd = old.type?.startsWith('BLOCK') ? detectLineEnding(text) : '';
     return replaceRange(text, start, end, written + lineEnd);
   }
   const depth = keys.findIndex((_, at) => !document.hasIn(keys.slice(0, at + 1)));
@@ -66,6 +66,6 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   if (parent.flow)
     return insertAt(text, start + 1, ` ${entry}${parent.items.length > 0 ? ',' : ' '}`);
   const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
-  const line = `${indent}${entry}${lineEndOf(text)}`;
+  const line = `${indent}${entry}${detectLineEnding(text)}`;
   return insertAt(text, text[end - 1] === '\n' ? end : start - indent.length, line);
 }

@@ -10,7 +10,7 @@ import { ClusterCache } from '../scenario/cluster-loader.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
 import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
-import { type Plain, toPlainData, yamlText } from './yaml-text.ts';
+import { formatYaml, type Plain, toPlainData } from './yaml-text.ts';
 
 /** How many validated clusters are cached. Trying different key values creates many clusters. */
 const MAX_CLUSTERS = 64;
@@ -42,14 +42,14 @@ export class TrialRunner {
 
   /** Loads and validates a scenario. Each distinct cluster is validated once, then cached. */
   load(cluster: unknown, script: Plain): Promise<LoadedFiles> {
-    const text = yamlText('', clusterMap(cluster));
+    const text = formatYaml('', clusterMap(cluster));
     if (!this.clusters.has(text) && this.clusters.size === MAX_CLUSTERS) {
       this.clusters.clear();
       this.known = new ClusterCache();
     }
     const name = this.clusters.get(text) ?? `(cluster ${this.clusters.size + 1}).yaml`;
     this.clusters.set(text, name);
-    const scenario = yamlText('', { cluster: `./${name}`, ...script });
+    const scenario = formatYaml('', { cluster: `./${name}`, ...script });
     return this.read([
       ['(storm).yaml', scenario],
       [name, text],

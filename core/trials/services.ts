@@ -5,7 +5,7 @@ import { rootPluginOf } from '../plugin/reserved.ts';
 import { STANDARD_MEASURES, type WorkloadDefinition } from '../plugin/workload.ts';
 import { sortByDependencies } from '../scenario/check/start-roles.ts';
 import type { Failure } from '../scenario/result.ts';
-import { violationsOf } from './facts.ts';
+import { violationsOfKind } from './facts.ts';
 
 export interface Service {
   readonly name: string;
@@ -30,7 +30,10 @@ export function isPluginDeployed(
 }
 
 /** Returns the deployed services that have a workload, in dependency order. */
-export function servicesOf(plugins: readonly PluginDefinition[], cluster: ClusterPlan): Service[] {
+export function listServices(
+  plugins: readonly PluginDefinition[],
+  cluster: ClusterPlan,
+): Service[] {
   const taken = new Set(cluster.hosts.map(({ name }) => name));
   return sortByDependencies(plugins).flatMap((plugin) => {
     const { service, workloads = {} } = plugin;
@@ -45,12 +48,18 @@ export function servicesOf(plugins: readonly PluginDefinition[], cluster: Cluste
     const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
     const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;
     taken.add(handle);
-    return { name: serviceNameOf(plugin), plugin, handle, workload, harms: harmMeasures(own) };
+    return {
+      name: serviceNameOf(plugin),
+      plugin,
+      handle,
+      workload,
+      harms: measuresThatMustBeZero(own),
+    };
   });
 }
 
 /** Returns the names of the measures that must be 0: the standard ones, and those among a workload's `own`. */
-export function harmMeasures(own: WorkloadDefinition['measures']): string[] {
+export function measuresThatMustBeZero(own: WorkloadDefinition['measures']): string[] {
   const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
   return measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
 }
@@ -62,12 +71,14 @@ export function servicesWithFailedClients(
 ): Service[] {
   return services.filter(
     ({ handle }) =>
-      violationsOf(violations, 'measure').some(({ measure }) => measure.startsWith(`${handle}.`)) ||
-      violationsOf(violations, 'stuck-workload').some(({ workload }) => workload === handle),
+      violationsOfKind(violations, 'measure').some(({ measure }) =>
+        measure.startsWith(`${handle}.`),
+      ) ||
+      violationsOfKind(violations, 'stuck-workload').some(({ workload }) => workload === handle),
   );
 }
 
-export function workloadsOf(services: readonly Service[], host: string): object {
+export function buildWorkloadEntries(services: readonly Service[], host: string): object {
   return Object.fromEntries(
     services.map(({ handle, workload }) => [handle, { ...workload, host }]),
   );

@@ -9,7 +9,7 @@ import type { ClusterModel } from '../scenario/model.ts';
 export type StartTimes = Readonly<Record<string, number>>;
 
 /** Merges the cluster file's restart times with `--startup` (roles are case-insensitive). @throws QuorateError */
-export function startTimesOf(
+export function resolveStartTimes(
   { hosts, restartTimes = {} }: ClusterModel,
   given: StartTimes,
 ): StartTimes {

@@ -5,10 +5,10 @@ import type { ScenarioResult } from '../scenario/result.ts';
 import { messageSignature } from '../scenario/run/failure/error-messages.ts';
 import {
   CLIENTS_WORK_STEP,
-  findSoleHarm,
+  findOnlyDataViolation,
   RECOVERY_AFTER_HEALING_STEP,
   RECOVERY_DURING_FAULT_STEP,
-  violationsOf,
+  violationsOfKind,
 } from './facts.ts';
 
 export interface Symptom {
@@ -33,7 +33,11 @@ export function isSameSymptom(a: Symptom | undefined, b: Symptom): boolean {
   return a?.name === b.name && a.detail === b.detail;
 }
 
-export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symptom | undefined {
+export function classifyFailure({
+  failure,
+  steps,
+  interrupted,
+}: ScenarioResult): Symptom | undefined {
   if (!failure || interrupted) return undefined;
   const { kind, by, message, expected = '', actual = '', violations = [] } = failure;
   if (kind === 'invariant')
@@ -43,26 +47,32 @@ export function symptomOf({ failure, steps, interrupted }: ScenarioResult): Symp
     const { process, error } = failure.messages?.message?.facts ?? {};
     const thrown = error ? `${process} threw ${error}` : message;
     const detail = kind === 'machine/program-threw' ? messageSignature(thrown) : '';
-    return { name: slugOf(kind), title: message, detail, isExact: true };
+    return { name: slugify(kind), title: message, detail, isExact: true };
   }
   if (kind === 'always' || kind === 'never')
-    return { name: slugOf(expected), title: message, detail: '', isExact: true };
+    return { name: slugify(expected), title: message, detail: '', isExact: true };
   const step = steps.find(({ path, passed }) => path === failure.step && !passed);
   if (step?.name && SERVICE_CHECKS.has(step.name)) return ofService(violations, step.name);
-  const harm = findSoleHarm(violations);
-  if (harm) return inexact(slugOf(harm.measure), `\`${harm.measure}\` is ${harm.value} in the end`);
-  const [{ workload } = {}] = violationsOf(violations, 'stuck-workload');
+  const harm = findOnlyDataViolation(violations);
+  if (harm)
+    return inexact(slugify(harm.measure), `\`${harm.measure}\` is ${harm.value} in the end`);
+  const [{ workload } = {}] = violationsOfKind(violations, 'stuck-workload');
   if (workload) return inexact(`${workload}-not-verified`, `\`${workload}\` cannot check its data`);
   const title = step?.name ?? step?.title ?? message;
   const detail = messageSignature(actual).replace(/\b[a-z]+#/g, '#');
-  return inexact(slugOf(title), `\`${title}\` fails`, detail);
+  return inexact(slugify(title), `\`${title}\` fails`, detail);
 }
 
 /** Returns the symptom of a failed service check. Prefers a daemon's or leader's violation to a client's. */
 function ofService(violations: readonly Violation[], check: string): Symptom {
-  const [first = violations[0]] = violationsOf(violations, 'daemon', 'two-leaders', 'no-leader');
+  const [first = violations[0]] = violationsOfKind(
+    violations,
+    'daemon',
+    'two-leaders',
+    'no-leader',
+  );
   const what = describe(first);
-  return inexact(slugOf(what), `${what} ${SERVICE_CHECKS.get(check)}`, check);
+  return inexact(slugify(what), `${what} ${SERVICE_CHECKS.get(check)}`, check);
 }
 
 function describe(violation: Violation | undefined): string {
@@ -86,7 +96,7 @@ function inexact(name: string, title: string, detail = ''): Symptom {
 
 const MAX_NAME_LENGTH = 50;
 
-export function slugOf(text: string): string {
+export function slugify(text: string): string {
   const words = text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
   return words.join('-').slice(0, MAX_NAME_LENGTH).replace(/-$/, '');
 }

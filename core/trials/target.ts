@@ -28,7 +28,7 @@ export interface DetectedCluster {
   readonly assumptions: readonly string[];
 }
 
-export interface Target extends DetectedCluster {
+export interface UserCluster extends DetectedCluster {
   readonly cluster: LoadedCluster;
   /** The values that the import had to guess. */
   readonly guesses: readonly Guess[];
@@ -40,14 +40,14 @@ export interface Target extends DetectedCluster {
 }
 
 /** @throws QuorateError for invalid input that has no source location */
-export async function readTarget(
+export async function readUserCluster(
   path: string,
   software?: Versions,
   edited: ReadonlyMap<string, string> = new Map(),
-): Promise<Target | ImportProblems> {
-  const reread: Target['reread'] = async (texts) => {
+): Promise<UserCluster | ImportProblems> {
+  const reread: UserCluster['reread'] = async (texts) => {
     try {
-      const target = await readTarget(path, software, texts);
+      const target = await readUserCluster(path, software, texts);
       return 'problems' in target ? undefined : target.cluster;
     } catch (error) {
       if (error instanceof QuorateError) return undefined;
@@ -78,7 +78,7 @@ export async function readTarget(
 }
 
 /** @throws QuorateError assess/no-daemons */
-export function requireDaemons({ path, cluster }: Target): void {
+export function requireDaemons({ path, cluster }: UserCluster): void {
   if (!cluster.model.hosts.some(({ roles }) => roles.length > 0))
     throw new QuorateError('assess/no-daemons', { path });
 }

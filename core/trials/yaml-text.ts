@@ -2,20 +2,20 @@
 
 import type { MapNode, ScalarNode, SourceNode } from '../plugin/source.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
-import { entryLines } from '../scenario/load/write-yaml.ts';
+import { formatMapEntry } from '../scenario/load/write-yaml.ts';
 
 export type Plain = Readonly<Record<string, unknown>>;
 
 const WIDTH = 100;
 
-export function yamlText(comment: string, data: Plain): string {
+export function formatYaml(comment: string, data: Plain): string {
   const head = comment.split('\n').map((line) => `# ${line}`.trimEnd());
   return `${[...head, ...yamlLines(data)].join('\n')}\n`;
 }
 
 export function yamlLines(data: Plain): string[] {
   const { entries } = toSourceNode(data, syntheticSpan('')) as MapNode;
-  return entries.flatMap((entry) => entryLines(entry, WIDTH));
+  return entries.flatMap((entry) => formatMapEntry(entry, WIDTH));
 }
 
 /** Converts a source node to plain data. `convert` gets each scalar, and the map keys that lead to it. */

@@ -2,16 +2,16 @@
 
 import type { ClusterPlan, KeyChange, KeyFloor } from '../../core/plugin/index.ts';
 import type { HadoopKey } from './conf/hadoop-key.ts';
-import { type Planned, plannedHosts } from './conf/planned.ts';
+import { type PlannedConf, plannedHosts } from './conf/planned.ts';
 
-export type ReadBy = Required<Pick<KeyChange, 'readers' | 'restart'>>;
+export type KeyReaders = Required<Pick<KeyChange, 'readers' | 'restart'>>;
 
 /** The lowest sensible value of a limit. */
-export type Floor = ReadBy & Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
+export type Floor = KeyReaders & Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
 
 /** Proposes new values for keys, each in the file that sets it now. Unchanged values are left out. */
 export class KeyChanges {
-  private readonly hosts: readonly Planned[];
+  private readonly hosts: readonly PlannedConf[];
 
   constructor(cluster: ClusterPlan) {
     this.hosts = plannedHosts(cluster);
@@ -22,7 +22,7 @@ export class KeyChanges {
     return this.hosts[0] && valueOn(this.hosts[0], key);
   }
 
-  to<T>(key: HadoopKey<T>, value: string, readBy: ReadBy): KeyChange[] {
+  to<T>(key: HadoopKey<T>, value: string, readBy: KeyReaders): KeyChange[] {
     const changes = this.where(key, value, (now) => String(now) !== String(key.parse(value)));
     return changes.map((change) => ({ ...change, ...readBy }));
   }
@@ -45,7 +45,7 @@ export class KeyChanges {
   }
 }
 
-function valueOn<T>(host: Planned, key: HadoopKey<T>): T | undefined {
+function valueOn<T>(host: PlannedConf, key: HadoopKey<T>): T | undefined {
   const text = host.get(key) ?? host.host.release?.defaults[key.name] ?? key.default;
   try {
     return text === undefined ? undefined : key.parse(text);

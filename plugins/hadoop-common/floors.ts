@@ -1,6 +1,6 @@
 /** The lowest sensible values of the keys that all of Hadoop reads. */
 
-import type { Floor, ReadBy } from './changes.ts';
+import type { Floor, KeyReaders } from './changes.ts';
 import type { HadoopKey } from './conf/hadoop-key.ts';
 import { commonKeys } from './keys.ts';
 
@@ -9,7 +9,7 @@ export const HBASE_GUIDE = "HBase's reference guide, on the mean time to recover
 export const OWN_ESTIMATE = "Quorate's own estimate";
 
 /** Keys of the RPC client are read by clients and by every daemon. */
-const READ_BY_ALL: ReadBy = {
+const READ_BY_ALL: KeyReaders = {
   readers: 'both',
   restart: [
     'JournalNode',
@@ -23,7 +23,10 @@ const READ_BY_ALL: ReadBy = {
   ],
 };
 
-export const READ_BY_ZKFC: ReadBy = { readers: 'daemons', restart: ['DFSZKFailoverController'] };
+export const READ_BY_ZKFC: KeyReaders = {
+  readers: 'daemons',
+  restart: ['DFSZKFailoverController'],
+};
 
 const FLOORS = {
   'ipc.client.rpc-timeout.ms': {

@@ -6,8 +6,13 @@ import {
   type HostPlan,
   programHeader,
 } from '../../core/plugin/index.ts';
-import { INSTALLED_KEY, isPlainPath, privateText } from '../linux/api.ts';
-import { assignmentsOf, dirname, foldersNamed, namedUsers } from '../zookeeper/api.ts';
+import { formatPrivateKey, INSTALLED_KEY, isPlainPath } from '../linux/api.ts';
+import {
+  assignmentsOf,
+  dirname,
+  homeFolderAliases,
+  serviceUsersInScripts,
+} from '../zookeeper/api.ts';
 import { jarFile, SOURCED_SCRIPT, scriptFiles, underHadoopHome } from './archive.ts';
 import { HADOOP_CONF_DIR, HADOOP_HOME } from './conf/places.ts';
 import { readList } from './conf/values.ts';
@@ -65,7 +70,7 @@ export function defaultConfFiles(
  * and the parents of the storage folders in the site files.
  */
 function serviceFolders(host: HostPlan, installations: readonly string[]): FileTree {
-  if (namedUsers(host).every((user) => user === 'root')) return {};
+  if (serviceUsersInScripts(host).every((user) => user === 'root')) return {};
   const sites = Object.values(host.conf).flatMap(({ keys }) => Object.entries(keys));
   const folders = sites.flatMap(([key, value]) =>
     /\.dirs?$/.test(key)
@@ -92,8 +97,8 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
 export function configured(host: HostPlan): FileTree {
   const variables = ['HOME', 'PREFIX', 'COMMON_HOME', 'HDFS_HOME', 'YARN_HOME', 'MAPRED_HOME'];
   const homes = Object.fromEntries(variables.map((name) => [`HADOOP_${name}`, HADOOP_HOME]));
-  const named = foldersNamed(host, { ...homes, HADOOP_CONF_DIR });
-  const installations = Object.keys(foldersNamed(host, homes));
+  const named = homeFolderAliases(host, { ...homes, HADOOP_CONF_DIR });
+  const installations = Object.keys(homeFolderAliases(host, homes));
   return {
     ...serviceFolders(host, installations),
     ...named,
@@ -104,7 +109,7 @@ export function configured(host: HostPlan): FileTree {
 
 /** Copies the host's ssh key to each path in `dfs.ha.fencing.ssh.private-key-files`. */
 function fencingKeys(host: HostPlan): FileTree {
-  const users = namedUsers(host);
+  const users = serviceUsersInScripts(host);
   const lists = Object.values(host.conf).map(
     ({ keys }) => keys['dfs.ha.fencing.ssh.private-key-files'] ?? '',
   );
@@ -115,7 +120,10 @@ function fencingKeys(host: HostPlan): FileTree {
       const user = /^\/(?:home\/([^/]+)|root)\//.exec(path);
       const owner = user?.[1] ?? 'root';
       const isSecret = user && (owner === 'root' || users.includes(owner));
-      return [path, { text: privateText(INSTALLED_KEY), ...(isSecret && { owner, mode: 0o600 }) }];
+      return [
+        path,
+        { text: formatPrivateKey(INSTALLED_KEY), ...(isSecret && { owner, mode: 0o600 }) },
+      ];
     }),
   );
 }

@@ -44,7 +44,7 @@ export function readsOf(role: string, ...files: readonly string[]): Procedure['r
 }
 
 /** Builds the `refuses` of a role from patterns of keys, each with the reason for refusing a change. */
-export function refusing(
+export function refuseKeys(
   ...rules: readonly (readonly [RegExp, string])[]
 ): NonNullable<Procedure['refuses']> {
   const security = [
@@ -107,7 +107,7 @@ export function listMaster(
 }
 
 /** The edits that add a new master to a client's list. If its id is taken, `-new` is appended. */
-export function offerMaster(
+export function addMasterToClient(
   client: HostPlan,
   list: IdList,
   id: string,

@@ -10,17 +10,17 @@ import type {
   Placement,
 } from '../../core/plugin/index.ts';
 import {
-  assumed,
+  assumedConf,
   hostOf,
   hostsIn,
+  hostsRunning,
   isLocal,
   isWrittenElsewhere,
   keyTables,
   placeWorkers,
   plannedKeys,
   quorumOf,
-  running,
-  unset,
+  unsetKeys,
 } from '../hadoop-common/api.ts';
 import { assignmentsOf } from '../zookeeper/api.ts';
 import { firstMasterHost } from './master/first-master.ts';
@@ -65,12 +65,12 @@ export const importing: ImportHints = {
       : 'HBase in one process on the local disk is not modelled, so it is not played.';
   },
   complete(cluster) {
-    const [first] = running(cluster, 'HMaster');
+    const [first] = hostsRunning(cluster, 'HMaster');
     if (!first || !isWrittenElsewhere(cluster.source, SITE, 'HMaster')) return [];
     const keys = plannedKeys(first);
     const isFilled = (key: string) =>
       cluster.hosts.length === 1 ? keys.get(key) : !isLocal(hostOf(keys.get(key) ?? 'localhost'));
-    const [nameNode, standby] = running(cluster, 'NameNode');
+    const [nameNode, standby] = hostsRunning(cluster, 'NameNode');
     const address = standby
       ? (keys.get('dfs.nameservices')?.split(',')[0] ?? 'nameservice1')
       : `${nameNode?.name}:8020`;
@@ -79,9 +79,9 @@ export const importing: ImportHints = {
       ...(!(keys.get(ROOT)?.startsWith('hdfs://') && isFilled(ROOT)) && {
         [ROOT]: `hdfs://${address}/hbase`,
       }),
-      ...unset(first, { 'hbase.cluster.distributed': 'true' }),
+      ...unsetKeys(first, { 'hbase.cluster.distributed': 'true' }),
     };
-    return assumed('The addresses that HBase uses follow from where the daemons run.', {
+    return assumedConf('The addresses that HBase uses follow from where the daemons run.', {
       [SITE]: site,
     });
   },
@@ -110,9 +110,9 @@ function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): M
   const hasServers =
     listsRegionServers(host) || listed.some(({ shown }) => shown.includes('HRegionServer'));
   if (isManaged || hasServers) return [];
-  return assumed(
+  return assumedConf(
     `\`${SITE}\` lacks \`hbase.cluster.distributed\`, as the files of clients do. HBase is taken to be a cluster.`,
-    { [SITE]: unset(host, { 'hbase.cluster.distributed': 'true' }) },
+    { [SITE]: unsetKeys(host, { 'hbase.cluster.distributed': 'true' }) },
   );
 }
 
@@ -127,7 +127,7 @@ function rootDir(host: HostPlan): MissingConf[] {
   const why = isInHdfs
     ? `\`${ROOT}\` is in the default file system.`
     : `\`${ROOT}\` names no folder of HDFS, and HBase is modelled only there. \`/hbase\` stands in for it.`;
-  return assumed(why, { [SITE]: { [ROOT]: fileSystem + (isInHdfs ? path : '/hbase') } });
+  return assumedConf(why, { [SITE]: { [ROOT]: fileSystem + (isInHdfs ? path : '/hbase') } });
 }
 
 /** With `HBASE_MANAGES_ZK`, adds a `zoo.cfg` that allows the session time-out of HBase, as the real one does. */
@@ -146,7 +146,7 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
     ...Object.fromEntries(own),
     maxSessionTimeout: keys.get('zookeeper.session.timeout')?.trim() ?? '90000',
   };
-  return assumed(
+  return assumedConf(
     'HBase starts its own ZooKeeper. Servers with the same settings stand in for it.',
     { 'zoo.cfg': zooCfg },
   );
@@ -158,13 +158,13 @@ function listsRegionServers(host: Pick<HostPlan, 'conf'> | undefined): boolean {
 
 function regionServers(cluster: DraftCluster): Placement | undefined {
   const isListed = listsRegionServers(cluster.hosts[0]);
-  if (isListed && running(cluster, 'HRegionServer').length > 0) return undefined;
-  const dataNodes = running(cluster, 'DataNode');
+  if (isListed && hostsRunning(cluster, 'HRegionServer').length > 0) return undefined;
+  const dataNodes = hostsRunning(cluster, 'DataNode');
   return placeWorkers(cluster, 'HRegionServer', dataNodes, 'beside the DataNodes');
 }
 
 function masters(cluster: DraftCluster): Placement | undefined {
-  const known = running(cluster, 'HMaster');
+  const known = hostsRunning(cluster, 'HMaster');
   const shown = cluster.hosts.filter((host) => host.shown.includes('HMaster'));
   // Users also call the master hosts of Hadoop `hmaster`.
   const hbaseOnly = shown.filter(

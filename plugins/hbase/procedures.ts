@@ -1,7 +1,7 @@
 /** How an operator restarts, adds and removes masters and RegionServers. */
 
 import type { ClusterPlan, HostPlan, Procedure, Rollout } from '../../core/plugin/index.ts';
-import { hostsWith, plannedKeys, readsOf, refusing, withTicket } from '../hadoop-common/api.ts';
+import { hostsWith, plannedKeys, readsOf, refuseKeys, withTicket } from '../hadoop-common/api.ts';
 import { isSecured } from '../hdfs-ha/api.ts';
 
 const MASTER = 'HMaster';
@@ -12,7 +12,7 @@ const LOGIN = ['hbase.master.keytab.file', 'hbase.master.kerberos.principal'] as
 const master: Procedure = {
   stoppedWith: 'hbase-daemon.sh stop master',
   reads: readsOf(MASTER, ...FILES),
-  refuses: refusing([
+  refuses: refuseKeys([
     /^(hbase\.(rootdir|wal\.dir)|zookeeper\.znode\.parent)$/,
     'the stored tables would have to move',
   ]),

@@ -9,5 +9,5 @@ export { PathData } from './commands/fs/path-data.ts';
 export { HDFS_SITE } from './keys/index.ts';
 export { superuserOf } from './placement.ts';
 export { asSuperuser, isSecured } from './planned-superuser.ts';
-export { persistently } from './workloads/persistence.ts';
+export { retryUntilSuccess } from './workloads/persistence.ts';
 export { logInWorkload } from './workloads/workload-login.ts';

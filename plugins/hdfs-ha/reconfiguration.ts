@@ -69,7 +69,7 @@ export function serveReconfiguration(
 }
 
 /** A handler for a number that must be positive; `message` is the daemon's error for other values. */
-export function positive(
+export function positiveKeyHandler(
   key: HadoopKey<number>,
   message: string | ((value: number) => string),
   apply: (value: number) => void,

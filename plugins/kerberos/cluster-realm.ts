@@ -11,7 +11,7 @@ import {
   keyFromPassword,
   REALM_FILE,
 } from '../../core/plugin/kerberos.ts';
-import { DATABASE, databaseText, KDC_CONF, type Principal } from './database.ts';
+import { DATABASE, formatDatabase, KDC_CONF, type Principal } from './database.ts';
 
 /** Used if no file names a realm. */
 const DEFAULT_REALM = 'LAB';
@@ -34,7 +34,7 @@ export function realmFiles(host: HostPlan, cluster: ClusterPlan): FileTree {
     ...Object.fromEntries(keytabs),
     ...(kdcs.includes(host) && {
       [KDC_CONF]: kdcConf(realm),
-      [DATABASE]: databaseText(principalsOf(cluster, realm)),
+      [DATABASE]: formatDatabase(principalsOf(cluster, realm)),
     }),
   };
 }

@@ -24,7 +24,7 @@ export interface Principal {
 
 export type Database = ReadonlyMap<string, Principal>;
 
-export function databaseText(principals: Iterable<Principal>): string {
+export function formatDatabase(principals: Iterable<Principal>): string {
   return [...principals].map((principal) => `${JSON.stringify(principal)}\n`).join('');
 }
 

@@ -1,7 +1,7 @@
 /** Warnings about shell scripts among the configuration files. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
-import { refusedConstruct } from './shell/source.ts';
+import { findUnmodelledConstruct } from './shell/source.ts';
 
 const SCRIPT = /(\.sh|\.env|\/profile|\.bashrc|\.profile)$/;
 
@@ -10,7 +10,7 @@ const scriptNotModelled: AdviceDefinition = {
   *check({ hosts }): Iterable<Advice> {
     for (const { name: host, conf } of hosts) {
       for (const { name: file, path, text } of Object.values(conf)) {
-        const refused = SCRIPT.test(path) ? refusedConstruct(text) : undefined;
+        const refused = SCRIPT.test(path) ? findUnmodelledConstruct(text) : undefined;
         if (!refused) continue;
         const { construct, line } = refused;
         yield {

@@ -7,7 +7,7 @@ import { events } from './events.ts';
 import { expectations } from './expectations/index.ts';
 import { faults } from './faults/index.ts';
 import { baseImage } from './image.ts';
-import { namedUsers } from './lib/named-folders.ts';
+import { serviceUsersInScripts } from './lib/named-folders.ts';
 
 export default definePlugin({
   name: 'linux',
@@ -29,6 +29,7 @@ export default definePlugin({
   faults,
   expectations,
   image: {
-    bare: (host, { hosts }) => baseImage(host, hosts, [...COMMANDS, SSHD], namedUsers(host)),
+    bare: (host, { hosts }) =>
+      baseImage(host, hosts, [...COMMANDS, SSHD], serviceUsersInScripts(host)),
   },
 });

@@ -64,7 +64,7 @@ const GROUPS = {
   },
 } as const;
 
-export function sumOf(all: Iterable<Counters>): Counters {
+export function sumCounters(all: Iterable<Counters>): Counters {
   const sum: Record<string, number> = {};
   for (const counters of all) {
     for (const [name, value] of Object.entries(counters)) sum[name] = (sum[name] ?? 0) + value;
@@ -73,7 +73,7 @@ export function sumOf(all: Iterable<Counters>): Counters {
 }
 
 /** The groups and counters that have a value. `name` is the Java name, and `title` the printed one. */
-export function groupsOf(values: Counters) {
+export function groupCounters(values: Counters) {
   return Object.entries(GROUPS).flatMap(([javaClass, group]) => {
     const counters = Object.entries<string>(group.counters).flatMap(([name, title]) => {
       const value = values[title];
@@ -84,8 +84,8 @@ export function groupsOf(values: Counters) {
 }
 
 /** The counters as the job client prints them. */
-export function countersText(values: Counters): string {
-  const groups = groupsOf(values);
+export function formatCounters(values: Counters): string {
+  const groups = groupCounters(values);
   const count = groups.reduce((sum, { counters }) => sum + counters.length, 0);
   const texts = groups.map(({ title, counters }) => {
     const lines = counters.map((counter) => `\n\t\t${counter.title}=${counter.value}`);

@@ -8,7 +8,13 @@ import type {
   MissingConf,
   Placement,
 } from '../../core/plugin/index.ts';
-import { assumed, HADOOP_HOME, plannedKeys, releaseOf, running } from '../hadoop-common/api.ts';
+import {
+  assumedConf,
+  HADOOP_HOME,
+  hostsRunning,
+  plannedKeys,
+  releaseOf,
+} from '../hadoop-common/api.ts';
 
 const FRAMEWORK = 'mapreduce.framework.name';
 const CLASS_PATH = 'mapreduce.application.classpath';
@@ -25,7 +31,7 @@ export const importing: ImportHints = {
 export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
   const keys = plannedKeys(host);
   return [
-    ...assumed('Tez is not modelled. Jobs run as MapReduce.', {
+    ...assumedConf('Tez is not modelled. Jobs run as MapReduce.', {
       'mapred-site.xml': keys.get(FRAMEWORK) === 'yarn-tez' ? { [FRAMEWORK]: 'yarn' } : {},
     }),
     ...classPath(host, source),
@@ -34,8 +40,8 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
 
 /** Ignores false matches: the timeline server or Spark's history server, and hosts of another cluster. */
 function historyServer(cluster: DraftCluster): Placement {
-  const [manager] = running(cluster, 'ResourceManager');
-  const hosts = running(cluster, 'JobHistoryServer').filter((host) => {
+  const [manager] = hostsRunning(cluster, 'ResourceManager');
+  const hosts = hostsRunning(cluster, 'JobHistoryServer').filter((host) => {
     const isNamed = plannedKeys(host).get('mapreduce.jobhistory.address') !== undefined;
     const isMissing = manager?.kind !== undefined && host.kind === undefined;
     return (
@@ -72,7 +78,7 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
     isConfigured || release
       ? 'Jobs find MapReduce where the simulated hosts have it.'
       : 'No key tells jobs where MapReduce is. That is taken to work, as in Hadoop 2; in Hadoop 3 they would fail.';
-  return assumed(why, {
+  return assumedConf(why, {
     'mapred-site.xml': { [CLASS_PATH]: `${HADOOP_HOME}/share/hadoop/mapreduce/*` },
   });
 }

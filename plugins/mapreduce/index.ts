@@ -10,7 +10,7 @@ import { jobCli } from './commands/job/job-cli.ts';
 import { failureModes } from './failure-modes.ts';
 import { jobHistoryServer } from './historyserver/role.ts';
 import { importing, missingConf } from './import.ts';
-import { FILES, running } from './install.ts';
+import { FILES, historyServerStartSteps } from './install.ts';
 import { MAPRED_SITE } from './keys.ts';
 import { mrAppMaster } from './master/mr-app-master.ts';
 import { procedures } from './procedures.ts';
@@ -40,7 +40,7 @@ export default definePlugin({
   }),
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES) },
-  running,
+  running: historyServerStartSteps,
   // Only provides the jobs that `assess` uses as the clients of YARN.
   service: { name: 'YARN', masters: {}, workload: () => undefined },
   failureModes,

@@ -21,7 +21,7 @@ export const FILES: FileTree = {
   ...MAPREDUCE_JARS,
 };
 
-export function running(cluster: ClusterPlan): Steps {
+export function historyServerStartSteps(cluster: ClusterPlan): Steps {
   if (hostsOf(cluster, 'ResourceManager').length === 0) return [];
   const hosts = hostsOf(cluster, 'JobHistoryServer');
   return [...historyFolders(cluster), ...runOnEach(hosts, 'mapred --daemon start historyserver')];

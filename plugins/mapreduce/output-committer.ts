@@ -6,7 +6,7 @@
 import type { Configuration } from '../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../hdfs-ha/api.ts';
 import { writeFile } from './io/files.ts';
-import { pathOf } from './io/split.ts';
+import { hdfsUriPath } from './io/split.ts';
 
 export class OutputCommitter {
   private constructor(
@@ -22,7 +22,9 @@ export class OutputCommitter {
     applicationAttempt: number,
   ): OutputCommitter | undefined {
     const uri = conf.get('mapreduce.output.fileoutputformat.outputdir');
-    return uri === undefined ? undefined : new OutputCommitter(fs, pathOf(uri), applicationAttempt);
+    return uri === undefined
+      ? undefined
+      : new OutputCommitter(fs, hdfsUriPath(uri), applicationAttempt);
   }
 
   async setupJob(): Promise<void> {

@@ -3,7 +3,7 @@
 import { definePlugin } from '../../core/plugin/index.ts';
 import { events } from './events.ts';
 import { exclusive } from './exclusive.ts';
-import { roleOf } from './role.ts';
+import { programRole } from './role.ts';
 import { serviceOf } from './workload/service.ts';
 
 export default definePlugin({
@@ -11,7 +11,7 @@ export default definePlugin({
   summary: 'Your own Node programs as roles, unchanged and with their npm packages',
   version: '1.0.0',
   events,
-  roleOf,
+  roleOf: programRole,
   serviceOf,
   invariants: { exclusive },
 });

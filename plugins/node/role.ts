@@ -12,7 +12,7 @@ import { startNode } from './runtime/start.ts';
 /** The only state of a program that declares none. */
 const STARTED = 'started';
 
-export function roleOf(program: ProgramPlan): RoleDefinition {
+export function programRole(program: ProgramPlan): RoleDefinition {
   const { name, script, http } = program;
   const states = Object.keys(program.states ?? {});
   return {

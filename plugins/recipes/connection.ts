@@ -2,7 +2,7 @@
 
 import type { PluginSystem } from '../../core/plugin/index.ts';
 import { type Client, connect } from '../../core/plugin/zookeeper.ts';
-import { tapped } from '../zookeeper/api.ts';
+import { withTracedConnections } from '../zookeeper/api.ts';
 import type { configuration } from './configuration.ts';
 import type { events } from './events.ts';
 
@@ -17,12 +17,12 @@ export type Sys<State extends string = never, Hook extends string = never> = Plu
  * Connects to the servers of `recipes.properties`, and traces all messages of the session. Sessions
  * of one process must share `wire`, which numbers their connections.
  */
-export function connectToZooKeeper(sys: Sys, wire = tapped(sys)): Promise<Client> {
+export function connectToZooKeeper(sys: Sys, wire = withTracedConnections(sys)): Promise<Client> {
   const conf = sys.conf('recipes.properties');
   return connect(wire, conf.quorum, { timeout: conf['session.timeout'] });
 }
 
 /** The name of this process: two of them can run on one host. */
-export function nameOf({ host, pid }: Pick<Sys, 'host' | 'pid'>): string {
+export function processName({ host, pid }: Pick<Sys, 'host' | 'pid'>): string {
   return `${host.name}-${pid}`;
 }

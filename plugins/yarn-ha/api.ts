@@ -1,13 +1,13 @@
 /** The API of `yarn-ha` for other plugins: its clients, records and keys. */
 
-export type { FullLaunch } from './client/launch-context.ts';
+export type { InternalLaunch } from './client/launch-context.ts';
 export { MasterClient } from './client/master-client.ts';
 export { addressOfRM, resourceManagerIds } from './client/rm-addresses.ts';
-export { type FullApplication, hasEnded, YarnClient } from './client/yarn-client.ts';
+export { hasEnded, type InternalApplication, YarnClient } from './client/yarn-client.ts';
 export { lookForResourceTypes, printRow } from './commands/cli/tool.ts';
 export { YARN_SITE, yarnKeys } from './keys/index.ts';
 export { mapOutputFiles, SHUFFLE_PORT } from './nodemanager/shuffle-handler.ts';
-export { heapMbIn } from './nodemanager/virtual-memory.ts';
+export { parseMaxHeapMb } from './nodemanager/virtual-memory.ts';
 export type { ApplicationReport, FinalStatus, LocalResource } from './records/application.ts';
 export { type Container, EXIT } from './records/container.ts';
 export {
@@ -16,6 +16,6 @@ export {
   parseApplicationId,
   parseContainerId,
 } from './records/ids.ts';
-export { difference, type Resource, resourceText } from './records/resource.ts';
-export { answer, FRAMES, notFound } from './web/responses.ts';
+export { type Resource, resourceText, subtractResources } from './records/resource.ts';
+export { FRAME_OPTIONS_HEADER, notFound, restResponse } from './web/responses.ts';
 export { tablesPage, toStartPage } from './web/tables-page.ts';

@@ -7,16 +7,16 @@ import {
   faultIs,
   hostsOf,
   KeyChanges,
+  type KeyReaders,
   lowerLimits,
   OWN_ESTIMATE,
-  type ReadBy,
 } from '../hadoop-common/api.ts';
 import { ZK_STORE } from './import/missing-conf.ts';
 import { yarnKeys } from './keys/index.ts';
 
 const NODE_EXPIRY = yarnKeys['yarn.nm.liveness-monitor.expiry-interval-ms'];
 const MASTER_EXPIRY = yarnKeys['yarn.am.liveness-monitor.expiry-interval-ms'];
-const MANAGER: ReadBy = { readers: 'daemons', restart: ['ResourceManager'] };
+const MANAGER: KeyReaders = { readers: 'daemons', restart: ['ResourceManager'] };
 const EXPIRY_FLOOR: Floor = {
   ...MANAGER,
   value: 60_000,

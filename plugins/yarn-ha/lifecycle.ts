@@ -18,7 +18,7 @@ export interface Table<C extends Columns = Columns, R extends Rows<C> = Rows<C>>
   readonly rows: R;
 }
 
-export const table = <const C extends Columns, const R extends Rows<C>>(
+export const transitionTable = <const C extends Columns, const R extends Rows<C>>(
   columns: C,
   rows: R,
 ): Table<C, R> => ({ columns, rows });

@@ -8,6 +8,7 @@ import type {
   ShellCommand,
 } from '../../core/plugin/index.ts';
 import {
+  addMasterToClient,
   allowWorker,
   hostsWith,
   type IdList,
@@ -16,16 +17,15 @@ import {
   listIds,
   listMaster,
   listWorker,
-  offerMaster,
   plannedKeys,
   plannedPort,
   readsOf,
-  refusing,
+  refuseKeys,
   withTicket,
 } from '../hadoop-common/api.ts';
 import { isSecured } from '../hdfs-ha/api.ts';
 import { yarnKeys } from './keys/index.ts';
-import { ownManager } from './resourcemanager/placement.ts';
+import { plannedManagerOn } from './resourcemanager/placement.ts';
 
 const MANAGER = 'ResourceManager';
 const NODE = 'NodeManager';
@@ -44,7 +44,7 @@ const manager: Procedure = {
     managerReads(setting, host) || isHostList(setting, host, [INCLUDE, EXCLUDE]),
   isMemberList: ({ key = '' }) =>
     key === IDS.key || /^yarn\.resourcemanager\.(hostname|[\w.-]*address)\.[^.]+$/.test(key),
-  refuses: refusing(
+  refuses: refuseKeys(
     [
       /^yarn\.resourcemanager\.ha\.(automatic-failover\.)?enabled$/,
       'all ResourceManagers must stop for it',
@@ -62,7 +62,7 @@ const manager: Procedure = {
     return isList ? asAdmin('yarn rmadmin -refreshNodes -g -server', host, cluster) : undefined;
   },
   checks(host, cluster) {
-    const id = ownManager(host)?.id;
+    const id = plannedManagerOn(host)?.id;
     const answers = id === undefined ? [] : [`yarn rmadmin -getServiceState ${id} > /dev/null`];
     return [...answers, 'yarn node -list 2>&1 | grep -q RUNNING'].map((line) => ({
       host: host.name,
@@ -80,7 +80,7 @@ const manager: Procedure = {
   },
   add: addManager,
   remove(host, rollout) {
-    const ids = idsOn(host, IDS).filter((id) => id !== ownManager(host)?.id);
+    const ids = idsOn(host, IDS).filter((id) => id !== plannedManagerOn(host)?.id);
     if (ids.length < 2) rollout.refuse(`the last ${MANAGER} must stop to run without a standby`);
     retire(host, rollout);
     rollout.edit(`Take ${host.name} out of the ${MANAGER}s`, (other) =>
@@ -115,11 +115,11 @@ export const procedures = { [MANAGER]: manager, [NODE]: node };
 
 /** The new ResourceManager starts last: it must not become active before the NodeManagers know it. */
 function addManager(host: HostPlan, rollout: Rollout): void {
-  const id = ownManager(host)?.id;
+  const id = plannedManagerOn(host)?.id;
   const [peer] = hostsWith(MANAGER, rollout.cluster);
   if (!peer || id === undefined) rollout.refuse(`a single ${MANAGER} cannot move while it runs`);
   rollout.prepareClients(`Give the clients of YARN the address of ${host.name}`, (client) =>
-    offerMaster(client, IDS, id, host),
+    addMasterToClient(client, IDS, id, host),
   );
   rollout.edit(`List ${host.name} among the ${MANAGER}s`, (other) =>
     listMaster(other, IDS, id, { peer, added: host }),
@@ -163,7 +163,7 @@ function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   const peer = hostsWith(MANAGER, cluster).find(({ name }) => name !== host.name);
   const automatic = plannedKeys(host).get('yarn.resourcemanager.ha.automatic-failover.enabled');
   if (!peer || automatic !== 'false') return [];
-  const [from, to] = [host, peer].map((other) => ownManager(other)?.id);
+  const [from, to] = [host, peer].map((other) => plannedManagerOn(other)?.id);
   const line = `if yarn rmadmin -getServiceState ${from} | grep -q active; then yarn rmadmin -transitionToStandby ${from} && yarn rmadmin -transitionToActive ${to}; fi`;
   return [{ host: host.name, run: asAdmin(line, host, cluster) }];
 }

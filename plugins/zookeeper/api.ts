@@ -4,13 +4,13 @@ export {
   accountOf,
   assignmentsOf,
   dirname,
-  foldersNamed,
+  findUnmodelledConstruct,
   groupNamesOf,
+  homeFolderAliases,
   isPlainPath,
   loginEnvironment,
-  namedUsers,
-  refusedConstruct,
   resolvePath,
+  serviceUsersInScripts,
   sourceFile,
   Variables,
 } from '../linux/api.ts';
@@ -18,4 +18,4 @@ export { startEnsembleSteps as ensembleStarted } from './install.ts';
 export { javaDate, logDate } from './platform.ts';
 export { ZOOKEEPER } from './releases.ts';
 export { isOutage } from './workloads/clients.ts';
-export { tapped } from './workloads/wire/tap.ts';
+export { withTracedConnections } from './workloads/wire/tap.ts';

@@ -26,7 +26,7 @@ import { sessions } from './workloads/sessions.ts';
 import {
   adminPort,
   clientPort,
-  ensembleOf,
+  ensembleKey,
   environmentFiles,
   runsServer,
   serverId,
@@ -60,7 +60,7 @@ export default definePlugin({
         observer: ['looking'],
       },
       standing: { looking: 'seeks', 'read-only': 'seeks', leader: 'leads', standalone: 'leads' },
-      electorate: ensembleOf,
+      electorate: ensembleKey,
       rankIs: 'epoch',
       jvm: true,
       startup: quorumPeerMain.startup,

@@ -9,7 +9,7 @@ import {
   programHeader,
   type WrittenKeys,
 } from '../../core/plugin/index.ts';
-import { foldersNamed } from '../linux/api.ts';
+import { homeFolderAliases } from '../linux/api.ts';
 import { namedServers } from './advice.ts';
 import { archiveTree } from './archive.ts';
 import { keyStores } from './key-stores.ts';
@@ -40,7 +40,7 @@ export function installedFiles(host: HostPlan): FileTree {
   const conf = host.conf['zoo.cfg'];
   const tree: Record<string, FileContent> = {
     ...archiveTree(ZOOKEEPER_HOME_DIR),
-    ...foldersNamed(host, FOLDER_VARIABLES),
+    ...homeFolderAliases(host, FOLDER_VARIABLES),
     ...keyStores(host),
     '/etc/profile.d/zookeeper.sh': PROFILE,
   };

@@ -4,7 +4,7 @@
  */
 
 import { heapFlagError, reportSmallHeap } from '../../core/java/index.ts';
-import { hasRight, resolvePath } from '../linux/api.ts';
+import { hasPermission, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
 import { EXIT_INVALID_INVOCATION, readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags } from './commands/zk-env.ts';
@@ -178,7 +178,7 @@ function directoryProblem(sys: System, config: QuorumConfig): string | undefined
       if (!(error instanceof SystemError)) throw error;
       return `DatadirException: Unable to create ${kind} directory ${path}`;
     }
-    if (!hasRight(sys, path, 'write'))
+    if (!hasPermission(sys, path, 'write'))
       return `DatadirException: Cannot write to ${kind} directory ${path}`;
   }
   const has = (path: string, prefix: string) =>

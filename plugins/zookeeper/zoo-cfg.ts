@@ -192,7 +192,7 @@ export function adminPort(host: Host): number | undefined {
 }
 
 /** A text that identifies the host's ensemble; undefined for a standalone server. */
-export function ensembleOf(host: HostPlan): string | undefined {
+export function ensembleKey(host: HostPlan): string | undefined {
   const members = serverEntries(host);
   return members.length > 1 ? members.sort().join() : undefined;
 }

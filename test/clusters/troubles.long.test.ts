@@ -29,9 +29,9 @@ function verdictOf(
   logged: string[] = [],
 ): Promise<ExerciseVerdict> {
   const registry = registries.get(scenario.cluster)!;
-  return gradeSteps({ scenario, registry }, steps, async (visitor, signal) => {
+  return gradeSteps({ scenario, registry }, steps, async (client, signal) => {
     const { result, errors = [] } = await runScenario(scenario, {
-      ...{ ...INLINE, seed: scenario.seed, keepTrace: false, ofSweep: true, visitor },
+      ...{ ...INLINE, seed: scenario.seed, keepTrace: false, ofSweep: true, client },
       keepErrors: true,
       watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => signal.aborted,

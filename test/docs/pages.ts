@@ -8,7 +8,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { contentLines, matchText } from '../../core/plugin/pattern.ts';
+import { matchText, trimmedLines } from '../../core/plugin/pattern.ts';
 
 export type Block =
   | { readonly kind: 'file'; readonly line: number; readonly name: string; readonly text: string }
@@ -95,7 +95,7 @@ export async function playPage(
       seen = await type(command, block.input ?? '', folder, environment);
     }
     if (matches(compared(block.output), compared(seen))) continue;
-    wrong.push(`${page}:${block.line}: $ ${command}\n${contentLines(seen).join('\n')}`);
+    wrong.push(`${page}:${block.line}: $ ${command}\n${trimmedLines(seen).join('\n')}`);
   }
   return wrong;
 }

@@ -1,7 +1,7 @@
 /** Holds a simulated run to the outcome that the real software had in the same scenario. */
 
 import { expect } from 'vitest';
-import { differencesOf } from '../../core/real/compare/compare.ts';
+import { findDifferences } from '../../core/real/compare/compare.ts';
 import type { Difference } from '../../core/real/compare/outcome.ts';
 import { outcomeOf } from '../../core/real/compare/outcome.ts';
 import {
@@ -30,7 +30,7 @@ export function differencesFrom(
   scenario: ScenarioModel,
   result: ScenarioResult,
 ): Promise<Difference[]> {
-  return differencesOf(scenario, {
+  return findDifferences(scenario, {
     ...{ simulated: outcomeOf(result), real: outcome, slackMs },
     rerun: async (seed) => outcomeOf((await play(scenario, seed)).result),
   });

@@ -97,7 +97,7 @@ export function scenario(parts: Partial<ScenarioReport>): ScenarioReport {
 }
 
 /** Sends the events of a run to a reporter, and returns its output. */
-export async function told(
+export async function reporterOutput(
   make: (options: ReporterOptions) => Reporter,
   scenarios: readonly ScenarioReport[],
   options: Partial<ReporterOptions> = {},

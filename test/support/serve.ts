@@ -24,12 +24,12 @@ export interface Serving extends Started {
 /** Starts `quorate serve --json`. The caller must stop it. */
 export async function serveFor(parameters: readonly string[]): Promise<Serving> {
   const started = start(['serve', '--json', ...parameters]);
-  await said(started, /\n/);
+  await waitForStdout(started, /\n/);
   const end = (signal: NodeJS.Signals = 'SIGTERM') => {
     started.child.kill(signal);
     return started.ended;
   };
-  return { ...started, ready: JSON.parse(await said(started, /\n/)), end };
+  return { ...started, ready: JSON.parse(await waitForStdout(started, /\n/)), end };
 }
 
 /** Like {@link serveFor}, but stops the process when the test ends. */
@@ -44,7 +44,7 @@ export async function served(parameters: readonly string[] = [CLUSTER]): Promise
 const heard = new WeakMap<Started, { text: string }>();
 
 /** Waits until stdout matches the pattern, and returns it. */
-export function said(started: Started, pattern: RegExp): Promise<string> {
+export function waitForStdout(started: Started, pattern: RegExp): Promise<string> {
   const { child, ended } = started;
   const all = heard.get(started) ?? { text: '' };
   if (!heard.has(started)) {

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
-import { engineScript } from '../../core/report/web/engine.ts';
+import { buildEngineScript } from '../../core/report/web/engine.ts';
 import type { UserPlugins } from '../../core/report/web/own-plugins.ts';
 
 const QUIET = [
@@ -69,7 +69,7 @@ export async function openWithEngine(browser: Browser, own?: UserPlugins): Promi
   const comlink = await readFile('node_modules/comlink/dist/umd/comlink.min.js', 'utf8');
   const page = await browser.open('<!doctype html><title>engine</title>');
   await page.addScriptTag({ content: comlink });
-  const source = await engineScript(undefined, own);
+  const source = await buildEngineScript(undefined, own);
   await page.evaluate((text) => {
     const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
     const scope = globalThis as unknown as Record<string, unknown>;

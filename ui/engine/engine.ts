@@ -118,16 +118,16 @@ class LocalEngine implements Engine {
   private explainer(run: number): Explainer | undefined {
     const finished = this.runs.get(run);
     if (!finished) return undefined;
-    const { past, result } = finished;
+    const { reader, result } = finished;
     if (result.traceEvents > MAX_EVENTS) {
       const events = result.traceEvents.toLocaleString('en');
       throw new TranslatableError(
         msg`[too-many-events] the run has ${events} events, but the page can inspect at most a million`,
       );
     }
-    if (this.lastExplained !== past) this.lastExplained?.release();
-    this.lastExplained = past;
-    return past.explainer;
+    if (this.lastExplained !== reader) this.lastExplained?.release();
+    this.lastExplained = reader;
+    return reader.explainer;
   }
 
   async openLab(request: LabRequest, tell: (news: LabEvent) => void): Promise<Lab> {

@@ -8,9 +8,9 @@ export function createGradingRunner(
   { scenario, seed }: LabSetup,
   isStopped: () => boolean,
 ): InteractiveRunner {
-  return async (visitor, signal) => {
+  return async (client, signal) => {
     const interrupted = () => signal.aborted || isStopped();
-    const options = { seed, visitor, interrupted, ofSweep: true, keepTrace: false };
+    const options = { seed, client, interrupted, ofSweep: true, keepTrace: false };
     const { result } = await runInline(scenario, options);
     return { result, lines: [] };
   };

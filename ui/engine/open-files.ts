@@ -3,7 +3,7 @@
 import { allowsFaults } from '../../core/interactive/exercise/rules.ts';
 import { goalNames } from '../../core/interactive/exercise/tutor.ts';
 import type { Registry } from '../../core/plugin/registry.ts';
-import { sectionsOf } from '../../core/scenario/lesson.ts';
+import { lessonSections } from '../../core/scenario/lesson.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import { type LoadedFiles, loadFiles } from '../../core/scenario/load-files.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
@@ -56,7 +56,7 @@ export function describeModel({ files, model }: LoadedModel, index: number): Sce
     return { ...common, line: 1, seed: 1, cell: {}, isCluster: true, exercise: undefined };
   const { at, seed, cell, exercise, eventually } = model;
   const scenario = { ...common, line: at.line, seed, cell, isCluster: false };
-  const lessonStart = sectionsOf(model.timeline)[0]?.path;
+  const lessonStart = lessonSections(model.timeline)[0]?.path;
   if (!exercise) return { ...scenario, exercise: undefined, lessonStart };
   const { message, zh, ...en } = exercise;
   return {

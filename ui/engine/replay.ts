@@ -102,7 +102,7 @@ class PausedRun implements InteractiveClient {
     this.earlier = [...(earlier as readonly PlainStep[])];
     this.ended = runInline(extendTimeLimits(base.scenario, longerMs), {
       seed: base.seed,
-      visitor: this,
+      client: this,
       ofSweep: true,
       keepTrace: false,
       interrupted: () => this.isStopped,

@@ -1,14 +1,14 @@
 /** Renders the text that `quorate run` prints for a run, without colours. */
 
 import { replayCommand, scenarioRef, uniqueNameFilter } from '../../core/pool/planned-run.ts';
-import { exitCodeOf } from '../../core/report/exit-code.ts';
+import { exitCodeForRun } from '../../core/report/exit-code.ts';
 import { prettyReporter } from '../../core/report/pretty.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 
 /** Returns the text, and the result with the command line that reproduces its failure. */
-export async function reportText(
+export async function renderRunReport(
   { scenarios, sources }: Pick<LoadedFiles, 'scenarios' | 'sources'>,
   scenario: ScenarioModel,
   played: ScenarioResult,
@@ -36,7 +36,7 @@ export async function reportText(
   await reporter.onScenarioEnd?.(result);
   await reporter.onRunEnd?.({
     passed: result.passed,
-    exitCode: exitCodeOf([result], [], undefined),
+    exitCode: exitCodeForRun([result], [], undefined),
     interrupted: undefined,
     wallTimeMs,
     scenarios: [result],

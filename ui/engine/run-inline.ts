@@ -1,7 +1,7 @@
 /** Runs a scenario in this thread, with the plugins of the page. */
 
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { inlineHosts } from '../../core/scenario/run/machines.ts';
+import { createInlineExecutor } from '../../core/scenario/run/machines.ts';
 import {
   type SimulationOptions,
   type SimulationResult,
@@ -18,7 +18,7 @@ export function runInline(
     windows: 'reach',
     keepTrace: true,
     plugins: PLUGINS,
-    makeHosts: (spec) => inlineHosts(spec, PLUGINS, undefined),
+    makeHosts: (spec) => createInlineExecutor(spec, PLUGINS, undefined),
     yieldToEventLoop: createYielder(),
     onStep: () => {},
     onProgress: () => {},

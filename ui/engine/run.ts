@@ -7,11 +7,11 @@ import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { TraceReader } from '../../core/scenario/run/trace-reader.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';
-import { reportText } from './report-text.ts';
+import { renderRunReport } from './report-text.ts';
 import { runInline } from './run-inline.ts';
 
 export interface FinishedRun {
-  readonly past: TraceReader;
+  readonly reader: TraceReader;
   readonly result: ScenarioResult;
   readonly chart: RunChart;
   readonly text: string;
@@ -37,7 +37,7 @@ export async function runAndCollect(
   const all = scenario.setup.length + scenario.timeline.length;
   let done = 0;
   let reportedAt = performance.now();
-  const { result, past } = await runInline(extendTimeLimits(scenario, longerMs), {
+  const { result, reader } = await runInline(extendTimeLimits(scenario, longerMs), {
     seed,
     interrupted: () => watch.current.stopped,
     onStep: ({ path, setup }) => {
@@ -51,8 +51,8 @@ export async function runAndCollect(
       watch.progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
     },
   });
-  const report = await reportText(files.loaded, scenario, result);
-  return { ...report, past, chart: past.chart() };
+  const report = await renderRunReport(files.loaded, scenario, result);
+  return { ...report, reader, chart: reader.chart() };
 }
 
 /**

@@ -4,7 +4,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { PAGE_ELEMENT_IDS } from '../../core/report/web/embedded.ts';
 import { type Address, fromFragment, toFragment } from './address.ts';
 import { CourseScreen } from './course/course-screen.tsx';
-import { lessonAddress, lessonsOf } from './course/lessons.ts';
+import { lessonAddress, listLessons } from './course/lessons.ts';
 import { LabScreen } from './lab/lab-screen.tsx';
 import { language } from './language/language.ts';
 import { GradesScreen } from './overview/grades-screen.tsx';
@@ -28,7 +28,7 @@ export function App({ workspace }: { workspace: Workspace }) {
 
 function Screen({ workspace, address: asked }: { workspace: Workspace; address: Address }) {
   const course = useStore(workspace.course);
-  const lesson = lessonsOf(course).find(
+  const lesson = listLessons(course).find(
     ({ chapter, number }) =>
       asked.screen === 'lesson' && asked.chapter === chapter && asked.number === number,
   );

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { toFragment } from './address.ts';
 import { t } from './language/language.ts';
 import { ErrorScreen } from './parts/error-screen.tsx';
-import { Busy } from './parts/progress.tsx';
+import { BusyIndicator } from './parts/progress.tsx';
 import { unpackScenario } from './scenario-link.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -19,5 +19,5 @@ export function SharedLinkScreen({ workspace, packed }: { workspace: Workspace; 
     open().catch(setError);
   }, [packed]);
   if (error) return <ErrorScreen workspace={workspace} error={error} />;
-  return <Busy title={t('Opening the scenario …')} />;
+  return <BusyIndicator title={t('Opening the scenario …')} />;
 }

@@ -16,14 +16,20 @@ import {
   singleLineValue,
 } from '../../report/document/wording.ts';
 import type { Assessment, Change, Row, Tolerance } from '../assessment.ts';
-import { afterField, beforeAndAfter, statusOf, timeText, worstField } from './grid.ts';
+import {
+  beforeAndAfterTable,
+  formatWholeDuration,
+  outcomeStatus,
+  outcomeWithChangesField,
+  worstField,
+} from './grid.ts';
 
 const MAX_NAMED_ROWS = 4;
 const READERS = { clients: 'clients', daemons: 'daemons', both: 'clients and daemons' };
 
 export function adviceSections(assessment: Assessment): Section[] {
   const { rows, changes, limitMs } = assessment;
-  const table = beforeAndAfter(rows, limitMs);
+  const table = beforeAndAfterTable(rows, limitMs);
   const legend = `Each bar is the worst outage of any service. The line marks the limit of ${roundDuration(limitMs)}.`;
   const panels = changes.map((change, at) => {
     const helped = rows.filter(({ after }) => after?.changes.includes(at + 1));
@@ -69,19 +75,19 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
 }
 
 /** A sentence on how the changes affect a failing row. */
-export function fixSummaryOf(row: Row, assessment: Assessment): string {
+export function describeFixes(row: Row, assessment: Assessment): string {
   const { name, after, singlePoints } = row;
   const { decisions = [], limitMs } = assessment;
   const sentences = [...singlePoints];
   if (after && (after.holds || after.changes.length > 0)) {
     const numbers = after.changes.length > 0 ? ` (${after.changes.join(', ')})` : '';
-    sentences.push(`With the changes${numbers}: ${afterField(after, limitMs).text}.`);
+    sentences.push(`With the changes${numbers}: ${outcomeWithChangesField(after, limitMs).text}.`);
   }
   if (decisions.some(({ rows }) => rows.some((helped) => helped.name === name)))
     sentences.push('A change that weakens safety helps; that is your decision.');
   if (sentences.length > 0) return sentences.join(' ');
   const unknown = row.cells.find((cell) => cell.unknown)?.unknown;
-  if (unknown && statusOf(row) === 'unknown') return unknown;
+  if (unknown && outcomeStatus(row) === 'unknown') return unknown;
   return isCutShort(assessment)
     ? 'The search for a change was interrupted.'
     : 'Quorate knows no key that helps.';
@@ -97,7 +103,7 @@ function caveats(assessment: Assessment): Block[] {
   const decided = decisions.flatMap((decision) => decision.rows.map(({ name }) => name));
   const unhelped = rows.filter(
     (row) =>
-      statusOf(row) === 'fail' &&
+      outcomeStatus(row) === 'fail' &&
       row.singlePoints.length === 0 &&
       !row.after?.holds &&
       !row.after?.changes.length &&
@@ -112,7 +118,7 @@ function caveats(assessment: Assessment): Block[] {
   const sentences = compact([
     rows.some(({ holds }) => !holds) && search,
     bestLimitMs &&
-      `Sensible values cannot meet ${roundDuration(limitMs)}. The best limit that they meet is ${timeText(bestLimitMs)}.`,
+      `Sensible values cannot meet ${roundDuration(limitMs)}. The best limit that they meet is ${formatWholeDuration(bestLimitMs)}.`,
     hasUntried &&
       'Not all failures that are survived today were run with the changes; `--patch` does that.',
   ]);
@@ -142,7 +148,7 @@ function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Sectio
     const helped = decision.rows.map(({ name, after }) => {
       const row = rows.find((candidate) => candidate.name === name);
       const before = row ? `${worstField(row, limitMs).text} → ` : '';
-      return `${name} (${before}${afterField(after, limitMs).text})`;
+      return `${name} (${before}${outcomeWithChangesField(after, limitMs).text})`;
     });
     const heading = 'Not in the patch, unless you add `--allow-unsafe`';
     const { blocks } = changePanel(heading, decision, helped);
@@ -185,6 +191,6 @@ function marginsSection({ margins = [] }: Assessment): Section[] {
 
 /** Formats a tolerance, rounded down so that it is never overstated. */
 function toleranceText({ value, unit, isLowerBound }: Tolerance): string {
-  const time = value < 2_000 ? `${Math.floor(value)} ms` : timeText(value, Math.floor);
+  const time = value < 2_000 ? `${Math.floor(value)} ms` : formatWholeDuration(value, Math.floor);
   return `${isLowerBound ? '≥ ' : ''}${unit === 'percent' ? `${value} %` : time}`;
 }

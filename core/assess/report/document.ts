@@ -14,28 +14,28 @@ import {
 } from '../../report/document/document.ts';
 import { capitalized, joinNames, roundDuration } from '../../report/document/wording.ts';
 import { pluralize } from '../../report/units.ts';
-import { userPluginsOf } from '../../report/web/own-plugins.ts';
+import { collectUserPlugins } from '../../report/web/own-plugins.ts';
 import type { LoadedCluster } from '../../scenario/cluster-loader.ts';
-import type { DetectedCluster, Target } from '../../trials/target.ts';
+import type { DetectedCluster, UserCluster } from '../../trials/target.ts';
 import { guessedDaemons } from '../../trials/target.ts';
 import type { AssessResult } from '../assess.ts';
 import type { Assessment, BrokenService, Row } from '../assessment.ts';
-import { adviceSections, briefAdvice, fixSummaryOf } from './changes.ts';
+import { adviceSections, briefAdvice, describeFixes } from './changes.ts';
 import {
   type ExplainOptions,
   explainCells,
   groupByCause,
   prefixTextsWithRowNames,
 } from './explanations.ts';
-import { briefGrid, daemonNames, grid } from './grid.ts';
-import { releaseTexts } from './releases.ts';
+import { briefFailureTable, downDaemonNames, failureTable } from './grid.ts';
+import { describeReleases } from './releases.ts';
 import {
   allRows,
+  assessmentScores,
   describeAssessmentScope,
+  formatAssessmentVerdict,
   overallStatus,
   risksSection,
-  scoresOf,
-  verdictOf,
 } from './verdict.ts';
 
 const MAX_NAMED_HOSTS = 3;
@@ -45,7 +45,7 @@ const TIME_TITLE = 'Where the time went';
 /** `root`: the folder that the paths of the scenarios are relative to. */
 export function assessmentDocument(
   { assessment, files }: AssessResult,
-  target: Target,
+  target: UserCluster,
   root: string,
 ): ReportDocument {
   const { cluster } = target;
@@ -55,27 +55,27 @@ export function assessmentDocument(
     path: assessment.path,
     name: `Cluster ${clusterName(target)}`,
     status: overallStatus(assessment),
-    verdict: verdictOf(assessment),
+    verdict: formatAssessmentVerdict(assessment),
     scope: describeAssessmentScope(assessment),
-    scores: scoresOf(assessment),
+    scores: assessmentScores(assessment),
     sections: sectionsOf(assessment, options),
     brief: briefOf(assessment, { ...options, isBrief: true }),
     checks: checksOf(assessment, options),
     json: { schema: 'quorate-assessment/1', data: assessment, keepsUndefined: true },
-    replays: async () => replayFilesOf(files, cluster, root),
+    replays: async () => collectReplayFiles(files, cluster, root),
   };
 }
 
-export function replayFilesOf(
+export function collectReplayFiles(
   files: ReadonlyMap<string, string>,
   { model, registry }: LoadedCluster,
   root: string,
 ): ReplayFiles {
-  return { files, plugins: pluginNames([registry]), ownPlugins: userPluginsOf([model], root) };
+  return { files, plugins: pluginNames([registry]), ownPlugins: collectUserPlugins([model], root) };
 }
 
 /** Returns a display name. For an imported cluster, derives it from the configuration or the host names. */
-export function clusterName({ cluster: { model, registry, placeInSource } }: Target): string {
+export function clusterName({ cluster: { model, registry, placeInSource } }: UserCluster): string {
   if (!placeInSource && model.name !== 'cluster') return model.name;
   const servers = model.hosts.filter(({ roles }) => roles.length > 0);
   const names = registry.plugins.flatMap(
@@ -95,13 +95,15 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
   const similar = groupByCause(rows)
     .flatMap((group) => group.slice(1))
     .map((failed) => explainCells([failed], options));
-  const table = withoutFault ? [grid(rows, assessment), { text: legend }] : [];
-  const changedTable = changed.length > 0 ? [grid(changed, assessment)] : [];
+  const table = withoutFault ? [failureTable(rows, assessment), { text: legend }] : [];
+  const changedTable = changed.length > 0 ? [failureTable(changed, assessment)] : [];
   return [
     ...risksSection(assessment),
-    ...assessment.broken.flatMap((broken) => section(brokenTitle(broken), brokenBlocks(broken))),
+    ...assessment.broken.flatMap((broken) =>
+      section(brokenTitle(broken), describeBrokenService(broken)),
+    ),
     ...section('Failures by service', table),
-    ...section('Releases', list(releaseTexts(assessment))),
+    ...section('Releases', list(describeReleases(assessment))),
     ...singlePointsSection(rows),
     ...section(TIME_TITLE, explainRows(rows, options), 'details'),
     ...problemsSection(rows),
@@ -120,7 +122,7 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
   const { hosts, broken, warnings, assumptions, ignoredKeys } = assessment;
   const rows = allRows(assessment);
   const advice = briefAdvice(assessment);
-  const table = briefGrid(assessment);
+  const table = briefFailureTable(assessment);
   const passing = assessment.rows.filter(
     ({ holds, after }) => holds && after?.holds !== false,
   ).length;
@@ -143,11 +145,11 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
       ...section(TIME_TITLE, explainRows(rows, options)),
       ...problemsSection(rows),
       ...advice.details,
-      ...broken.flatMap((service) => section(brokenTitle(service), brokenBlocks(service))),
+      ...broken.flatMap((service) => section(brokenTitle(service), describeBrokenService(service))),
     ],
     summary: [
       ...section('Single failures', results),
-      ...section('Releases', list(releaseTexts(assessment))),
+      ...section('Releases', list(describeReleases(assessment))),
       ...singlePointsSection(rows),
       ...advice.summary,
     ],
@@ -161,14 +163,14 @@ function checksOf(assessment: Assessment, options: ExplainOptions): Check[] {
     const panels = explainRows([row], options);
     const outages = panels.map(({ heading, figure }) => `${heading}: ${figure!.text}`);
     const message = [...outages, ...row.problems].join('; ') || row.name;
-    const rest = list([...row.problems, ...notesOf(row), fixSummaryOf(row, assessment)]);
+    const rest = list([...row.problems, ...notesOf(row), describeFixes(row, assessment)]);
     return { name: row.name, failure: { message, blocks: [...panels, ...rest] } };
   };
   const stopped = { message: 'The run was interrupted.', blocks: [] };
   return [
     ...broken.map((service) => ({
       name: `${service.service} works without a fault`,
-      failure: { message: service.why, blocks: brokenBlocks(service) },
+      failure: { message: service.why, blocks: describeBrokenService(service) },
     })),
     ...[withoutFault ?? [], rows].flat().map(ofRow),
     ...(interrupted ? [{ name: 'all failures are run', failure: stopped }] : []),
@@ -190,7 +192,7 @@ function problemsSection(rows: readonly Row[]): Section[] {
 }
 
 function notesOf(row: Row): readonly string[] {
-  const down = daemonNames(row);
+  const down = downDaemonNames(row);
   return down.length > 0
     ? [`an operator must start ${joinNames(down)} again.`, ...row.notes]
     : row.notes;
@@ -200,7 +202,7 @@ function brokenTitle({ service }: BrokenService): string {
   return `${service} does not work without a fault`;
 }
 
-export function brokenBlocks({ why, log, keys }: BrokenService): Block[] {
+export function describeBrokenService({ why, log, keys }: BrokenService): Block[] {
   return [
     { text: `${capitalized(why)}.` },
     ...(log.length > 0 ? [{ quote: log }] : []),

@@ -1,6 +1,6 @@
 /** Explains failing rows: the breakdown of each outage, and other problems of their runs. */
 
-import { groupBy } from '../../plugin/group-by.ts';
+import { groupBy } from '../../plugin/lists.ts';
 import {
   type Block,
   list,
@@ -20,7 +20,13 @@ import type { OutageResult } from '../../scenario/result.ts';
 import { shortenMessage } from '../../scenario/run/failure/error-messages.ts';
 import type { Cell, Row } from '../assessment.ts';
 import { configuredValue } from '../user-keys.ts';
-import { cellField, outageDuration, outageText, rowTitle, timeText } from './grid.ts';
+import {
+  cellField,
+  formatCellOutage,
+  formatWholeDuration,
+  outageDuration,
+  rowTitle,
+} from './grid.ts';
 
 /** A brief explanation leaves out the parts below this share of the outage. */
 const MIN_BRIEF_SHARE = 0.15;
@@ -61,7 +67,7 @@ export function causeGroupingKey(cell: Cell): string {
 export function explainCells(group: readonly FailedCell[], options: ExplainOptions): Panel {
   const [{ row, cell }, ...others] = group as [FailedCell, ...FailedCell[]];
   const { service, fault, unknown, modes = [] } = cell;
-  const similar = others.map((other) => `${other.row.name} (${outageText(other.cell)})`);
+  const similar = others.map((other) => `${other.row.name} (${formatCellOutage(other.cell)})`);
   return {
     // Prefer the cell's fault, since the worst run may have hit a different host than the row's name says.
     heading: `${service}, when ${fault ?? rowTitle(row)}`,
@@ -85,7 +91,7 @@ function measurementBlocks(cell: Cell, { cluster, isBrief }: ExplainOptions): Bl
   // If the worst outage has not ended, the shortest may not have ended either, so show no range.
   const runs =
     range && range.runs > 1 && !cell.needsOperator
-      ? `, in the worst of ${range.runs} runs (best: ${timeText(range.minMs)})`
+      ? `, in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`
       : '';
   const facts =
     [waited && waited + runs, ...losses].filter(Boolean).join('; ') || 'nothing was measured';

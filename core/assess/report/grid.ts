@@ -20,7 +20,7 @@ const MIN_SPREAD = 0.1;
 /** Durations up to this are printed in seconds, longer ones in minutes. */
 const MAX_SECONDS = 600;
 
-export function statusOf({ holds, cells, problems }: Outcome): Status {
+export function outcomeStatus({ holds, cells, problems }: Outcome): Status {
   if (holds) return 'pass';
   const isOnlyUnknown = cells.every((cell) => cell.holds || cell.unknown);
   return isOnlyUnknown && cells.some(({ unknown }) => unknown) && problems.length === 0
@@ -34,7 +34,7 @@ export function rowTitle({ name, alike }: Row): string {
   return `${name} (or ${alike.length > 2 ? `${alike.length} more` : alike.join(', ')})`;
 }
 
-export function outageText(cell: Cell): string {
+export function formatCellOutage(cell: Cell): string {
   const isLowerBound = cell.needsOperator && cell.outageMs !== undefined && !cell.unknown;
   return `${isLowerBound ? '> ' : ''}${outageDuration(cell)}`;
 }
@@ -43,24 +43,25 @@ export function outageText(cell: Cell): string {
 export function outageDuration({ outageMs, needsOperator, unknown }: Cell): string {
   if (outageMs === undefined || unknown) return 'not known';
   // Round up, so that an outage over the limit never looks like a pass.
-  if (!needsOperator) return outageMs < 1_000 ? '< 1 s' : timeText(outageMs, Math.ceil);
+  if (!needsOperator) return outageMs < 1_000 ? '< 1 s' : formatWholeDuration(outageMs, Math.ceil);
   return outageMs < 110_000
-    ? timeText(outageMs, Math.floor)
+    ? formatWholeDuration(outageMs, Math.floor)
     : `${Math.round(outageMs / 60_000)} min`;
 }
 
-export function timeText(ms: number, round = Math.ceil): string {
+export function formatWholeDuration(ms: number, round = Math.ceil): string {
   return ms <= MAX_SECONDS * 1_000 ? `${round(ms / 1_000)} s` : `${round(ms / 60_000)} min`;
 }
 
 export function cellField(cell: Cell, limitMs: number): Field {
   const { outageMs = 0, range, needsOperator, unknown, scenario } = cell;
-  const worst = outageText(cell);
+  const worst = formatCellOutage(cell);
   const spreadMs = range && !needsOperator && !unknown ? outageMs - range.minMs : 0;
   const bestMs = outageMs - spreadMs;
   const hasRange = spreadMs > Math.max(1_000, MIN_SPREAD * outageMs);
   // A range in seconds names its unit only once: `40–65 s`.
-  const best = outageMs <= MAX_SECONDS * 1_000 ? Math.ceil(bestMs / 1_000) : timeText(bestMs);
+  const best =
+    outageMs <= MAX_SECONDS * 1_000 ? Math.ceil(bestMs / 1_000) : formatWholeDuration(bestMs);
   const text = hasRange ? `${best}–${worst}` : worst;
   return { text, tone: toneOf(cell, limitMs), scenario };
 }
@@ -87,16 +88,19 @@ export function worstField(outcome: Outcome, limitMs: number): Field {
   if (hasLoss(cell) && !cell.unknown) return { text: 'data lost', tone: 'severe', scenario };
   const timesLimit =
     cell.unknown || cell.outageMs === undefined ? undefined : cell.outageMs / limitMs;
-  return { text: outageText(cell), tone: toneOf(cell, limitMs), scenario, timesLimit };
+  return { text: formatCellOutage(cell), tone: toneOf(cell, limitMs), scenario, timesLimit };
 }
 
-export function afterField(after: Outcome, limitMs: number): Field {
+export function outcomeWithChangesField(after: Outcome, limitMs: number): Field {
   const field = worstField(after, limitMs);
   const tone = after.holds && field.tone !== 'near' ? 'fixed' : field.tone;
-  return { ...field, text: `${STATUS_MARKS[statusOf(after)]} ${field.text}`, tone };
+  return { ...field, text: `${STATUS_MARKS[outcomeStatus(after)]} ${field.text}`, tone };
 }
 
-export function grid(rows: readonly Row[], { services, notRun = [], limitMs }: Assessment): Table {
+export function failureTable(
+  rows: readonly Row[],
+  { services, notRun = [], limitMs }: Assessment,
+): Table {
   const lines = rows.map((row): Field[] => [
     titleField(row),
     ...row.cells.map((cell) => cellField(cell, limitMs)),
@@ -108,33 +112,37 @@ export function grid(rows: readonly Row[], { services, notRun = [], limitMs }: A
 }
 
 /** The grid for a terminal: only rows that fail before or after the changes, and only columns with a problem. */
-export function briefGrid(assessment: Assessment): Table {
+export function briefFailureTable(assessment: Assessment): Table {
   const { rows, withoutFault, limitMs } = assessment;
   const shown = [...rows, ...(withoutFault ? [withoutFault] : [])].filter(
     ({ holds, after }) => !holds || after?.holds === false,
   );
-  const whole = grid(shown, assessment);
+  const whole = failureTable(shown, assessment);
   const isKept = (_: unknown, at: number) =>
     at === 0 || whole.rows.some((row) => isAlarming(row[at]!) || row[at]!.note);
   const head = whole.head.filter(isKept);
   const lines = whole.rows.map((row) => row.filter(isKept));
   if (!shown.some(({ after }) => after)) return { head, rows: lines };
-  const results = shown.map(({ after }) => (after ? afterField(after, limitMs) : { text: '' }));
+  const results = shown.map(({ after }) =>
+    after ? outcomeWithChangesField(after, limitMs) : { text: '' },
+  );
   return { head: [...head, 'with changes'], rows: lines.map((row, at) => [...row, results[at]!]) };
 }
 
-export function beforeAndAfter(rows: readonly Row[], limitMs: number): Table {
+export function beforeAndAfterTable(rows: readonly Row[], limitMs: number): Table {
   const lines = rows.flatMap((row) => {
     if (!row.after || (row.holds && row.after.holds)) return [];
     const before = worstField(row, limitMs);
     const changes = { text: row.after.changes.join(', ') };
-    return [[{ text: rowTitle(row) }, before, afterField(row.after, limitMs), changes]];
+    return [
+      [{ text: rowTitle(row) }, before, outcomeWithChangesField(row.after, limitMs), changes],
+    ];
   });
   return { head: ['', 'today', 'with all changes', 'changes'], rows: lines };
 }
 
 function titleField(row: Row): Field {
-  const status = statusOf(row);
+  const status = outcomeStatus(row);
   const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[status];
   // If all cells pass, only the note can say why the row fails.
   const note = row.cells.every(({ holds }) => holds) ? row.problems[0] : newerReleaseNote(row);
@@ -156,8 +164,8 @@ function operatorField(row: Row): Field {
   const { cells, singlePoints, problems, down = [] } = row;
   const hosts = [...new Set(down.map(({ host }) => host))];
   const note =
-    down.length > 1 ? `${down.length} daemons on ${joinNames(hosts, 2)}` : daemonNames(row)[0];
-  const isUnknown = statusOf(row) === 'unknown';
+    down.length > 1 ? `${down.length} daemons on ${joinNames(hosts, 2)}` : downDaemonNames(row)[0];
+  const isUnknown = outcomeStatus(row) === 'unknown';
   const mustAct =
     (singlePoints.length > 0 && !isUnknown) ||
     cells.some(({ needsOperator, unknown }) => needsOperator && !unknown);
@@ -168,6 +176,6 @@ function operatorField(row: Row): Field {
     : { text: 'no', tone: 'quiet' };
 }
 
-export function daemonNames({ down = [] }: Outcome): string[] {
+export function downDaemonNames({ down = [] }: Outcome): string[] {
   return down.map(({ host, role }) => `${role} on ${host}`);
 }

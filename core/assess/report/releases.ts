@@ -1,7 +1,6 @@
 /** The report's notes on the simulated releases. */
 
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact } from '../../plugin/lists.ts';
+import { compact, groupBy } from '../../plugin/lists.ts';
 import { releaseLine } from '../../plugin/releases.ts';
 import { capitalized, joinNames } from '../../report/document/wording.ts';
 import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessment.ts';
@@ -9,7 +8,7 @@ import type { Assessment, NewerDefault, Row, SimulatedRelease } from '../assessm
 const MAX_NAMED_ROWS = 2;
 
 /** Returns sentences on the simulated releases, and on the results that a newer release would change. */
-export function releaseTexts({ releases = [], rows }: Assessment): string[] {
+export function describeReleases({ releases = [], rows }: Assessment): string[] {
   if (releases.length === 0) return [];
   const changes = groupBy(
     rows.flatMap(({ name, newerDefaults = [] }) => newerDefaults.map((entry) => ({ name, entry }))),

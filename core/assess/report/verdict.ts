@@ -1,7 +1,6 @@
 /** The top of the report: the verdict in one sentence, its scope, and the largest risks. */
 
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact } from '../../plugin/lists.ts';
+import { compact, groupBy } from '../../plugin/lists.ts';
 import {
   type Panel,
   type Score,
@@ -13,9 +12,9 @@ import { capitalized, joinNames, roundDuration } from '../../report/document/wor
 import { pluralize } from '../../report/units.ts';
 import type { Assessment, Cell, Row } from '../assessment.ts';
 import { hasLoss } from '../outcome.ts';
-import { fixSummaryOf } from './changes.ts';
+import { describeFixes } from './changes.ts';
 import { causeGroupingKey } from './explanations.ts';
-import { outageText, rowTitle, statusOf, worstCell, worstField } from './grid.ts';
+import { formatCellOutage, outcomeStatus, rowTitle, worstCell, worstField } from './grid.ts';
 
 const MAX_RISKS = 3;
 
@@ -26,11 +25,11 @@ export function allRows({ rows, withoutFault }: Assessment): Row[] {
 
 export function overallStatus(assessment: Assessment): Status {
   if (assessment.passed) return 'pass';
-  const hasFailed = allRows(assessment).some((row) => statusOf(row) === 'fail');
+  const hasFailed = allRows(assessment).some((row) => outcomeStatus(row) === 'fail');
   return hasFailed || assessment.broken.length > 0 ? 'fail' : 'unknown';
 }
 
-export function verdictOf(assessment: Assessment): string {
+export function formatAssessmentVerdict(assessment: Assessment): string {
   const { interrupted, rows, broken, withoutFault, changes, only, notRun = [] } = assessment;
   const down = broken.map(({ service }) => service);
   const unmeasured = notRun.filter((service) => !down.includes(service));
@@ -38,7 +37,9 @@ export function verdictOf(assessment: Assessment): string {
     interrupted && 'the run was interrupted',
     down.length > 0 &&
       `${joinNames(down)} ${down.length > 1 ? 'do' : 'does'} not work even without a fault`,
-    withoutFault && statusOf(withoutFault) === 'fail' && 'the cluster fails even without a fault',
+    withoutFault &&
+      outcomeStatus(withoutFault) === 'fail' &&
+      'the cluster fails even without a fault',
     rows.length > 0 && survivalText(assessment),
     changes.length > 0 && changesText(assessment),
     unmeasured.length > 0 &&
@@ -49,8 +50,8 @@ export function verdictOf(assessment: Assessment): string {
 }
 
 function survivalText({ rows, services, broken, only, interrupted }: Assessment): string {
-  const failed = rows.filter((row) => statusOf(row) === 'fail').length;
-  const unknown = rows.filter((row) => statusOf(row) === 'unknown').length;
+  const failed = rows.filter((row) => outcomeStatus(row) === 'fail').length;
+  const unknown = rows.filter((row) => outcomeStatus(row) === 'unknown').length;
   const kind = only?.skipped ? 'selected' : interrupted ? 'tried' : 'single';
   const all = pluralize(rows.length, `${kind} failure`);
   const share = (number: number) =>
@@ -82,7 +83,7 @@ export function describeAssessmentScope({ services, hosts, limitMs, seed }: Asse
   return `${cluster} Survived means: no outage above ${roundDuration(limitMs)}, no data lost, no broken invariant.`;
 }
 
-export function scoresOf({ rows, changes, broken }: Assessment): Score[] {
+export function assessmentScores({ rows, changes, broken }: Assessment): Score[] {
   // A score that covers only the working services would look too good.
   if (broken.length > 0) return [];
   const failing = rows.filter(({ holds }) => !holds);
@@ -115,7 +116,7 @@ export function risksSection(assessment: Assessment): Section[] {
     ...(isPass ? noticed : [...new Set([...distinct, ...failing])]).map((row) => ({
       heading: rowTitle(row).replace(/^(the|one) /, capitalized),
       figure: worstField(row, limitMs),
-      blocks: compact([consequences(row), !row.holds && fixSummaryOf(row, assessment)]).map(
+      blocks: compact([consequences(row), !row.holds && describeFixes(row, assessment)]).map(
         (text) => ({ text }),
       ),
     })),
@@ -140,5 +141,5 @@ function effectOn(cell: Cell): string {
   if (hasLoss(cell)) return 'data is lost';
   return cell.needsOperator
     ? 'no recovery without an operator'
-    : `clients wait ${outageText(cell)}`;
+    : `clients wait ${formatCellOutage(cell)}`;
 }

@@ -42,7 +42,7 @@ export async function openExercises(
   return { exercises: [first, ...others], course };
 }
 
-export function poolRunner(
+export function createPoolRunner(
   pool: RunPool,
   scenario: ScenarioModel,
   seed: number,

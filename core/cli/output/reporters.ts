@@ -5,7 +5,7 @@
 
 import type { Problem } from '../../plugin/source.ts';
 import { reporterError } from '../../report/custom.ts';
-import { exitCodeOf } from '../../report/exit-code.ts';
+import { exitCodeForRun } from '../../report/exit-code.ts';
 import { makeReporter, REPORTER_NAMES } from '../../report/registry.ts';
 import type {
   ReportedError,
@@ -93,7 +93,7 @@ export class ReporterGroup {
   async finish(results: Partial<RunSummary> & Pick<RunSummary, 'wallTimeMs'>): Promise<number> {
     const { scenarios = [], notRun = [], problems = [], warnings = [], interrupted } = results;
     const errors = [...(results.errors ?? []), ...this.errors.splice(0)];
-    const exitCode = exitCodeOf(scenarios, [...problems, ...errors], interrupted);
+    const exitCode = exitCodeForRun(scenarios, [...problems, ...errors], interrupted);
     const parts = { scenarios, notRun, interrupted, ...results, problems, warnings, errors };
     await this.emit('onRunEnd', { passed: exitCode === 0, exitCode, ...parts });
     if (!this.hasBuiltIn()) this.page.errors(errors);

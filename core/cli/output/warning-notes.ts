@@ -1,6 +1,6 @@
 /** Condenses warnings to one note per file. Ignored keys that affect recovery are always listed. */
 
-import { groupBy } from '../../plugin/group-by.ts';
+import { groupBy } from '../../plugin/lists.ts';
 import type { Problem } from '../../plugin/source.ts';
 import { groupWarnings } from '../../report/problems.ts';
 

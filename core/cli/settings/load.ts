@@ -7,7 +7,7 @@ import { basename, extname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Loader, PublicExplorer } from 'cosmiconfig';
 import * as internals from 'cosmiconfig/dist/Explorer.js';
-import { fileReason } from '../../errors/file-reason.ts';
+import { describeFileError } from '../../errors/file-reason.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { compiledModule } from '../../executor/compiled.ts';
 import { problem } from '../../plugin/problem.ts';
@@ -63,7 +63,7 @@ async function load(explorer: PublicExplorer, named: string) {
     if (code === 'ENOENT' || code === 'EISDIR')
       throw new QuorateError('config/not-found', { path: named });
     if (!syscall) throw error;
-    throw new QuorateError('config/unreadable', { path: named, why: fileReason(error) });
+    throw new QuorateError('config/unreadable', { path: named, why: describeFileError(error) });
   }
 }
 

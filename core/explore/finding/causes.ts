@@ -2,29 +2,29 @@
 
 import { failureReasons } from '../../report/failure.ts';
 import { extractFailureFacts, faultFacts } from '../../trials/facts.ts';
-import type { KnownMode } from '../../trials/failure-modes.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { isSameSymptom } from '../../trials/symptom.ts';
 import {
-  type Action,
-  faultsOf,
   formatAction,
   type Plain,
   type Storm,
+  type StormAction,
+  stormFaults,
   withoutActions,
 } from '../storm/storm.ts';
-import type { Trial, Trials } from '../trial.ts';
+import type { StormRunner, Trial } from '../trial.ts';
 
 export interface Diagnosis {
   readonly trial: Trial;
-  readonly cause: KnownMode | undefined;
+  readonly cause: ResolvedFailureMode | undefined;
 }
 
 /** One diagnosis for each way in which the storm fails. Fixing a known cause may reveal another. */
-export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[]> {
+export async function diagnose(trial: Trial, trials: StormRunner): Promise<Diagnosis[]> {
   const { storm, symptom, result } = trial;
   if (!symptom) return [];
   const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);
-  const faults = faultsOf(storm).map(({ step, kind }) => faultFacts(step, kind));
+  const faults = stormFaults(storm).map(({ step, kind }) => faultFacts(step, kind));
   const evidence = {
     facts: extractFailureFacts(result, faults),
     report: [symptom.title, ...failureReasons(result.failure!), ...measures].join('\n'),
@@ -39,7 +39,7 @@ export async function diagnose(trial: Trial, trials: Trials): Promise<Diagnosis[
 }
 
 /** Returns the keys that fix a failure mode, as a layer of `conf:`. */
-export function confLayerOf({ set = [] }: KnownMode): Plain {
+export function fixAsConfLayer({ set = [] }: ResolvedFailureMode): Plain {
   const layer: Record<string, Plain> = {};
   for (const { file, key, value } of set) layer[file] = { ...layer[file], [key]: value };
   return layer;
@@ -49,13 +49,13 @@ export function confLayerOf({ set = [] }: KnownMode): Plain {
  * Applies a failure mode's fix to the storm: adds its keys or, if it has none, removes the faults that trigger it.
  * Returns undefined if the storm has no such fault or already has the keys.
  */
-export function withFix(storm: Storm, cause: KnownMode): Storm | undefined {
-  const isToBlame = (action: Action) =>
+export function withFix(storm: Storm, cause: ResolvedFailureMode): Storm | undefined {
+  const isToBlame = (action: StormAction) =>
     action.kind !== undefined &&
     cause.needs(faultFacts(action.step, action.kind), formatAction(action));
-  if (!faultsOf(storm).some(isToBlame)) return undefined;
+  if (!stormFaults(storm).some(isToBlame)) return undefined;
   if (!cause.set) return withoutActions(storm, isToBlame);
-  const layer = confLayerOf(cause);
+  const layer = fixAsConfLayer(cause);
   const isFixed = storm.keys.some((key) => JSON.stringify(key) === JSON.stringify(layer));
   return isFixed ? undefined : { ...storm, keys: [...storm.keys, layer] };
 }

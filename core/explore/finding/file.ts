@@ -4,16 +4,16 @@ import type { MapNode } from '../../plugin/source.ts';
 import { withoutControls } from '../../report/clean.ts';
 import { wrapText } from '../../report/document/terminal.ts';
 import { syntheticSpan, toSourceNode } from '../../scenario/load/plain.ts';
-import { writeItem } from '../../scenario/load/write-yaml.ts';
+import { formatListItem } from '../../scenario/load/write-yaml.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { Finding } from '../exploration.ts';
-import { scenarioOf } from '../storm/scenario.ts';
+import { stormToScenario } from '../storm/scenario.ts';
 import type { Plain } from '../storm/storm.ts';
-import type { TestSubject } from '../subject.ts';
-import { clusterOf, type Trial } from '../trial.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { buildStormCluster, type Trial } from '../trial.ts';
 
 /** Every finding's file begins with this text. Files without it are never overwritten. */
-export const FINDING_MARK = '# Found by `quorate explore`';
+export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 const WIDTH = 100;
 
 export type FindingHeader = Pick<Finding, 'title' | 'first' | 'isMinimal' | 'why' | 'cure'> & {
@@ -23,23 +23,27 @@ export type FindingHeader = Pick<Finding, 'title' | 'first' | 'isMinimal' | 'why
 
 export function formatFindingFile(
   { storm, result }: Trial,
-  subject: TestSubject,
+  subject: ScenarioUnderTest,
   header: FindingHeader,
 ) {
-  const { timeline, eventually, ...head } = scenarioOf(storm, subject);
-  const cluster = clusterOf(storm, subject, result.failure?.kind === 'kernel/too-many-events');
+  const { timeline, eventually, ...head } = stormToScenario(storm, subject);
+  const cluster = buildStormCluster(
+    storm,
+    subject,
+    result.failure?.kind === 'kernel/too-many-events',
+  );
   const comment = (text: string, indent = '') =>
     wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
   const steps = timeline.flatMap((step, at) => {
     const isFault =
       storm.actions[at]?.kind !== undefined || /^lasting(-again)*$/.test(String(step.as));
-    const own = writeItem(toSourceNode(step, syntheticSpan('')) as MapNode, WIDTH - 2);
+    const own = formatListItem(toSourceNode(step, syntheticSpan('')) as MapNode, WIDTH - 2);
     const isNeeded = isFault && header.isMinimal;
     const remark = isNeeded ? comment('The failure needs this step.', '  ') : [];
     return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];
   });
   const text = [
-    `${FINDING_MARK}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
+    `${FINDING_FILE_PREFIX}, ${header.first > 0 ? `in storm ${header.first}` : 'without a storm'}.`,
     ...(header.why ? comment(header.why) : []),
     ...(header.cure ? comment(`Fix: ${header.cure}`) : []),
     ...(header.keys ? yamlLines({ conf: header.keys }).map((line) => `#   ${line}`) : []),

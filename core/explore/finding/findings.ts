@@ -3,17 +3,17 @@
 import { join, posix } from 'node:path';
 import { toPosixPath } from '../../plugin/paths.ts';
 import { failureReasons } from '../../report/failure.ts';
-import type { KnownMode } from '../../trials/failure-modes.ts';
-import { isSameSymptom, slugOf } from '../../trials/symptom.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { isSameSymptom, slugify } from '../../trials/symptom.ts';
 import type { Finding } from '../exploration.ts';
-import { faultsOf, faultVariantOf, formatAction } from '../storm/storm.ts';
-import type { Trial, Trials } from '../trial.ts';
-import { confLayerOf, type Diagnosis, withFix } from './causes.ts';
+import { describeFaultVariant, formatAction, stormFaults } from '../storm/storm.ts';
+import type { StormRunner, Trial } from '../trial.ts';
+import { type Diagnosis, fixAsConfLayer, withFix } from './causes.ts';
 import { formatFindingFile } from './file.ts';
 import { shrink } from './shrink.ts';
 
 /** The failed storms that have the same cause. */
-export interface Group extends Diagnosis {
+export interface FindingGroup extends Diagnosis {
   finding: Finding;
 }
 
@@ -27,11 +27,11 @@ export interface FindingsListener {
 /** Further findings with the same symptom rarely have a new cause, and shrinking them is expensive. */
 const MAX_PER_SYMPTOM = 3;
 
-export class Findings {
-  private readonly groups: Group[] = [];
+export class FindingCollector {
+  private readonly groups: FindingGroup[] = [];
 
   constructor(
-    private readonly trials: Trials,
+    private readonly trials: StormRunner,
     private readonly listener: FindingsListener,
   ) {}
 
@@ -40,7 +40,7 @@ export class Findings {
   }
 
   /** Adds a failed storm to its group. Returns the group only if it is new. */
-  async add(diagnosis: Diagnosis, number: number): Promise<Group | undefined> {
+  async add(diagnosis: Diagnosis, number: number): Promise<FindingGroup | undefined> {
     const known = this.groupOf(diagnosis);
     if (known) return void countStorm(known);
     const { cause } = diagnosis;
@@ -72,17 +72,17 @@ export class Findings {
     return toPosixPath(join(this.trials.runner.folder, `${name.replaceAll('/', '-')}.yaml`));
   }
 
-  private groupOf({ trial, cause }: Diagnosis): Group | undefined {
+  private groupOf({ trial, cause }: Diagnosis): FindingGroup | undefined {
     if (cause) return this.groups.find((group) => group.cause?.id === cause.id);
     const { symptom, storm } = trial;
     const alike = this.groups.filter(
       (group) => !group.cause && isSameSymptom(symptom, group.trial.symptom!),
     );
-    const variants = faultsOf(storm).map(faultVariantOf);
+    const variants = stormFaults(storm).map(describeFaultVariant);
     const open = alike.filter(({ finding }) => finding.accepted === undefined);
-    const explains = ({ trial }: Group) =>
+    const explains = ({ trial }: FindingGroup) =>
       symptom!.isExact ||
-      faultsOf(trial.storm).every((action) => variants.includes(faultVariantOf(action)));
+      stormFaults(trial.storm).every((action) => variants.includes(describeFaultVariant(action)));
     return alike.find(explains) ?? (open.length >= MAX_PER_SYMPTOM ? open[0] : undefined);
   }
 
@@ -90,9 +90,9 @@ export class Findings {
     const { storm, result } = trial;
     const { name: symptom, title, isExact, detail } = trial.symptom!;
     const subject = this.trials.subjects[storm.subject]!;
-    const faults = faultsOf(storm);
-    const variants = [...new Set(faults.map(faultVariantOf))].sort();
-    const after = isExact || faults.length === 0 ? '' : `-after-${slugOf(variants.join(' and '))}`;
+    const faults = stormFaults(storm);
+    const variants = [...new Set(faults.map(describeFaultVariant))].sort();
+    const after = isExact || faults.length === 0 ? '' : `-after-${slugify(variants.join(' and '))}`;
     const others = this.groups.filter(
       (group) =>
         isExact && group.trial.symptom!.name === symptom && group.trial.symptom!.detail !== detail,
@@ -104,7 +104,7 @@ export class Findings {
     )?.because;
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
     const header = { title, first, isMinimal, why: cause?.why, cure };
-    const keys = cause?.set && confLayerOf(cause);
+    const keys = cause?.set && fixAsConfLayer(cause);
     return {
       cause: name,
       storms: 1,
@@ -128,7 +128,7 @@ export class Findings {
   private async withReplay(
     finding: Finding,
     { storm }: Trial,
-    cause: KnownMode | undefined,
+    cause: ResolvedFailureMode | undefined,
   ): Promise<Finding> {
     const { scenario } = finding;
     if (!scenario) return finding;
@@ -149,6 +149,6 @@ export class Findings {
   }
 }
 
-function countStorm(group: Group): void {
+function countStorm(group: FindingGroup): void {
   group.finding = { ...group.finding, storms: group.finding.storms + 1 };
 }

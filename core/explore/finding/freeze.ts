@@ -1,12 +1,12 @@
 /** Pins random selectors to the hosts they chose in a run, so that removing a step does not affect other steps. */
 
 import type { RunCoverage } from '../../scenario/run/coverage.ts';
-import type { Action, Plain, Storm } from '../storm/storm.ts';
+import type { Plain, Storm, StormAction } from '../storm/storm.ts';
 
 const RANDOM_SELECTOR = /^\s*(?:any|(?:majority|minority|\d+) of)\s+/;
 
-export function withFixedChoices(storm: Storm, { choices }: RunCoverage): Storm {
-  const actions = storm.actions.map((action, at): Action => {
+export function pinRandomSelectors(storm: Storm, { choices }: RunCoverage): Storm {
+  const actions = storm.actions.map((action, at): StormAction => {
     const own = choices.filter(
       ({ step, selector }) => step === `${at + 1}` && RANDOM_SELECTOR.test(selector),
     );

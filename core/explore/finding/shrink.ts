@@ -1,18 +1,18 @@
 /** Minimises a failed storm while it keeps failing in the same way. */
 
 import { isSameSymptom, type Symptom } from '../../trials/symptom.ts';
-import { isWithinBudget, microsOf } from '../storm/budget.ts';
+import { isWithinBudget, parseMicrosOrZero } from '../storm/budget.ts';
 import {
-  type Action,
   createWaitAction,
   IF_POSSIBLE,
   isUserAction,
   type Plain,
   type Storm,
+  type StormAction,
   withoutActions,
 } from '../storm/storm.ts';
-import type { Trial, Trials } from '../trial.ts';
-import { withFixedChoices } from './freeze.ts';
+import type { StormRunner, Trial } from '../trial.ts';
+import { pinRandomSelectors } from './freeze.ts';
 
 /** After this many runs, shrinking only removes faults. */
 const MAX_RUNS = 60;
@@ -24,7 +24,7 @@ const OPTIONAL_KEYS = ['before', 'after', 'ports', 'jitter', 'roles'];
 /** `onSmaller` is called with each smaller storm, so that an interruption loses little. */
 export async function shrink(
   failed: Trial,
-  trials: Trials,
+  trials: StormRunner,
   onSmaller: (trial: Trial) => void,
 ): Promise<{ readonly trial: Trial; readonly isMinimal: boolean }> {
   const shrinker = new Shrinker(failed, trials, onSmaller);
@@ -42,7 +42,7 @@ class Shrinker {
 
   constructor(
     public best: Trial,
-    private readonly trials: Trials,
+    private readonly trials: StormRunner,
     private readonly onSmaller: (trial: Trial) => void,
   ) {
     this.symptom = best.symptom!;
@@ -53,14 +53,14 @@ class Shrinker {
   }
 
   async run(): Promise<void> {
-    if (this.best.reach) await this.tryChange(withFixedChoices(this.storm, this.best.reach));
+    if (this.best.reach) await this.tryChange(pinRandomSelectors(this.storm, this.best.reach));
     await this.dropStepsNotRun();
     if (this.storm.lasting)
       await this.tryChange({ actions: this.storm.actions.filter(isUserAction) });
     if (this.storm.isRepeated) await this.tryChange({ isRepeated: undefined });
     if (this.storm.trigger) await this.tryChange({ trigger: undefined });
     await this.dropRanges();
-    const isFault = ({ kind }: Action) => kind !== undefined;
+    const isFault = ({ kind }: StormAction) => kind !== undefined;
     // Removing one step can make another unnecessary, so repeat until nothing changes.
     for (let before: Storm | undefined; before !== this.storm; ) {
       before = this.storm;
@@ -75,25 +75,25 @@ class Shrinker {
     }
     this.isMinimal = !this.isInterrupted;
     const { actions, lasting } = this.storm;
-    const certain = (action: Action) => withoutKey(action, IF_POSSIBLE);
+    const certain = (action: StormAction) => withoutKey(action, IF_POSSIBLE);
     await this.tryChange({ actions: actions.map(certain), lasting: lasting && certain(lasting) });
   }
 
   /** Delta debugging: removes halves, quarters and then single faults, each with the waits before it. */
   private async dropRanges(): Promise<void> {
-    const ranges: Action[][] = [[]];
+    const ranges: StormAction[][] = [[]];
     for (const action of this.storm.actions.filter((candidate) => !candidate.isOwn)) {
       ranges.at(-1)!.push(action);
       if (action.kind !== undefined) ranges.push([]);
     }
     ranges.pop();
-    const drop = async (some: readonly Action[][]): Promise<void> => {
+    const drop = async (some: readonly StormAction[][]): Promise<void> => {
       const gone = new Set(some.flat());
       const before = this.storm;
       await this.tryChange(withoutActions(before, (action) => gone.has(action)));
       if (this.storm === before) await dropHalves(some);
     };
-    const dropHalves = async (some: readonly Action[][]): Promise<void> => {
+    const dropHalves = async (some: readonly StormAction[][]): Promise<void> => {
       const half = Math.floor(some.length / 2);
       for (const part of half > 0 ? [some.slice(0, half), some.slice(half)] : []) await drop(part);
     };
@@ -108,13 +108,15 @@ class Shrinker {
       const isRunning = result.steps.some(({ path }) => path === `${at}`);
       if (!ran) return at === 0 || isRunning ? action : [];
       if (ran.skipped === undefined) return action;
-      return 'wait' in action.step ? createWaitAction(microsOf(action.step.within) / 1_000) : [];
+      return 'wait' in action.step
+        ? createWaitAction(parseMicrosOrZero(action.step.within) / 1_000)
+        : [];
     });
     await this.tryChange({ actions });
   }
 
   /** Tries to remove each candidate, last to first, since earlier steps determine the timing of later ones. */
-  private async dropEach(isCandidate: (action: Action) => boolean): Promise<void> {
+  private async dropEach(isCandidate: (action: StormAction) => boolean): Promise<void> {
     if (this.storm.lasting && isCandidate(this.storm.lasting))
       await this.tryChange({ lasting: undefined });
     for (let at = this.storm.actions.length - 1; at >= 0; at--) {
@@ -125,14 +127,14 @@ class Shrinker {
 
   private async simplify(at: number): Promise<void> {
     const current = () => this.storm.actions[at]!;
-    const replace = (action: Action) =>
+    const replace = (action: StormAction) =>
       this.tryChange({ actions: this.storm.actions.with(at, action) });
     const change = (step: Plain) => replace({ ...current(), step: { ...current().step, ...step } });
     if (current().isOwn) return;
     for (const key of ['for', 'wait']) {
       for (let before: Storm | undefined; before !== this.storm; ) {
         before = this.storm;
-        const seconds = Math.ceil(microsOf(current().step[key]) / 2e6);
+        const seconds = Math.ceil(parseMicrosOrZero(current().step[key]) / 2e6);
         if (seconds >= MIN_SECONDS) await change({ [key]: `${seconds}s` });
       }
     }
@@ -195,15 +197,17 @@ function keyOf({ actions, lasting, ...others }: Storm): string {
   return JSON.stringify([actions.map(({ step }) => step), lasting?.step, others]);
 }
 
-function withoutKey(action: Action, key: string): Action {
+function withoutKey(action: StormAction, key: string): StormAction {
   const { [key]: _, ...step } = action.step;
   return key in action.step && !action.isOwn ? { ...action, step } : action;
 }
 
-function withJoinedWaits(actions: readonly Action[]): Action[] {
-  const plainWait = (action: Action | undefined) =>
-    action && Object.keys(action.step).length === 1 ? microsOf(action.step.wait) / 1_000 : 0;
-  return actions.reduce<Action[]>((joined, action) => {
+function withJoinedWaits(actions: readonly StormAction[]): StormAction[] {
+  const plainWait = (action: StormAction | undefined) =>
+    action && Object.keys(action.step).length === 1
+      ? parseMicrosOrZero(action.step.wait) / 1_000
+      : 0;
+  return actions.reduce<StormAction[]>((joined, action) => {
     const [before, own] = [plainWait(joined.at(-1)), plainWait(action)];
     return before > 0 && own > 0
       ? joined.with(-1, createWaitAction(before + own))

@@ -19,14 +19,14 @@ import {
 import { capitalized, describeEdit } from '../../report/document/wording.ts';
 import { drawHistorySvg } from '../../report/history-svg.ts';
 import { humanDuration, pluralize } from '../../report/units.ts';
-import { userPluginsOf } from '../../report/web/own-plugins.ts';
+import { collectUserPlugins } from '../../report/web/own-plugins.ts';
 import { loadScenarios } from '../../scenario/load-scenarios.ts';
 import {
   type Counts,
   type Coverage,
+  EXPLORATION_SCHEMA,
   type Exploration,
   type Finding,
-  SCHEMA,
 } from '../exploration.ts';
 
 const MAX_RISKS = 3;
@@ -77,7 +77,7 @@ export function explorationDocument(exploration: Exploration): ReportDocument {
       ],
     },
     checks: [{ name: 'the storms are run', failure }, ...findings.map(checkOf)],
-    json: { schema: SCHEMA, data: exploration },
+    json: { schema: EXPLORATION_SCHEMA, data: exploration },
     replays: () => replaysOf(findings),
   };
 }
@@ -101,7 +101,7 @@ async function replaysOf(findings: readonly Finding[]): Promise<ReplayFiles | un
     files,
     isReduced: isChanged,
     plugins: pluginNames([...loaded.registries.values()]),
-    ownPlugins: userPluginsOf(loaded.registries.keys(), process.cwd()),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
     folder: process.cwd(),
   };
 }

@@ -3,7 +3,7 @@
 import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import { parseDuration } from '../../plugin/duration.ts';
 import type { Quantifier, Selector } from '../../plugin/selector.ts';
-import { RESTART, type Storm, type Victim } from './storm.ts';
+import { RESTART_DAEMONS_ACTION, type Storm, type Victim } from './storm.ts';
 
 /** How long a daemon takes to work again after its start command. */
 const START_MICROS = 15_000_000;
@@ -26,14 +26,14 @@ export function isWithinBudget(
   let now = 0;
   for (const action of actions) {
     const { step, victims } = action;
-    now += microsOf(step.wait);
-    if (step === RESTART.step) {
+    now += parseMicrosOrZero(step.wait);
+    if (step === RESTART_DAEMONS_ACTION.step) {
       for (const downtime of downtimes.filter(({ faultEndsAt }) => faultEndsAt < now))
         downtime.endsAt = Math.min(downtime.endsAt, now + START_MICROS);
     }
     if (!victims) continue;
     // The time of a triggered fault is not known in advance.
-    const faultEndsAt = step.before || step.after ? Infinity : now + microsOf(step.for);
+    const faultEndsAt = step.before || step.after ? Infinity : now + parseMicrosOrZero(step.for);
     downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
     if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))
       return false;
@@ -42,7 +42,7 @@ export function isWithinBudget(
 }
 
 /** Parses a duration to microseconds. Returns 0 for any other value, such as a wait for an event. */
-export function microsOf(text: unknown): number {
+export function parseMicrosOrZero(text: unknown): number {
   const parsed = typeof text === 'string' && parseDuration(text);
   return parsed && 'value' in parsed ? parsed.value : 0;
 }

@@ -7,21 +7,21 @@ import type { Registry } from '../../plugin/registry.ts';
 import { areBuiltIn, STEP_KEYS } from '../../plugin/reserved.ts';
 import type { FaultRandom, OperatorCommand } from '../../plugin/storms.ts';
 import type { Nemesis } from '../../scenario/nemesis.ts';
-import { microsOf } from './budget.ts';
+import { parseMicrosOrZero } from './budget.ts';
 import {
-  type Action,
   createWaitAction,
   formatStormDuration,
   IF_POSSIBLE,
   type Plain,
-  RESTART,
+  RESTART_DAEMONS_ACTION,
+  type StormAction,
 } from './storm.ts';
 import {
+  type FaultTargets,
   NoTargetError,
   type PreferredTarget,
   StormRandom,
   type TargetRole,
-  type Targets,
 } from './storm-random.ts';
 
 type Range = readonly [minMs: number, maxMs: number];
@@ -42,9 +42,9 @@ const MILD: readonly string[] = ['delay', 'loss', 'clock'];
 const CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
 
 interface FaultDuringCommand {
-  readonly command: Action;
+  readonly command: StormAction;
   readonly trigger: Plain;
-  readonly lasting: Action;
+  readonly lasting: StormAction;
 }
 
 export class FaultGenerator {
@@ -53,7 +53,7 @@ export class FaultGenerator {
 
   constructor(
     private readonly registry: Registry,
-    private readonly targets: Targets,
+    private readonly targets: FaultTargets,
     private readonly commands: readonly (OperatorCommand & { readonly plugin: string })[],
     { kinds, except }: Pick<Nemesis, 'kinds' | 'except'>,
   ) {
@@ -77,7 +77,11 @@ export class FaultGenerator {
   }
 
   /** Undefined if the fault has no target. */
-  fault(kind: string, random: RandomStream, preferred: PreferredTarget = {}): Action | undefined {
+  fault(
+    kind: string,
+    random: RandomStream,
+    preferred: PreferredTarget = {},
+  ): StormAction | undefined {
     const registered = this.registry.faults.get(kind);
     if (!registered) return random.pick(this.commands.filter((command) => command.kind === kind));
     const { definition, plugin } = registered;
@@ -98,13 +102,17 @@ export class FaultGenerator {
   }
 
   /** The next fault after `before`, with the waits and restarts that precede it. */
-  next(kinds: readonly string[], before: Action | undefined, random: RandomStream): Action[] {
+  next(
+    kinds: readonly string[],
+    before: StormAction | undefined,
+    random: RandomStream,
+  ): StormAction[] {
     const kind = random.pick(kinds);
     const chance = (percent: number) => random.chance(percent * 10_000);
     const last = before && chance(50) ? targetOf(before) : {};
     const again = last.host && chance(40) ? { host: last.host } : last;
     // Overlapping faults find the most bugs, so most begin before the previous one ends.
-    const lastsMs = microsOf(before?.step.for) / 1_000;
+    const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
     const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
     // Nothing can start on a host without power, so a restart waits until that fault ends.
     const isOff = before?.kind === 'power-off';
@@ -129,11 +137,11 @@ export class FaultGenerator {
   }
 
   /** Draws a restart. Half of the time some roles stay down, so that daemons start without their dependencies. */
-  restart(random: RandomStream): Action {
+  restart(random: RandomStream): StormAction {
     const all = this.targets.roles.map(({ role }) => role);
     const roles = all.filter(() => random.int(0, 1));
     const isPart = roles.length > 0 && roles.length < all.length && random.int(0, 1);
-    return isPart ? { step: { ...RESTART.step, roles } } : RESTART;
+    return isPart ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
   }
 
   /**
@@ -141,7 +149,7 @@ export class FaultGenerator {
    * command's plugin. Returns undefined if there is no such pair.
    */
   faultDuringCommand(
-    losses: readonly Action[],
+    losses: readonly StormAction[],
     random: RandomStream,
   ): FaultDuringCommand | undefined {
     const kinds = this.kinds.filter((kind) => !this.registry.faults.has(kind));
@@ -167,19 +175,19 @@ export class FaultGenerator {
     return { command, trigger: untilState({ role, state }), lasting };
   }
 
-  withNewDuration(action: Action, random: RandomStream): Action {
+  withNewDuration(action: StormAction, random: RandomStream): StormAction {
     if (action.isOwn || action.step.for === undefined) return action;
     return { ...action, step: { ...action.step, for: drawDuration(random) } };
   }
 
-  gap(random: RandomStream, isLast = false): Action {
+  gap(random: RandomStream, isLast = false): StormAction {
     return createWaitAction(drawMs(isLast ? LAST_GAPS : GAPS, random));
   }
 
   /** Returns the roles that are likely to change state after an action. Waits for other roles mostly time out. */
   private rolesAffectedBy(
-    { kind = '', victims = [] }: Action,
-    restart: Action | undefined,
+    { kind = '', victims = [] }: StormAction,
+    restart: StormAction | undefined,
   ): TargetRole[] {
     if (MILD.includes(kind)) return [];
     const started = restart?.step.roles as readonly string[] | undefined;
@@ -202,7 +210,7 @@ export class FaultGenerator {
   }
 }
 
-export function hitsLeader({ victims }: Action): boolean {
+export function hitsLeader({ victims }: StormAction): boolean {
   return victims?.[0]?.hitsOne === true;
 }
 
@@ -211,14 +219,14 @@ function untilState(preferred: PreferredTarget): Plain {
 }
 
 /** Adds a system call or event trigger to a fault. Undefined if its kind has none, or it hits several hosts. */
-export function withTrigger(fault: Action, trigger: Plain): Action | undefined {
+export function withTrigger(fault: StormAction, trigger: Plain): StormAction | undefined {
   const { [IF_POSSIBLE]: _, ...step } = fault.step;
   if (!SEVERE.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
 }
 
 /** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */
-function targetOf({ step, victims: [victim] = [] }: Action): PreferredTarget {
+function targetOf({ step, victims: [victim] = [] }: StormAction): PreferredTarget {
   if (!victim?.hitsOne) return { host: victim?.hosts[0], role: victim?.role };
   const selector = Object.values(step)
     .flat()

@@ -6,16 +6,16 @@ import {
   RECOVERY_AFTER_HEALING_STEP,
   RECOVERY_DURING_FAULT_STEP,
 } from '../../trials/facts.ts';
-import type { TestSubject } from '../subject.ts';
-import { type Action, type Plain, RESTART, type Storm } from './storm.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { type Plain, RESTART_DAEMONS_ACTION, type Storm, type StormAction } from './storm.ts';
 
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
 const UNTIL_STOPPED = { wait: '30s' };
 
 /** Returns the storm's scenario, without `cluster`. Its timeline begins with one step for each action. */
-export function scenarioOf(
+export function stormToScenario(
   storm: Storm,
-  subject: TestSubject,
+  subject: ScenarioUnderTest,
 ): Plain & { timeline: readonly Plain[] } {
   const isKept = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
   const workloads = Object.entries(subject.workloads).filter(([name]) => isKept(name));
@@ -31,7 +31,7 @@ export function scenarioOf(
   };
 }
 
-function timelineOf(storm: Storm, subject: TestSubject, clients: readonly string[]): Plain[] {
+function timelineOf(storm: Storm, subject: ScenarioUnderTest, clients: readonly string[]): Plain[] {
   const { actions, lasting, isRepeated, trigger, skipsAudits } = storm;
   const within = formatDuration(subject.nemesis.within);
   const served = (since?: string) =>
@@ -65,14 +65,14 @@ function timelineOf(storm: Storm, subject: TestSubject, clients: readonly string
     steps.push(...undone);
     heal();
   };
-  const injectLasting = ({ step }: Action) => {
+  const injectLasting = ({ step }: StormAction) => {
     const as = unused('lasting');
     steps.push({ ...step, as });
     check(RECOVERY_DURING_FAULT_STEP, 'led', served(as));
   };
 
   if (lasting && trigger) {
-    if (actions.some(({ stops }) => stops)) steps.push(UNTIL_STOPPED, RESTART.step);
+    if (actions.some(({ stops }) => stops)) steps.push(UNTIL_STOPPED, RESTART_DAEMONS_ACTION.step);
     steps.push(trigger);
     injectLasting(lasting);
     recover();

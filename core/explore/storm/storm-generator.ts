@@ -7,17 +7,17 @@ import type { RandomStream } from '../../kernel/random.ts';
 import { formatDuration } from '../../plugin/duration.ts';
 import type { EventAfterStep, RunCoverage } from '../../scenario/run/coverage.ts';
 import { RECOVERY_AFTER_HEALING_STEP } from '../../trials/facts.ts';
-import type { TestSubject } from '../subject.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
 import { isWithinBudget } from './budget.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
 import {
-  type Action,
-  faultsOf,
   formatStormDuration,
   IF_POSSIBLE,
   isUserAction,
   type Plain,
   type Storm,
+  type StormAction,
+  stormFaults,
 } from './storm.ts';
 
 /** A kind of event at which a fault can be injected, such as the change of a NameNode to `active`. */
@@ -29,7 +29,7 @@ interface InjectionPoint {
   readonly reachedBy: Map<string | undefined, { storm: Storm; moment: EventAfterStep }>;
 }
 
-const HEALING: Action = { step: { heal: 'everything' } };
+const HEALING: StormAction = { step: { heal: 'everything' } };
 const MAX_CORPUS = 500;
 const MAX_FAILURES = 2;
 /** After this many draws that exceed the budget, a storm without faults is run. */
@@ -44,9 +44,9 @@ export class StormGenerator {
   private readonly points = new Map<string, InjectionPoint>();
   private readonly fixes: Plain[] = [];
   /** A lasting fault -> how many storms in a row did not survive it. */
-  private readonly failures = new Map<Action, number>();
+  private readonly failures = new Map<StormAction, number>();
 
-  constructor(private readonly subject: TestSubject) {}
+  constructor(private readonly subject: ScenarioUnderTest) {}
 
   /** Records the coverage of a storm that passed. */
   learn(storm: Storm, { pairs, transitions, moments }: RunCoverage): void {
@@ -72,7 +72,7 @@ export class StormGenerator {
   }
 
   /** Records that the cluster did not survive this fault. Such runs are slow, so it is retried only once. */
-  avoid(lasting: Action): void {
+  avoid(lasting: StormAction): void {
     this.failures.set(lasting, (this.failures.get(lasting) ?? 0) + 1);
   }
 
@@ -88,7 +88,7 @@ export class StormGenerator {
       const storm =
         (random.int(0, 7) === 0 && this.duringCommand(random)) ||
         [this.fresh, this.targeted, this.mutated][choice]!.call(this, random);
-      const drawn = faultsOf(storm).filter(({ isOwn }) => !isOwn).length;
+      const drawn = stormFaults(storm).filter(({ isOwn }) => !isOwn).length;
       const fits = drawn > 0 && drawn <= nemesis.faults;
       if (fits && isWithinBudget(storm, nemesis.spare ?? [], cluster)) return storm;
     }
@@ -99,7 +99,7 @@ export class StormGenerator {
     const { generator, nemesis } = this.subject;
     const baseStorm = this.baseStorm(random);
     const kinds = generator.pickKinds(random);
-    const actions: Action[] = [];
+    const actions: StormAction[] = [];
     // Most storms are short, since a later restart wipes out what an earlier fault has left in memory.
     const draw = () => random.int(Math.min(2, nemesis.faults), nemesis.faults);
     const count = Math.min(draw(), draw());
@@ -114,7 +114,7 @@ export class StormGenerator {
     const baseStorm = this.baseStorm(random);
     const { generator, isWhole, nemesis } = this.subject;
     const drawn = generator.faultDuringCommand(this.losses, random);
-    const hasFaults = faultsOf(baseStorm).length > 0;
+    const hasFaults = stormFaults(baseStorm).length > 0;
     if (!drawn || (hasFaults && !isWhole)) return undefined;
     // The faults of the user's timeline must be over, or the loss would not be the only one.
     const within = formatDuration(nemesis.within);
@@ -191,7 +191,7 @@ export class StormGenerator {
   private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
     const choice = random.int(0, 3);
     const isRepeated = choice > 1;
-    const isFailover = (action: Action) => action.kind === 'kill' && hitsLeader(action);
+    const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
     const losses =
       choice === 0 ? [] : this.losses.filter((loss) => !isRepeated || isFailover(loss));
     return losses.length > 0
@@ -199,7 +199,7 @@ export class StormGenerator {
       : { lasting: undefined, isRepeated: false };
   }
 
-  private get losses(): Action[] {
+  private get losses(): StormAction[] {
     return this.subject.lasting.filter((action) => (this.failures.get(action) ?? 0) < MAX_FAILURES);
   }
 }

@@ -5,7 +5,7 @@ import type { FaultRandom } from '../../plugin/storms.ts';
 import type { Victim } from './storm.ts';
 
 /** The possible targets of faults in a cluster. */
-export interface Targets {
+export interface FaultTargets {
   readonly everyHost: readonly string[];
   readonly ports: readonly number[];
   /** The hosts that may fail as a whole. */
@@ -41,7 +41,7 @@ export class StormRandom implements FaultRandom {
 
   constructor(
     private readonly random: RandomStream,
-    private readonly targets: Targets,
+    private readonly targets: FaultTargets,
     private readonly preferred: PreferredTarget,
   ) {
     this.hosts = targets.everyHost;

@@ -12,9 +12,9 @@ export interface Storm {
   readonly seed: number;
   /** Layers of `conf:` that override the cluster's configuration. */
   readonly keys: readonly Plain[];
-  readonly actions: readonly Action[];
+  readonly actions: readonly StormAction[];
   /** A final fault on the healed cluster. It lasts until the clients are served again. */
-  readonly lasting?: Action | undefined;
+  readonly lasting?: StormAction | undefined;
   /** `lasting` is injected a second time after healing, so that leadership moves away and back. */
   readonly isRepeated?: boolean | undefined;
   /** A `wait` step after which `lasting` is injected, while a command is in progress. The storm then has no other fault. */
@@ -25,7 +25,7 @@ export interface Storm {
 }
 
 /** One step of the timeline. */
-export interface Action {
+export interface StormAction {
   readonly step: Plain;
   /** Set for a fault or an operator's command. Other actions wait, restart daemons, or check. */
   readonly kind?: string | undefined;
@@ -48,9 +48,9 @@ export interface Victim {
 }
 
 export const IF_POSSIBLE = 'if possible';
-export const RESTART: Action = { step: { heal: 'daemons' } };
+export const RESTART_DAEMONS_ACTION: StormAction = { step: { heal: 'daemons' } };
 
-export function createWaitAction(ms: number): Action {
+export function createWaitAction(ms: number): StormAction {
   return { step: { wait: formatStormDuration(ms) } };
 }
 
@@ -59,16 +59,16 @@ export function formatStormDuration(ms: number): string {
   return ms < 1_000 ? `${ms}ms` : `${ms / 1_000}s`;
 }
 
-export function isUserAction(action: Action): boolean {
+export function isUserAction(action: StormAction): boolean {
   return action.isOwn === true;
 }
 
 /** The faults and commands, ending with the lasting fault. */
-export function faultsOf({ actions, lasting }: Storm): Action[] {
+export function stormFaults({ actions, lasting }: Storm): StormAction[] {
   return [...actions, ...(lasting ? [lasting] : [])].filter(({ kind }) => kind !== undefined);
 }
 
-export function withoutActions(storm: Storm, isGone: (action: Action) => boolean): Storm {
+export function withoutActions(storm: Storm, isGone: (action: StormAction) => boolean): Storm {
   const { actions, lasting } = storm;
   return {
     ...storm,
@@ -78,10 +78,10 @@ export function withoutActions(storm: Storm, isGone: (action: Action) => boolean
 }
 
 /** The kind of a fault with its variant: `disk full`, `clock behind`. */
-export function faultVariantOf({ kind, step }: Action): string {
+export function describeFaultVariant({ kind, step }: StormAction): string {
   return [kind, step.is, step.behind && 'behind'].filter(Boolean).join(' ');
 }
 
-export function formatAction({ step: { [IF_POSSIBLE]: _, ...step } }: Action): string {
+export function formatAction({ step: { [IF_POSSIBLE]: _, ...step } }: StormAction): string {
   return formatFlow(toSourceNode(step, syntheticSpan(''))) ?? JSON.stringify(step);
 }

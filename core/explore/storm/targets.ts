@@ -6,20 +6,20 @@ import { leadingStates } from '../../plugin/service.ts';
 import type { Nemesis } from '../../scenario/nemesis.ts';
 import { ENDED_STATE, type RunCoverage } from '../../scenario/run/coverage.ts';
 import { findSinglePoints } from '../../scenario/single-points.ts';
-import { type Action, IF_POSSIBLE, type Victim } from './storm.ts';
-import type { Targets } from './storm-random.ts';
+import { IF_POSSIBLE, type StormAction, type Victim } from './storm.ts';
+import type { FaultTargets } from './storm-random.ts';
 
 /**
  * `clients`: the hosts of the workloads, which must stay up to report their results. `reach`: the
  * coverage of the run without a fault.
  */
-export function targetsOf(
+export function findFaultTargets(
   { hosts }: ClusterPlan,
   registry: Registry,
   { targets }: Nemesis,
   clients: readonly string[],
   reach: RunCoverage | undefined,
-): Targets {
+): FaultTargets {
   const { states: reached = [], sharedRoles = [] } = reach ?? {};
   const isTarget = (host: string, role: string) =>
     targets?.some(
@@ -58,8 +58,8 @@ export function targetsOf(
 export function survivableFaults(
   cluster: ClusterPlan,
   registry: Registry,
-  targets: Targets,
-): Action[] {
+  targets: FaultTargets,
+): StormAction[] {
   const rolesOn = (host: string) => cluster.hosts.find(({ name }) => name === host)!.roles;
   const isSurvivable = (host: string, role: string | undefined) => {
     const lost = rolesOn(host).filter((candidate) => (role ?? candidate) === candidate);
@@ -70,7 +70,7 @@ export function survivableFaults(
   };
   const isRepeated = (host: string, role: string) =>
     rolesOn(host).filter((candidate) => candidate === role).length > 1;
-  const actionOf = (fault: string, options: object, victim: Victim): Action => ({
+  const actionOf = (fault: string, options: object, victim: Victim): StormAction => ({
     kind: fault,
     step: { fault, ...options, [IF_POSSIBLE]: true },
     victims: [victim],

@@ -4,7 +4,7 @@ import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import {
   type ConfFile,
   confFileFromKeys,
@@ -86,7 +86,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
 };
 
 /** Refuses `ALWAYS_APPLY`, with which Ambari replaces the values of the blueprint. */
-function checkFields(input: Input, documents: readonly DocumentNode[]): void {
+function checkFields(input: ImportInput, documents: readonly DocumentNode[]): void {
   for (const strategy of documents.map((root) => root.get('config_recommendation_strategy'))) {
     if (strategy.text !== 'ALWAYS_APPLY') continue;
     input.reportUnsupported(
@@ -154,7 +154,7 @@ function machinesOf(
 }
 
 function filesOf(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   owners: readonly DocumentNode[],
   hostsOf: (group: string) => readonly string[] | undefined,

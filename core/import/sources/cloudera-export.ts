@@ -1,7 +1,6 @@
 /** Reads the JSON of Cloudera Manager's API: a deployment or a cluster template. */
 
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact, uniqueBy } from '../../plugin/lists.ts';
+import { compact, groupBy, uniqueBy } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
@@ -14,7 +13,7 @@ import {
   withoutShared,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
-import { CANNOT_PATCH } from './cloudera.ts';
+import { CANNOT_PATCH_CLOUDERA } from './cloudera.ts';
 
 /** The settings that roles of one type share. */
 interface Group {
@@ -67,7 +66,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
   const emptyFiles = (all: readonly ConfFile[], some: readonly ConfFile[]) =>
     [...new Set(all.map(({ name }) => name))]
       .filter((name) => !some.some((copy) => copy.name === name))
-      .map((name) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH));
+      .map((name) => confFileFromKeys(systems, name, new Map(), () => CANNOT_PATCH_CLOUDERA));
   const own = placed.flatMap(({ machines, groups, overrides }) => {
     const files = filesOf(groups, overrides);
     const hosts = machines.map(({ name }) => name);
@@ -98,7 +97,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
         `These settings of Cloudera Manager are no keys or have no value, and are not read: ${formatList([...settings.unread])}.`,
       "An export has only what was changed. Other keys have Apache's defaults, not Cloudera's; the folders of the processes have all.",
     ]),
-    editNew: () => () => CANNOT_PATCH,
+    editNew: () => () => CANNOT_PATCH_CLOUDERA,
   };
 };
 
@@ -234,7 +233,7 @@ class Settings {
     return groupBy(keys, ({ file }) => file).map((ofFile) => {
       const values = new Map(ofFile.map((entry) => [entry.key, entry]));
       const sorted = new Map([...values].sort(([a], [b]) => (a < b ? -1 : 1)));
-      return confFileFromKeys(this.systems, ofFile[0]!.file, sorted, () => CANNOT_PATCH);
+      return confFileFromKeys(this.systems, ofFile[0]!.file, sorted, () => CANNOT_PATCH_CLOUDERA);
     });
   }
 

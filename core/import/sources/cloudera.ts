@@ -1,13 +1,13 @@
 /** Reads the folders that Cloudera Manager writes for each process. Its client files are read as a plain folder. */
 
 import { basename, dirname } from 'node:path';
-import { groupBy } from '../../plugin/group-by.ts';
+import { groupBy } from '../../plugin/lists.ts';
 import { type ConfFile, confFileFromKeys, readConfFile, type SourceReader } from '../reading.ts';
 import { readFolder } from './folder.ts';
 
 /** `1546-hdfs-NAMENODE`. The number grows with each start. */
 const PROCESS = /^(\d+)-([\w-]+?-[A-Z][A-Za-z_]+)$/;
-export const CANNOT_PATCH =
+export const CANNOT_PATCH_CLOUDERA =
   'Cloudera Manager writes these files. Change the key there, if need be in a safety valve.';
 
 /** Each process folder has only the keys that its daemon needs, so the files of all are merged. */
@@ -32,9 +32,9 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
       .toReversed()
       .flatMap(({ text }) => systems.keysIn(name, text))
       .filter(({ key }) => !own.has(key));
-    if (more.length === 0) return { ...first, edit: () => CANNOT_PATCH };
+    if (more.length === 0) return { ...first, edit: () => CANNOT_PATCH_CLOUDERA };
     const keys = new Map(more.map((entry) => [entry.key, entry]));
-    const copy = confFileFromKeys(systems, name, keys, () => CANNOT_PATCH, first.text);
+    const copy = confFileFromKeys(systems, name, keys, () => CANNOT_PATCH_CLOUDERA, first.text);
     const lines = first.text.trimEnd().split('\n').length;
     return {
       ...copy,
@@ -51,6 +51,6 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
     copies: [...joined, ...beside.copies],
     software: ['Cloudera Manager'],
     assumptions: ['All hosts have the keys of all daemons, each from its latest start.'],
-    editNew: () => () => CANNOT_PATCH,
+    editNew: () => () => CANNOT_PATCH_CLOUDERA,
   };
 };

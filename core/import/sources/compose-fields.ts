@@ -1,7 +1,7 @@
 /** Classifies every field of a Compose service, so that none that affects a daemon is ignored. */
 
 import { didYouMean } from '../../plugin/names.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import type { ComposeField } from './compose-model.ts';
 
 const FOLLOWED = `build command configs container_name deploy domainname entrypoint env_file environment
@@ -28,7 +28,7 @@ const REFUSED: Readonly<Record<string, string>> = {
 const KNOWN = new Set(`${FOLLOWED} ${WITHOUT_EFFECT}`.split(/\s+/));
 
 /** Reports unknown and unsupported fields of a service that runs a daemon. */
-export function checkFields(input: Input, service: ComposeField): void {
+export function checkFields(input: ImportInput, service: ComposeField): void {
   for (const [field, value] of service.entries) {
     if (KNOWN.has(field) || field.startsWith('x-')) continue;
     if (Object.hasOwn(REFUSED, field)) input.reportUnsupported(field, REFUSED[field]!, value.at());

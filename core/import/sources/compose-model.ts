@@ -4,7 +4,7 @@ import { basename, dirname, resolve } from 'node:path';
 import type { Span } from '../../plugin/source.ts';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { DocumentNode } from '../document.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import { interpolate, readEnvFile, type VariableLookup } from './env-file.ts';
 
 const INVALID_VARIABLE = /\$\{(?![A-Za-z_]\w*(:?[-?+].*)?\}).*/s;
@@ -117,7 +117,7 @@ export class ComposeModel {
 
   /** @param workingFolder the working directory of `docker compose` */
   constructor(
-    readonly input: Input,
+    readonly input: ImportInput,
     files: readonly string[],
     workingFolder: string,
   ) {

@@ -9,13 +9,13 @@ import type { PluginCatalog } from '../systems.ts';
 import { ComposeContainer, serviceNamed } from './compose-container.ts';
 import { checkFields } from './compose-fields.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
-import { containerOf } from './compose-restart.ts';
+import { containerRestartBehaviour } from './compose-restart.ts';
 import {
   containerFiles,
-  daemonsOf,
-  editByVariable,
+  containerStartContext,
+  createEnvironmentKeySetter,
+  detectContainerDaemons,
   NO_RESTARTS_NOTE,
-  startContextOf,
   unreadFileNote,
 } from './container.ts';
 import { readFolder } from './folder.ts';
@@ -24,10 +24,10 @@ interface Service {
   readonly name: string;
   readonly field: ComposeField;
   readonly container: ComposeContainer;
-  readonly daemons: ReturnType<typeof daemonsOf>;
+  readonly daemons: ReturnType<typeof detectContainerDaemons>;
 }
 
-export function readProject(model: ComposeModel, systems: PluginCatalog): SourceContents {
+export function readComposeProject(model: ComposeModel, systems: PluginCatalog): SourceContents {
   const { started, remarks } = startedServices(model, systems);
   const specs = started.map(({ container }) => container.spec);
   const baked = bakedFiles(model, systems, started);
@@ -89,7 +89,7 @@ export function readProject(model: ComposeModel, systems: PluginCatalog): Source
         `In a swarm, each node runs ${listed(global.map(({ name }) => name))}. There is one here, as with Compose.`,
       ours.some(restarts) && NO_RESTARTS_NOTE,
     ]),
-    editNew: (file) => editByVariable(specs, systems, file),
+    editNew: (file) => createEnvironmentKeySetter(specs, systems, file),
   };
 }
 
@@ -108,7 +108,7 @@ function restarts({ field }: Service): boolean {
 function startedServices(model: ComposeModel, systems: PluginCatalog) {
   const read = ([name, field]: [string, ComposeField]): Service => {
     const container = new ComposeContainer(model, systems, field, namesOf(model, name));
-    return { name, field, container, daemons: daemonsOf(container.spec, systems) };
+    return { name, field, container, daemons: detectContainerDaemons(container.spec, systems) };
   };
   const isActive = ([, field]: [string, ComposeField]) => {
     const { texts } = field.get('profiles');
@@ -176,8 +176,13 @@ function machinesOf(
     ...daemons,
     kind: container.spec.image,
     hasNodeName,
-    pod: containerOf(field, container.spec, hasNodeName || address !== undefined, systems),
-    start: startContextOf([container.spec]),
+    pod: containerRestartBehaviour(
+      field,
+      container.spec,
+      hasNodeName || address !== undefined,
+      systems,
+    ),
+    start: containerStartContext([container.spec]),
   };
   // Docker's own name for a container; the first versions of Compose wrote it with `_`.
   const generated = (number: number) =>

@@ -5,11 +5,11 @@ import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { DocumentNode } from '../document.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import type { SourceContents, SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { ComposeModel } from './compose-model.ts';
-import { readProject } from './compose-project.ts';
+import { readComposeProject } from './compose-project.ts';
 import { readEnvFile } from './env-file.ts';
 
 /** In the order in which Compose looks for them. */
@@ -35,7 +35,7 @@ export const readCompose: SourceReader = (input, systems) => {
   const all = projectsOf(input, paths).map((project) => {
     const before = input.problems.length;
     const model = new ComposeModel(input, project.files, project.folder);
-    const reading = readProject(model, systems);
+    const reading = readComposeProject(model, systems);
     return { ...project, model, reading, problems: input.problems.splice(before) };
   });
   // A file that another one includes or extends is not a separate project.
@@ -124,7 +124,7 @@ function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginC
  * Groups Compose files into projects: in each folder, the files that `docker compose` uses by default.
  * Files with other names form one project if they define different services.
  */
-function projectsOf(input: Input, paths: readonly string[]): Project[] {
+function projectsOf(input: ImportInput, paths: readonly string[]): Project[] {
   if (input.file)
     return paths.map((path) => ({ files: [path], folder: input.folder, isDefault: false }));
   const folders = new Set(
@@ -158,7 +158,7 @@ function projectsOf(input: Input, paths: readonly string[]): Project[] {
   ];
 }
 
-function defaultFiles(input: Input, folder: string, paths: readonly string[]): string[] {
+function defaultFiles(input: ImportInput, folder: string, paths: readonly string[]): string[] {
   const dotEnv = readEnvFile(input, join(folder, '.env'), () => undefined);
   const listed = dotEnv.get('COMPOSE_FILE');
   if (listed?.value) {

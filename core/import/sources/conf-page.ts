@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import { confFileFromKeys, type LocatedValue, type SourceReader } from '../reading.ts';
 import { readFolder } from './folder.ts';
 
@@ -58,7 +58,7 @@ export const readConfPage: SourceReader = (input, systems) => {
   };
 };
 
-function keysOf(input: Input, path: string): PageKey[] {
+function keysOf(input: ImportInput, path: string): PageKey[] {
   const text = input.text(path) ?? '';
   if (/^\s*\{\s*"properties"\s*:\s*\[/.test(text)) {
     const items = DocumentNode.allIn(input, path, true).flatMap(

@@ -52,7 +52,7 @@ const STARTS_NO_DAEMON =
 /** Variables with which users tell their own start scripts which daemon to run. */
 const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
 
-export function daemonsOf(
+export function detectContainerDaemons(
   { names, image, command, after = [], variables }: ContainerSpec,
   systems: PluginCatalog,
 ): Pick<SourceHost, 'roles' | 'likely' | 'isExact'> {
@@ -104,7 +104,7 @@ function startedBy(command: string, systems: PluginCatalog): string[] {
 }
 
 /** The variables and commands that the start scripts of these containers get. */
-export function startContextOf(specs: readonly ContainerSpec[]): StartContext {
+export function containerStartContext(specs: readonly ContainerSpec[]): StartContext {
   return {
     variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
     commands: specs.flatMap(({ before = [], command }) => [...before, command.join(' ')]),
@@ -175,7 +175,7 @@ function editInList(
 }
 
 /** Returns a setter that adds keys as environment variables, for a file that no container has yet. */
-export function editByVariable(
+export function createEnvironmentKeySetter(
   specs: readonly ContainerSpec[],
   systems: PluginCatalog,
   file: string,

@@ -1,9 +1,9 @@
 /** Variables as Docker Compose reads them: environment files, and `${…}` in texts. */
 
-import { lineEndOf, replaceRange } from '../../formats/edit-keys.ts';
-import type { Input } from '../input.ts';
+import { detectLineEnding, replaceRange } from '../../formats/edit-keys.ts';
+import type { ImportInput } from '../input.ts';
 import type { SourceReader } from '../reading.ts';
-import { containerFiles, editByVariable, type Variable } from './container.ts';
+import { containerFiles, createEnvironmentKeySetter, type Variable } from './container.ts';
 import { readFolder } from './folder.ts';
 
 export type VariableLookup = (name: string) => string | undefined;
@@ -58,7 +58,7 @@ export interface EnvFileOptions {
  * from earlier definitions. A name without a value takes its value from `outer`.
  */
 export function readEnvFile(
-  input: Input,
+  input: ImportInput,
   path: string,
   outer: VariableLookup,
   { earlier, isRaw, unset }: EnvFileOptions = {},
@@ -98,7 +98,7 @@ function withVariable(text: string, name: string, value: string, isRaw = false):
   );
   const end = line ? line.index + line[0].length : 0;
   if (line) return replaceRange(text, end - line[2]!.length, end, written);
-  return `${text}${text === '' || text.endsWith('\n') ? '' : lineEndOf(text)}${name}=${written}${lineEndOf(text)}`;
+  return `${text}${text === '' || text.endsWith('\n') ? '' : detectLineEnding(text)}${name}=${written}${detectLineEnding(text)}`;
 }
 
 /** Environment files without a Compose file, as for `docker run --env-file`. */
@@ -116,6 +116,6 @@ export const readEnvFiles: SourceReader = (input, systems) => {
     ...beside,
     source: 'the variables of containers',
     copies: [...copies, ...beside.copies.filter(({ hosts }) => hosts)],
-    editNew: (file) => editByVariable([spec], systems, file),
+    editNew: (file) => createEnvironmentKeySetter([spec], systems, file),
   };
 };

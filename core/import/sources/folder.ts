@@ -1,11 +1,10 @@
 /** Reads folders of configuration files that were copied from the hosts. A folder can belong to one host. */
 
 import { dirname, join, sep } from 'node:path';
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact } from '../../plugin/lists.ts';
+import { compact, groupBy } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { shortName } from '../hosts.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import {
   type ConfFile,
   keySetterFor,
@@ -22,7 +21,7 @@ export const readPlainFolder: SourceReader = (input, systems) => {
 
 /** @param hosts host names that another source has found */
 export function readFolder(
-  input: Input,
+  input: ImportInput,
   systems: PluginCatalog,
   paths: readonly string[],
   hosts: readonly string[] = [],
@@ -61,7 +60,7 @@ function namedIn(copies: readonly ConfFile[], systems: PluginCatalog): string[] 
 
 /** Assigns files to hosts by folder name: `m1/` to `m1`, and `worker/` to `worker1`, `worker2` and so on. */
 function ownersOf(
-  input: Input,
+  input: ImportInput,
   copies: readonly ConfFile[],
   hosts: readonly string[],
 ): Map<ConfFile, readonly string[]> {
@@ -95,7 +94,7 @@ function ownersOf(
 }
 
 /** Chooses among different files with the same name: the one nearest to the folder with the most keys. */
-function chooseVersions(input: Input, systems: PluginCatalog, found: readonly ConfFile[]) {
+function chooseVersions(input: ImportInput, systems: PluginCatalog, found: readonly ConfFile[]) {
   const weights = new Map<string, number>();
   const keyCounts = new Map(
     found.map((copy) => [copy, systems.keysIn(copy.name, copy.text).length]),

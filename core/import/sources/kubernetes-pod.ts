@@ -10,7 +10,7 @@ import { type Mount, visibleFiles } from './mounts.ts';
 type Store = 'ConfigMap' | 'Secret';
 
 /** A key of a ConfigMap or a Secret. */
-export interface StoreEntry {
+export interface ConfigMapEntry {
   readonly key: string;
   readonly text: string;
   readonly value: DocumentNode;
@@ -19,7 +19,7 @@ export interface StoreEntry {
 }
 
 /** A ConfigMap or a Secret that a pod needs, and that the manifests lack. */
-export interface MissingStore {
+export interface MissingConfigMapOrSecret {
   readonly kind: Store;
   readonly name: DocumentNode;
   /** It provides variables, or is mounted at a configuration folder. */
@@ -42,7 +42,7 @@ export function shareNamespace(a: DocumentNode, b: DocumentNode): boolean {
   return (namespaceOf(a) ?? namespaceOf(b)) === (namespaceOf(b) ?? namespaceOf(a));
 }
 
-export function entriesOf(store: DocumentNode): StoreEntry[] {
+export function readStoreEntries(store: DocumentNode): ConfigMapEntry[] {
   const isSecret = store.get('kind').text === 'Secret';
   const data = store.get(isSecret ? 'stringData' : 'data');
   const decoded = store.get(isSecret ? 'data' : 'binaryData').entries.map(([key, value]) => {
@@ -56,7 +56,7 @@ export function entriesOf(store: DocumentNode): StoreEntry[] {
 export function confFileOfEntry(
   systems: PluginCatalog,
   name: string,
-  { text, value, data }: StoreEntry,
+  { text, value, data }: ConfigMapEntry,
 ): ConfFile[] {
   if (!systems.files.has(name)) return [];
   const edit: ConfFile['edit'] = (files, key, changed) => {
@@ -71,7 +71,7 @@ export function confFileOfEntry(
 
 export class PodReader {
   readonly specs: readonly ContainerSpec[];
-  readonly missing: MissingStore[] = [];
+  readonly missing: MissingConfigMapOrSecret[] = [];
   /** True if the spec refers to the pod's name, so that each replica must be read separately. */
   usesOwnName = false;
   readonly #spec: DocumentNode;
@@ -119,7 +119,7 @@ export class PodReader {
     };
   }
 
-  #entries(kind: Store, reference: DocumentNode, isConfiguration: boolean): StoreEntry[] {
+  #entries(kind: Store, reference: DocumentNode, isConfiguration: boolean): ConfigMapEntry[] {
     const name = reference.get(reference.has('secretName') ? 'secretName' : 'name');
     if (!name.exists) return [];
     const fitting = this.stores.filter(
@@ -132,7 +132,7 @@ export class PodReader {
     const store = own ?? fitting[0];
     if (!store && reference.get('optional').text !== 'true')
       this.missing.push({ kind, name, isConfiguration });
-    return store ? entriesOf(store) : [];
+    return store ? readStoreEntries(store) : [];
   }
 
   /** A file is named by its key, by the `path` of its item, or with `subPath` by the mount. */
@@ -170,7 +170,7 @@ export class PodReader {
         const entries = source.has('secretRef')
           ? this.#entries('Secret', source.get('secretRef'), true)
           : this.#entries('ConfigMap', source.get('configMapRef'), true);
-        return variablesIn(entries, source.get('prefix').text, set);
+        return storeEntriesToVariables(entries, source.get('prefix').text, set);
       }),
     );
     for (const item of container.get('env').items) {
@@ -185,7 +185,7 @@ export class PodReader {
   }
 
   /** Resolves a `valueFrom`. Undefined for values that only a running pod knows, such as its resources. */
-  #valueFrom(from: DocumentNode): Pick<StoreEntry, 'text' | 'value'> | undefined {
+  #valueFrom(from: DocumentNode): Pick<ConfigMapEntry, 'text' | 'value'> | undefined {
     const value = from.get('fieldRef', 'fieldPath');
     if (value.text !== undefined) {
       const text = this.#field(value.text);
@@ -214,8 +214,8 @@ function expanded(text: string, variables: ReadonlyMap<string, Variable>): strin
 }
 
 /** @param setOwn sets a variable of the container, if the ConfigMap or Secret cannot hold it */
-export function variablesIn(
-  entries: readonly StoreEntry[],
+export function storeEntriesToVariables(
+  entries: readonly ConfigMapEntry[],
   prefix = '',
   setOwn: Variable['set'] = () => {},
 ): [string, Variable][] {

@@ -5,7 +5,7 @@ import type { Pod, Readiness } from '../pods.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec } from './container.ts';
 import { nameOf } from './kubernetes-pod.ts';
-import { runnableCommand, shellText } from './probe-command.ts';
+import { argvToShellLine, runnableCommand } from './probe-command.ts';
 
 const DEFAULT_PERIOD_SECONDS = 10;
 /** Volume types that are deleted with their pod. */
@@ -77,7 +77,7 @@ function readinessOf(
     if (!probe.exists) return [];
     const argv = probe.get('exec', 'command').texts;
     const request = argv.length > 0 ? undefined : requestOf(host, probe, container);
-    const written = request ?? (argv.length > 0 ? shellText(argv) : 'readinessProbe');
+    const written = request ?? (argv.length > 0 ? argvToShellLine(argv) : 'readinessProbe');
     return { probe, written, command: request ?? runnableCommand(written, specs[at]!, systems) };
   });
   if (probes.length === 0) return undefined;
@@ -103,7 +103,7 @@ function requestOf(host: string, probe: DocumentNode, container: DocumentNode): 
   if (!port || http.get('scheme').text === 'HTTPS') return undefined;
   if (!http.exists) return `nc -z ${host} ${port}`;
   const path = (http.get('path').text ?? '').replace(/^\/?/, '/');
-  return shellText(['curl', '-fs', `http://${host}:${port}${path}`]);
+  return argvToShellLine(['curl', '-fs', `http://${host}:${port}${path}`]);
 }
 
 function millisOf(seconds: DocumentNode, defaultSeconds: number): number {

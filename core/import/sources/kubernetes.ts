@@ -5,29 +5,29 @@ import { compact } from '../../plugin/lists.ts';
 import { formatList } from '../../plugin/problem.ts';
 import { DocumentNode } from '../document.ts';
 import { DEFAULT_GROUP_SIZE, replicaNames } from '../hosts.ts';
-import type { Input } from '../input.ts';
+import type { ImportInput } from '../input.ts';
 import type { ConfFile, SourceHost, SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import {
   type ContainerSpec,
   containerFiles,
-  daemonsOf,
-  editByVariable,
+  containerStartContext,
+  createEnvironmentKeySetter,
+  detectContainerDaemons,
   hasExplicitCommand,
   NO_RESTARTS_NOTE,
-  startContextOf,
   unreadFileNote,
 } from './container.ts';
 import { readFolder } from './folder.ts';
 import {
   confFileOfEntry,
-  entriesOf,
-  type MissingStore,
+  type MissingConfigMapOrSecret,
   nameOf,
   namespaceOf,
   PodReader,
+  readStoreEntries,
   shareNamespace,
-  variablesIn,
+  storeEntriesToVariables,
 } from './kubernetes-pod.ts';
 import { readPod } from './kubernetes-restart.ts';
 
@@ -46,7 +46,7 @@ const PLAIN_KUSTOMIZATION =
   /^(apiVersion|kind|metadata|resources|bases|namespace|labels|common\w+)$/;
 
 /** The folders of Helm charts. Their files are templates. */
-export function chartsOf(input: Input): string[] {
+export function findHelmCharts(input: ImportInput): string[] {
   return input.paths.filter((path) => basename(path) === 'Chart.yaml').map((path) => dirname(path));
 }
 
@@ -66,12 +66,12 @@ interface Workload {
   readonly specs: readonly ContainerSpec[];
   readonly machines: readonly SourceHost[];
   readonly copies: readonly ConfFile[];
-  readonly missing: readonly MissingStore[];
+  readonly missing: readonly MissingConfigMapOrSecret[];
   readonly addresses: readonly { name: string; address: string }[];
 }
 
 export const readKubernetes: SourceReader = (input, systems) => {
-  const charts = chartsOf(input);
+  const charts = findHelmCharts(input);
   const paths = input.candidates(/\.(ya?ml|json)$/).filter((path) => {
     const text = input.text(path) ?? '';
     const isInChart = charts.some((chart) => path.startsWith(`${chart}${sep}templates${sep}`));
@@ -92,14 +92,18 @@ export const readKubernetes: SourceReader = (input, systems) => {
   );
   const stores = ofKind('ConfigMap')
     .filter((store) => owners.length === 0 || owners.some((owner) => shareNamespace(owner, store)))
-    .map(entriesOf);
+    .map(readStoreEntries);
   const mounted = workloads.flatMap(({ copies }) => copies);
   const specs = workloads.flatMap((workload) => workload.specs);
   const used = [...mounted, ...specs.flatMap(({ unread = [] }) => unread)];
   const loose = stores
     .flatMap((entries) => [
       ...entries.flatMap((entry) => confFileOfEntry(systems, entry.key, entry)),
-      ...containerFiles({ ...NO_CONTAINER, variables: new Map(variablesIn(entries)) }, [], systems),
+      ...containerFiles(
+        { ...NO_CONTAINER, variables: new Map(storeEntriesToVariables(entries)) },
+        [],
+        systems,
+      ),
     ])
     .filter(({ name }) => !used.some((file) => file.name === name));
   const copies = [...loose, ...mounted];
@@ -161,7 +165,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
       absent.length > 0 &&
         `The manifests lack these ConfigMaps or Secrets: ${formatList(absent)}. Configuration files beside them are read instead.`,
     ]),
-    editNew: (file) => editByVariable(specs, systems, file),
+    editNew: (file) => createEnvironmentKeySetter(specs, systems, file),
   };
 };
 
@@ -215,7 +219,7 @@ function workloadOf(owner: DocumentNode, ofKind: OfKind, systems: PluginCatalog)
   const pods = first.usesOwnName
     ? names.map((name) => ({ hosts: [name], pod: podOf(name) }))
     : [{ hosts: names, pod: first }];
-  const daemons = first.specs.map((container) => daemonsOf(container, systems));
+  const daemons = first.specs.map((container) => detectContainerDaemons(container, systems));
   const common = {
     roles: daemons.flatMap(({ roles }) => roles),
     likely: daemons.flatMap(({ likely = [] }) => likely),
@@ -234,7 +238,7 @@ function workloadOf(owner: DocumentNode, ofKind: OfKind, systems: PluginCatalog)
     specs: first.specs,
     missing: first.missing,
     machines: pods.flatMap(({ hosts, pod }) => {
-      const start = startContextOf(pod.specs);
+      const start = containerStartContext(pod.specs);
       return hosts.map((name) => ({ ...common, name, aliases, start }));
     }),
     copies: pods.flatMap(({ hosts, pod }) => {
@@ -270,7 +274,7 @@ function hostsBehind(service: DocumentNode, workloads: readonly Workload[]): str
 }
 
 /** Refuses a Service that maps a used port to another, since a simulated Service is only a name of its pods. */
-function checkPorts(input: Input, service: DocumentNode, copies: readonly ConfFile[]): void {
+function checkPorts(input: ImportInput, service: DocumentNode, copies: readonly ConfFile[]): void {
   if (service.get('spec', 'clusterIP').text === 'None') return;
   const name = nameOf(service).replace(/[^\w-]/g, '');
   for (const item of service.get('spec', 'ports').items) {
@@ -283,7 +287,7 @@ function checkPorts(input: Input, service: DocumentNode, copies: readonly ConfFi
   }
 }
 
-function checkKustomizations(input: Input): void {
+function checkKustomizations(input: ImportInput): void {
   for (const path of input.file ? [] : input.candidates(/^kustomization\.ya?ml$/)) {
     const fields = DocumentNode.allIn(input, path, false).flatMap(({ entries }) => entries);
     const [field, value] = fields.find(([key]) => !PLAIN_KUSTOMIZATION.test(key)) ?? [];
@@ -293,7 +297,10 @@ function checkKustomizations(input: Input): void {
 }
 
 /** The kind of the first custom resource from which an operator creates the pods of a simulated system. */
-export function customResourceIn(input: Input, systems: PluginCatalog): string | undefined {
+export function findCustomResourceKind(
+  input: ImportInput,
+  systems: PluginCatalog,
+): string | undefined {
   const names = systems.withWorkloads.map(({ name }) => name.split('-')[0]);
   const kind = new RegExp(`^kind: *["']?((${names.join('|')})\\w*)`, 'im');
   return input

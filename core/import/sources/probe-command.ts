@@ -8,7 +8,7 @@ import type { ContainerSpec } from './container.ts';
 const SHELL_WORDS = /^(if|else|fi|exit|exec|set|export)$/;
 
 /** Converts an argument vector to one line of shell. For `sh -c TEXT`, returns TEXT. */
-export function shellText(argv: readonly string[]): string {
+export function argvToShellLine(argv: readonly string[]): string {
   const [program = '', flag = '', text] = argv;
   if (/(^|\/)(ba)?sh$/.test(program) && /^-\w*c$/.test(flag) && text) return text.trim();
   const quoted = (word: string) =>

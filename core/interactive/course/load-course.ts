@@ -9,7 +9,7 @@ import { toPosixPath } from '../../plugin/paths.ts';
 import { type ProblemSink, report } from '../../plugin/problem.ts';
 import type { Problem, ScalarNode } from '../../plugin/source.ts';
 import type { Course, CourseLesson, LocalizedTitle } from '../../report/web/embedded.ts';
-import { sectionsOf } from '../../scenario/lesson.ts';
+import { lessonSections } from '../../scenario/lesson.ts';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { readYaml } from '../../scenario/load/read-yaml.ts';
 import { Sources } from '../../scenario/load/sources.ts';
@@ -123,7 +123,7 @@ function buildLesson(
     const parameters = { name: key, file: model.file };
     report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, known));
   }
-  const sections = sectionsOf(timeline);
+  const sections = lessonSections(timeline);
   return {
     // An exercise is titled by its task, since its name would reveal the answer.
     ...withDefaultTexts(written, exercise?.task ?? model.name, exercise?.zh?.task),

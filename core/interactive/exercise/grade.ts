@@ -17,7 +17,7 @@ import type {
 import type { InteractiveRunner } from '../shell/live-options.ts';
 import type { PlainStep } from '../shell/plain-step.ts';
 import { parseTypedStep } from '../shell/typed-step.ts';
-import { assertStepAllowed, exerciseStops, finalWait } from './rules.ts';
+import { assertStepAllowed, exerciseBreakpoints, finalWait } from './rules.ts';
 
 export interface ExerciseModel {
   readonly scenario: ScenarioModel;
@@ -56,7 +56,7 @@ export class GoalChecker implements InteractiveClient {
     private readonly exercise: ExerciseModel,
     private readonly steps: readonly PlainStep[],
   ) {
-    this.stops = exerciseStops(exercise.scenario);
+    this.stops = exerciseBreakpoints(exercise.scenario);
     const wait = finalWait(exercise.scenario);
     this.finalRequests = [
       ...(wait ? [{ kind: 'step', step: wait } as const] : []),

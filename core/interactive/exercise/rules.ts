@@ -1,7 +1,7 @@
 /** The rules of an exercise: where the student takes over, and which steps are allowed. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { FIX_HANDLE, WITHHELD_NOTE } from '../../scenario/exercise.ts';
+import { FIX_HANDLE, HIDDEN_SOLUTION_NOTE } from '../../scenario/exercise.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { Breakpoints, InteractiveEvent } from '../../scenario/run/live/interactive-client.ts';
 import { type PlainStep, TYPED_FILE_NAME } from '../shell/plain-step.ts';
@@ -19,7 +19,7 @@ function solutionIndex({ timeline }: ScenarioModel): number {
   return timeline.findIndex(({ as }) => as === FIX_HANDLE);
 }
 
-export function exerciseStops(scenario: ScenarioModel): Breakpoints {
+export function exerciseBreakpoints(scenario: ScenarioModel): Breakpoints {
   return { path: String(solutionIndex(scenario) + 1) };
 }
 
@@ -32,7 +32,7 @@ export function finalWait(scenario: ScenarioModel): Step | undefined {
 /** Returns the teacher's solution, or no steps if it is withheld. */
 export function solutionSteps(scenario: ScenarioModel): readonly Step[] {
   const steps = scenario.timeline.slice(solutionIndex(scenario));
-  if (steps[0]?.note === WITHHELD_NOTE) return [];
+  if (steps[0]?.note === HIDDEN_SOLUTION_NOTE) return [];
   return steps.length > 1 && finalWait(scenario) ? steps.slice(0, -1) : steps;
 }
 

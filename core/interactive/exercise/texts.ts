@@ -50,6 +50,6 @@ export const EXERCISE_MESSAGES: Readonly<Record<Language, ExerciseMessages>> = {
 };
 
 /** Maps a locale such as `zh_CN.UTF-8` to a supported language. */
-export function languageOf(locale = ''): Language {
+export function languageForLocale(locale = ''): Language {
   return locale.startsWith('zh') ? 'zh' : 'en';
 }

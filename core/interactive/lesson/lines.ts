@@ -29,15 +29,15 @@ export interface LineSource {
   readonly names: ReadonlySet<string>;
 }
 
-export function lineSource(scenario: ScenarioModel, { loaded }: LoadedFiles): LineSource {
+export function createLineSource(scenario: ScenarioModel, { loaded }: LoadedFiles): LineSource {
   const { written } = loaded.find(({ model }) => model === scenario)!;
-  const bindings = flattenSteps(scenario.timeline).flatMap(bindingsOf);
+  const bindings = flattenSteps(scenario.timeline).flatMap(collectBindings);
   const names = new Set(bindings.map(({ name }) => name));
   return { cluster: scenario.cluster, written, values: {}, names };
 }
 
 /** Returns the bindings of a `let`, or implicit ones for role selectors such as `active NameNode`. */
-export function bindingsOf(step: Step): readonly Binding[] {
+export function collectBindings(step: Step): readonly Binding[] {
   if (step.verb === 'let') return step.bindings;
   if (!('host' in step)) return [];
   const selectors = step.host.kind === 'list' ? step.host.items : [step.host];

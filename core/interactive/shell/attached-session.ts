@@ -14,9 +14,9 @@ import { readCommand } from './continuation.ts';
 import type { ControlClient } from './control-client.ts';
 import { formatHelp, formatInputError, formatRunEvent, formatStepFailure } from './format.ts';
 import {
+  currentPrompt,
   isAtProgram,
   locationInTerminal,
-  promptOf,
   type ShellLocation,
   unusedName,
 } from './location.ts';
@@ -56,7 +56,7 @@ export class AttachedSession {
     const { io, control } = this.options;
     while (!this.hasQuit) {
       try {
-        const prompt = promptOf(this.seat, this.place);
+        const prompt = currentPrompt(this.seat, this.place);
         const forProgram = () => isAtProgram(this.seat, this.place);
         const typed = await readCommand(io, prompt, forProgram);
         const action = parseInput(typed, this.seat, this.context(), io);

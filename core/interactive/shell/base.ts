@@ -23,11 +23,11 @@ export interface BaseOverrides {
 }
 
 /** A scenario without steps, with paths relative to `file`. */
-export function baseScenarioText(file: string, source: string, overrides: BaseOverrides): string {
+export function formatBaseScenario(file: string, source: string, overrides: BaseOverrides): string {
   return `${formatHeader(buildHeader(file, source, overrides))}timeline: []\n`;
 }
 
-export function scenarioHeaderText(
+export function formatScenarioHeader(
   file: string,
   source: string,
   overrides: BaseOverrides,

@@ -14,7 +14,7 @@ import {
   unknownWordError,
 } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
-import { lineToStep, type ShellLocation, terminalOf } from './location.ts';
+import { findTerminalState, lineToStep, type ShellLocation } from './location.ts';
 import { parsePlainYaml, readPlainMap, takeModifiers } from './plain-step.ts';
 import type { ShellInput, ShellIO } from './shell-io.ts';
 
@@ -174,7 +174,7 @@ export function parseInput(
   { isTerminal }: ShellIO,
 ): ShellAction | undefined {
   const { place } = context;
-  const program = terminalOf(seat, place)?.program;
+  const program = findTerminalState(seat, place)?.program;
   if ('key' in typed && (program === undefined || !isTerminal)) {
     return typed.key === '^D' ? { kind: 'exit' } : undefined;
   }

@@ -25,10 +25,10 @@ import type { InteractiveRunner, LiveOptions } from './live-options.ts';
 import { runLocalCommand } from './local-commands.ts';
 import {
   currentLocation,
+  currentPrompt,
   isAtProgram,
   lineToStep,
   moveToOwnTerminal,
-  promptOf,
 } from './location.ts';
 import { LoginStack } from './login-stack.ts';
 import { promptAtPause } from './pause.ts';
@@ -149,7 +149,7 @@ export class LiveSession implements InteractiveClient {
   }
 
   readLine(
-    prompt = this.place ? promptOf(this.position.seat, this.place) : '',
+    prompt = this.place ? currentPrompt(this.position.seat, this.place) : '',
   ): Promise<ShellInput> {
     const forProgram = () =>
       this.place !== undefined && isAtProgram(this.position.seat, this.place);

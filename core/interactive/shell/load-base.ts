@@ -5,7 +5,7 @@ import { QuorateError } from '../../errors/quorate-error.ts';
 import { toPosixPath } from '../../plugin/paths.ts';
 import { type LoadedFiles, loadScenarios } from '../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { type BaseOverrides, baseScenarioText } from './base.ts';
+import { type BaseOverrides, formatBaseScenario } from './base.ts';
 
 /** The name of the in-memory base scenario. It is placed beside the file so that relative paths work. */
 const UNSAVED = '(typed).yaml';
@@ -39,7 +39,7 @@ export async function loadBase(file: string, options: BaseOptions): Promise<Base
   const model = loaded.scenarios[0] ?? loaded.clusters[0]!;
   const source = loaded.sources.get(model.file)!;
   const name = toPosixPath(join(dirname(model.file), UNSAVED));
-  texts.set(name, baseScenarioText(model.file, source, { start, seed }));
+  texts.set(name, formatBaseScenario(model.file, source, { start, seed }));
   const files = await loadScenarios([name], { params, cwd, texts });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;
   return { scenario, files, file: model.file, source };

@@ -26,7 +26,7 @@ export function locationInTerminal(
   return { host: known?.host ?? host, terminal: name, forProgram: false };
 }
 
-export function terminalOf(
+export function findTerminalState(
   { terminal }: ShellLocation,
   place: PauseState,
 ): TerminalState | undefined {
@@ -35,18 +35,19 @@ export function terminalOf(
 
 /** Returns to the host's default terminal if the program of this one has ended. */
 export function currentLocation(seat: ShellLocation, place: PauseState): ShellLocation {
-  const ended = seat.forProgram && terminalOf(seat, place)?.program === undefined;
+  const ended = seat.forProgram && findTerminalState(seat, place)?.program === undefined;
   return ended ? locationAtHost(seat.host) : seat;
 }
 
 /** Whether lines typed here go to a program that reads them. */
 export function isAtProgram(seat: ShellLocation, place: PauseState): boolean {
-  return seat.terminal !== undefined && terminalOf(seat, place)?.program !== undefined;
+  return seat.terminal !== undefined && findTerminalState(seat, place)?.program !== undefined;
 }
 
-export function promptOf(seat: ShellLocation, place: PauseState): string {
+export function currentPrompt(seat: ShellLocation, place: PauseState): string {
   const { host, terminal } = seat;
-  const known = terminal === undefined ? place.prompts[host] : terminalOf(seat, place)?.prompt;
+  const known =
+    terminal === undefined ? place.prompts[host] : findTerminalState(seat, place)?.prompt;
   return known || `root@${host}:~# `;
 }
 
@@ -55,7 +56,7 @@ export function lineToStep(line: string, seat: ShellLocation, place: PauseState)
   const { host, terminal } = seat;
   if (place.dark.includes(host)) throw new QuorateError('shell/no-power', { host });
   if (terminal === undefined) return { host, run: line };
-  const known = terminalOf(seat, place);
+  const known = findTerminalState(seat, place);
   if (!known) return { host, terminal, run: line };
   return known.program === undefined ? { terminal, run: line } : { terminal, type: line };
 }

@@ -2,7 +2,7 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import { relativeReference } from '../../plugin/paths.ts';
-import { type BaseOverrides, scenarioHeaderText } from './base.ts';
+import { type BaseOverrides, formatScenarioHeader } from './base.ts';
 import type { TypedStep } from './plain-step.ts';
 import { formatStep } from './step-text.ts';
 
@@ -25,7 +25,9 @@ export function formatSession(
   const lines = steps.map(({ step }) => formatStep(step)).join('');
   const timeline = lines === '' ? 'timeline: []\n' : `timeline:\n${lines}`;
   return (
-    schemaLine(origin, path) + scenarioHeaderText(file, source, choices, { path, name }) + timeline
+    schemaLine(origin, path) +
+    formatScenarioHeader(file, source, choices, { path, name }) +
+    timeline
   );
 }
 

@@ -5,7 +5,7 @@ import type { HostProbe } from '../../machine/control.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ReplDefinition } from '../../plugin/role.ts';
 import type { ColonContext } from './colon-command.ts';
-import { promptOf, type ShellLocation, terminalOf } from './location.ts';
+import { currentPrompt, findTerminalState, type ShellLocation } from './location.ts';
 
 /** Reads the state of a host without advancing virtual time. */
 export type ProbeHost = (host: string, probe: HostProbe) => Promise<PlainValue>;
@@ -20,7 +20,7 @@ export async function completeCommandLine(
 ): Promise<readonly string[]> {
   const word = /[^\s=:'"]*$/.exec(line)?.[0] ?? '';
   const isFirst = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
-  const program = terminalOf(seat, context.place)?.program;
+  const program = findTerminalState(seat, context.place)?.program;
   const replOf = (name: string) => commands.get(name)?.definition.repl;
   if (program !== undefined) {
     const { commands = [], paths } = replOf(program) ?? {};
@@ -60,7 +60,7 @@ export function absoluteHostPath(
   seat: ShellLocation,
   { place }: ColonContext,
 ): string {
-  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(promptOf(seat, place))?.[1] ?? '~';
+  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(currentPrompt(seat, place))?.[1] ?? '~';
   const full = /^[/~]/.test(path) ? path : `${cwd}/${path}`;
   const parts: string[] = [];
   for (const part of full.replace(/^~/, '/root').split('/')) {

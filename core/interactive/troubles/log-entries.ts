@@ -25,7 +25,7 @@ const HEAD = /^.{0,120}?\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\]? +(?:- +)?(?:\
 const STACK_TRACE = /^(?:\s+\S|Caused by: )/;
 
 /** Whether the line starts a log entry, with a level and a thread or logger. */
-export function hasLogger(line: string): boolean {
+export function startsLogEntry(line: string): boolean {
   return HEAD.test(line);
 }
 
@@ -39,7 +39,7 @@ export class LogEntryReader {
   /** If the line starts a new entry, returns the completed previous one. */
   add(line: string): LogEntry | undefined {
     const text = line.slice(0, MAX_LINE_LENGTH);
-    const isHead = hasLogger(text);
+    const isHead = startsLogEntry(text);
     const time = timeIn(text);
     const continues = !isHead && time === undefined && (this.isLogged || STACK_TRACE.test(text));
     const ended = continues && this.lines.length < MAX_ENTRY_LINES ? undefined : this.end();

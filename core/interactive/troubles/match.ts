@@ -4,7 +4,7 @@
  */
 
 import type { Trouble } from '../../scenario/exercise.ts';
-import { hasLogger, type LogEntry, LogEntryReader, type LogLine } from './log-entries.ts';
+import { type LogEntry, LogEntryReader, type LogLine, startsLogEntry } from './log-entries.ts';
 
 export interface TroubleMatch {
   readonly trouble: Trouble;
@@ -75,7 +75,7 @@ export class TroubleMatcher {
     if (confirmed) return matchesOf(confirmed);
 
     // If the entry has a logger or port that fits no trouble's context, drop all troubles that need a context.
-    const namesOrigin = hasPort || hasLogger(lines[0]!.text);
+    const namesOrigin = hasPort || startsLogEntry(lines[0]!.text);
     const possible = namesOrigin ? [] : rules.filter(({ context }) => context !== undefined);
     return possible.length > 0 ? matchesOf(possible, true) : matchesOf(unconditional.slice(0, 1));
   }

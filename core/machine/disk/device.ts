@@ -45,7 +45,7 @@ interface Device {
   waiting: (() => void)[];
 }
 
-export type Done = (error?: SystemError) => void;
+export type DiskCallback = (error?: SystemError) => void;
 
 /** The fixed total size that is charged for the system's programs and account files. */
 const SYSTEM_BYTES = 1292;
@@ -276,7 +276,7 @@ export class DiskDevice {
     this.tree.remove(path, recursive);
   }
 
-  fsync(path: string, done: Done): void {
+  fsync(path: string, done: DiskCallback): void {
     const file = this.tree.file(path);
     const count = file.dirtyCount;
     this.queue((failed) => {
@@ -286,7 +286,7 @@ export class DiskDevice {
     }, path);
   }
 
-  rename(from: string, to: string, done: Done): void {
+  rename(from: string, to: string, done: DiskCallback): void {
     if (!this.tree.link(from)) this.tree.get(from);
     this.queue((failed) => {
       if (failed) return done(new SystemError('EIO', from));

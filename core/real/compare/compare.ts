@@ -3,8 +3,8 @@
 import { IMPORT_SOURCE } from '../../plugin/loader.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { registryOf } from '../../scenario/run/machines.ts';
-import { realPluginsOf } from '../plugins.ts';
+import { loadClusterRegistry } from '../../scenario/run/machines.ts';
+import { loadRealPluginsFor } from '../plugins.ts';
 import { createOutputMask } from './mask.ts';
 import { compareMeasures } from './measures.ts';
 import {
@@ -27,13 +27,13 @@ export interface ComparedRuns {
 /** The fraction of the slack by which a real wait may be longer. After a JVM start, the full slack applies. */
 const SLACK_SHARE = 1 / 3;
 
-export async function differencesOf(
+export async function findDifferences(
   scenario: ScenarioModel,
   sides: ComparedRuns,
 ): Promise<Difference[]> {
   const { simulated, real } = sides;
-  const registry = await registryOf(scenario, IMPORT_SOURCE);
-  const mask = createOutputMask(scenario.cluster, await realPluginsOf(registry));
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
+  const mask = createOutputMask(scenario.cluster, await loadRealPluginsFor(registry));
   const ofCommands = simulated.steps.flatMap((step) => {
     const other = real.steps.find(({ path }) => path === step.path);
     return other?.passed === step.passed ? compareCommands(step, other, mask) : [];

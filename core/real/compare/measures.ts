@@ -4,8 +4,8 @@ import { describeMeasure } from '../../plugin/measurement.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { collectChecks } from '../../scenario/run/checks/check-run.ts';
-import { measureSpecOf } from '../slack.ts';
-import { leafChecksOf } from '../unsupported.ts';
+import { findMeasureSpec } from '../slack.ts';
+import { flattenChecks } from '../unsupported.ts';
 import { type Difference, type Duration, type Outcome, parseMeasuredDuration } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
 
@@ -17,12 +17,12 @@ export async function compareMeasures(
   real: Outcome,
 ): Promise<Difference[]> {
   const checked = collectChecks(scenario)
-    .flatMap(leafChecksOf)
+    .flatMap(flattenChecks)
     .map(({ options }) => options.measure);
   const step = real.steps.at(-1)!.path;
   const differences: Difference[] = [];
   for (const [measure, text] of Object.entries(real.measures)) {
-    const spec = measureSpecOf(measure, scenario, registry);
+    const spec = findMeasureSpec(measure, scenario, registry);
     const name = measure.slice(measure.indexOf('.') + 1);
     // Skip `longest-gap`: in a real run, it often measures the startup of the workload's JVM.
     const isLimited = checked.includes(measure) && name !== 'longest-gap';

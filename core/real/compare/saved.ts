@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { makeFolderOf, replaceFile } from '../../output/write-file.ts';
+import { createParentFolder, replaceFile } from '../../output/write-file.ts';
 import type { ConfPlan } from '../../plugin/cluster-plan.ts';
 import { describeSelector } from '../../plugin/selector.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
@@ -34,7 +34,7 @@ export function savedOutcomePath({ file }: Pick<ScenarioModel, 'file'>): string 
 /** @throws QuorateError real/bad-outcome */
 export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none' | 'out of date' {
   const all = readSaved(savedOutcomePath(scenario));
-  const fingerprint = fingerprintOf(scenario);
+  const fingerprint = scenarioFingerprint(scenario);
   const own = all.filter(
     (entry) => entry.fingerprint === fingerprint && isOfReleases(entry, scenario),
   );
@@ -49,7 +49,7 @@ function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): b
 }
 
 export function hasOutcomeOfIdleMachine(scenario: ScenarioModel): boolean {
-  const fingerprint = fingerprintOf(scenario);
+  const fingerprint = scenarioFingerprint(scenario);
   const all = readOrEmpty(savedOutcomePath(scenario));
   return all.some((saved) => saved.fingerprint === fingerprint && !saved.overload);
 }
@@ -60,14 +60,14 @@ export function saveOutcome(
   run: Omit<SavedOutcome, 'name' | 'fingerprint'>,
 ): string {
   const file = savedOutcomePath(scenario);
-  const saved = { name: scenario.name, fingerprint: fingerprintOf(scenario), ...run };
+  const saved = { name: scenario.name, fingerprint: scenarioFingerprint(scenario), ...run };
   const others = readOrEmpty(file).filter(
     (other) =>
       other.name !== saved.name &&
       (other.fingerprint !== saved.fingerprint || !isOfReleases(other, scenario)),
   );
   const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
-  makeFolderOf(file);
+  createParentFolder(file);
   replaceFile(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);
   return file;
 }
@@ -101,7 +101,7 @@ function isSaved(entry: Partial<SavedOutcome> | null): boolean {
 }
 
 /** A hash of the hosts, their configuration, the workloads, the steps and the checks. */
-export function fingerprintOf(scenario: ScenarioModel): string {
+export function scenarioFingerprint(scenario: ScenarioModel): string {
   const { cluster, start, workloads, timeline, always, never, eventually } = scenario;
   const hosts = cluster.hosts.map(({ name, address, roles, conf }) => [
     ...[name, address, roles.toSorted()],

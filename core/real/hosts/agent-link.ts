@@ -10,7 +10,7 @@ import {
   parseReport,
   SANDBOX_PATHS,
 } from '../agent/protocol.ts';
-import { type IsolatedNetwork, waitForFailure } from '../machine/isolated-network.ts';
+import { type IsolatedNetwork, waitForExitError } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 
 export class AgentLink {
@@ -30,7 +30,7 @@ export class AgentLink {
     const command = [SANDBOX_PATHS.node, SANDBOX_PATHS.agent];
     this.child = isolation.start({ name, readable, command });
     this.child.stdin!.on('error', () => {});
-    this.ended = waitForFailure(this.child).then((why) => why ?? 'its agent ended');
+    this.ended = waitForExitError(this.child).then((why) => why ?? 'its agent ended');
     this.pid = text(this.child.stdio[3] as Readable).then((info) => {
       const [, pid] = /"child-pid": (\d+)/.exec(info) ?? [];
       return pid === undefined ? undefined : Number(pid);

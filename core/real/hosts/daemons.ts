@@ -83,7 +83,7 @@ function eventIn(line: string, pattern: RealEvent, pid: number): HostEvent[] {
 }
 
 /** The fields of an event that its log line provides. */
-export function eventFieldsOf({ line, data = {} }: RealEvent): string[] {
+export function loggedEventFields({ line, data = {} }: RealEvent): string[] {
   const groups = [...line.source.matchAll(/\(\?<(\w+)>/g)].map(([, name = '']) => name);
   return [...groups, ...Object.keys(data)];
 }

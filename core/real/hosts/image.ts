@@ -5,7 +5,10 @@ import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import { isReadOnly, ROOT_ID } from '../machine/sandbox.ts';
 import type { RealPlugin } from '../plugins.ts';
 
-export function realImage(trees: readonly FileTree[], plugins: readonly RealPlugin[]): FileTree {
+export function buildRealImage(
+  trees: readonly FileTree[],
+  plugins: readonly RealPlugin[],
+): FileTree {
   const files: Record<string, FileContent> = {};
   for (const [path, content] of trees.flatMap((tree) => Object.entries(tree))) {
     if (isReadOnly(path)) continue;

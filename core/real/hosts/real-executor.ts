@@ -2,13 +2,13 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { windowResultOf } from '../../executor/outside-executor.ts';
+import { takeWindowResult } from '../../executor/outside-executor.ts';
 import type { Executor, WindowRequest, WindowResult } from '../../kernel/executor.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import { imageOf } from '../../scenario/run/machines.ts';
+import { buildHostImage } from '../../scenario/run/machines.ts';
 import { IsolatedNetwork } from '../machine/isolated-network.ts';
 import { DaemonStates } from './daemons.ts';
-import { realImage } from './image.ts';
+import { buildRealImage } from './image.ts';
 import { RealHost, type RealRunContext } from './real-host.ts';
 import type { WallClock } from './wall-clock.ts';
 
@@ -45,13 +45,13 @@ export class RealExecutor implements Executor {
       (plan) => new RealHost(plan, new DaemonStates(roles, () => ++rank), context),
     );
     const boots = plans.map(async (plan, at) => {
-      const image = realImage(imageOf(spec, plan, registry), plugins);
+      const image = buildRealImage(buildHostImage(spec, plan, registry), plugins);
       await this.hosts[at]!.powerOn(image).catch(({ message }: Error) => {
         throw new QuorateError('real/host-lost', { host: plan.name, why: message });
       });
     });
     await Promise.all(boots);
-    return this.hosts.map(({ lane }) => windowResultOf(lane));
+    return this.hosts.map(({ lane }) => takeWindowResult(lane));
   }
 
   window(requests: readonly WindowRequest[]): Promise<readonly WindowResult[]> {
@@ -60,7 +60,7 @@ export class RealExecutor implements Executor {
         const { lane } = this.hosts[index - 1]!;
         for (const message of inbox) lane.deliver(message);
         await lane.run(end);
-        return windowResultOf(lane);
+        return takeWindowResult(lane);
       }),
     );
   }

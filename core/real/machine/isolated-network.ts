@@ -49,7 +49,7 @@ export class IsolatedNetwork {
     const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
     const holder = start('unshare', [...namespaces, 'bash', '-c', HOLDER_SCRIPT, folder], 'pipe');
     const ready = once(holder.stdout!, 'data').then(() => undefined);
-    const why = await Promise.race([ready, waitForFailure(holder)]);
+    const why = await Promise.race([ready, waitForExitError(holder)]);
     if (why === undefined) return new IsolatedNetwork(holder, folder);
     rmSync(folder, { recursive: true, force: true });
     throw new QuorateError('real/no-isolation', { why });
@@ -62,7 +62,7 @@ export class IsolatedNetwork {
   async configure(command: readonly string[], input: string, pid = this.holder.pid): Promise<void> {
     const tool = this.enter([`--net=/proc/${pid}/ns/net`, ...command], 'pipe');
     tool.stdin!.on('error', () => {}).end(input);
-    const why = await waitForFailure(tool);
+    const why = await waitForExitError(tool);
     if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
   }
 
@@ -81,7 +81,7 @@ export class IsolatedNetwork {
     const child = this.start(sandboxed);
     child.stdout!.resume();
     child.stdin!.end();
-    return waitForFailure(child);
+    return waitForExitError(child);
   }
 
   /** Call only after all sandboxes have exited. */
@@ -110,7 +110,7 @@ function start(program: string, args: readonly string[], stdio: StdioOptions): C
 }
 
 /** Waits for a process to exit. Resolves with the tail of its stderr if it failed, else with undefined. */
-export function waitForFailure(child: ChildProcess): Promise<string | undefined> {
+export function waitForExitError(child: ChildProcess): Promise<string | undefined> {
   let stderr = '';
   child.stderr!.on('data', (bytes) => {
     stderr = `${stderr}${bytes}`.slice(-2_000);

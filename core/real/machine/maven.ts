@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Software } from '../../plugin/real.ts';
-import { waitForFailure } from './isolated-network.ts';
+import { waitForExitError } from './isolated-network.ts';
 
 const GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:2.8:copy-dependencies';
 const FILES_PER_PROGRESS_LINE = 50;
@@ -29,7 +29,7 @@ export async function fetchJars(
       onProgress(`  ${files} files so far`);
     error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
   });
-  const why = await waitForFailure(maven);
+  const why = await waitForExitError(maven);
   if (why !== undefined) throw new QuorateError('real/fetch-failed', { name, why: error ?? why });
   rmSync(pom);
   rmSync(join(folder, 'target'), { recursive: true, force: true });

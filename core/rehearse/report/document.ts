@@ -1,8 +1,11 @@
 /** The report of `quorate rehearse` and its runbook, as documents. */
 
-import { brokenBlocks, clusterName, replayFilesOf } from '../../assess/report/document.ts';
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact } from '../../plugin/lists.ts';
+import {
+  clusterName,
+  collectReplayFiles,
+  describeBrokenService,
+} from '../../assess/report/document.ts';
+import { compact, groupBy } from '../../plugin/lists.ts';
 import {
   type Block,
   type Check,
@@ -35,8 +38,8 @@ import {
   describeFaultEffect,
   describeFaultTiming,
   describeLostHostOrDaemon,
-  isRisk,
-  riskTexts,
+  describeRisks,
+  isUnsurvivedFault,
 } from './risks.ts';
 import { isRedactedValue, stepPanel } from './runbook.ts';
 
@@ -53,7 +56,7 @@ export function rehearsalDocument(
   const { faults = [] } = rehearsal;
   const failing = [
     ...broken.flatMap((service) =>
-      section(`${service.service} does not work in OLD`, brokenBlocks(service)),
+      section(`${service.service} does not work in OLD`, describeBrokenService(service)),
     ),
     ...section('Why it fails', failureBlocks(rehearsal)),
     ...section('Not known', list(unknowns)),
@@ -65,7 +68,7 @@ export function rehearsalDocument(
   const risks = section('One more failure', riskBlocks(rehearsal));
   const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
   const back = wayBackSections(rehearsal);
-  const survived = faults.filter((fault) => !isRisk(fault)).length;
+  const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
   const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
   const failedOver = failovers.filter(({ problem }) => !problem).length;
   const scores = [
@@ -99,7 +102,7 @@ export function rehearsalDocument(
     },
     checks: checksOf(rehearsal),
     json: { schema: 'quorate-rehearsal/1', data: rehearsal, keepsUndefined: true },
-    replays: async () => replayFilesOf(variant.files, cluster, variant.context.root),
+    replays: async () => collectReplayFiles(variant.files, cluster, variant.context.root),
   };
 }
 
@@ -140,7 +143,7 @@ function verdictOf(rehearsal: Rehearsal): string {
   const wait = worst
     ? `clients of ${worst.service} wait up to ${humanDuration(worst.ms)}`
     : 'no client waits for a second';
-  const exposed = new Set(faults.filter(isRisk).map(({ step }) => step)).size;
+  const exposed = new Set(faults.filter(isUnsurvivedFault).map(({ step }) => step)).size;
   return `${what} works in ${pluralize(steps.length, 'step')}; ${wait}${exposed > 0 ? `; in ${pluralize(exposed, 'step')}, one more failure stops a service` : ''}`;
 }
 
@@ -242,12 +245,12 @@ function outageFields(
 
 function riskBlocks({ faults }: Rehearsal): Block[] {
   if (!faults?.length) return [];
-  const survived = faults.filter((fault) => !isRisk(fault)).length;
+  const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
   const fragile = new Set(
     faults.flatMap(({ isWholeHost, lost }) => (isWholeHost ? [] : lost.host)),
   );
   const texts = compact([
-    ...riskTexts(faults),
+    ...describeRisks(faults),
     `${survived} of ${pluralize(faults.length, 'failure')} in between ${survived === 1 ? 'is' : 'are'} survived.`,
     fragile.size > 0 &&
       `Even without a change, the loss of ${joinNames([...fragile], MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why.`,
@@ -257,8 +260,8 @@ function riskBlocks({ faults }: Rehearsal): Block[] {
 
 function faultTable(rehearsal: Rehearsal): Table[] {
   const rows = (rehearsal.faults ?? []).map((fault): Field[] => {
-    const text = `${STATUS_MARKS[isRisk(fault) ? 'fail' : 'pass']} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
-    const name: Field = isRisk(fault)
+    const text = `${STATUS_MARKS[isUnsurvivedFault(fault) ? 'fail' : 'pass']} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
+    const name: Field = isUnsurvivedFault(fault)
       ? { text, tone: 'bad', note: describeFaultEffect(fault) }
       : { text };
     return [name, ...outageFields(fault.outages, rehearsal, fault.scenario)];
@@ -286,7 +289,7 @@ function failoverTable(rehearsal: Rehearsal): Table[] {
 
 function runbookBlocks({ steps, faults = [] }: Rehearsal): Block[] {
   return steps.map((step) =>
-    stepPanel(step, riskTexts(faults.filter((fault) => fault.step === step.number))),
+    stepPanel(step, describeRisks(faults.filter((fault) => fault.step === step.number))),
   );
 }
 
@@ -321,7 +324,7 @@ function checksOf(rehearsal: Rehearsal): Check[] {
   return [
     ...broken.map((service) => ({
       name: `${service.service} works in OLD`,
-      failure: { message: service.why, blocks: brokenBlocks(service) },
+      failure: { message: service.why, blocks: describeBrokenService(service) },
     })),
     ...steps.map(({ number, title, durationMs }) => ({
       name: `step ${number}: ${title}`,

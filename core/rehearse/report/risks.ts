@@ -1,11 +1,10 @@
 /** Describes the results of injected faults, in one sentence for each group of steps with the same risk. */
 
-import { groupBy } from '../../plugin/group-by.ts';
-import { compact } from '../../plugin/lists.ts';
+import { compact, groupBy } from '../../plugin/lists.ts';
 import { joinNames } from '../../report/document/wording.ts';
 import type { FaultResult } from '../rehearsal.ts';
 
-export function isRisk({ stopped, harm, recovers }: FaultResult): boolean {
+export function isUnsurvivedFault({ stopped, harm, recovers }: FaultResult): boolean {
   return stopped.length > 0 || harm !== undefined || !recovers;
 }
 
@@ -16,7 +15,7 @@ export function describeLostHostOrDaemon({ isWholeHost, lost }: FaultResult): st
 /** `ends the quorum of JournalNode and stops HDFS` */
 export function describeFaultEffect(fault: FaultResult): string {
   const { endsQuorum, stopped, harm, recovers } = fault;
-  if (!isRisk(fault)) return 'is survived';
+  if (!isUnsurvivedFault(fault)) return 'is survived';
   const effects = compact([
     endsQuorum && 'ends the quorum',
     stopped.length > 0 && `stops ${joinNames(stopped)}`,
@@ -31,10 +30,10 @@ export function describeFaultTiming({ down, step }: FaultResult): string {
 }
 
 /** `During steps 4 to 6, losing m2 ends the quorum…` */
-export function riskTexts(faults: readonly FaultResult[]): string[] {
+export function describeRisks(faults: readonly FaultResult[]): string[] {
   const kindOf = (fault: FaultResult) =>
     `${fault.down !== undefined} ${fault.lost.role} ${describeFaultEffect(fault)}`;
-  return groupBy(faults.filter(isRisk), kindOf).map((group) => {
+  return groupBy(faults.filter(isUnsurvivedFault), kindOf).map((group) => {
     const [first] = group as [FaultResult];
     const hosts = [...new Set(group.map(({ lost }) => lost.host))].sort();
     const when = `${first.down ? 'During' : 'After'} ${stepsText(group.map(({ step }) => step))}`;

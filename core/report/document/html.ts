@@ -1,8 +1,8 @@
 /** Renders a document as one HTML file with the simulator in it. A field with a scenario opens its replay. */
 
-import { groupBy } from '../../plugin/group-by.ts';
+import { groupBy } from '../../plugin/lists.ts';
 import { humanDuration } from '../units.ts';
-import { htmlPage, webPage } from '../web/page.ts';
+import { buildWebPage, renderHtmlPage } from '../web/page.ts';
 import { element, serializeXml, type XmlElement } from '../xml.ts';
 import {
   type Block,
@@ -41,11 +41,11 @@ export async function renderHtml(
     tag('footer', '', ...inline(origin)),
   ];
   const still = [tag('article', 'report', ...body)];
-  if (!replays) return htmlPage(title, { still, assets: HTML_ASSETS });
+  if (!replays) return renderHtmlPage(title, { still, assets: HTML_ASSETS });
   const { isReduced } = replays;
   const files = Object.fromEntries(replays.files);
   const embedded = { mode: 'site', title, files, isReduced, runs: [], hasFrontPage: true } as const;
-  return webPage({ ...replays, embedded, still, assets: HTML_ASSETS });
+  return buildWebPage({ ...replays, embedded, still, assets: HTML_ASSETS });
 }
 
 function header(

@@ -50,7 +50,7 @@ export async function renderTerminal(
 }
 
 /** Renders blocks without colours, for a file. */
-export function plainText(blocks: readonly Block[]): string {
+export function renderPlainText(blocks: readonly Block[]): string {
   const layout = { style: styleFor(false), width: DEFAULT_COLUMNS, maxItems: Infinity };
   return drawBlocks(blocks, layout).join('\n');
 }

@@ -47,7 +47,7 @@ globalThis.ownPlugins = Object.fromEntries(
 `;
 
 /** Returns the worker script, with the built-in plugins listed in `plugins` (default: all) and the user's. */
-export async function engineScript(
+export async function buildEngineScript(
   plugins: readonly string[] = BUILT_IN_PLUGINS,
   own: UserPlugins = new Map(),
 ): Promise<string> {

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { element, serializeXml, type XmlElement } from '../xml.ts';
 import { PAGE_ELEMENT_IDS, type PageData } from './embedded.ts';
-import { engineScript, readBuiltFile } from './engine.ts';
+import { buildEngineScript, readBuiltFile } from './engine.ts';
 import type { UserPlugins } from './own-plugins.ts';
 
 export interface WebPage {
@@ -79,7 +79,7 @@ const STATIC_STYLE = `
 #${PAGE_ELEMENT_IDS.still} pre { overflow-x: auto; font-size: 13px; line-height: 1.35 }
 #${PAGE_ELEMENT_IDS.still} figure { overflow-x: auto; margin: 16px 0 }`;
 
-export async function webPage(page: WebPage): Promise<string> {
+export async function buildWebPage(page: WebPage): Promise<string> {
   const { embedded, plugins, ownPlugins, folder } = page;
   const [licences, app, css, engine] = await Promise.all([
     packedOnce('licences', async () => {
@@ -89,8 +89,8 @@ export async function webPage(page: WebPage): Promise<string> {
     packedOnce('page', () => readBuiltFile('ui/page.js')),
     packedOnce('look', () => readBuiltFile('ui/page.css')),
     ownPlugins?.size
-      ? engineScript(plugins, ownPlugins).then(pack)
-      : packedOnce(`engine ${plugins}`, () => engineScript(plugins)),
+      ? buildEngineScript(plugins, ownPlugins).then(pack)
+      : packedOnce(`engine ${plugins}`, () => buildEngineScript(plugins)),
   ]);
   // Embed the folder only if a file refers to it: paths can be private.
   const texts = Object.values(embedded.files);
@@ -104,11 +104,11 @@ export async function webPage(page: WebPage): Promise<string> {
     // The app comes last, since it needs the other scripts.
     { id: 'page', type: 'text/javascript', packed: app! },
   ];
-  return htmlPage(embedded.title, page, scripts);
+  return renderHtmlPage(embedded.title, page, scripts);
 }
 
 /** Without scripts, the page has only static content, as for a report with nothing to replay. */
-export function htmlPage(
+export function renderHtmlPage(
   title: string,
   { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
   scripts: readonly Packed[] = [],

@@ -7,11 +7,11 @@ import { english, msg, type Text } from '../../errors/message.ts';
 import type { RunChart } from '../../scenario/chart.ts';
 import { drawChart } from '../chart-svg.ts';
 import { drawHistorySvg } from '../history-svg.ts';
-import { caseName } from '../outcome.ts';
+import { testCaseName } from '../outcome.ts';
 import { prettyReporter } from '../pretty.ts';
 import { formatProblems } from '../problems.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
-import { seedTable } from '../seed-table.ts';
+import { formatSeedTable } from '../seed-table.ts';
 import { plainFormat, styleFor } from '../style.ts';
 import { formatTotals } from '../totals.ts';
 import { formatTable, prepareWidths } from '../width.ts';
@@ -44,7 +44,7 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
   for (const run of shown) parts.push(...(await section(redact(run), info, readFile)));
   const others = scenarios.filter((report) => !shown.some((run) => run.report === report));
   if (others.length > 0) parts.push(element('h2', {}, 'Other runs'), text(listed(others)));
-  const table = info.seeds ? seedTable(scenarios, PLAIN) : [];
+  const table = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
   const end = [...table, ...formatTotals(summary, info, PLAIN)];
   if (scenarios.length + notRun.length !== 1) parts.push(text(end));
   return parts;
@@ -71,7 +71,7 @@ async function section(
   const { name, steps } = report;
   const printed = await prettyText(report, info, readFile);
   const isOnly = info.scenarios.length === 1;
-  const parts = isOnly ? [] : [element('h2', {}, caseName(report))];
+  const parts = isOnly ? [] : [element('h2', {}, testCaseName(report))];
   const { history } = report.failure ?? report.expectedFailure ?? report.brokeAsTold ?? {};
   if (history) parts.push(element('figure', {}, drawHistorySvg(history)));
   if (chart) {

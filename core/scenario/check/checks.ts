@@ -5,10 +5,10 @@
 
 import { msg, type Text } from '../../errors/message.ts';
 import type { EventDefinition } from '../../plugin/define.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { reportEmpty } from '../../plugin/problem.ts';
-import { subjectOf } from '../../plugin/registry.ts';
+import { unqualifiedName } from '../../plugin/registry.ts';
 import type { Selector } from '../../plugin/selector.ts';
 import { reportUnknownState } from '../../plugin/selector.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
@@ -46,7 +46,7 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
     const hint = unknownHint(key, others, scope);
     return scope.report('language/unknown-expectation', { name: key }, keyAt, hint);
   }
-  const option = subjectOf(key);
+  const option = unqualifiedName(key);
   const fields = option === 'event' ? readEvent(subject.value, scope)?.fields : {};
   if (fields === undefined) return undefined;
   const { options: plain } = registered.definition;
@@ -72,7 +72,7 @@ function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Te
   if (misplaced)
     return msg`[first-key-subject] the first key is the subject: put \`${misplaced.key}\` first`;
   const names = [...known.keys(), ...COMBINATORS];
-  return nameHint(key, names, 'expectations');
+  return unknownNameHint(key, names, 'expectations');
 }
 
 function combine(

@@ -12,7 +12,7 @@ import type { ProgramPlan } from '../../plugin/programs.ts';
 import { mapValues } from '../../plugin/records.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import { clusterView } from '../../plugin/registry.ts';
-import { releaseOf } from '../../plugin/releases.ts';
+import { releaseDifferencesFor } from '../../plugin/releases.ts';
 import type { MapNode, Span } from '../../plugin/source.ts';
 import { type Options, plainContext } from '../../plugin/type.ts';
 import { type ReadContext, t, type Values } from '../../plugin/types.ts';
@@ -23,15 +23,15 @@ import {
   type ConfContext,
   type Layer,
   type LayeredFiles,
-  placeholdersIn,
   readConf,
+  referencedConfKeys,
 } from './conf-layers.ts';
 import { type HostSource, readHosts } from './hosts.ts';
-import { withValueTracking } from './invalid-conf-value.ts';
-import { type ConfOrigins, type FileOrigins, originsOf } from './origins.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
+import { type ConfOrigins, type FileOrigins, traceKeyOrigins } from './origins.ts';
 import { DISK_OPTIONS, LIMITS_OPTIONS, NETWORK_OPTIONS } from './sections.ts';
 import { checkKeys, entryOf, mapAt } from './shape.ts';
-import { readSoftware, warnOfMissingKeys } from './software.ts';
+import { readProductVersions, warnOfMissingKeys } from './software.ts';
 import { readSystemd } from './systemd.ts';
 
 export interface ClusterSource extends ConfContext {
@@ -60,8 +60,8 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const restartTimes = readStartup('restart-times', root, readContext);
   const epochMs = readClock(root, readContext);
   const hosts = readHosts(root, registry, reporter);
-  const software = readSoftware(root, registry, reporter);
-  const release = software && { release: releaseOf(registry.plugins, software) };
+  const software = readProductVersions(root, registry, reporter);
+  const release = software && { release: releaseDifferencesFor(registry.plugins, software) };
   const planned = planHosts(hosts, source).map((host) => ({ ...host, ...release }));
   for (const host of planned) warnOfMissingKeys(host, source.origins, reporter);
   const systemd = readSystemd(root, planned, readContext);
@@ -172,7 +172,7 @@ function planEach(
     const roles = [...registry.roles].flatMap(([role, { definition }]) => {
       const decides = isExact
         ? undefined
-        : withValueTracking([bare], ([plan]) => definition.runsOn?.(plan!));
+        : locateConfErrors([bare], ([plan]) => definition.runsOn?.(plan!));
       if (decides !== undefined) return decides ? [role] : [];
       return claims.filter((claim) => claim.role === role).map(() => role);
     });
@@ -187,7 +187,7 @@ function planEach(
     // Evaluate each role's ports and id now: errors at load time have a source location, those in a run do not.
     for (const role of roles) {
       const { definition } = registry.roles.get(role)!;
-      withValueTracking([planned], ([plan]) => {
+      locateConfErrors([planned], ([plan]) => {
         return [definition.port?.(plan!), definition.webPort?.(plan!), definition.id?.(plan!)];
       });
     }
@@ -244,12 +244,15 @@ function planFiles(
   context.origins.set(host, origins);
   const names = new Set(stack.flatMap((files) => [...files.keys()]));
   const all = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
-  const readContext = { ...context, placeholders: placeholdersIn(all) };
+  const readContext = { ...context, placeholders: referencedConfKeys(all) };
   const plans = [...names].map((name) => {
     const found = stack.flatMap((files) => files.get(name) ?? []);
     const layers: readonly Layer[] = found.flatMap((file) => file.layers);
     const at = found.at(-1)?.at as Span;
-    origins.set(name, originsOf(context.registry.configurationFiles.get(name)?.definition, layers));
+    origins.set(
+      name,
+      traceKeyOrigins(context.registry.configurationFiles.get(name)?.definition, layers),
+    );
     return [name, buildConfFile(name, layers, at, readContext)] as const;
   });
   return Object.fromEntries(plans);

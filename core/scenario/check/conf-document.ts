@@ -18,7 +18,7 @@ type Path = readonly string[];
 
 type Finder = (path: Path, key?: string) => Span | undefined;
 
-export function planDocument(
+export function buildDocumentFile(
   name: string,
   file: ConfigurationFile,
   layers: readonly Layer[],

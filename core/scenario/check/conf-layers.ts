@@ -195,7 +195,7 @@ export function flattenLayers(layers: readonly Layer[], base: ConfigurationFile[
   return { text, keys: new Map([...(text === undefined ? Object.entries(base) : []), ...above]) };
 }
 
-export function placeholdersIn(layers: readonly Layer[]): ReadonlySet<string> {
+export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string> {
   const texts = layers.flatMap((layer) => {
     return 'text' in layer ? [layer.text] : layer.keys.map(([, value]) => value);
   });

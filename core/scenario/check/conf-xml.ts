@@ -9,7 +9,7 @@ import {
   type XmlProperty,
 } from '../../formats/hadoop-xml.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
-import { suggest } from '../../plugin/names.ts';
+import { formatSuggestion } from '../../plugin/names.ts';
 import { createScalarNode, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { Problem, Span } from '../../plugin/source.ts';
@@ -18,7 +18,7 @@ import type { Sources } from '../load/sources.ts';
 import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
 import { KeyNames } from './key-names.ts';
 
-export function planXml(
+export function buildXmlFile(
   name: string,
   declared: ConfigurationFile,
   layers: readonly Layer[],
@@ -154,7 +154,7 @@ export function checkXmlKeys(
       if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt));
     } else if (names.isKnown(key)) reporter.warning(notModelledWarning(file, old, keyAt));
     else if (file.known) {
-      const hint = suggest(names.suggest(key));
+      const hint = formatSuggestion(names.suggest(key));
       const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
       reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
     }

@@ -4,14 +4,14 @@ import { msg } from '../../errors/message.ts';
 import { lastOfEach, propertyLine, readProperties } from '../../formats/properties.ts';
 import { typeOfKey } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
-import { didYouMean, nearSpelling, suggest } from '../../plugin/names.ts';
+import { didYouMean, formatSuggestion, nearSpelling } from '../../plugin/names.ts';
 import { formatList, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ScalarNode, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
-import { planDocument } from './conf-document.ts';
+import { buildDocumentFile } from './conf-document.ts';
 import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
-import { checkXmlKeys, notModelledWarning, planXml } from './conf-xml.ts';
+import { buildXmlFile, checkXmlKeys, notModelledWarning } from './conf-xml.ts';
 
 export function buildConfFile(
   name: string,
@@ -22,9 +22,10 @@ export function buildConfFile(
   const definition = context.registry.configurationFiles.get(name)?.definition;
   const path = definition?.path ?? name;
   if (definition?.format === 'hadoop-xml') {
-    return planXml(name, definition, layers, context);
+    return buildXmlFile(name, definition, layers, context);
   }
-  if (definition?.format === 'document') return planDocument(name, definition, layers, at, context);
+  if (definition?.format === 'document')
+    return buildDocumentFile(name, definition, layers, at, context);
   if (definition?.format !== 'properties') {
     return { name, path, text: flattenLayers(layers).text ?? '', keys: {} };
   }
@@ -105,7 +106,7 @@ export function checkChangedKeys(
     const known = value?.text.includes('${{') ? undefined : value;
     checkProperty(name, file, key.text, key.at, known, reporter);
     if (file.closed || typeOfKey(file, key.text)) continue;
-    const hint = suggest(nearSpelling(key.text, Object.keys(file.keys)));
+    const hint = formatSuggestion(nearSpelling(key.text, Object.keys(file.keys)));
     if (hint) reporter.warning(warning('conf/unknown-key', { key: key.text, name }, key.at, hint));
   }
 }

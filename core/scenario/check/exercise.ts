@@ -1,12 +1,12 @@
 /** Reads `exercise: { message, task, reason, cure, hints, zh }` of a scenario. */
 
 import { msg, type Text } from '../../errors/message.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { report } from '../../plugin/problem.ts';
 import type { MapNode } from '../../plugin/source.ts';
 import { type Exercise, type ExerciseTexts, FIX_HANDLE } from '../exercise.ts';
 import type { ValueType } from '../grammar/word.ts';
-import { sectionsOf } from '../lesson.ts';
+import { lessonSections } from '../lesson.ts';
 import type { Step } from '../model.ts';
 import type { Scope } from './scope.ts';
 import { checkKeys, entryOf, expectMap, mapAt, scalarsAt } from './shape.ts';
@@ -74,7 +74,7 @@ function checkMode(map: MapNode, scope: Scope): void {
   const name = scope.textAt(map, 'mode');
   const names = [...scope.registry.failureModes.keys()];
   if (name === undefined || names.includes(name)) return;
-  const hint = nameHint(name, names, 'modes');
+  const hint = unknownNameHint(name, names, 'modes');
   scope.report('language/unknown-failure-mode', { name }, entryOf(map, 'mode')!.value.at, hint);
 }
 
@@ -113,7 +113,7 @@ export function checkExercise(root: MapNode, timeline: readonly Step[], scope: S
     const where = msg`[timeline-exercise] the timeline of an exercise`;
     missing(where, 'as: cure', '{ as: cure, host: m3, run: jps }');
   }
-  if (sectionsOf(timeline).length > 0) {
+  if (lessonSections(timeline).length > 0) {
     const keys = msg`[exercise-lesson] \`exercise\` and \`lesson\``;
     const hint = msg`[lesson-shows-commands] a lesson shows its commands; an exercise has \`task\` and \`hints\``;
     scope.report('language/both', { keys }, entry.keyAt, hint);

@@ -16,7 +16,7 @@ export class InvalidConfValue extends Error {
 }
 
 /** Calls `call(hosts)`. @throws {@link InvalidConfValue} for the last key that `call` read, if `call` throws */
-export function withValueTracking<H extends Host, T>(
+export function locateConfErrors<H extends Host, T>(
   hosts: readonly H[],
   call: (hosts: readonly H[]) => T,
 ): T {

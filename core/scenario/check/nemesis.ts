@@ -7,7 +7,7 @@ import { reportBadSelector } from '../../plugin/selector.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
 import { isStaticSelector, NEMESIS_OPTIONS, type Nemesis } from '../nemesis.ts';
 import type { Scope } from './scope.ts';
-import { formatOneLine, itemsAt, mapAt, readWithout } from './shape.ts';
+import { formatOneLine, itemsAt, mapAt, readExemptions } from './shape.ts';
 
 export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
   const wanted = msg`[map-spare-majority] a map, as \`{ spare: majority of JournalNode }\``;
@@ -26,7 +26,7 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
     }
   }
   for (const files of itemsAt(map, 'keys')) checkFiles(files, scope);
-  const accept = readWithout(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
+  const accept = readExemptions(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
     ({ name, because }) => ({ cause: name.text, because }),
   );
   return values && { ...values, accept };

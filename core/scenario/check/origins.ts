@@ -26,7 +26,7 @@ export type FileOrigins = ReadonlyMap<string, KeyOrigin>;
 /** Host name -> file name -> origins. */
 export type ConfOrigins = Map<string, Map<string, FileOrigins>>;
 
-export function originsOf(
+export function traceKeyOrigins(
   definition: ConfigurationFile | undefined,
   layers: readonly Layer[],
 ): FileOrigins {

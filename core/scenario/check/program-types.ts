@@ -22,7 +22,7 @@ export const linePatterns = declares<readonly Matcher[]>({
 });
 
 /** Creates the type of a map with these keys. `owner` is the map's name in error messages. */
-export function mapWithKeys<const O extends Options>(owner: Text, options: O) {
+export function createMapType<const O extends Options>(owner: Text, options: O) {
   return declares<Values<O>>({
     kind: 'map',
     schema: () => ({

@@ -10,7 +10,7 @@ import type { AnswerPattern, OperationPlan, WorkloadPlan } from '../../plugin/pr
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { declares, type ReadContext } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
-import { linePatterns, mapWithKeys } from './program-types.ts';
+import { createMapType, linePatterns } from './program-types.ts';
 import { entryOf } from './shape.ts';
 
 /** Model -> operation -> the input fields that its request must carry. The read operation is first. */
@@ -31,7 +31,7 @@ const NAMES: ReadonlySet<string> = new Set([...FIELDS, 'server']);
 
 const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit code', optional: true });
 
-const codeAndText = mapWithKeys(msg`[answer] an answer`, {
+const codeAndText = createMapType(msg`[answer] an answer`, {
   code,
   text: linePatterns({ about: 'a part of the body, or of the output', optional: true }),
 })();
@@ -61,7 +61,7 @@ const template = declares<string>({
   },
 });
 
-const operation = mapWithKeys(msg`[operation] an operation`, {
+const operation = createMapType(msg`[operation] an operation`, {
   http: template({ about: 'the method and the path of a request', optional: true }),
   body: template({ about: 'the body of the request', optional: true }),
   headers: t.map(template(), { about: 'the headers of the request', optional: true }),
@@ -83,7 +83,7 @@ const { most } = SIZE_LIMITS.clients;
 const MODEL_NAMES = Object.keys(MODELS);
 const MODEL_LIST = formatList(MODEL_NAMES, 'or');
 
-export const workloadType = mapWithKeys('`workload`', {
+export const workloadType = createMapType('`workload`', {
   model: t.text({ about: `${MODEL_LIST}, or the path of a script that exports a model` }),
   operations: t.map(operation(), { about: 'how each operation of the model is sent' }),
   clients: t.int({ about: 'the number of clients', min: 1, max: most, default: '3' }),

@@ -12,7 +12,7 @@ import { plainContext } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
 import type { Sources } from '../load/sources.ts';
 import { toHostMap } from './merge.ts';
-import { linePatterns, mapWithKeys } from './program-types.ts';
+import { createMapType, linePatterns } from './program-types.ts';
 import { planWorkload, workloadType } from './program-workload.ts';
 import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 
@@ -21,7 +21,7 @@ const START = {
   env: t.map(t.text(), { about: 'its environment variables', optional: true }),
 };
 
-const start = mapWithKeys(msg`[host-program] a host of a program`, START);
+const start = createMapType(msg`[host-program] a host of a program`, START);
 
 export const PROGRAM_OPTIONS = {
   script: t.text({ about: 'the path of a JavaScript or TypeScript file, relative to this file' }),
@@ -79,7 +79,7 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
 }
 
 function readProgram({ key: name, value }: MapEntry, context: Context): ProgramPlan | undefined {
-  const type = mapWithKeys(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)();
+  const type = createMapType(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)();
   const values = type.read(value, plainContext(context));
   if (value.kind !== 'map') return undefined;
   const states = keysOf(value, 'states');

@@ -14,12 +14,12 @@ import { readScalars } from './shape.ts';
 const RESULTS = Object.keys(RESULT_WORDS);
 
 /** The stream that a text or matcher without a stream name refers to. */
-export type MainStream = 'stdout' | 'output';
+export type DefaultStream = 'stdout' | 'output';
 
 /** A text or matcher applies to the main stream. A map has streams, `exit` and `took`. */
 export function readResult(
   node: SourceNode,
-  main: MainStream,
+  main: DefaultStream,
   scope: Scope,
 ): ExpectedResult | undefined {
   if (node.kind === 'map' && node.entries.length === 0) {

@@ -1,7 +1,7 @@
 /** Parses a scenario: its settings, bindings, timeline and checks. */
 
 import { msg } from '../../errors/message.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { readSelector } from '../../plugin/selector.ts';
 import type { MapNode, Problem } from '../../plugin/source.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
@@ -15,8 +15,8 @@ import { type FailsSource, readFails } from './fails.ts';
 import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
-import { checkKeys, entryOf, namesMatching, readWithout } from './shape.ts';
-import { initialState, type Stages, stagePath, unknownStage } from './stages.ts';
+import { checkKeys, entryOf, expandNamePattern, readExemptions } from './shape.ts';
+import { initialState, type Stages, stagePath, unknownStageProblem } from './stages.ts';
 import { readSteps } from './steps.ts';
 import { readWorkloads } from './workloads.ts';
 
@@ -107,17 +107,17 @@ function readStart(root: MapNode, stages: Stages, scope: Scope) {
   const path = stagePath(start, stages);
   if (path) return { start, ...initialState(path) };
   // An invalid stage definition has already been reported.
-  if (node && !stages.has(start)) scope.problem(unknownStage(start, stages, node.at));
+  if (node && !stages.has(start)) scope.problem(unknownStageProblem(start, stages, node.at));
   return { start, image: 'configured' as const, setup: [] };
 }
 
 function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['without'] {
   const names = [...scope.registry.invariants.keys()];
-  const exceptions = readWithout(root, 'invariant', 'zookeeper/agreement', scope);
+  const exceptions = readExemptions(root, 'invariant', 'zookeeper/agreement', scope);
   return exceptions.flatMap(({ name: { text, at }, because }) => {
-    const matching = namesMatching(text, names);
+    const matching = expandNamePattern(text, names);
     if (matching.length > 0) return matching.map((invariant) => ({ invariant, because }));
-    const hint = nameHint(text, names, 'invariants');
+    const hint = unknownNameHint(text, names, 'invariants');
     return scope.report('language/unknown-invariant', { name: text }, at, hint) ?? [];
   });
 }

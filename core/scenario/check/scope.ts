@@ -3,7 +3,7 @@
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { type Message, msg, type Text } from '../../errors/message.ts';
 import type { ErrorCode } from '../../errors/table.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { problem, reportShape } from '../../plugin/problem.ts';
 import { type Entries, type Registry, roleIndex } from '../../plugin/registry.ts';
 import { SELECTOR_WORDS, type Selector } from '../../plugin/selector.ts';
@@ -272,6 +272,11 @@ export class Scope implements ReadContext {
   lookUp<D>(entries: Entries<D>, { text, at }: ScalarNode, code: ErrorCode, things: string) {
     const found = entries.get(text);
     if (found) return found.definition;
-    return this.report(code, { name: text }, at, nameHint(text, [...entries.keys()], things));
+    return this.report(
+      code,
+      { name: text },
+      at,
+      unknownNameHint(text, [...entries.keys()], things),
+    );
   }
 }

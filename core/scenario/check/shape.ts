@@ -69,7 +69,7 @@ export function checkKeys(
 }
 
 /** Reads the entries of `without`, each as the name of the disabled item and the reason. */
-export function readWithout(
+export function readExemptions(
   root: MapNode,
   name: string,
   example: string,
@@ -92,7 +92,7 @@ export function readWithout(
 }
 
 /** Expands an entry of `without`: `zookeeper/*` matches all names of that plugin. */
-export function namesMatching(text: string, names: readonly string[]): string[] {
+export function expandNamePattern(text: string, names: readonly string[]): string[] {
   return names.filter((name) =>
     text.endsWith('/*') ? name.startsWith(text.slice(0, -1)) : name === text,
   );

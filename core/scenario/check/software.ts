@@ -6,8 +6,8 @@ import { didYouMean } from '../../plugin/names.ts';
 import { formatList, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import {
+  declaredProducts,
   fullVersion,
-  productsOf,
   releaseLine,
   simulatedVersion,
   VERSION_PATTERN,
@@ -21,22 +21,26 @@ import type { ConfOrigins } from './origins.ts';
 import { mapAt } from './shape.ts';
 
 /** Applies `--software` to a cluster, ignoring products that the cluster does not run. */
-export function withSoftware(root: MapNode, given: Versions, { plugins }: Registry): MapNode {
-  const names = productsOf(plugins).map(({ name }) => name);
+export function overrideProductVersions(
+  root: MapNode,
+  given: Versions,
+  { plugins }: Registry,
+): MapNode {
+  const names = declaredProducts(plugins).map(({ name }) => name);
   const own = Object.entries(given).filter(([name]) => names.includes(name));
   if (own.length === 0) return root;
   const layer = toSourceNode({ software: Object.fromEntries(own) }, syntheticSpan('--software'));
   return { ...mergeClusters(root, layer as MapNode), at: root.at };
 }
 
-export function readSoftware(
+export function readProductVersions(
   root: MapNode,
   { plugins }: Registry,
   reporter: ConfReporter,
 ): Versions | undefined {
   const wanted = msg`[map-such-hadoop] a map such as \`{ hadoop: 3.4.2 }\``;
   const map = mapAt(root, 'software', reporter, wanted);
-  const products = productsOf(plugins);
+  const products = declaredProducts(plugins);
   const versions: Record<string, string> = {};
   for (const { key: name, keyAt, value } of map?.entries ?? []) {
     const product = products.find((known) => known.name === name);

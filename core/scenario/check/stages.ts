@@ -12,7 +12,7 @@ import { rootPluginOf } from '../../plugin/reserved.ts';
 import type { MapEntry, MapNode, Problem, Span } from '../../plugin/source.ts';
 import { syntheticSpan, toSourceNode } from '../load/plain.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
-import { withValueTracking } from './invalid-conf-value.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
 import { checkKeys, checkName, entryOf, expectMap, mapAt } from './shape.ts';
@@ -81,7 +81,7 @@ function pluginSteps(
   return sortByDependencies(registry.plugins).flatMap((plugin: PluginDefinition) => {
     const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
     const { hosts } = cluster;
-    const own = withValueTracking(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
+    const own = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
     const steps = own ?? defaults;
     const node = toSourceNode(steps, pluginSpan(rootPluginOf(plugin.name)));
     return readSteps(node, scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
@@ -127,7 +127,7 @@ function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undef
   for (let from = stage.from; from !== undefined; from = stages.get(from)?.from) {
     if (!stages.has(from)) {
       // Report an unknown name only for the stage that refers to it directly.
-      return chain.length > 1 ? undefined : unknownStage(from, stages, at);
+      return chain.length > 1 ? undefined : unknownStageProblem(from, stages, at);
     }
     if (from === stage.name) {
       return problem('cluster/cyclic-stages', { chain: [...chain, from].join(' → ') }, at);
@@ -138,7 +138,7 @@ function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undef
   return undefined;
 }
 
-export function unknownStage(name: string, stages: Stages, at: Span): Problem {
+export function unknownStageProblem(name: string, stages: Stages, at: Span): Problem {
   const names = [...stages.keys()];
   const hint = didYouMean(name, names) ?? msg`[stages] the stages are ${formatList(names)}`;
   return problem('cluster/unknown-stage', { name }, at, hint);

@@ -27,13 +27,13 @@ export function isLoop(map: MapNode): boolean {
   return has('steps') && group.choice!.of.some(has);
 }
 
-export type WrittenStep = Pick<StepSource, 'verb' | 'map' | 'base'>;
+export type RawStep = Pick<StepSource, 'verb' | 'map' | 'base'>;
 
 /** Returns a group that contains one group per round. `readRound` parses a round. */
 export function readLoop(
-  { verb, map, base }: WrittenStep,
+  { verb, map, base }: RawStep,
   scope: Scope,
-  readRound: (step: WrittenStep, scope: Scope) => Step | undefined,
+  readRound: (step: RawStep, scope: Scope) => Step | undefined,
 ): Step | undefined {
   const repeat = entryOf(map, 'repeat');
   const word = repeat ?? entryOf(map, 'each')!;

@@ -11,16 +11,16 @@ import type { StepBase } from '../step-parts.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
 import type { StepSource, VerbDefinition } from '../verbs/define-verb.ts';
 import {
-  definitionOf,
   isVerb,
   MODIFIERS,
-  modifiersOf,
   VERB_NAMES,
   type Verb,
+  verbDefinition,
+  verbModifiers,
 } from '../verbs/index.ts';
 import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
-import { isLoop, readLoop, type WrittenStep } from './step-loop.ts';
+import { isLoop, type RawStep, readLoop } from './step-loop.ts';
 
 /** Each step sees the names bound by earlier ones. Invalid steps are reported and omitted. */
 export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'): Step[] {
@@ -66,7 +66,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
     return reportMissingVerb(map, scope);
   }
   const name = verb.key as Verb;
-  const definition = definitionOf(name);
+  const definition = verbDefinition(name);
   const hasUnknownKeys = checkKeys(map, verb, scope);
   checkCombinations(verb, map, definition, scope);
   const base = readBase(verb, map, scope);
@@ -84,9 +84,9 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   return hasUnknownKeys ? undefined : step;
 }
 
-function readVerb({ verb, map, base }: WrittenStep, scope: Scope): Step | undefined {
+function readVerb({ verb, map, base }: RawStep, scope: Scope): Step | undefined {
   const name = verb.key as Verb;
-  const { takes, beside, read } = definitionOf(name);
+  const { takes, beside, read } = verbDefinition(name);
   const options = faultOptions(verb, scope) ?? [];
   const source: StepSource = {
     beside: readKeywords(beside, map, scope),
@@ -141,17 +141,19 @@ function reportMissingVerb(map: MapNode, scope: Scope): undefined {
 function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
   const verb = entry.key as Verb;
   const options = faultOptions(entry, scope);
-  const beside = [...Object.keys(modifiersOf(verb)), ...(options ?? [])];
+  const beside = [...Object.keys(verbModifiers(verb)), ...(options ?? [])];
   // For a fault, report only step keywords. The fault validates the remaining keys as its options.
   const reported = map.entries
     .filter(({ key }) => key !== verb && !beside.includes(key))
     .filter(({ key }) => verb !== 'fault' || (options && isStepKey(key)));
   for (const { key, keyAt } of reported) {
     if (Object.hasOwn(MODIFIERS, key)) {
-      const owners = formatList(VERB_NAMES.filter((name) => Object.hasOwn(modifiersOf(name), key)));
+      const owners = formatList(
+        VERB_NAMES.filter((name) => Object.hasOwn(verbModifiers(name), key)),
+      );
       const hint = options?.length
         ? msg`[fault-takes] this fault takes ${formatList(options)}`
-        : definitionOf(verb).instead?.[key];
+        : verbDefinition(verb).instead?.[key];
       scope.report('language/misplaced', { key, verb: `\`${verb}\``, owners }, keyAt, hint);
       continue;
     }
@@ -190,7 +192,7 @@ function checkCombinations(
 }
 
 function readBase(verb: MapEntry, map: MapNode, scope: Scope): StepBase {
-  const isGroup = definitionOf(verb.key as Verb).takes === 'steps';
+  const isGroup = verbDefinition(verb.key as Verb).takes === 'steps';
   const { lesson: _, ...words } = COMMON_STEP_KEYS;
   const { at: notBefore, shows = [], ...common } = readKeywords(words, map, scope);
   return {

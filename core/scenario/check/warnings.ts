@@ -3,15 +3,15 @@
 import { WARNINGS } from '../../errors/warnings.ts';
 import type { Advice } from '../../plugin/advice.ts';
 import type { ClusterPlan } from '../../plugin/define.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { type ProblemSink, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { MapNode, Problem, Span } from '../../plugin/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
-import { withValueTracking } from './invalid-conf-value.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
 import type { ConfOrigins } from './origins.ts';
 import { findPortConflicts } from './ports.ts';
-import { entryOf, namesMatching, readWithout } from './shape.ts';
+import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
 
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */
@@ -43,14 +43,14 @@ export class Warnings implements ConfReporter {
 
   advise(cluster: ClusterPlan, origins: ConfOrigins): void {
     for (const host of cluster.hosts) {
-      const shared = withValueTracking([host], ([plan]) => findPortConflicts(plan!, this.registry));
+      const shared = locateConfErrors([host], ([plan]) => findPortConflicts(plan!, this.registry));
       for (const { port, who, at } of shared) {
         this.warning(warning('cluster/port-twice', { port, who }, this.placeOf(at, origins)));
       }
     }
     for (const [code, { definition }] of this.registry.advice) {
       const { hosts } = cluster;
-      const found = withValueTracking(hosts, (hosts) => [
+      const found = locateConfErrors(hosts, (hosts) => [
         ...definition.check({ ...cluster, hosts }),
       ]);
       for (const { reason, mode = '', fix, cure, at } of found) {
@@ -73,10 +73,10 @@ export class Warnings implements ConfReporter {
 
   #readWithout(): string[] {
     const names = [...Object.keys(WARNINGS), ...this.registry.advice.keys()];
-    return readWithout(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
-      const matching = namesMatching(name.text, names);
+    return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
+      const matching = expandNamePattern(name.text, names);
       if (matching.length > 0) return matching;
-      const hint = nameHint(name.text, names, 'warnings');
+      const hint = unknownNameHint(name.text, names, 'warnings');
       report(this, 'cluster/unknown-warning', { name: name.text }, name.at, hint);
       return [];
     });

@@ -47,7 +47,9 @@ export function readMatrix(
   return [{ values: { kind: 'map', entries, at: root.at }, texts: {} }];
 }
 
-export function axesOf(cells: readonly MatrixCell[]): Readonly<Record<string, readonly string[]>> {
+export function matrixAxisValues(
+  cells: readonly MatrixCell[],
+): Readonly<Record<string, readonly string[]>> {
   return mapValues(cells[0]!.texts, (_, name) => unique(cells.map(({ texts }) => texts[name]!)));
 }
 

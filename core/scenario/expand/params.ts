@@ -75,11 +75,11 @@ function validateDefault(param: Param, reporter: ProblemSink): Param {
     report(reporter, 'language/unknown-value', { written: filled }, node.at, hint);
     return { ...param, default: errorPlaceholder(param) };
   }
-  if (!node || checkValue(param, node, reporter)) return param;
+  if (!node || checkParamValue(param, node, reporter)) return param;
   return { ...param, default: errorPlaceholder(param) };
 }
 
-export function checkValue(
+export function checkParamValue(
   param: Param,
   value: SourceNode,
   reporter: ProblemSink,
@@ -109,7 +109,7 @@ export function paramValues(
 ): MapNode {
   const entries = params.map((param): MapEntry => {
     const own = given(param);
-    const isValid = !own || checkValue(param, own, reporter);
+    const isValid = !own || checkParamValue(param, own, reporter);
     const value = isValid ? (own ?? param.default) : errorPlaceholder(param);
     if (!value) report(reporter, 'language/missing-param', { name: param.name }, param.at);
     return { key: param.name, keyAt: param.at, value: value ?? errorPlaceholder(param) };

@@ -3,7 +3,7 @@
 import type { MapEntry, MapNode } from '../../plugin/source.ts';
 import type { StepSources } from '../check/scope-context.ts';
 import { toSourceNode } from '../load/plain.ts';
-import { entryLines, writeItem } from '../load/write-yaml.ts';
+import { formatListItem, formatMapEntry } from '../load/write-yaml.ts';
 import type { Step } from '../model.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
 import type { ExplainedStep } from './explanation.ts';
@@ -23,7 +23,9 @@ export function explainSteps(
     const map = written.get(step);
     const isGroup = step.verb === 'steps' || step.verb === 'parallel';
     const { file, line } = step.at;
-    const yaml = isGroup ? groupYaml(step, map) : writeItem(map ?? sourceFromTitle(step), WIDTH);
+    const yaml = isGroup
+      ? groupYaml(step, map)
+      : formatListItem(map ?? sourceFromTitle(step), WIDTH);
     const inner = isGroup ? explainSteps(step.steps, written, `${path}.`) : [];
     return { path, file, line, heading: headingOf(step), yaml, steps: inner };
   });
@@ -44,7 +46,7 @@ function groupYaml(step: Step<'steps'> | Step<'parallel'>, map: MapNode | undefi
     name === undefined || named
       ? []
       : [{ key: 'name', keyAt: at, value: { kind: 'scalar', text: name, at } }];
-  const head = [...own, ...beside].flatMap((entry) => entryLines(entry, WIDTH));
+  const head = [...own, ...beside].flatMap((entry) => formatMapEntry(entry, WIDTH));
   const isBare = head.length === 0 && headingOf(step) !== undefined;
   return isBare ? [] : [...head, `${step.verb}:`];
 }

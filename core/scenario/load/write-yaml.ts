@@ -3,7 +3,7 @@
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 
 /** Returns the lines of a map as a list item. The first starts with `- `. */
-export function writeItem(map: MapNode, width: number): string[] {
+export function formatListItem(map: MapNode, width: number): string[] {
   const flow = formatFlow(map);
   if (flow !== undefined && flow.length + 2 <= width) return [`- ${flow}`];
   return blockLines(map, width - 2).map((line, at) => (at === 0 ? `- ${line}` : indent(line)));
@@ -27,10 +27,10 @@ function flowEntry({ key, value }: MapEntry): string | undefined {
 }
 
 function blockLines(map: MapNode, width: number): string[] {
-  return map.entries.flatMap((entry) => entryLines(entry, width));
+  return map.entries.flatMap((entry) => formatMapEntry(entry, width));
 }
 
-export function entryLines({ key, value }: MapEntry, width: number): string[] {
+export function formatMapEntry({ key, value }: MapEntry, width: number): string[] {
   const name = inline(key, false) ?? JSON.stringify(key);
   if (value.kind === 'scalar') {
     const text = inline(value.text, false);
@@ -49,7 +49,7 @@ export function entryLines({ key, value }: MapEntry, width: number): string[] {
 }
 
 function itemLines(item: SourceNode, width: number): string[] {
-  if (item.kind === 'map') return writeItem(item, width);
+  if (item.kind === 'map') return formatListItem(item, width);
   return [`- ${formatFlow(item) ?? JSON.stringify(item.kind === 'scalar' ? item.text : '')}`];
 }
 

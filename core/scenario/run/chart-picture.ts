@@ -8,7 +8,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import type { Flight, Hold, RunChart } from '../chart.ts';
 import type { ClusterModel } from '../cluster-model.ts';
 
-export interface PictureSources {
+export interface DiagramSources {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
   readonly endMs: number;
@@ -22,7 +22,7 @@ export function endedSessionField(kind: string, registry: Registry): string | un
 
 export function buildMessagesAndLocks(
   trace: readonly TraceRecord[],
-  { cluster, registry, endMs, annotations }: PictureSources,
+  { cluster, registry, endMs, annotations }: DiagramSources,
 ): Pick<RunChart, 'flights' | 'holds'> {
   const ends = endTimes(trace, registry);
   const travelMs = cluster.network.latency / 1_000;

@@ -7,11 +7,11 @@ import { isDaemonRole, type Registry } from '../../plugin/registry.ts';
 import type { Standing } from '../../plugin/role.ts';
 import type { FaultBar, HostChart, OutageBar, RunChart, StateSpan, TimedScreen } from '../chart.ts';
 import type { ScreenPart } from '../result.ts';
-import { buildMessagesAndLocks, endedSessionField, type PictureSources } from './chart-picture.ts';
+import { buildMessagesAndLocks, type DiagramSources, endedSessionField } from './chart-picture.ts';
 import type { FaultState } from './view/fault-state.ts';
 import { PROCESS_KINDS } from './view/world-view.ts';
 
-export interface ChartSources extends PictureSources {
+export interface ChartSources extends DiagramSources {
   readonly alterations: FaultState;
   readonly outages: () => readonly OutageBar[];
 }

@@ -13,8 +13,8 @@ import { createConfReader } from '../../plugin/conf-reader.ts';
 import type { HostPlan, PluginDefinition } from '../../plugin/define.ts';
 import { freshDefinitionFactory, isShareable } from '../../plugin/fresh-plugin.ts';
 import { loadPluginsFrom, type PluginSource } from '../../plugin/plugin-source.ts';
-import { makeRegistry, type Registry, withPrograms } from '../../plugin/registry.ts';
-import { releaseOf } from '../../plugin/releases.ts';
+import { addProgramRoles, makeRegistry, type Registry } from '../../plugin/registry.ts';
+import { releaseDifferencesFor } from '../../plugin/releases.ts';
 import { areBuiltIn } from '../../plugin/reserved.ts';
 import type { RunSpecification } from './specification.ts';
 import { unitFiles } from './systemd-units.ts';
@@ -26,7 +26,7 @@ const BIN = '/usr/local/bin';
 /** Where `wget` finds the archives of plugins. */
 const ARCHIVES = '/usr/share/quorate/archives';
 
-export async function inlineHosts(
+export async function createInlineExecutor(
   spec: RunSpecification,
   source: PluginSource,
   progress: ProgressListener | undefined,
@@ -44,16 +44,16 @@ export async function buildMachines(
   source: PluginSource,
 ): Promise<Machine[]> {
   const { hosts, disk, epochMs, startup, limits, systemd } = spec.cluster;
-  const first = await registryOf(spec, source);
+  const first = await loadClusterRegistry(spec, source);
   const shared = first.plugins.every(isShareable) ? first : undefined;
   const sharedPrograms = shared && programsOf(shared, spec);
   const images = imagesOf(spec, first);
-  const network = networkOf(spec);
+  const network = networkOptionsFor(spec);
   const machines: Machine[] = [];
   for (const lane of lanes) {
-    const registry = shared ?? (await registryOf(spec, source));
+    const registry = shared ?? (await loadClusterRegistry(spec, source));
     const host = hosts[lane - 1]!;
-    const image = getOrCreate(images, host.name, () => imageOf(spec, host, registry));
+    const image = getOrCreate(images, host.name, () => buildHostImage(spec, host, registry));
     const options: MachineOptions = {
       self: { lane: host.index, name: host.name, address: host.address },
       lookahead: spec.lookahead,
@@ -93,11 +93,11 @@ function imagesOf({ cluster, image }: RunSpecification, registry: Registry): Ima
 const registries = new WeakMap<PluginSource, Map<string, Promise<Registry>>>();
 
 /** @throws QuorateError errors of loading plugins */
-export async function registryOf(
+export async function loadClusterRegistry(
   { cluster }: Pick<RunSpecification, 'cluster'>,
   source: PluginSource,
 ): Promise<Registry> {
-  return withPrograms(await registryOfPlugins(cluster.plugins, source), cluster.programs);
+  return addProgramRoles(await registryOfPlugins(cluster.plugins, source), cluster.programs);
 }
 
 function registryOfPlugins(plugins: readonly string[], source: PluginSource): Promise<Registry> {
@@ -108,14 +108,18 @@ function registryOfPlugins(plugins: readonly string[], source: PluginSource): Pr
   return getOrCreate(known, plugins.join(), load);
 }
 
-export function networkOf({ cluster, seed, outside }: RunSpecification): NetworkOptions {
+export function networkOptionsFor({ cluster, seed, outside }: RunSpecification): NetworkOptions {
   const peers = cluster.hosts.map(({ name, address, index }) => ({ lane: index, name, address }));
   const hosts = [...peers, ...outside.map((host) => ({ ...host, isOutside: true }))];
   return { seed, hosts, portObservers: outside.slice(0, 1), ...cluster.network };
 }
 
 /** The images of all stages, in order. */
-export function imageOf(spec: RunSpecification, host: HostPlan, registry: Registry): FileTree[] {
+export function buildHostImage(
+  spec: RunSpecification,
+  host: HostPlan,
+  registry: Registry,
+): FileTree[] {
   const { cluster, image } = spec;
   const trees: FileTree[] = [];
   for (const { image, archives } of registry.plugins) {
@@ -161,7 +165,7 @@ function programsOf(
   const hosts = cluster.hosts.map(({ name }) => name);
   const { software } = cluster;
   const releases = new Map(
-    software && plugins.map(({ name }) => [name, releaseOf(plugins, software, name)]),
+    software && plugins.map(({ name }) => [name, releaseDifferencesFor(plugins, software, name)]),
   );
   const ofPlugin = (plugin: string) => ({
     plugin,

@@ -42,7 +42,7 @@ export interface RunOptions {
   /** Called occasionally with the virtual time in microseconds and the title of the step. */
   readonly onProgress: (time: number, title: Text) => void;
   /** An interactive client, such as a shell. Virtual time stops while the run waits for it. */
-  readonly visitor?: InteractiveClient | undefined;
+  readonly client?: InteractiveClient | undefined;
   /** Real programs that take part. The run has no limits and ends on request. */
   readonly outside?: ExternalPeers | undefined;
 }

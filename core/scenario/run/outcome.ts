@@ -2,7 +2,7 @@
 
 import { type Text, TranslatableError } from '../../errors/message.ts';
 import type { EventRef } from '../../kernel/trace.ts';
-import { BoundNumberError } from '../../plugin/bound-options.ts';
+import { PlaceholderNumberError } from '../../plugin/bound-options.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { Violation } from '../../plugin/world.ts';
 import type { CommandResult, LookSummary, ShownOperation } from '../result.ts';
@@ -50,7 +50,9 @@ export class StepFailure extends TranslatableError {
 
 /** Whether the error is an ordinary failure of a step, and not a defect. */
 export function isStepError(error: unknown): error is Error {
-  return [StepFailure, SelectionError, BoundNumberError].some((type) => error instanceof type);
+  return [StepFailure, SelectionError, PlaceholderNumberError].some(
+    (type) => error instanceof type,
+  );
 }
 
 export interface StepScope {

@@ -14,7 +14,7 @@ import type { RunChart } from '../chart.ts';
 import type { ScenarioModel } from '../model.ts';
 import type { ScenarioResult } from '../result.ts';
 import type { RunCoverage } from './coverage.ts';
-import { inlineHosts } from './machines.ts';
+import { createInlineExecutor } from './machines.ts';
 import type { RunOptions } from './options.ts';
 import { simulate } from './simulate.ts';
 import type { RunSpecification } from './specification.ts';
@@ -45,12 +45,12 @@ export async function runScenario(
   const progress = new ProgressBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
-  const { result, past, errors } = await simulate(scenario, run);
+  const { result, reader, errors } = await simulate(scenario, run);
   return {
     result,
-    trace: options.keepTrace ? past.trace : [],
-    chart: options.keepChart ? past.chart() : undefined,
-    reach: options.keepReach ? past.reach() : undefined,
+    trace: options.keepTrace ? reader.trace : [],
+    chart: options.keepChart ? reader.chart() : undefined,
+    reach: options.keepReach ? reader.reach() : undefined,
     errors,
   };
 }
@@ -79,7 +79,7 @@ async function createExecutor(
       stateless: areBuiltIn(spec.cluster.plugins),
     });
   }
-  const hosts = await inlineHosts(spec, plugins, watch);
+  const hosts = await createInlineExecutor(spec, plugins, watch);
   if (fenced) setCurrentExecutor(hosts);
   else ignoreExitRejections();
   return hosts;

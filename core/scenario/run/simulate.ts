@@ -24,8 +24,8 @@ import { explainFailure } from './failure/failure.ts';
 import { lastWarnings, loggedErrors } from './failure/log-quote.ts';
 import { InteractiveSession } from './live/interactive-session.ts';
 import { RunInspector } from './live/run-inspector.ts';
-import { clientPorts, type ExternalPeers, Serving, webPorts } from './live/serving.ts';
-import { networkOf, registryOf } from './machines.ts';
+import { clientPorts, type ExternalPeers, ServedRunController, webPorts } from './live/serving.ts';
+import { loadClusterRegistry, networkOptionsFor } from './machines.ts';
 import type { RunOptions } from './options.ts';
 import type { FailureDraft } from './outcome.ts';
 import { createRunSpecification, type RunSpecification } from './specification.ts';
@@ -40,7 +40,7 @@ const MAX_KEPT = 5_000;
 
 export interface SimulationResult {
   readonly result: ScenarioResult;
-  readonly past: TraceReader;
+  readonly reader: TraceReader;
   readonly errors?: readonly string[];
 }
 
@@ -64,7 +64,7 @@ export async function simulate(
   const startedAt = performance.now();
   const { outside } = options;
   const spec = createRunSpecification(scenario, options.seed, outside?.neighbours);
-  const registry = await registryOf(spec, options.plugins);
+  const registry = await loadClusterRegistry(spec, options.plugins);
   const executor = await makeExecutor(spec, options);
   const hosts = scenario.cluster.hosts.map(({ name }) => name);
   const names = ['the timeline', ...hosts, ...spec.outside.map(({ name }) => name)];
@@ -111,9 +111,9 @@ export async function simulate(
       annotations: () => coordinator.annotations(end),
       stepAt: (path) => runner.stepTracker.stepAt(path),
     });
-  if (options.visitor) {
+  if (options.client) {
     const readTrace = () => createReader((wants) => coordinator.visibleRecords(wants));
-    runner.session = new InteractiveSession(runner, options.visitor, readTrace, executor);
+    runner.session = new InteractiveSession(runner, options.client, readTrace, executor);
   }
   if (outside)
     serve(runner, outside, coordinator, () => createReader(() => coordinator.tail().records));
@@ -127,8 +127,8 @@ export async function simulate(
     if (outcome.reason === 'ended' && !interrupted && !options.ofSweep)
       runner.failure ??= sometimesFailure(runner.sightings, outcome.end);
     if (!interrupted) failByHistory(runner, histories.check(outcome.end, options.progress));
-    const past = createReader((wants) => outcome.log.merged(wants), outcome.end);
-    const found = await explainFailure(runner, outcome, past, coordinator, names);
+    const reader = createReader((wants) => outcome.log.merged(wants), outcome.end);
+    const found = await explainFailure(runner, outcome, reader, coordinator, names);
     const fails = interrupted ? undefined : scenario.fails;
     const { failure, expectedFailure } = applyExpectedFailure(fails, found, runner.failedIn);
     const lanes = scenario.cluster.hosts.map(({ index }) => index);
@@ -155,8 +155,8 @@ export async function simulate(
       traceEvents: outcome.events,
       virtualTimeMs: outcome.end / 1_000,
     };
-    if (!options.keepErrors) return { result, past };
-    return { result, past, errors: await loggedErrors(coordinator, lanes) };
+    if (!options.keepErrors) return { result, reader };
+    return { result, reader, errors: await loggedErrors(coordinator, lanes) };
   } finally {
     await executor.stop();
   }
@@ -169,7 +169,7 @@ function serve(
   readTrace: () => TraceReader,
 ): void {
   const inspector = new RunInspector(runner, readTrace);
-  const serving = new Serving(runner, live, (error) => failOnException(runner, error));
+  const serving = new ServedRunController(runner, live, (error) => failOnException(runner, error));
   runner.serving = serving;
   live?.onStart({
     inspector,
@@ -190,7 +190,7 @@ async function makeExecutor(spec: RunSpecification, options: SimulationOptions):
   const hosts = await options.makeHosts(spec);
   const live = options.outside?.live;
   if (spec.outside.length === 0) return hosts;
-  const { portObservers: _, ...network } = networkOf(spec);
+  const { portObservers: _, ...network } = networkOptionsFor(spec);
   const { lookahead } = spec;
   const isLocal = spec.outside.some(({ ports }) => ports.length > 0);
   const lanes = spec.outside.map((self) => {

@@ -1,24 +1,24 @@
 /** Runs the timeline and monitors `always`, `never` and invariants. Ends at the first failure. */
 
 import { english, messageAt, msg, type Text } from '../../errors/message.ts';
-import { BoundNumberError } from '../../plugin/bound-options.ts';
+import { PlaceholderNumberError } from '../../plugin/bound-options.ts';
 import { expandPlaceholders } from '../../plugin/placeholders.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { Selector } from '../../plugin/selector.ts';
 import type { Span } from '../../plugin/source.ts';
 import type { ScenarioModel, Step } from '../model.ts';
 import type { Sighting, StepResult } from '../result.ts';
-import { titleOf } from '../step-parts.ts';
+import { translatableTitle } from '../step-parts.ts';
 import { Commands } from './actions/commands.ts';
-import { Edits } from './actions/edits.ts';
+import { FileEdits } from './actions/edits.ts';
 import { Supervisor } from './actions/supervisor.ts';
 import { Terminals } from './actions/terminals.ts';
-import { collectChecks, eventKindsForFaults, eventKindsOf } from './checks/check-run.ts';
+import { collectChecks, eventKindsForFaults, eventKindsReadByChecks } from './checks/check-run.ts';
 import { FaultEffectChecker } from './checks/effects.ts';
-import { checkEventually, requireTriggered } from './checks/final-checks.ts';
+import { checkEventually, failOnUntriggeredFault } from './checks/final-checks.ts';
 import { Monitor } from './checks/monitor.ts';
 import type { InteractiveSession } from './live/interactive-session.ts';
-import type { Serving } from './live/serving.ts';
+import type { ServedRunController } from './live/serving.ts';
 import type { RunOptions } from './options.ts';
 import {
   type FailureDraft,
@@ -50,7 +50,7 @@ export class TimelineRunner implements StepContext {
   readonly questions: ProbeWatcher;
   readonly commands: Commands;
   readonly terminals: Terminals;
-  readonly edits: Edits;
+  readonly edits: FileEdits;
   readonly alterations = new FaultState();
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
@@ -71,7 +71,7 @@ export class TimelineRunner implements StepContext {
   /** Only with real hosts: how late a step with `at` may begin, in microseconds. */
   slack: number | undefined;
   session: InteractiveSession | undefined;
-  serving: Serving | undefined;
+  serving: ServedRunController | undefined;
   readonly worldSources: WorldSources;
   private faults = 0;
 
@@ -96,11 +96,11 @@ export class TimelineRunner implements StepContext {
     this.questions = new ProbeWatcher(timeline);
     this.commands = new Commands(timeline, options.update ? [] : undefined);
     this.terminals = new Terminals(this.commands);
-    this.edits = new Edits(timeline);
+    this.edits = new FileEdits(timeline);
     this.workloads = new Workloads(this, options.keepOutages);
     this.measures = new Measures(this, this.workloads);
     // Events are recorded from the start, since a later check may refer to earlier ones.
-    const kinds = eventKindsOf(registry, collectChecks(scenario));
+    const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...eventKindsForFaults(registry)]) view.keep(timeline, kind);
   }
 
@@ -131,7 +131,7 @@ export class TimelineRunner implements StepContext {
       const monitor = new Monitor(this, scenario, names);
       this.monitors.push(monitor);
       await this.runSteps(scenario.timeline, { names, path: '', depth: 0, setup: false });
-      requireTriggered(this);
+      failOnUntriggeredFault(this);
       await this.workloads.stop();
       this.effects.allEnded();
       await checkEventually(this);
@@ -159,7 +159,7 @@ export class TimelineRunner implements StepContext {
     const { timeline } = this;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);
     if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
-    this.current = titleOf(step);
+    this.current = translatableTitle(step);
     if (!scope.setup) this.currentAt = step.at;
     const started = timeline.now;
     this.session?.begins(step, scope);
@@ -243,7 +243,7 @@ export class TimelineRunner implements StepContext {
 
   failed(error: unknown, at: Span, step: string | undefined, remark?: Text): void {
     if (this.failure) return;
-    const isBound = error instanceof BoundNumberError;
+    const isBound = error instanceof PlaceholderNumberError;
     if (!isStepError(error)) throw error;
     const draft =
       error instanceof StepFailure ? error.draft : { kind: isBound ? 'bound-number' : 'selector' };

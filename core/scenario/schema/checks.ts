@@ -6,7 +6,7 @@
 import type { ExpectationDefinition } from '../../plugin/define.ts';
 import { choiceSchema, ifThenElse, type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
 import { mapValues } from '../../plugin/records.ts';
-import { type Registry, subjectOf } from '../../plugin/registry.ts';
+import { type Registry, unqualifiedName } from '../../plugin/registry.ts';
 import type { Options } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
 import { COMBINATOR_WORDS } from '../grammar/value-words.ts';
@@ -15,19 +15,19 @@ import { eventTemplate } from './sentences.ts';
 import {
   allOfRules,
   asSentence,
-  byFirstKey,
   closedObject,
   definitionName,
-  described,
   descriptionSchema,
-  has,
+  dispatchOnFirstKey,
+  hasKey,
   keywordSchema,
-  mapLike,
+  mapOrPlaceholderSchema,
   optionSchema,
   optionsSchema,
   quotedList,
   requiredKeys,
   requiredOptionNames,
+  withDescription,
 } from './words.ts';
 import { measureSchema } from './workloads.ts';
 
@@ -35,17 +35,21 @@ const COMBINATORS = Object.keys(COMBINATOR_WORDS) as (keyof typeof COMBINATOR_WO
 
 export function checkDefinitions(registry: Registry): Record<string, JsonSchema> {
   const definitions: Record<string, JsonSchema> = {
-    checks: mapLike(schemaRef('check'), 'A check, or a list of checks that must all hold.', {
-      type: ['object', 'string', 'array'],
-      minItems: 1,
-      items: schemaRef('check'),
-    }),
+    checks: mapOrPlaceholderSchema(
+      schemaRef('check'),
+      'A check, or a list of checks that must all hold.',
+      {
+        type: ['object', 'string', 'array'],
+        minItems: 1,
+        items: schemaRef('check'),
+      },
+    ),
     check: checkSchema(checkSubjects(registry)),
     'check-without-subject': missingSubjectSchema(registry),
   };
   for (const [name, { definition }] of registry.expectations) {
     definitions[checkName(name)] =
-      subjectOf(name) === 'event'
+      unqualifiedName(name) === 'event'
         ? eventCheck(registry, name, definition)
         : subjectCheck(name, definition);
   }
@@ -63,7 +67,7 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
 /** Returns the keys that can be the subject of a check, in order of precedence. */
 function checkSubjects({ expectations }: Registry): string[] {
   const names = [...expectations.keys()];
-  const isEvent = (name: string) => subjectOf(name) === 'event';
+  const isEvent = (name: string) => unqualifiedName(name) === 'event';
   return [...names.filter(isEvent), ...names.filter((name) => !isEvent(name)), ...COMBINATORS];
 }
 
@@ -71,12 +75,15 @@ const checkName = (subject: string) => definitionName('check', subject);
 const eventName = (kind: string) => definitionName('event', kind);
 
 function checkSchema(subjects: readonly string[]): JsonSchema {
-  const cases = byFirstKey(subjects, checkName);
+  const cases = dispatchOnFirstKey(subjects, checkName);
   const none = ifThenElse(
-    { not: { anyOf: subjects.map(has) } },
+    { not: { anyOf: subjects.map(hasKey) } },
     schemaRef('check-without-subject'),
   );
-  return mapLike({ allOf: [...cases, none] }, 'A check is a map: `{ count: leader Role, is: 1 }`.');
+  return mapOrPlaceholderSchema(
+    { allOf: [...cases, none] },
+    'A check is a map: `{ count: leader Role, is: 1 }`.',
+  );
 }
 
 function missingSubjectSchema(registry: Registry): JsonSchema {
@@ -92,7 +99,7 @@ function missingSubjectSchema(registry: Registry): JsonSchema {
 }
 
 function subjectSchema(name: string, { summary, options, example }: ExpectationDefinition) {
-  const type = options[subjectOf(name)];
+  const type = options[unqualifiedName(name)];
   const about = type?.about ? [asSentence(type.about)] : [];
   return {
     title: name,
@@ -103,7 +110,7 @@ function subjectSchema(name: string, { summary, options, example }: ExpectationD
 
 function subjectCheck(name: string, definition: ExpectationDefinition): JsonSchema {
   const { options } = definition;
-  const subject = subjectOf(name);
+  const subject = unqualifiedName(name);
   const { [subject]: _, ...others } = options;
   const properties = {
     [name]: subjectSchema(name, definition),
@@ -129,7 +136,7 @@ function requiredOptionRules(name: string, options: Options): JsonSchema[] {
 }
 
 function eventCheck({ events }: Registry, name: string, definition: ExpectationDefinition) {
-  const { [subjectOf(name)]: _, ...others } = definition.options;
+  const { [unqualifiedName(name)]: _, ...others } = definition.options;
   const kinds = [...events.keys()];
   const templates = [...events.values()].map((entry) => eventTemplate(entry.definition));
   const abouts = templates.map((sentence) => sentence && `\`${sentence}\``);
@@ -156,7 +163,7 @@ function fieldsSchema({ expectations }: Registry, kind: string, fields: Options)
   const properties: Record<string, unknown> = mapValues(options, () => true);
   for (const [name, type] of own) {
     const about = type.about === '' ? `Its ${name}` : type.about;
-    properties[name] = described(optionSchema(name, t.matcher(type)), about);
+    properties[name] = withDescription(optionSchema(name, t.matcher(type)), about);
   }
   const others = Object.keys(options).filter((name) => name !== 'event');
   const names = [...own.map(([name]) => name), ...others];

@@ -14,7 +14,7 @@ import {
 } from '../../plugin/json-schema.ts';
 import { mapValues } from '../../plugin/records.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import { productsOf } from '../../plugin/releases.ts';
+import { declaredProducts } from '../../plugin/releases.ts';
 import { HOST_NAME_PATTERN } from '../check/hosts.ts';
 import { PROGRAM_OPTIONS } from '../check/programs.ts';
 import {
@@ -28,16 +28,16 @@ import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import {
   asSentence,
   closedObject,
-  described,
   exceptionSchema,
   exceptionsSchema,
-  has,
+  hasKey,
   keywordsSchema,
   optionSchema,
   optionsSchema,
   quotedList,
   requiredKeys,
-  summaries,
+  summarySentences,
+  withDescription,
   withWildcards,
 } from './words.ts';
 
@@ -50,7 +50,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
       ),
       allOf: [
         ifThenElse(
-          { not: { anyOf: [has('hosts'), has('extends')] } },
+          { not: { anyOf: [hasKey('hosts'), hasKey('extends')] } },
           requiredKeys(['hosts'], 'A cluster has hosts: `hosts: { m1: {}, m2: {} }`.'),
         ),
       ],
@@ -93,8 +93,8 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
 /** A list of steps, optionally with the previous stage. */
 function stageSchema(): JsonSchema {
   const properties = {
-    from: described(schemaRef('stage'), 'The stage that comes before it'),
-    steps: described(schemaRef('steps'), 'The steps that lead to it'),
+    from: withDescription(schemaRef('stage'), 'The stage that comes before it'),
+    steps: withDescription(schemaRef('steps'), 'The steps that lead to it'),
   };
   const map = closedObject(properties, 'A stage has `from` and `steps`.', {
     steps: 'Give the steps that lead to it: `steps: […]`.',
@@ -145,8 +145,8 @@ function fileName(name: string): string {
 function warningSchema({ advice }: Registry): JsonSchema {
   const names = withWildcards([...Object.keys(WARNINGS), ...advice.keys()]);
   const own = Object.values(WARNINGS).map(({ message }) => asSentence(message));
-  const code = described(
-    choiceSchema(names, [...own, ...summaries(advice)]),
+  const code = withDescription(
+    choiceSchema(names, [...own, ...summarySentences(advice)]),
     'The code of the warning',
   );
   return exceptionSchema('warning', code, 'conf/deprecated');
@@ -165,7 +165,7 @@ function confSchema(registry: Registry): JsonSchema {
 
 function filesSchema({ configurationFiles }: Registry): JsonSchema {
   const files = mapValues(Object.fromEntries(configurationFiles), ({ definition }, name) => ({
-    ...described({ title: name }, `On a host: \`${definition.path}\``),
+    ...withDescription({ title: name }, `On a host: \`${definition.path}\``),
     ...schemaRef(fileName(name)),
   }));
   const message = `No loaded plugin knows this file. The files are ${quotedList(Object.keys(files))}; write other files with their absolute path.`;
@@ -234,7 +234,7 @@ const STAGE: JsonSchema = {
 };
 
 function softwareSchema({ plugins }: Registry): JsonSchema {
-  const names = productsOf(plugins).map(({ name }) => name);
+  const names = declaredProducts(plugins).map(({ name }) => name);
   const versions = Object.fromEntries(names.map((name) => [name, TEXT_SCHEMA]));
   return closedObject(versions, `The products are ${quotedList(names)}.`);
 }

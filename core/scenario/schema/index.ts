@@ -38,7 +38,7 @@ const ROOTS: Readonly<Record<SchemaKind, { definition: string; title: string; ab
 };
 
 /** Returns a self-contained schema. */
-export function schemaOf(kind: SchemaKind, registry: Registry): JsonSchema {
+export function buildSchema(kind: SchemaKind, registry: Registry): JsonSchema {
   return withDefinitions(kind, [kind], registry);
 }
 

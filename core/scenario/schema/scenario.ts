@@ -19,14 +19,14 @@ import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
 import { NEMESIS_OPTIONS } from '../nemesis.ts';
 import {
   closedObject,
-  described,
   exceptionSchema,
   exceptionsSchema,
   keywordsSchema,
   NAME_KEYS,
   optionsSchema,
   quotedList,
-  summaries,
+  summarySentences,
+  withDescription,
   withWildcards,
 } from './words.ts';
 
@@ -58,10 +58,13 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
 /** A parameter is either a scalar, the default of a text parameter, or a map with a full declaration. */
 function paramsSchema(): JsonSchema {
   const properties = {
-    type: described(choiceSchema(PARAM_TYPES), 'The type of its values; by default `text`'),
-    default: described(TEXT_LIST_SCHEMA, 'The default value; without it, a value must be given'),
-    about: described(TEXT_SCHEMA, 'What the parameter is for'),
-    choices: described(schemaRef('texts'), 'The allowed values'),
+    type: withDescription(choiceSchema(PARAM_TYPES), 'The type of its values; by default `text`'),
+    default: withDescription(
+      TEXT_LIST_SCHEMA,
+      'The default value; without it, a value must be given',
+    ),
+    about: withDescription(TEXT_SCHEMA, 'What the parameter is for'),
+    choices: withDescription(schemaRef('texts'), 'The allowed values'),
   };
   return {
     type: 'object',
@@ -97,16 +100,16 @@ function axesSchema(example: string): JsonSchema {
 }
 
 function nemesisSchema(): JsonSchema {
-  const cause = described(TEXT_SCHEMA, 'The name of the cause, as the report prints it');
+  const cause = withDescription(TEXT_SCHEMA, 'The name of the cause, as the report prints it');
   const accepted = exceptionSchema('cause', cause, 'hdfs-ha/stale-read');
-  const accept = described(listOrOne(accepted), 'Known causes, which are no failure');
+  const accept = withDescription(listOrOne(accepted), 'Known causes, which are no failure');
   const all = { ...optionsSchema(NEMESIS_OPTIONS), accept };
   return closedObject(all, `\`nemesis\` has ${quotedList(Object.keys(all))}.`);
 }
 
 function invariantSchema({ invariants }: Registry): JsonSchema {
-  const names = choiceSchema(withWildcards([...invariants.keys()]), summaries(invariants));
-  return described(names, 'The invariant, with its plugin');
+  const names = choiceSchema(withWildcards([...invariants.keys()]), summarySentences(invariants));
+  return withDescription(names, 'The invariant, with its plugin');
 }
 
 /** Suggests invariants, but also allows the handle or name of a step. */
@@ -114,9 +117,12 @@ function failsSchema({ invariants }: Registry): JsonSchema {
   const by = 'What makes it fail: an invariant, a kind of check, or a step by its handle or name';
   const when = 'The values of the matrix for which it fails; with others it must pass';
   const properties = {
-    by: { ...described(TEXT_SCHEMA, by), examples: [...FAILURE_KINDS, ...invariants.keys()] },
-    at: described(TEXT_SCHEMA, 'The step that is running when it fails, by its handle or name'),
-    when: described({ type: 'object' }, when),
+    by: { ...withDescription(TEXT_SCHEMA, by), examples: [...FAILURE_KINDS, ...invariants.keys()] },
+    at: withDescription(
+      TEXT_SCHEMA,
+      'The step that is running when it fails, by its handle or name',
+    ),
+    when: withDescription({ type: 'object' }, when),
   };
   return closedObject(properties, '`fails` has `by`, `at` and `when`.', {
     by: 'Name what makes it fail: `by: plugin/invariant`.',

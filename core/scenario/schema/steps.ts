@@ -12,30 +12,30 @@ import type { Registry } from '../../plugin/registry.ts';
 import { WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
 import type { VerbDefinition } from '../verbs/define-verb.ts';
 import {
-  definitionOf,
   MODIFIERS,
-  modifiersOf,
   VERB_NAMES,
   VERBS,
   type Verb,
+  verbDefinition,
+  verbModifiers,
 } from '../verbs/index.ts';
 import { toFlowYaml } from './examples.ts';
 import {
   allOfRules,
   asSentence,
-  byFirstKey,
   closedObject,
   definitionName,
+  dispatchOnFirstKey,
   forbiddenKeys,
-  has,
+  hasKey,
   keywordSchema,
   keywordsSchema,
-  mapLike,
+  mapOrPlaceholderSchema,
   optionsSchema,
   quotedList,
   requiredKeys,
   requiredOptionNames,
-  summaries,
+  summarySentences,
 } from './words.ts';
 
 export function stepDefinitions(registry: Registry): Record<string, JsonSchema> {
@@ -50,14 +50,14 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
     'step-without-verb': noVerb(),
     // With `terminal`, `expect` checks the terminal's output. Otherwise it checks the cluster.
     'step-expect-anywhere': ifThenElse(
-      has('terminal'),
+      hasKey('terminal'),
       schemaRef('step-expect-screen'),
       schemaRef('step-expect'),
     ),
     'step-expect-screen': verbSchema('expect', registry, {
       expect: keywordSchema('expect', VERBS.type.beside.expect),
     }),
-    fault: choiceSchema([...registry.faults.keys()], summaries(registry.faults)),
+    fault: choiceSchema([...registry.faults.keys()], summarySentences(registry.faults)),
   };
   for (const verb of VERB_NAMES) definitions[`step-${verb}`] = verbSchema(verb, registry);
   for (const [name, { definition }] of registry.faults) {
@@ -69,12 +69,15 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
 function stepSchema(): JsonSchema {
   // `expect` is last, since it is also a modifier of other verbs.
   const order = [...VERB_NAMES.filter((verb) => verb !== 'expect'), 'expect'];
-  const verbs = byFirstKey(order, (verb) =>
+  const verbs = dispatchOnFirstKey(order, (verb) =>
     verb === 'expect' ? 'step-expect-anywhere' : `step-${verb}`,
   );
-  const none = ifThenElse({ not: { anyOf: VERB_NAMES.map(has) } }, schemaRef('step-without-verb'));
+  const none = ifThenElse(
+    { not: { anyOf: VERB_NAMES.map(hasKey) } },
+    schemaRef('step-without-verb'),
+  );
   const message = 'A step is a map with one verb: `{ host: m1, run: jps }`.';
-  return mapLike({ allOf: [...verbs, none] }, message);
+  return mapOrPlaceholderSchema({ allOf: [...verbs, none] }, message);
 }
 
 function noVerb(): JsonSchema {
@@ -95,8 +98,8 @@ function noVerb(): JsonSchema {
 }
 
 function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): JsonSchema {
-  const definition = definitionOf(verb);
-  const words = modifiersOf(verb);
+  const definition = verbDefinition(verb);
+  const words = verbModifiers(verb);
   const own = Object.keys(words);
   const rivals = VERB_NAMES.filter((other) => other !== verb && !own.includes(other));
   const hints = Object.entries(definition.instead ?? {});
@@ -118,7 +121,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
   if (verb === 'fault') {
     const kinds = [...registry.faults.keys()].map((name) =>
       ifThenElse(
-        { ...has('fault'), properties: { fault: { const: name } } },
+        { ...hasKey('fault'), properties: { fault: { const: name } } },
         schemaRef(definitionName('fault', name)),
       ),
     );
@@ -150,13 +153,13 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
   const places = ['host', 'terminal'].filter((key) => key in beside);
   const lone = Object.entries(beside).filter(([, { needs }]) => needs !== undefined);
   const pairs = (choice?.of ?? []).map((key, at, of) =>
-    ifThenElse(has(key), forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`)),
+    ifThenElse(hasKey(key), forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`)),
   );
   return [
     ...('host' in beside ? [oneOf(places, 'Say where: `host: m1`.')] : []),
     ...(choice?.needed === undefined ? [] : [oneOf(choice.of, asSentence(choice.needed))]),
     ...lone.map(([key, { needs = '' }]) =>
-      ifThenElse({ not: has(needs) }, forbiddenKeys([key], `It needs \`${needs}\`.`)),
+      ifThenElse({ not: hasKey(needs) }, forbiddenKeys([key], `It needs \`${needs}\`.`)),
     ),
     ...pairs.slice(0, -1),
   ];
@@ -164,7 +167,7 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
 
 function oneOf(keys: readonly string[], message: string): JsonSchema {
   const [first = ''] = keys;
-  const none = keys.length === 1 ? { not: has(first) } : { not: { anyOf: keys.map(has) } };
+  const none = keys.length === 1 ? { not: hasKey(first) } : { not: { anyOf: keys.map(hasKey) } };
   return ifThenElse(none, requiredKeys([first], message));
 }
 
@@ -172,7 +175,7 @@ function oneOf(keys: readonly string[], message: string): JsonSchema {
 
 function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
   const { options, example } = fault;
-  const modifiers = Object.keys(modifiersOf('fault')).filter((key) => !(key in options));
+  const modifiers = Object.keys(verbModifiers('fault')).filter((key) => !(key in options));
   const others = VERB_NAMES.filter((key) => !(key in options));
   const known = [...modifiers, ...others, ...mistakenKeys(Object.keys(options))];
   const names = Object.keys(options);

@@ -24,7 +24,7 @@ import { TRIGGER_WORDS } from '../verbs/trigger.ts';
 import {
   closedObject,
   forbiddenKeys,
-  has,
+  hasKey,
   keywordsSchema,
   NAME_KEYS,
   quotedList,
@@ -147,7 +147,7 @@ function resultSchema(): JsonSchema {
   return textOrMap(
     { ...keywordsSchema(RESULT_WORDS), ...matcherWords() },
     `A text, or a map with ${quotedList([...results, ...MATCHER_KEYS], 'or')}. A check of the cluster is a separate step.`,
-    [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(has) }, mixed)],
+    [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(hasKey) }, mixed)],
   );
 }
 
@@ -171,6 +171,6 @@ function triggerSchema({ events }: Registry): JsonSchema {
   const properties = { call, event: { ...event, ...choiceSchema([...events.keys()]) }, nth };
   return {
     ...closedObject(properties, 'A map with `call` or `event`, and `nth`.'),
-    oneOf: [has('call'), has('event')],
+    oneOf: [hasKey('call'), hasKey('event')],
   };
 }

@@ -32,7 +32,7 @@ export function keywordsSchema(words: Keywords): Record<string, JsonSchema> {
 }
 
 /** Adds a description to a schema. */
-export function described(schema: JsonSchema, about: string): JsonSchema {
+export function withDescription(schema: JsonSchema, about: string): JsonSchema {
   return { ...schema, ...descriptionSchema(about) };
 }
 
@@ -63,7 +63,7 @@ export function requiredOptionNames(options: Options): string[] {
 }
 
 /** Returns the summary of each definition as a sentence. */
-export function summaries(entries: Entries<{ readonly summary: string }>): string[] {
+export function summarySentences(entries: Entries<{ readonly summary: string }>): string[] {
   return [...entries.values()].map(({ definition }) => asSentence(definition.summary));
 }
 
@@ -72,16 +72,16 @@ export function definitionName(kind: string, name: string): string {
   return `${kind}-${name.replaceAll('/', '.')}`;
 }
 
-export function has(key: string): JsonSchema {
+export function hasKey(key: string): JsonSchema {
   return { required: [key] };
 }
 
 /** Applies to a map the definition for the first of `keys` that it has. */
-export function byFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
+export function dispatchOnFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
   return keys.map((key, at) => {
     const condition = {
-      ...has(key),
-      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(has) } }),
+      ...hasKey(key),
+      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(hasKey) } }),
     };
     return ifThenElse(condition, schemaRef(nameFor(key)));
   });
@@ -131,7 +131,7 @@ export function allOfRules(all: readonly JsonSchema[]): JsonSchema {
 
 /** An entry of `without` or `accept`: a name under `key`, and the reason. */
 export function exceptionSchema(key: string, name: JsonSchema, example: string): JsonSchema {
-  const properties = { [key]: name, because: described(TEXT_SCHEMA, 'The reason') };
+  const properties = { [key]: name, because: withDescription(TEXT_SCHEMA, 'The reason') };
   return closedObject(properties, `A map with \`${key}\` and \`because\`.`, {
     [key]: `Name the ${key}: \`${key}: ${example}\`.`,
     because: 'Give the reason: `because: …`.',
@@ -148,7 +148,11 @@ export function exceptionsSchema(key: string, definition: string): JsonSchema {
   };
 }
 
-export function mapLike(rule: JsonSchema, message: string, more: JsonSchema = {}): JsonSchema {
+export function mapOrPlaceholderSchema(
+  rule: JsonSchema,
+  message: string,
+  more: JsonSchema = {},
+): JsonSchema {
   return {
     type: ['object', 'string'],
     pattern: PLACEHOLDER_PATTERN,

@@ -15,13 +15,13 @@ import {
   closedObject,
   definitionName,
   descriptionSchema,
-  mapLike,
+  mapOrPlaceholderSchema,
   NAME_KEYS,
   optionsSchema,
   quotedList,
   requiredKeys,
   requiredOptionNames,
-  summaries,
+  summarySentences,
 } from './words.ts';
 
 export function workloadDefinitions({ workloads }: Registry): Record<string, JsonSchema> {
@@ -29,7 +29,7 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
   const properties = {
     workload: {
       ...descriptionSchema('The workload'),
-      ...choiceSchema(kinds, summaries(workloads), 'Unknown workload.'),
+      ...choiceSchema(kinds, summarySentences(workloads), 'Unknown workload.'),
     },
     host: {
       ...descriptionSchema('The host, or hosts, on which it runs'),
@@ -55,7 +55,10 @@ export function workloadDefinitions({ workloads }: Registry): Record<string, Jso
       type: 'object',
       errorMessage: 'A map: `{ writer: { workload: plugin/name, host: m1 } }`.',
       propertyNames: NAME_KEYS,
-      additionalProperties: mapLike(workload, 'A map: `{ workload: plugin/name, host: m1 }`.'),
+      additionalProperties: mapOrPlaceholderSchema(
+        workload,
+        'A map: `{ workload: plugin/name, host: m1 }`.',
+      ),
     },
   };
   for (const [kind, { definition }] of workloads) {

@@ -2,7 +2,7 @@
 
 import { msg } from '../../errors/message.ts';
 import type { ConfigurationFile } from '../../plugin/define.ts';
-import { nameHint } from '../../plugin/names.ts';
+import { unknownNameHint } from '../../plugin/names.ts';
 import { checkPlaceholders } from '../../plugin/placeholders.ts';
 import { createScalarNode } from '../../plugin/problem.ts';
 import type { MapNode, Problem, ScalarNode } from '../../plugin/source.ts';
@@ -12,7 +12,7 @@ import type { Scope } from '../check/scope.ts';
 import { entryOf, formatOneLine, scalarsAt } from '../check/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { host } from './modifiers.ts';
-import { hostOf } from './place.ts';
+import { readStepHost } from './place.ts';
 
 export const configure = defineVerb({
   about: 'Sets or removes keys in an XML or properties file of the cluster; it restarts nothing',
@@ -33,7 +33,7 @@ export const configure = defineVerb({
   },
   read(step, scope) {
     const { verb, map, base } = step;
-    const selector = hostOf(step, scope);
+    const selector = readStepHost(step, scope);
     const wanted = msg`[name-conf-file] the name of a configuration file`;
     const name = scope.scalar(verb.value, '`configure`', wanted);
     const file = name && findFile(name, scope);
@@ -77,7 +77,7 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
     return scope.report('language/wrong-shape', parameters, at, hint);
   }
   const names = files.flatMap(([name, { definition }]) => (hasKeys(definition) ? name : []));
-  return scope.report('cluster/no-conf', { name: text }, at, nameHint(text, names, 'files'));
+  return scope.report('cluster/no-conf', { name: text }, at, unknownNameHint(text, names, 'files'));
 }
 
 /** Returns the keys of `set` with their values, followed by the keys of `unset`. */

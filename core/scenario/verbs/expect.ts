@@ -8,7 +8,7 @@ import { entryOf } from '../check/shape.ts';
 import type { Check, ExpectedResult, TimeLimit } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
 import { readTimeLimit, since, terminal, within } from './modifiers.ts';
-import { terminalOf } from './place.ts';
+import { readStepTerminal } from './place.ts';
 
 export interface ExpectStepFields {
   readonly checks: readonly Check[];
@@ -53,7 +53,7 @@ export const expect = defineVerb({
     if (name !== undefined && !scope.terminal(name)) {
       return scope.report('language/unknown-terminal', { name }, entry.value.at);
     }
-    const place = terminalOf(step, scope);
+    const place = readStepTerminal(step, scope);
     const result = readResult(verb.value, 'output', scope);
     const throughout = entryOf(map, 'for');
     if (throughout) {

@@ -37,7 +37,7 @@ export type Verb = keyof typeof VERBS;
 
 export const VERB_NAMES = Object.keys(VERBS) as readonly Verb[];
 
-export function definitionOf(verb: Verb): VerbDefinition {
+export function verbDefinition(verb: Verb): VerbDefinition {
   return VERBS[verb];
 }
 
@@ -46,9 +46,9 @@ export function isVerb(key: string): key is Verb {
 }
 
 /** Returns the modifiers of a verb. The options of a fault come from its plugin. */
-export function modifiersOf(verb: Verb): Keywords {
-  return { ...definitionOf(verb).beside, ...COMMON_STEP_KEYS };
+export function verbModifiers(verb: Verb): Keywords {
+  return { ...verbDefinition(verb).beside, ...COMMON_STEP_KEYS };
 }
 
 /** All modifiers. If several verbs define the same modifier, the last definition wins. */
-export const MODIFIERS: Keywords = Object.assign({}, ...VERB_NAMES.map(modifiersOf));
+export const MODIFIERS: Keywords = Object.assign({}, ...VERB_NAMES.map(verbModifiers));

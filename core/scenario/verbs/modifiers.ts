@@ -4,7 +4,7 @@ import type { DurationRange } from '../../plugin/duration.ts';
 import { schemaRef } from '../../plugin/json-schema.ts';
 import type { MapNode } from '../../plugin/source.ts';
 import { t } from '../../plugin/types.ts';
-import { type MainStream, readResult } from '../check/result.ts';
+import { type DefaultStream, readResult } from '../check/result.ts';
 import { entryOf } from '../check/shape.ts';
 import { plainText } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
@@ -47,7 +47,7 @@ export const terminal = {
 };
 
 /** The expected output. A plain text or matcher applies to `main`. */
-export function expectOutput(main: MainStream, about: string) {
+export function expectOutput(main: DefaultStream, about: string) {
   const takes: ValueType<ExpectedResult> = {
     kind: 'result',
     read: (node, scope) => readResult(node, main, scope),

@@ -18,9 +18,9 @@ interface StepWithHost {
   readonly base: StepBase;
 }
 
-export function hostOf(step: StepWithHost, scope: Scope): Selector | undefined {
+export function readStepHost(step: StepWithHost, scope: Scope): Selector | undefined {
   const { beside, map, base } = step;
-  if (entryOf(map, 'terminal')) return terminalOf(step, scope)?.host;
+  if (entryOf(map, 'terminal')) return readStepTerminal(step, scope)?.host;
   // A misspelt `host` key has already been reported.
   const isMisspelt = map.entries.some(
     ({ key }) => WRONG_HOST_KEYS.includes(key) || (key !== 'host' && nearest(key, ['host'])),
@@ -36,7 +36,10 @@ interface Terminal {
   readonly host: Selector;
 }
 
-export function terminalOf({ beside, map }: StepWithHost, scope: Scope): Terminal | undefined {
+export function readStepTerminal(
+  { beside, map }: StepWithHost,
+  scope: Scope,
+): Terminal | undefined {
   const { terminal, host } = beside;
   const at = entryOf(map, 'terminal')?.value.at;
   const hostAt = entryOf(map, 'host')?.value.at;

@@ -10,7 +10,7 @@ import type { ValueType } from '../grammar/word.ts';
 import type { ExitMatcher } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
 import { atOnce, expectOutput, host, readTimeLimit, since, terminal, within } from './modifiers.ts';
-import { hostOf } from './place.ts';
+import { readStepHost } from './place.ts';
 
 const exit: ValueType<ExitMatcher> = {
   kind: 'exit',
@@ -75,7 +75,7 @@ export const run = defineVerb({
   },
   read(step, scope) {
     const { value: text, beside, map } = step;
-    const place = hostOf(step, scope);
+    const place = readStepHost(step, scope);
     const result = beside.expect ?? { exit: undefined, at: undefined };
     if (beside.exit !== undefined && result.exit !== undefined) {
       const keys = msg`[exit-beside-step] \`exit\` beside the step and in \`expect\``;

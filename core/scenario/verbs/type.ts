@@ -6,7 +6,7 @@ import { t } from '../../plugin/types.ts';
 import { entryOf } from '../check/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { expectOutput, host, readTimeLimit, since, terminal, within } from './modifiers.ts';
-import { terminalOf } from './place.ts';
+import { readStepTerminal } from './place.ts';
 
 export const type = defineVerb({
   about:
@@ -34,7 +34,7 @@ export const type = defineVerb({
       const parameters = { where, key: 'terminal', example: 'alice' };
       scope.report('language/missing-key', parameters, verb.keyAt);
     }
-    const place = terminalOf(step, scope);
+    const place = readStepTerminal(step, scope);
     if (line === undefined || !place) return undefined;
     const input: TerminalInput = line === '^C' || line === '^D' ? { key: line } : { line };
     const result = beside.expect ?? { exit: undefined, at: undefined };

@@ -7,7 +7,7 @@ import { readSelector } from '../../plugin/selector.ts';
 import type { MapEntry, SourceNode } from '../../plugin/source.ts';
 import type { Scope } from '../check/scope.ts';
 import { entryOf, expectMap, formatOneLine } from '../check/shape.ts';
-import { checkValue, errorPlaceholder, type Param, readParams } from '../expand/params.ts';
+import { checkParamValue, errorPlaceholder, type Param, readParams } from '../expand/params.ts';
 import { substituteParams } from '../expand/substitute.ts';
 import { defineVerb } from './define-verb.ts';
 import type { GroupNames } from './steps.ts';
@@ -91,7 +91,7 @@ function readWith(
 }
 
 function isValidArgument(param: Param, value: SourceNode, scope: Scope): boolean {
-  const isValid = checkValue(param, value, scope, scope);
+  const isValid = checkParamValue(param, value, scope, scope);
   return isValid && (param.type !== 'selector' || readSelector(value, scope) !== undefined);
 }
 

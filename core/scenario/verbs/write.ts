@@ -10,7 +10,7 @@ import type { Scope } from '../check/scope.ts';
 import { readScalars } from '../check/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { atOnce, host } from './modifiers.ts';
-import { hostOf } from './place.ts';
+import { readStepHost } from './place.ts';
 
 export const write = defineVerb({
   about: 'Writes a file as an editor does, by its path or by the name of a configuration file',
@@ -37,7 +37,7 @@ export const write = defineVerb({
   },
   read(step, scope) {
     const { content, append, from } = step.beside;
-    const place = hostOf(step, scope);
+    const place = readStepHost(step, scope);
     const targets = readScalars(step.verb.value, '`write`', scope).flatMap((node) =>
       checkPlaceholders(node, scope) && isTarget(node, from !== undefined, scope)
         ? [node.text]

@@ -4,7 +4,7 @@
  */
 
 import { createDecipheriv, pbkdf2Sync } from 'node:crypto';
-import { type DerElement, oidText, partsOf, readDerElements } from '../../zookeeper/tls/der.ts';
+import { type DerElement, decodeOid, partsOf, readDerElements } from '../../zookeeper/tls/der.ts';
 
 const ENCRYPTED = '1.2.840.113549.1.7.6';
 const PBES2 = '1.2.840.113549.1.5.13';
@@ -24,7 +24,7 @@ export function readPkcs12Certificates(file: Uint8Array, password: string): Uint
   const safe = inner(partsOf(file)[1]!)[1]!;
   return partsOf(octets(safe)).flatMap((info) => {
     const [kind, content] = inner(info);
-    const isEncrypted = oidText(kind!.content) === ENCRYPTED;
+    const isEncrypted = decodeOid(kind!.content) === ENCRYPTED;
     const bags = isEncrypted ? decrypted(content!, password) : octets(content!);
     return partsOf(bags).flatMap(certificateOf);
   });
@@ -37,20 +37,20 @@ const octets = (der: DerElement): Uint8Array => inner(der)[0]!.content;
 
 function certificateOf(bag: DerElement): Uint8Array[] {
   const [kind, value] = inner(bag);
-  if (oidText(kind!.content) !== CERTIFICATE_BAG) return [];
+  if (decodeOid(kind!.content) !== CERTIFICATE_BAG) return [];
   return [octets(inner(inner(value!)[0]!)[1]!)];
 }
 
 function decrypted(content: DerElement, password: string): Uint8Array {
   const [, algorithm, encrypted] = inner(inner(inner(content)[0]!)[1]!);
   const [scheme, parameters] = inner(algorithm!);
-  if (oidText(scheme!.content) !== PBES2) throw new Error('its encryption is outdated');
+  if (decodeOid(scheme!.content) !== PBES2) throw new Error('its encryption is outdated');
   const [derivation, encryption] = inner(parameters!);
   const [salt, rounds, ...rest] = inner(inner(derivation!)[1]!);
   const prf = rest.find(({ tag }) => tag === 0x30);
-  const hash = prf ? HASHES[oidText(inner(prf)[0]!.content)] : 'sha1';
+  const hash = prf ? HASHES[decodeOid(inner(prf)[0]!.content)] : 'sha1';
   const [cipher, iv] = inner(encryption!);
-  const [name, keyBytes] = CIPHERS[oidText(cipher!.content)] ?? [];
+  const [name, keyBytes] = CIPHERS[decodeOid(cipher!.content)] ?? [];
   if (!hash || !name || !keyBytes) throw new Error('its encryption is not known');
   const count = rounds!.content.reduce((sum, digit) => sum * 256 + digit, 0);
   const key = pbkdf2Sync(password, salt!.content, count, keyBytes, hash);

@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { RoleDefinition, RoleTls } from '../../plugin/role.ts';
-import { SessionCertificates, writePrivately } from './session-certificates.ts';
+import { SessionCertificates, writePrivatePemFiles } from './session-certificates.ts';
 import { readKeyStore, readTrustStore, type TlsIdentity } from './user-store.ts';
 
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const;
@@ -40,7 +40,7 @@ export interface UserStores {
 }
 
 /** Returns undefined if no server has a TLS port. @throws QuorateError serve/bad-key-store */
-export function servedTls(
+export function planTlsPorts(
   hosts: readonly HostPlan[],
   role: RoleDefinition | undefined,
   user: UserStores,
@@ -72,7 +72,7 @@ export function servedTls(
   });
   const usesGenerated = !user.keyStore && ports.some(({ identity }) => identity === shared);
   const client = generated.identity('CN=client', []);
-  const files = writePrivately({
+  const files = writePrivatePemFiles({
     ...(usesGenerated && { ca: generated.ca }),
     ...(!user.trustStore && { client: client.key + client.cert }),
   });

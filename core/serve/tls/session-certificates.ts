@@ -49,7 +49,9 @@ export class SessionCertificates {
 }
 
 /** Writes files that only this user can read. @returns their paths */
-export function writePrivately(files: Readonly<Record<string, string>>): Record<string, string> {
+export function writePrivatePemFiles(
+  files: Readonly<Record<string, string>>,
+): Record<string, string> {
   if (Object.keys(files).length === 0) return {};
   const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
   return Object.fromEntries(

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
-import { fileReason } from '../../errors/file-reason.ts';
+import { describeFileError } from '../../errors/file-reason.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { pemOf } from '../../zookeeper/tls/key-store.ts';
 import { isJks, readJks } from './jks.ts';
@@ -78,7 +78,7 @@ function readStoreFile<T>(path: string, read: (bytes: Buffer) => T): T {
   try {
     bytes = readFileSync(path);
   } catch (error) {
-    throw new QuorateError('serve/bad-key-store', { path, why: fileReason(error) });
+    throw new QuorateError('serve/bad-key-store', { path, why: describeFileError(error) });
   }
   try {
     return read(bytes);

@@ -4,7 +4,7 @@ import { KeeperState, Op } from '../protocol/opcodes.ts';
 import type { Stat } from '../protocol/records.ts';
 import { type Guard, guardedAdd } from './guarded-addition.ts';
 import { is, KeeperException } from './keeper-exception.ts';
-import { Deadline, isOutcomeUnknown, retrying, statAfterSync, WatchPromise } from './loss.ts';
+import { AwaitableWatcher, Deadline, isOutcomeUnknown, retrying, statAfterSync } from './loss.ts';
 import { Lost } from './lost.ts';
 import { type CreateOptions, type Data, type NodeData, writeCreate } from './operations.ts';
 import type { ClientOptions } from './options.ts';
@@ -93,7 +93,7 @@ export class Client extends ZooKeeper {
   async untilDeleted(path: string, waitMs?: number): Promise<boolean> {
     const deadline = new Deadline(this.sys, waitMs);
     for (;;) {
-      const changed = new WatchPromise(this.sys);
+      const changed = new AwaitableWatcher(this.sys);
       const stat = await retrying(this, () => this.exists(path, changed.watcher));
       if (!stat) return true;
       if (deadline.isOver) return false;
@@ -118,7 +118,7 @@ export class Client extends ZooKeeper {
 
   async #watchOwnership(path: string, lost: Lost): Promise<void> {
     while (!lost.settled) {
-      const changed = new WatchPromise(this.sys);
+      const changed = new AwaitableWatcher(this.sys);
       try {
         const stat = await this.exists(path, changed.watcher);
         if (!stat) lost.settle(`${path} is gone`);

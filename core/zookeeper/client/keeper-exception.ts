@@ -1,6 +1,6 @@
 /** `KeeperException`, with the protocol's codes and Java's messages. */
 import { ProgramError } from '../../machine/system.ts';
-import { Code, codeMessage } from '../protocol/codes.ts';
+import { Code, keeperErrorMessage } from '../protocol/codes.ts';
 import type { MultiResult } from '../protocol/multi.ts';
 
 export class KeeperException extends ProgramError {
@@ -11,7 +11,7 @@ export class KeeperException extends ProgramError {
     /** For a failed multi: the result of each operation. */
     readonly results?: readonly MultiResult[],
   ) {
-    super(codeMessage(code, path));
+    super(keeperErrorMessage(code, path));
     this.name = 'KeeperException';
   }
 }

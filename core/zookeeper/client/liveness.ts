@@ -3,7 +3,7 @@
  * sending, and drops the connection after two thirds without a packet. While connecting, each
  * server gets an equal share of the time-out.
  */
-import type { Awaited, System, Timer } from '../../machine/system.ts';
+import type { AwaitedPeer, System, Timer } from '../../machine/system.ts';
 
 /** A ping is sent at least every 10 s, and up to 1 s early so that the second ping is not missed. */
 const PING_INTERVAL_MAX_MS = 10_000;
@@ -15,7 +15,7 @@ const PING_MARGIN_MS = 1000;
 const OVERSLEEP_MS = 3;
 
 export interface LivenessHandlers {
-  server(): Awaited | readonly Awaited[];
+  server(): AwaitedPeer | readonly AwaitedPeer[];
   ping(): void;
   /** Called when no packet arrived in time. */
   timedOut(): void;

@@ -72,7 +72,7 @@ export async function deleteOwnEphemeral(
 }
 
 /** A watcher that can be awaited once. It fires on a node event, or when the session ends. */
-export class WatchPromise {
+export class AwaitableWatcher {
   readonly watcher: (event: WatchedEvent) => void;
   readonly fired: Promise<WatchedEvent>;
 
@@ -106,7 +106,7 @@ export class Deadline {
   }
 
   /** Waits for a signal until the time limit. Returns the event, if any. */
-  async wait(signal: WatchPromise): Promise<WatchedEvent | undefined> {
+  async wait(signal: AwaitableWatcher): Promise<WatchedEvent | undefined> {
     if (this.endMs === Number.POSITIVE_INFINITY) return signal.fired;
     let received: WatchedEvent | undefined;
     const fired = signal.fired.then((event) => {

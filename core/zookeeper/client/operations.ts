@@ -90,7 +90,7 @@ function createRecord(
   validateAcl(options.acl);
   return {
     path: withChroot(chroot, path),
-    data: bytesOf(data),
+    data: dataToBytes(data),
     acl: options.acl ?? OPEN_ACL,
     flags: CreateMode[mode],
   };
@@ -104,11 +104,11 @@ export function multiOperation(chroot: string, op: MultiOp): MultiOperation {
     if (ttlMs !== undefined) return { type: Op.createTTL, request: { ...request, ttlMs } };
     return { type: op.options?.mode === 'container' ? Op.createContainer : Op.create, request };
   }
-  const path = pathOf(op);
+  const path = operationPath(op);
   validatePath(path);
   const [serverPath, version] = [withChroot(chroot, path), op.version ?? -1];
   if ('set' in op) {
-    return { type: Op.setData, request: { path: serverPath, data: bytesOf(op.data), version } };
+    return { type: Op.setData, request: { path: serverPath, data: dataToBytes(op.data), version } };
   }
   return { type: 'delete' in op ? Op.delete : Op.check, request: { path: serverPath, version } };
 }
@@ -123,7 +123,7 @@ export function multiResults(
   for (const [i, result] of results.entries()) {
     if (result.type !== Op.error || result.code === Code.ok) continue;
     const operation = operations[i];
-    throw new KeeperException(result.code, operation && pathOf(operation), results);
+    throw new KeeperException(result.code, operation && operationPath(operation), results);
   }
   return results.map((result) => ({
     ...('path' in result && { path: withoutChroot(chroot, result.path) }),
@@ -176,11 +176,11 @@ export function createOp(mode: Mode = 'persistent') {
   return mode.endsWith('WithTtl') ? Op.createTTL : Op.create2;
 }
 
-export function bytesOf(data: Data): Uint8Array | null {
+export function dataToBytes(data: Data): Uint8Array | null {
   return typeof data === 'string' ? encodeUtf8(data) : data;
 }
 
-export function pathOf(op: MultiOp): string {
+export function operationPath(op: MultiOp): string {
   if ('create' in op) return op.create;
   if ('delete' in op) return op.delete;
   return 'set' in op ? op.set : op.check;

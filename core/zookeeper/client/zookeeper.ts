@@ -30,10 +30,10 @@ import { ClientCnxn } from './cnxn.ts';
 import type { ClientState, Watcher } from './events.ts';
 import { is, KeeperException } from './keeper-exception.ts';
 import {
-  bytesOf,
   type CreateOptions,
   createOp,
   type Data,
+  dataToBytes,
   type MultiOp,
   type MultiOpResult,
   multiOperation,
@@ -218,7 +218,7 @@ export class ZooKeeper {
 
   async setData(path: string, data: Data, version = -1): Promise<Stat> {
     validatePath(path);
-    const record = { path: this.serverPath(path), data: bytesOf(data), version };
+    const record = { path: this.serverPath(path), data: dataToBytes(data), version };
     return this.call(Op.setData, path, (out) => SetDataRequest.write(out, record), Stat.read);
   }
 

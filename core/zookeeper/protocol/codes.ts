@@ -72,12 +72,12 @@ const TEXTS: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** The name of an error code in messages: `NoNode`. */
-export function codeText(code: number): string {
+export function errorCodeName(code: number): string {
   return TEXTS.get(code) ?? `Unknown error ${code}`;
 }
 
 /** The message of a `KeeperException`: `KeeperErrorCode = NoNode for /a`. */
-export function codeMessage(code: number, path?: string): string {
-  const message = `KeeperErrorCode = ${codeText(code)}`;
+export function keeperErrorMessage(code: number, path?: string): string {
+  const message = `KeeperErrorCode = ${errorCodeName(code)}`;
   return path === undefined ? message : `${message} for ${path}`;
 }

@@ -178,11 +178,11 @@ export function readTxnEntry(bytes: Uint8Array): TxnEntry {
   return { header, txn, digest };
 }
 
-export function typeOfEntry(bytes: Uint8Array): number {
+export function readEntryType(bytes: Uint8Array): number {
   return new JuteReader(bytes, 28).int();
 }
 
 /** Reads the zxid from a serialized transaction without decoding the rest. */
-export function zxidOfEntry(bytes: Uint8Array): bigint {
+export function readEntryZxid(bytes: Uint8Array): bigint {
   return new JuteReader(bytes, 12).long();
 }

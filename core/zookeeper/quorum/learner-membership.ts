@@ -3,7 +3,7 @@
 import { decodeUtf8, JuteReader, NO_BYTES } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import type { QuorumPacket } from '../protocol/quorum-packet.ts';
-import { readTxnEntry, typeOfEntry } from '../protocol/txn.ts';
+import { readEntryType, readTxnEntry } from '../protocol/txn.ts';
 import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import type { BlockingDiskStep, PeerContext } from './role.ts';
@@ -34,7 +34,7 @@ export class LearnerMembership {
   /** Writes a proposed membership to disk before the proposal is logged. @throws ConfigError */
   storeProposed(entry: LogEntry, next: () => void): void {
     const { config } = this.parts;
-    if (!config.reconfigEnabled || typeOfEntry(entry.bytes) !== Op.reconfig) return next();
+    if (!config.reconfigEnabled || readEntryType(entry.bytes) !== Op.reconfig) return next();
     this.persist(this.membershipIn(entry), next);
   }
 

@@ -17,7 +17,7 @@ import {
   QuorumPacketReader,
 } from '../protocol/quorum-packet.ts';
 import { int } from '../protocol/record.ts';
-import { readTxnEntry, zxidOfEntry } from '../protocol/txn.ts';
+import { readEntryZxid, readTxnEntry } from '../protocol/txn.ts';
 import { javaError } from '../server/logger.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
@@ -345,7 +345,7 @@ export class Learner extends Role {
 
 /** Reads only the zxid. The caller must validate the rest before logging it. @throws JuteError */
 function toLogEntry(bytes: Uint8Array | null | undefined): LogEntry {
-  return { zxid: zxidOfEntry(bytes ?? NO_BYTES), bytes: bytes ?? NO_BYTES };
+  return { zxid: readEntryZxid(bytes ?? NO_BYTES), bytes: bytes ?? NO_BYTES };
 }
 
 /** Like {@link toLogEntry}, but checks that the whole transaction can be decoded. @throws JuteError */

@@ -9,7 +9,7 @@
 import { JavaStringSet } from '../../java/hash-order.ts';
 import type { Timer } from '../../machine/system.ts';
 import { mutant } from '../mutants.ts';
-import { ownerKind, ttlOf } from '../tree/ephemeral-owner.ts';
+import { ownerKind, ttlOfOwner } from '../tree/ephemeral-owner.ts';
 import type { ServerContext } from './server-context.ts';
 
 /** @returns a function that stops the clean-up */
@@ -48,7 +48,7 @@ function expiredPaths({ sys, config, db: { tree } }: ServerContext): readonly st
     const isContainer = ownerKind(ephemeralOwner) === 'container';
     const lifeMs = isContainer
       ? config.containerMaxNeverUsedIntervalMs
-      : Number(ttlOf(ephemeralOwner));
+      : Number(ttlOfOwner(ephemeralOwner));
     const isOld = lifeMs !== 0 && Math.floor(sys.clock.wall()) - mtime > lifeMs;
     if (isOld || (isContainer && cversion > 0) || mutant(sys, 'clean-up-too-soon'))
       expired.add(path);

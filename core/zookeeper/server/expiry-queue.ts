@@ -3,7 +3,7 @@
  * multiple of the interval, so that all members of one bucket expire on one timer.
  */
 
-import type { Awaited, System, Timer, TimerOrigin } from '../../machine/system.ts';
+import type { AwaitedPeer, System, Timer, TimerOrigin } from '../../machine/system.ts';
 
 interface Bucket {
   /** Number of members with this deadline. `timer` runs only while this is above 0. */
@@ -22,7 +22,7 @@ export class ExpiryQueue<T> {
     private readonly sys: System,
     private readonly intervalMs: number,
     private readonly origin: TimerOrigin,
-    private readonly awaited: (member: T) => Awaited,
+    private readonly awaited: (member: T) => AwaitedPeer,
     private readonly expire: (member: T) => void,
   ) {}
 

@@ -6,15 +6,15 @@ import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 import { environment } from './environment.ts';
-import { monitorLines } from './monitor.ts';
+import { formatMonitorValues } from './monitor.ts';
 import {
-  configurationText,
-  connectionLine,
   directorySizes,
-  dumpText,
-  statusText,
+  formatConfiguration,
+  formatConnectionStats,
+  formatServerStatus,
+  formatSessionDump,
+  formatWatchesByPath,
   watchesByConnection,
-  watchLines,
   watchSummary,
 } from './reports.ts';
 import type { ZooKeeperServer } from './server.ts';
@@ -35,7 +35,7 @@ type WordHandler = (server: ZooKeeperServer, context: WordContext) => string;
 
 /** Responses that need a running server; without one the response is {@link NOT_SERVING}. */
 const SERVER_WORDS: Readonly<Record<string, WordHandler>> = {
-  conf: (server) => configurationText(server),
+  conf: (server) => formatConfiguration(server),
   cons: (_, context) => `${connectionLines(context, false)}\n`,
   crst: (_, { clients }) => {
     clients.resetConnectionStats();
@@ -45,28 +45,28 @@ const SERVER_WORDS: Readonly<Record<string, WordHandler>> = {
     const { data, log } = directorySizes(server);
     return `datadir_size: ${data}\nlogdir_size: ${log}\n`;
   },
-  dump: (server, { clients }) => dumpText(server, clients),
+  dump: (server, { clients }) => formatSessionDump(server, clients),
   hash: (server) =>
     server.db.tree.digestLog.entries
       .map(({ zxid, digest }) => `${zxid.toString(16)}: ${digest}\n`)
       .join(''),
-  mntr: (server, { clients }) => monitorLines(server, clients),
+  mntr: (server, { clients }) => formatMonitorValues(server, clients),
   srst: (server, { clients }) => {
     clients.stats.reset();
     clients.metrics.reset();
     server.learners?.proposalStats?.reset();
     return 'Server stats reset.\n';
   },
-  srvr: (server, { clients }) => `${heading(server)}${statusText(server, clients)}`,
+  srvr: (server, { clients }) => `${heading(server)}${formatServerStatus(server, clients)}`,
   stat: (server, context) =>
-    `${heading(server)}Clients:\n${connectionLines(context, true)}\n${statusText(server, context.clients)}`,
+    `${heading(server)}Clients:\n${connectionLines(context, true)}\n${formatServerStatus(server, context.clients)}`,
   wchc: (server) => {
     const blocks = [...watchesByConnection(server)].map(
       ([{ session }, paths]) => `${hexId(session)}\n\t${paths.join('\n\t')}\n`,
     );
     return `${blocks.join('')}\n`;
   },
-  wchp: (server) => `${watchLines(server)}\n`,
+  wchp: (server) => `${formatWatchesByPath(server)}\n`,
   wchs: (server) => {
     const { connections, paths, total } = watchSummary(server);
     return `${connections} connections watching ${paths} paths\nTotal watches:${total}\n`;
@@ -146,7 +146,7 @@ function connectionLines({ clients, client }: WordContext, brief: boolean): stri
     .filter(({ isSecure }) => isSecure === client.isSecure)
     .map(
       (connection) =>
-        `${connectionLine(connection, { brief, isBeingRead: connection === client })}\n`,
+        `${formatConnectionStats(connection, { brief, isBeingRead: connection === client })}\n`,
     )
     .join('');
 }

@@ -11,7 +11,7 @@ import type { ZooKeeperServer } from './server.ts';
 const OPEN_FILES = 48;
 const MAX_OPEN_FILES = 20_000;
 
-export function monitorLines(server: ZooKeeperServer, clients: ConnectedClients): string {
+export function formatMonitorValues(server: ZooKeeperServer, clients: ConnectedClients): string {
   return [...monitorValues(server, clients)]
     .map(([name, value]) => `zk_${name}\t${value}\n`)
     .join('');

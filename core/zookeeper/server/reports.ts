@@ -11,7 +11,7 @@ import type { ZooKeeperServer } from './server.ts';
 import type { TrackedSession } from './sessions.ts';
 
 /** The body of `srvr` and `stat`. */
-export function statusText(server: ZooKeeperServer, clients: ConnectedClients): string {
+export function formatServerStatus(server: ZooKeeperServer, clients: ConnectedClients): string {
   const { stats } = clients;
   const proposals = server.learners?.proposalStats;
   const lines = [
@@ -29,7 +29,7 @@ export function statusText(server: ZooKeeperServer, clients: ConnectedClients): 
 }
 
 /** One client in `cons` or `stat`, without a newline. */
-export function connectionLine(
+export function formatConnectionStats(
   connection: ConnectedClient,
   how: { readonly brief: boolean; readonly isBeingRead: boolean },
 ): string {
@@ -59,7 +59,7 @@ export function connectionLine(
 }
 
 /** `dump`: sessions, ephemeral nodes, connections. */
-export function dumpText(server: ZooKeeperServer, clients: ConnectedClients): string {
+export function formatSessionDump(server: ZooKeeperServer, clients: ConnectedClients): string {
   return [
     'SessionTracker dump:\n',
     sessionsText(server),
@@ -149,14 +149,14 @@ export function watchesByPath({ db }: ZooKeeperServer): [path: string, sessions:
   ]);
 }
 
-export function watchLines(server: ZooKeeperServer): string {
+export function formatWatchesByPath(server: ZooKeeperServer): string {
   return watchesByPath(server)
     .map(([path, ids]) => `${path}\n${ids.map((id) => `\t${hexId(id)}\n`).join('')}`)
     .join('');
 }
 
 /** The output of `conf`. */
-export function configurationText(server: ZooKeeperServer): string {
+export function formatConfiguration(server: ZooKeeperServer): string {
   const { config } = server;
   const sizes = directorySizes(server);
   const lines = [

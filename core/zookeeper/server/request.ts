@@ -1,6 +1,6 @@
 /** A request as it passes through a server, and the error with which it can fail. */
 
-import { codeMessage } from '../protocol/codes.ts';
+import { keeperErrorMessage } from '../protocol/codes.ts';
 import { encode, NO_BYTES } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import { int } from '../protocol/record.ts';
@@ -79,7 +79,7 @@ export class KeeperError extends Error {
     readonly code: number,
     readonly path?: string,
   ) {
-    super(codeMessage(code, path));
+    super(keeperErrorMessage(code, path));
     this.name = 'KeeperError';
   }
 }

@@ -6,7 +6,7 @@
 import { assert } from '../../kernel/assert.ts';
 import type { Disk, SystemError } from '../../machine/system.ts';
 import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from '../protocol/jute.ts';
-import { readTxnEntry, type TxnEntry, zxidOfEntry } from '../protocol/txn.ts';
+import { readEntryZxid, readTxnEntry, type TxnEntry } from '../protocol/txn.ts';
 import {
   LOG_PREFIX,
   replaceFile,
@@ -64,7 +64,10 @@ export class TxnLog {
     if (first === undefined) return;
     const output = this.output;
     if (this.current === undefined) {
-      assert(first.zxid === zxidOfEntry(first.bytes), 'a log file is named after its first record');
+      assert(
+        first.zxid === readEntryZxid(first.bytes),
+        'a log file is named after its first record',
+      );
       this.current = `${this.directory}/${zxidFileName(LOG_PREFIX, first.zxid)}`;
       this.size = 0;
       this.disk.write(this.current, new Uint8Array(0));

@@ -8,11 +8,11 @@ import {
   type DerElement,
   DerError,
   DerTag,
+  decodeOid,
   der,
   derTime,
   integer,
   oid,
-  oidText,
   parseDerTime,
   partsOf,
   readDerElements,
@@ -98,7 +98,7 @@ function readExtensions(list: DerElement | undefined): ReadonlyMap<string, Uint8
     all.map(({ content }) => {
       const parts = readDerElements(content);
       if (parts.length === 0) throw new DerError('too short');
-      return [oidText(parts[0]!.content), parts.at(-1)!.content];
+      return [decodeOid(parts[0]!.content), parts.at(-1)!.content];
     }),
   );
 }

@@ -86,7 +86,7 @@ export function oid(text: string): Uint8Array {
   return der(DerTag.oid, Uint8Array.from(bytes));
 }
 
-export function oidText(content: Uint8Array): string {
+export function decodeOid(content: Uint8Array): string {
   const values: number[] = [];
   let value = 0;
   for (const byte of content) {

@@ -5,9 +5,9 @@ import {
   type DerElement,
   DerError,
   DerTag,
+  decodeOid,
   der,
   oid,
-  oidText,
   readDerElements,
   sequence,
 } from './der.ts';
@@ -62,7 +62,7 @@ export function formatDistinguishedName(name: DerElement): string {
 function partText(pair: DerElement): string {
   const [id, value] = readDerElements(pair.content);
   if (!id || !value) throw new DerError('too short');
-  const number = oidText(id.content);
+  const number = decodeOid(id.content);
   const word = BY_OID.get(number);
   if (word === undefined) return `${number}=#${hexOf(value.whole)}`;
   const text = new TextDecoder().decode(value.content);

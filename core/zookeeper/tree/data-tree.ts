@@ -14,7 +14,7 @@ import { DigestCalculator, DigestLog } from './digest.ts';
 import { CONTAINER_OWNER, ownerKind, ttlOwner } from './ephemeral-owner.ts';
 import { newStat, ZNode } from './node.ts';
 import { NodeStorage } from './node-storage.ts';
-import { nameOf, nodeKey, parentOf } from './path.ts';
+import { nodeKey, nodeName, parentOf } from './path.ts';
 import { Quotas } from './quota.ts';
 import { type Watcher, WatchTable } from './watches.ts';
 
@@ -94,7 +94,7 @@ export class DataTree {
   restore(path: string, node: ZNode): void {
     node.data = this.compact.data(node.data);
     this.nodes.set(path, node);
-    if (path !== '') this.nodes.get(parentOf(path))?.addChild(nameOf(path));
+    if (path !== '') this.nodes.get(parentOf(path))?.addChild(nodeName(path));
     this.index(path, node.stat.ephemeralOwner);
     node.digest = this.calculator.nodeDigest(path, node.data, node.stat);
     this.digest += node.digest;
@@ -196,7 +196,7 @@ export class DataTree {
     const parentPath = parentOf(path);
     const parent = this.nodes.get(parentPath);
     if (parent === undefined) return { type, path, err: Code.noNode };
-    const name = nameOf(path);
+    const name = nodeName(path);
     const fresh = !parent.hasChild(name);
     const version = txn.parentCVersion === -1 ? parent.stat.cversion + 1 : txn.parentCVersion;
     // When replaying on a fuzzy snapshot, the parent may already have a later version: keep it.
@@ -226,7 +226,7 @@ export class DataTree {
     const parentPath = parentOf(path);
     const parent = this.nodes.get(parentPath);
     if (parent !== undefined) {
-      parent.removeChild(nameOf(path));
+      parent.removeChild(nodeName(path));
       if (zxid > parent.stat.pzxid) parent.stat.pzxid = zxid;
       this.rehash(parentPath, parent);
     }

@@ -25,6 +25,6 @@ export function ttlOwner(ttlMs: bigint): bigint {
   return BigInt.asIntN(64, TTL_MARK | ttlMs);
 }
 
-export function ttlOf(owner: bigint): bigint {
+export function ttlOfOwner(owner: bigint): bigint {
   return owner & MAX_TTL_MS;
 }

@@ -40,7 +40,7 @@ export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
 
-export function nameOf(path: string): string {
+export function nodeName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 

@@ -15,7 +15,7 @@ export type Range = readonly [
   javaClass?: string,
 ];
 
-export interface Numbers {
+export interface NumberChecks {
   /** The keys that the daemon reads when it starts. */
   readonly keys: RegExp;
   readonly ranges?: Readonly<Record<string, Range>>;
@@ -42,7 +42,7 @@ const SWITCHES =
 /** @throws JavaException for the first number that the daemon refuses */
 export function checkNumbers(
   { conf, sys }: Pick<HadoopProcess, 'conf' | 'sys'>,
-  { keys, ranges = {} }: Numbers,
+  { keys, ranges = {} }: NumberChecks,
 ): void {
   for (const [name] of conf.written()) {
     if (!keys.test(name)) continue;

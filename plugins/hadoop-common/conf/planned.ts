@@ -14,7 +14,7 @@ import { readBool, readList } from './values.ts';
 
 type PlannedKey = Pick<HadoopKey<unknown>, 'name' | 'file'>;
 
-export interface Planned {
+export interface PlannedConf {
   readonly host: HostPlan;
   /** The first value that is set of `key.ns.nn`, `key.ns` and `key`. */
   get(key: PlannedKey, ...suffixes: readonly string[]): string | undefined;
@@ -54,7 +54,7 @@ export function portIn(address: string): number | undefined {
   return Number(/(?:^|:)(\d+)$/.exec(address.trim())?.[1]) || undefined;
 }
 
-export function plannedHosts({ hosts }: ClusterPlan): readonly Planned[] {
+export function plannedHosts({ hosts }: ClusterPlan): readonly PlannedConf[] {
   return hosts.flatMap((host) => (siteFiles(host).length > 0 ? [planned(host)] : []));
 }
 
@@ -64,7 +64,7 @@ function siteFiles({ conf }: PlannedHost): readonly string[] {
   return files.sort((a, b) => Number(a === CORE_SITE) - Number(b === CORE_SITE));
 }
 
-function planned(host: HostPlan): Planned {
+function planned(host: HostPlan): PlannedConf {
   const files = siteFiles(host);
   const keys = plannedKeys(host);
   const find = (key: PlannedKey, suffixes: readonly string[]) => {

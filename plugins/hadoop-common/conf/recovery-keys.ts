@@ -7,6 +7,6 @@ const OF_RECOVERY =
 const ELSEWHERE =
   /^(fs\.(s3|azure|adl|abfs|swift|gs|oss|ftp)|s3|ftp|file\.|kfs|nfs|httpfs|hive|oozie|spark|tez|phoenix|ranger)|kms|timeline|router|federation|sharedcache|thrift|\.rest\.|ldap|groups?\.|webhdfs|http|webapp|registry|jobtracker|tasktracker|jobhistory|mob\.|\.cache|balancer|log-aggregation|shell\.|docker|cgroups/i;
 
-export function bearsOnRecovery(key: string): boolean {
+export function affectsRecovery(key: string): boolean {
   return OF_RECOVERY.test(key) && !ELSEWHERE.test(key);
 }

@@ -5,7 +5,7 @@ import type { HadoopKey, KeyTable } from './hadoop-key.ts';
 import type { HadoopSite } from './hadoop-site.ts';
 import { HADOOP_CONF_DIR } from './places.ts';
 import { readsName } from './read-names.ts';
-import { bearsOnRecovery } from './recovery-keys.ts';
+import { affectsRecovery } from './recovery-keys.ts';
 import { readBool, UNIT_NAMES } from './values.ts';
 
 const FORMS: Readonly<Record<'number' | 'float' | 'size', string>> = {
@@ -71,7 +71,7 @@ export function siteFile(
     renamed: Object.fromEntries(renamed),
     known: () => names,
     readWith,
-    bearsOnRecovery,
+    bearsOnRecovery: affectsRecovery,
     reads: readsName,
   };
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../core/java/index.ts';
 import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
 import { hasKdc } from '../../../core/plugin/kerberos.ts';
-import { checkNumbers, type Numbers } from '../conf/check-numbers.ts';
+import { checkNumbers, type NumberChecks } from '../conf/check-numbers.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { noteKeysWithoutEffect } from '../conf/keys-without-effect.ts';
@@ -35,7 +35,7 @@ export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'alias
   /** Address key -> the protocols that the service serves at that address. */
   readonly rpc?: Readonly<Record<string, readonly string[]>>;
   /** The numeric keys that are checked before it starts. */
-  readonly numbers?: Numbers;
+  readonly numbers?: NumberChecks;
   /** Returns the keytab and the principal with which it logs in to Kerberos. */
   login?(
     daemon: DaemonProcess,

@@ -10,7 +10,7 @@ import { limitFor } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
 import type { RequestSource } from './ha-service-protocol.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
-import { handOver } from './hand-over.ts';
+import { manualFailover } from './hand-over.ts';
 
 const RIVAL_LIMIT = { timeoutMs: 5_000, key: 'HAAdmin.isOtherTargetNodeActive' };
 const NO_LIMIT = { timeoutMs: 0, key: 'HAAdmin' };
@@ -112,7 +112,13 @@ async function failover(call: AdminCall, fromId: string, toId: string): Promise<
   if (automatic === 0) {
     from.transitionTargetState = 'standby';
     to.transitionTargetState = 'active';
-    const why = await handOver(context, { from, to, forceFence, forceActive, ...origin(call) });
+    const why = await manualFailover(context, {
+      from,
+      to,
+      forceFence,
+      forceActive,
+      ...origin(call),
+    });
     if (why !== undefined) throw new Refusal(`Failover failed: ${why}`);
     context.sys.print(`Failover from ${fromId} to ${toId} successful`);
   } else if (automatic === 1) {

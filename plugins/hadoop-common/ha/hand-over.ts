@@ -16,7 +16,7 @@ import { type HAServiceTarget, sameAddress } from './ha-service-target.ts';
 
 const LOGGER = 'ha.FailoverController';
 
-export interface HandOver {
+export interface ManualFailover {
   readonly from: HAServiceTarget;
   readonly to: HAServiceTarget;
   readonly source: RequestSource;
@@ -31,7 +31,10 @@ interface Failure {
 }
 
 /** Returns why it failed, if it did. @throws JavaException without a fencing method */
-export async function handOver(context: HAContext, plan: HandOver): Promise<string | undefined> {
+export async function manualFailover(
+  context: HAContext,
+  plan: ManualFailover,
+): Promise<string | undefined> {
   const there = await move(context, plan);
   if (!there?.isReversible) return there?.why;
   const { from, to, source } = plan;
@@ -59,7 +62,7 @@ export async function askToStepDown(
   return false;
 }
 
-async function move(context: HAContext, plan: HandOver): Promise<Failure | undefined> {
+async function move(context: HAContext, plan: ManualFailover): Promise<Failure | undefined> {
   const { from, to, source } = plan;
   if (!from.fencer) throw illegalArgument('failover requires a fencer');
   const why = await whyNotReady(context, plan);
@@ -78,7 +81,7 @@ async function move(context: HAContext, plan: HandOver): Promise<Failure | undef
 
 async function whyNotReady(
   { conf, log }: HAContext,
-  { from, to, forceActive }: HandOver,
+  { from, to, forceActive }: ManualFailover,
 ): Promise<string | undefined> {
   if (sameAddress(from, to)) return "Can't failover a service to itself";
   const service = to.proxy(limitFor(conf, 'activation'));

@@ -12,7 +12,7 @@ import { imageKeys, variableFor } from './images.ts';
 import { installation } from './installation.ts';
 import { racks, rackTable } from './racks.ts';
 import { releaseOf } from './release.ts';
-import { assumed } from './shared.ts';
+import { assumedConf } from './shared.ts';
 
 /** Keys that identify a daemon among several NameNodes or ResourceManagers. */
 const OWN_IDS = ['dfs.ha.namenode.id', 'dfs.nameservice.id', 'yarn.resourcemanager.ha.id'];
@@ -54,7 +54,7 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
   const trimmed = Object.fromEntries(padded.map(([key, value]) => [key, value.trim()]));
   return [
     { why, conf: {}, without: ['hadoop-common/daemon-user', 'hadoop-common/workers-file'] },
-    ...assumed(
+    ...assumedConf(
       'Lines of servers in `zoo.cfg` end with blanks. They are dropped, as by the ZooKeeper 3.4 of that time; since 3.5, a server refuses them.',
       { 'zoo.cfg': trimmed },
     ),

@@ -6,7 +6,7 @@ import {
   type MissingConf,
   programHeader,
 } from '../../../core/plugin/index.ts';
-import { assignmentsOf, isPlainPath, refusedConstruct } from '../../zookeeper/api.ts';
+import { assignmentsOf, findUnmodelledConstruct, isPlainPath } from '../../zookeeper/api.ts';
 import { JAVA_HOME } from '../daemon/version.ts';
 
 const JAVA_LINE = /^[^#\n]*\bJAVA_HOME=.*$/gm;
@@ -57,6 +57,6 @@ function whyNotRunnable(text: string): string | undefined {
   if (findsJava) return 'looks for Java on the real host';
   if (/^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_')) return 'is a template';
   if (text.includes('\r\n')) return 'has the line ends of Windows, with which a real shell fails';
-  const construct = refusedConstruct(text)?.construct;
+  const construct = findUnmodelledConstruct(text)?.construct;
   return construct && `has what the simulated shell lacks (${construct})`;
 }

@@ -10,13 +10,13 @@ import type {
 } from '../../../core/plugin/index.ts';
 import { plannedKeys } from '../conf/planned.ts';
 
-export function running({ hosts }: DraftCluster, role: string): DraftHost[] {
+export function hostsRunning({ hosts }: DraftCluster, role: string): DraftHost[] {
   return hosts.filter(({ roles }) => roles.includes(role));
 }
 
 /** `m1:2181,m2:2181`, from the hosts that run ZooKeeper. */
 export function quorumOf(cluster: DraftCluster): string {
-  const servers = running(cluster, 'QuorumPeerMain');
+  const servers = hostsRunning(cluster, 'QuorumPeerMain');
   return servers
     .map(({ name, conf }) => `${name}:${conf['zoo.cfg']?.keys.clientPort ?? 2181}`)
     .join(',');
@@ -46,7 +46,7 @@ export function isWrittenElsewhere(
 }
 
 /** Returns an error if several masters run in containers, and the file for their failover is only in the image. */
-export function hiddenFailover(
+export function checkFailoverFile(
   { texts, listed }: ImportSource,
   file: string,
   role: string,
@@ -57,7 +57,7 @@ export function hiddenFailover(
 }
 
 /** Returns those of `keys` that the host does not set yet. */
-export function unset(
+export function unsetKeys(
   host: HostPlan,
   keys: Readonly<Record<string, string>>,
 ): Record<string, string> {
@@ -66,7 +66,7 @@ export function unset(
 }
 
 /** Wraps assumed keys as a `MissingConf`. Empty if there are no keys. */
-export function assumed(
+export function assumedConf(
   why: string,
   conf: Readonly<Record<string, Readonly<Record<string, string>>>>,
   guess?: MissingConf['guess'],
@@ -96,9 +96,9 @@ export function keyTables(
     [table, `/etc/security/keytabs/${table.split('.').slice(0, 2).join('.')}.keytab`],
     [principal, usual],
   ]);
-  return assumed(
+  return assumedConf(
     `\`${file}\` names no key tables, as in the files of clients. Each daemon gets one for its principal.`,
-    { [file]: unset(host, Object.fromEntries(site)) },
+    { [file]: unsetKeys(host, Object.fromEntries(site)) },
   );
 }
 

@@ -8,7 +8,7 @@ import { runJava } from './java.ts';
 import { findSubcommand, type Subcommands } from './subcommands.ts';
 import { SCRIPT_STARTUP } from './timing.ts';
 import { usageOf } from './usage.ts';
-import { needsOtherUser, refuseUser, runAsItsUser } from './users.ts';
+import { needsOtherUser, refuseUser, runAsDaemonUser } from './users.ts';
 import { runOnWorkers } from './workers.ts';
 
 interface ScriptSpec {
@@ -50,7 +50,7 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
   if (name === undefined) return usage(1);
   if (needsOtherUser(script, name)) {
     const [path = '', ...given] = sys.argv;
-    return runAsItsUser(script, name, [path, '--reexec', ...given]);
+    return runAsDaemonUser(script, name, [path, '--reexec', ...given]);
   }
   if (refuseUser(script, name)) return 1;
   const replacement = Object.entries(spec.replaced ?? {}).find(([, names]) => names.includes(name));

@@ -7,7 +7,7 @@ import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 import { type HadoopScript, hadoopConfig } from './hadoop-config.ts';
 import { SCRIPT_STARTUP } from './timing.ts';
-import { runAsItsUser } from './users.ts';
+import { runAsDaemonUser } from './users.ts';
 
 export type StartMode = 'start' | 'stop';
 
@@ -57,7 +57,7 @@ export class StartScript {
   private async runFor(daemon: string, options: readonly string[]): Promise<void> {
     const { script, mode } = this;
     const argv = [`${script.home}/bin/${script.name}`, ...options, '--daemon', mode, daemon];
-    const code = await runAsItsUser(script, daemon, argv);
+    const code = await runAsDaemonUser(script, daemon, argv);
     this.failures += code;
   }
 

@@ -24,7 +24,7 @@ export function refuseUser({ sys, variables, name }: HadoopScript, command: stri
 }
 
 /** `hadoop_uservar_su`: root may start daemons only if the user variable is set. */
-export async function runAsItsUser(
+export async function runAsDaemonUser(
   { sys, variables, name: program }: HadoopScript,
   command: string,
   argv: readonly string[],

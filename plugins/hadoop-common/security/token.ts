@@ -53,7 +53,7 @@ function passwordOf(identifier: TokenIdentifier): string {
 }
 
 /** `token for ann: HDFS_DELEGATION_TOKEN owner=ann@LAB, renewer=yarn, …` */
-export function identifierText(identifier: TokenIdentifier): string {
+export function formatTokenIdentifier(identifier: TokenIdentifier): string {
   const { kind, owner, renewer, issuedMs, maxMs, sequence } = identifier;
   const who = `owner=${owner}, renewer=${renewer}, realUser=`;
   const times = `issueDate=${issuedMs}, maxDate=${maxMs}`;
@@ -63,10 +63,10 @@ export function identifierText(identifier: TokenIdentifier): string {
 
 /** `Kind: HDFS_DELEGATION_TOKEN, Service: ha-hdfs:prod, Ident: (token for ann: …)` */
 export function tokenText({ identifier, service }: Token): string {
-  return `Kind: ${identifier.kind}, Service: ${service}, Ident: (${identifierText(identifier)})`;
+  return `Kind: ${identifier.kind}, Service: ${service}, Ident: (${formatTokenIdentifier(identifier)})`;
 }
 
-export function tokensText(tokens: readonly Token[]): string {
+export function formatTokenFile(tokens: readonly Token[]): string {
   return tokens.map((token) => `${JSON.stringify(token)}\n`).join('');
 }
 
@@ -85,9 +85,9 @@ export function tokensOf(sys: System): readonly Token[] {
 
 /** @throws SystemError */
 export function readTokenFile({ disk, cwd }: System, path: string): readonly Token[] {
-  return tokensIn(disk.readText(path.startsWith('/') ? path : `${cwd}/${path}`));
+  return parseTokenFile(disk.readText(path.startsWith('/') ? path : `${cwd}/${path}`));
 }
 
-export function tokensIn(text: string): readonly Token[] {
+export function parseTokenFile(text: string): readonly Token[] {
   return parseJsonLines<Token>(text).filter(({ identifier }) => identifier);
 }

@@ -5,7 +5,7 @@ import type { Remote } from '../../hadoop-common/api.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
-import type { MasterService, Submitted } from '../protocols/master-service.ts';
+import type { MasterService, SubmittedProcedure } from '../protocols/master-service.ts';
 import { compareRows } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { TableDescriptor, TableState } from '../protocols/tables.ts';
@@ -27,7 +27,7 @@ export class Admin {
   }
 
   /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
-  run(submit: (master: Remote<MasterService>) => Promise<Submitted>): Promise<void> {
+  run(submit: (master: Remote<MasterService>) => Promise<SubmittedProcedure>): Promise<void> {
     return this.cluster.master.run(submit);
   }
 

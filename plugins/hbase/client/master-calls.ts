@@ -4,7 +4,7 @@ import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { JavaException, type Remote } from '../../hadoop-common/api.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
-import type { MasterService, Submitted } from '../protocols/master-service.ts';
+import type { MasterService, SubmittedProcedure } from '../protocols/master-service.ts';
 import { ignoreJava } from '../server/remote-error.ts';
 import type { ZooKeeperRegistry } from './registry.ts';
 import type { RetryingCaller } from './retrying-caller.ts';
@@ -25,7 +25,7 @@ export class MasterCalls {
   }
 
   /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
-  async run(submit: (master: Remote<MasterService>) => Promise<Submitted>): Promise<void> {
+  async run(submit: (master: Remote<MasterService>) => Promise<SubmittedProcedure>): Promise<void> {
     const { procId } = await this.call(submit);
     for (const pauses = this.caller.pauses(); ; ) {
       const { state, error } = await this.call((master) => master.getProcedureResult({ procId }));

@@ -11,7 +11,7 @@ import { readMaster, readMetaLocation, znodeContent } from '../protocols/message
 import type { ServerName } from '../protocols/regions.ts';
 import { clientProperties } from '../zookeeper/client-properties.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
-import { textOfContent } from '../zookeeper/znode-contents.ts';
+import { readTextContent } from '../zookeeper/znode-contents.ts';
 
 /** The defaults of `zookeeper.recovery.retry` and its interval in `ReadOnlyZKClient`. */
 const RETRIES = 30;
@@ -57,7 +57,7 @@ export class ZooKeeperRegistry {
   }
 
   async clusterId(): Promise<string> {
-    return textOfContent(znodeContent(await this.read('hbaseid')));
+    return readTextContent(znodeContent(await this.read('hbaseid')));
   }
 
   /** The children of a znode; none if it is missing. */

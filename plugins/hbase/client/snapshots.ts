@@ -7,7 +7,7 @@ import { illegalArgument } from '../../../core/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
-import { nameProblem, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
+import { illegalNameReason, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { SnapshotDescription } from '../protocols/snapshots.ts';
 import type { Cluster } from './cluster.ts';
@@ -27,7 +27,7 @@ export class Snapshots {
   ): Promise<void> {
     const problem =
       (name === '' && 'Snapshot qualifier must not be empty') ||
-      nameProblem('Snapshot', name) ||
+      illegalNameReason('Snapshot', name) ||
       (tableParts(table)[0] === SYSTEM_NAMESPACE && 'System table snapshots are not allowed');
     if (problem) throw illegalArgument(problem);
     const { sys, caller, master } = this.cluster;

@@ -1,7 +1,7 @@
 /** `{ row: anna, table: orders, column: "item:name", is: tea }`: checks a row where it is served. */
 
 import { defineExpectation, t } from '../../../core/plugin/index.ts';
-import { matcherText, msg, render, term } from '../../../core/plugin/internal.ts';
+import { matcherToMessage, msg, render, term } from '../../../core/plugin/internal.ts';
 import { hostsOf } from '../../hadoop-common/api.ts';
 
 /** Column -> its newest value. */
@@ -32,7 +32,7 @@ export const row = defineExpectation({
     const cells = Object.entries(view).filter(([name]) => column === undefined || name === column);
     const isThere = cells.some(([, value]) => !exists || !is || world.test(is, value));
     const seen = cells.map(([name, value]) => `${name}=${value}`).join(', ');
-    const hint = is && !isThere ? msg`[saw-expected]  (expected ${matcherText(is)})` : '';
+    const hint = is && !isThere ? msg`[saw-expected]  (expected ${matcherToMessage(is)})` : '';
     return render({
       holds: isThere === exists,
       saw: msg`[row] ${row} has ${seen || msg`[no-cells] no ${column ?? term('cells')}`}${hint}`,

@@ -48,10 +48,10 @@ export function tableInfoFile(
 }
 
 export function readTableDescriptor(content: Uint8Array): TableDescriptor {
-  return descriptorOf(fromBinary(TableSchemaSchema, content.subarray(MAGIC.length)));
+  return descriptorFromSchema(fromBinary(TableSchemaSchema, content.subarray(MAGIC.length)));
 }
 
-export function descriptorOf(schema: TableSchema): TableDescriptor {
+export function descriptorFromSchema(schema: TableSchema): TableDescriptor {
   const { namespace = MAGIC, qualifier = MAGIC } = schema.tableName ?? {};
   const valuesOf = (list: readonly { first: Uint8Array; second: Uint8Array }[]) =>
     Object.fromEntries(list.map(({ first, second }) => [text.decode(first), text.decode(second)]));

@@ -4,7 +4,7 @@ import { tableParts } from '../protocols/names.ts';
 import type { RegionInfo, ServerName, TableName } from '../protocols/regions.ts';
 
 /** The suffix that the master adds to the log folder of a dead server. */
-export const SPLITTING = '-splitting';
+export const SPLITTING_SUFFIX = '-splitting';
 
 /** `URLEncoder.encode`, for the names of logs. */
 export function urlEncoded(text: string): string {
@@ -41,7 +41,7 @@ export function layoutBelow(root: string) {
     masterWals: `${root}/MasterData/WALs`,
     folders: [...FOLDERS, 'staging', 'MasterData/oldWALs'].map((name) => `${root}/${name}`),
     walFolder: (server: ServerName) => `${wals}/${server}`,
-    splittingFolder: (server: ServerName) => `${wals}/${server}${SPLITTING}`,
+    splittingFolder: (server: ServerName) => `${wals}/${server}${SPLITTING_SUFFIX}`,
     namespace: (name: string) => `${root}/data/${name}`,
     table,
     region,

@@ -17,7 +17,7 @@ import {
   snapshotFile,
 } from '../protocols/snapshots.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
-import { descriptorOf, tableSchema } from './descriptors.ts';
+import { descriptorFromSchema, tableSchema } from './descriptors.ts';
 import type { HBaseFileSystem } from './hbase-file-system.ts';
 
 const WORKING = '.tmp';
@@ -113,7 +113,7 @@ export class SnapshotFiles {
     const content = await this.fs.readBytes(`${this.folder(name)}/${MANIFEST}`);
     const message = fromBinary(SnapshotDataManifestSchema, content);
     if (!message.tableSchema) throw new Error(`the manifest of ${name} has no table`);
-    const descriptor = descriptorOf(message.tableSchema);
+    const descriptor = descriptorFromSchema(message.tableSchema);
     return { descriptor, regions: message.regionManifests.map(regionOf) };
   }
 }

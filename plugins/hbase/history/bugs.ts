@@ -48,6 +48,6 @@ export const BUGS = {
 
 export const behaviour = behaviourFault('hbase', BUGS, 'HBASE-24632');
 
-export function isOld(sys: System, bug: keyof typeof BUGS): boolean {
+export function hasHBaseBug(sys: System, bug: keyof typeof BUGS): boolean {
   return hasBug(sys, BUGS, bug);
 }

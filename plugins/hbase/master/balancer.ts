@@ -4,7 +4,7 @@ import type { ServerName } from '../protocols/regions.ts';
 import type { RegionNode } from './assignment/region-states.ts';
 import type { MasterContext } from './context.ts';
 import type { ProcedureExecutor } from './procedure-executor.ts';
-import { transit } from './procedures/transit-region.ts';
+import { regionTransition } from './procedures/transit-region.ts';
 
 interface BalancerContext extends MasterContext {
   readonly executor: ProcedureExecutor;
@@ -24,7 +24,7 @@ export class Balancer {
     const isMoving = assignment.states.inTransition().length > 0;
     if (!switches.isOn('balancer') || (isMoving && !force)) return false;
     const moves = this.plan();
-    for (const { node, to } of moves) await executor.submit(transit(node, 'MOVE', to));
+    for (const { node, to } of moves) await executor.submit(regionTransition(node, 'MOVE', to));
     server.log.info('master.HMaster', `Balancer is going to move ${moves.length} regions`);
     return true;
   }

@@ -8,7 +8,7 @@
  * - A backup gives up when `/hbase/running` is deleted, or when it is stopped.
  */
 
-import { isOld } from '../history/bugs.ts';
+import { hasHBaseBug } from '../history/bugs.ts';
 import { masterContent, readMaster } from '../protocols/messages.ts';
 import { isSameAddress } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
@@ -34,7 +34,7 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
     if (![masterPath, running].includes(path) || (await zk.exists(path))) return;
     if (path === masterPath) sys.show({ gives: masterPath });
     const seemsShutDown =
-      path === masterPath && isOld(sys, 'HBASE-8519') && !(await zk.exists(running));
+      path === masterPath && hasHBaseBug(sys, 'HBASE-8519') && !(await zk.exists(running));
     const missing = seemsShutDown ? running : path;
     listeners.get(missing)?.(missing);
   };

@@ -4,7 +4,7 @@ import { JAVA, JavaException, randomUuid } from '../../hadoop-common/api.ts';
 import { bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { META_REGION } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { textContent, textOfContent } from '../zookeeper/znode-contents.ts';
+import { readTextContent, textContent } from '../zookeeper/znode-contents.ts';
 
 /** The version of the layout in `hbase.version`. */
 const LAYOUT_VERSION = '8';
@@ -23,7 +23,7 @@ export async function createLayout(server: HBaseServer): Promise<string> {
     for (const folder of layout.folders) await fs.makeFolder(folder);
   }
   await fs.makeFolder(layout.oldWals);
-  const id = textOfContent(bytesOf(await fs.readBytes(layout.clusterId)));
+  const id = readTextContent(bytesOf(await fs.readBytes(layout.clusterId)));
   await zk.create(zk.paths.clusterId, textContent(id));
   return id;
 }
@@ -32,7 +32,7 @@ async function checkVersion(server: HBaseServer): Promise<void> {
   const { fs } = server;
   const { version: path } = fs.layout;
   const content = (await fs.exists(path)) ? bytesOf(await fs.readBytes(path)) : '';
-  const version = textOfContent(content) || content;
+  const version = readTextContent(content) || content;
   if (version === LAYOUT_VERSION) return;
   if (version === '' && !(await fs.exists(fs.layout.region(META_REGION)))) {
     return publish(server, 'hbase.version', LAYOUT_VERSION, VERSION_RETRIES);

@@ -3,7 +3,7 @@
  * when its znode is missing. At its start, it knows the servers that have logs or are in its store.
  */
 
-import { SPLITTING } from '../fs/layout.ts';
+import { SPLITTING_SUFFIX } from '../fs/layout.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { ServerManager } from './server-manager.ts';
@@ -33,14 +33,17 @@ export async function followLiveServers(
   });
   const present = await zk.children(zk.paths.servers);
   const folders = await fs.names(fs.layout.wals);
-  const splitting = folders.filter((name) => name.endsWith(SPLITTING)).length;
+  const splitting = folders.filter((name) => name.endsWith(SPLITTING_SUFFIX)).length;
   log.info(
     LOG,
     `Upgrading RegionServerTracker to active master mode; ${present.length} possibly 'live' servers, and ${splitting} 'splitting'.`,
   );
   known = present;
   for (const name of present) servers.register(name);
-  for (const name of [...folders.map((folder) => folder.replace(SPLITTING, '')), ...stored]) {
+  for (const name of [
+    ...folders.map((folder) => folder.replace(SPLITTING_SUFFIX, '')),
+    ...stored,
+  ]) {
     if (!present.includes(name)) servers.expire(name);
   }
 }

@@ -10,7 +10,7 @@ import { clusterStatus } from './cluster-status.ts';
 import type { HMaster } from './master.ts';
 import { isRunning } from './procedure-executor.ts';
 import type { NewProcedure } from './procedure-record.ts';
-import { transit } from './procedures/transit-region.ts';
+import { regionTransition } from './procedures/transit-region.ts';
 import { serverService } from './server-service.ts';
 import { checkServing } from './status-service.ts';
 import { TABLE_VALUES } from './system-tables.ts';
@@ -71,10 +71,10 @@ export function masterService(master: HMaster): Served<MasterService> {
     moveRegion: ({ region, destServerName }) => {
       const node = states.get(region);
       if (destServerName !== undefined && destServerName === node.server) return;
-      return run(transit(node, 'MOVE', destServerName));
+      return run(regionTransition(node, 'MOVE', destServerName));
     },
-    assignRegion: ({ region }) => run(transit(states.get(region), 'ASSIGN')),
-    unassignRegion: ({ region }) => run(transit(states.get(region), 'UNASSIGN')),
+    assignRegion: ({ region }) => run(regionTransition(states.get(region), 'ASSIGN')),
+    unassignRegion: ({ region }) => run(regionTransition(states.get(region), 'UNASSIGN')),
     splitRegion: async ({ regionInfo, splitRow }) => {
       const { info } = states.get(regionInfo.encodedName);
       const row = splitRow ?? (await bestSplitRow(master, info.encodedName));

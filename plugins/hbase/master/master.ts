@@ -4,7 +4,7 @@ import { javaDate } from '../../../core/java/index.ts';
 import type { Timer } from '../../../core/plugin/index.ts';
 import { checkNumbers, type DaemonProcess, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { isOld } from '../history/bugs.ts';
+import { hasHBaseBug } from '../history/bugs.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import { readMetaLocation } from '../protocols/messages.ts';
 import { META_REGION, META_TABLE, SYSTEM_NAMESPACE } from '../protocols/names.ts';
@@ -24,7 +24,7 @@ import { followLiveServers } from './live-servers.ts';
 import { MasterStore } from './master-store.ts';
 import { Namespaces } from './namespaces.ts';
 import { isRunning, ProcedureExecutor } from './procedure-executor.ts';
-import { transit } from './procedures/transit-region.ts';
+import { regionTransition } from './procedures/transit-region.ts';
 import { Quotas } from './quotas.ts';
 import { ReplicationPeers } from './replication-peers.ts';
 import { ServerManager } from './server-manager.ts';
@@ -242,14 +242,14 @@ export class HMaster {
     const lost = assignment.states.all().filter((node) => {
       const isEnabled = tables.states.get(node.info.tableName) === 'ENABLED';
       const isMoving = node.procedure !== undefined || executor.isBusy(node.info);
-      const isReplaced = node.info.split && !isOld(this.server.sys, 'HBASE-23187');
+      const isReplaced = node.info.split && !hasHBaseBug(this.server.sys, 'HBASE-23187');
       if (!isEnabled || isMoving || isReplaced) return false;
       if (node.server === undefined) return true;
       return (
         servers.isGone(node.server) && !(node.state === 'OPEN' && servers.isUnknown(node.server))
       );
     });
-    await Promise.all(lost.map((node) => executor.submit(transit(node, 'ASSIGN'))));
+    await Promise.all(lost.map((node) => executor.submit(regionTransition(node, 'ASSIGN'))));
   }
 
   private async openNamespaces(): Promise<void> {

@@ -6,7 +6,7 @@ import type { LockInfo, ProcedureInfo } from '../protocols/master-service.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
 import type { MasterContext } from './context.ts';
 import type { MasterStore } from './master-store.ts';
-import type { Outcome, ProcedureType } from './procedure.ts';
+import type { ProcedureType, StepOutcome } from './procedure.ts';
 import { ProcedureLocks } from './procedure-locks.ts';
 import type { NewProcedure, ProcedureRecord } from './procedure-record.ts';
 import { procedureInfo } from './procedure-text.ts';
@@ -93,7 +93,7 @@ export class ProcedureExecutor {
     const { state, id, data } = before;
     const begun = { ...before, trail: [...before.trail, state] };
     this.store.procedures.set(id, begun);
-    let outcome: Outcome<object>;
+    let outcome: StepOutcome<object>;
     try {
       outcome = (await steps[state]?.(this.master, data, id)) ?? {};
     } catch (error) {

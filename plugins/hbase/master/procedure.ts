@@ -7,7 +7,7 @@ import type { MasterContext } from './context.ts';
 import type { NewProcedure } from './procedure-record.ts';
 
 /** The result of a step. By default, the next step of the definition follows. */
-export interface Outcome<D> {
+export interface StepOutcome<D> {
   /** Child procedures, which must end before the next step. */
   readonly children?: readonly NewProcedure[];
   /** Fields to change in the data of the procedure. */
@@ -20,7 +20,7 @@ export type Step<D> = (
   master: MasterContext,
   data: D,
   id: number,
-) => Promise<Outcome<D> | void> | Outcome<D> | void;
+) => Promise<StepOutcome<D> | void> | StepOutcome<D> | void;
 
 export interface ProcedureType<D> {
   /** Without `org.apache.hadoop.hbase.master.` */

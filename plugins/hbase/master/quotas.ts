@@ -7,7 +7,7 @@ import {
   QUOTA_TABLE,
   type QuotaOwner,
   quotaCell,
-  quotasIn,
+  readQuotas,
   THROTTLE_TYPES,
   type Throttle,
   type ThrottleType,
@@ -62,7 +62,7 @@ export class Quotas {
     for await (const result of this.table.rows()) {
       if (result.row !== wanted.row) continue;
       const cells = result.cells.filter(({ qualifier }) => qualifier === wanted.qualifier);
-      return quotasIn({ row: result.row, cells })[0]?.throttles ?? [];
+      return readQuotas({ row: result.row, cells })[0]?.throttles ?? [];
     }
     return [];
   }

@@ -18,7 +18,7 @@ import { BUGS } from '../history/bugs.ts';
 import { MUTANTS } from '../mutants.ts';
 import { MASTER_SERVICE } from '../protocols/master-service.ts';
 import { REGION_SERVER_STATUS_SERVICE } from '../protocols/servers.ts';
-import { announce } from '../server/hbase-server.ts';
+import { logStartup } from '../server/hbase-server.ts';
 import { startInfoServer } from '../server/info-server.ts';
 import { masterBeans } from './beans.ts';
 import { firstMasterHost } from './first-master.ts';
@@ -60,7 +60,7 @@ export const master = daemon({
   ports: (host) => [plannedPort(host, hbaseKeys['hbase.master.port'])],
   webPort: (host) => plannedPort(host, hbaseKeys['hbase.master.info.port']),
   startedWith: 'hbase-daemon.sh start master',
-  begin: (process) => announce(process, MASTER_LOG, 'HMaster'),
+  begin: (process) => logStartup(process, MASTER_LOG, 'HMaster'),
   login: ({ conf }) => [
     conf.read(hbaseKeys['hbase.master.keytab.file']),
     conf.read(hbaseKeys['hbase.master.kerberos.principal']),

@@ -3,7 +3,7 @@
 import type { Served } from '../../hadoop-common/api.ts';
 import type { ServerService } from '../protocols/master-service.ts';
 import type { HMaster } from './master.ts';
-import { transit } from './procedures/transit-region.ts';
+import { regionTransition } from './procedures/transit-region.ts';
 
 export function serverService(master: HMaster): Served<ServerService> {
   const { assignment, servers, executor, server, store, janitor } = master;
@@ -18,7 +18,7 @@ export function serverService(master: HMaster): Served<ServerService> {
       await store.update({ draining: [...servers.draining] });
       if (!offload) return;
       const regions = serverNames.flatMap((name) => assignment.states.on(name));
-      for (const node of regions) await executor.submit(transit(node, 'MOVE'));
+      for (const node of regions) await executor.submit(regionTransition(node, 'MOVE'));
     },
     recommissionRegionServer: async ({ serverName, regions }) => {
       await zk.delete(`${zk.paths.in('draining')}/${serverName}`);
@@ -26,7 +26,7 @@ export function serverService(master: HMaster): Served<ServerService> {
       await store.update({ draining: [...servers.draining] });
       for (const name of regions) {
         const node = assignment.states.find(name);
-        if (node) await executor.submit(transit(node, 'MOVE', serverName));
+        if (node) await executor.submit(regionTransition(node, 'MOVE', serverName));
       }
     },
     clearDeadServers: ({ serverNames }) => servers.forget(serverNames),

@@ -4,7 +4,7 @@
  */
 
 import { fileName, urlEncoded } from '../fs/layout.ts';
-import { isOld } from '../history/bugs.ts';
+import { hasHBaseBug } from '../history/bugs.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { ZKListener } from '../zookeeper/zk-watcher.ts';
 import { readTask, taskContent } from '../zookeeper/znode-contents.ts';
@@ -100,7 +100,7 @@ export class SplitLogManager implements ZKListener {
 
 /** Moves a log that has been split to `oldWALs`. */
 export async function archiveWal({ fs, log, sys }: HBaseServer, path: string): Promise<void> {
-  if (isOld(sys, 'HBASE-24632')) {
+  if (hasHBaseBug(sys, 'HBASE-24632')) {
     await fs.delete(path);
     return;
   }

@@ -1,7 +1,7 @@
 /** Switches such as that of the balancer. Each is stored in a znode; a missing znode means on. */
 
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { isOn, switchContent } from '../zookeeper/znode-contents.ts';
+import { readSwitch, switchContent } from '../zookeeper/znode-contents.ts';
 
 export type SwitchName =
   | 'balancer'
@@ -19,7 +19,7 @@ export class Switches {
   async load(): Promise<void> {
     const { zk } = this.server;
     for (const name of ['balancer', 'switch/split', 'switch/merge'] as const) {
-      this.values.set(name, isOn(await zk.read(zk.paths.in(name))));
+      this.values.set(name, readSwitch(await zk.read(zk.paths.in(name))));
     }
   }
 
@@ -27,10 +27,10 @@ export class Switches {
     return this.values.get(name) ?? true;
   }
 
-  /** Like {@link isOn}, for switches that are read from ZooKeeper at their first use. */
+  /** Like {@link readSwitch}, for switches that are read from ZooKeeper at their first use. */
   async read(name: SwitchName): Promise<boolean> {
     const { zk } = this.server;
-    const on = this.values.get(name) ?? isOn(await zk.read(zk.paths.in(name)));
+    const on = this.values.get(name) ?? readSwitch(await zk.read(zk.paths.in(name)));
     this.values.set(name, on);
     return on;
   }

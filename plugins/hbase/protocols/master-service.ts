@@ -16,7 +16,7 @@ interface OfTable {
 }
 
 /** The id of a submitted procedure, with which clients poll for its result. */
-export interface Submitted {
+export interface SubmittedProcedure {
   readonly procId: number;
 }
 
@@ -73,19 +73,22 @@ export interface MasterService extends ServerService {
     namespace?: string;
     includeSysTables: boolean;
   }): readonly TableDescriptor[];
-  createTable(params: { descriptor: TableDescriptor; splitKeys: readonly Bytes[] }): Submitted;
-  modifyTable(params: OfTable & { descriptor: TableDescriptor }): Submitted;
-  deleteTable(params: OfTable): Submitted;
-  truncateTable(params: OfTable & { preserveSplits: boolean }): Submitted;
-  enableTable(params: OfTable): Submitted;
-  disableTable(params: OfTable): Submitted;
+  createTable(params: {
+    descriptor: TableDescriptor;
+    splitKeys: readonly Bytes[];
+  }): SubmittedProcedure;
+  modifyTable(params: OfTable & { descriptor: TableDescriptor }): SubmittedProcedure;
+  deleteTable(params: OfTable): SubmittedProcedure;
+  truncateTable(params: OfTable & { preserveSplits: boolean }): SubmittedProcedure;
+  enableTable(params: OfTable): SubmittedProcedure;
+  disableTable(params: OfTable): SubmittedProcedure;
 
   // --- namespaces --------------------------------------------------------------------------
 
   listNamespaceDescriptors(params: None): readonly NamespaceDescriptor[];
-  createNamespace(params: { descriptor: NamespaceDescriptor }): Submitted;
-  modifyNamespace(params: { descriptor: NamespaceDescriptor }): Submitted;
-  deleteNamespace(params: { namespaceName: string }): Submitted;
+  createNamespace(params: { descriptor: NamespaceDescriptor }): SubmittedProcedure;
+  modifyNamespace(params: { descriptor: NamespaceDescriptor }): SubmittedProcedure;
+  deleteNamespace(params: { namespaceName: string }): SubmittedProcedure;
 
   // --- regions; a region is named in full or by its encoded name ----------------------------
 
@@ -94,8 +97,8 @@ export interface MasterService extends ServerService {
   /** Answers when the region is open. */
   assignRegion(params: { region: Bytes }): void;
   unassignRegion(params: { region: Bytes }): void;
-  splitRegion(params: { regionInfo: RegionInfo; splitRow?: Bytes }): Submitted;
-  mergeTableRegions(params: { regions: readonly Bytes[]; forcible: boolean }): Submitted;
+  splitRegion(params: { regionInfo: RegionInfo; splitRow?: Bytes }): SubmittedProcedure;
+  mergeTableRegions(params: { regions: readonly Bytes[]; forcible: boolean }): SubmittedProcedure;
 
   // --- balancer and other switches; setting one returns what it was -------------------------
 
@@ -120,7 +123,7 @@ export interface MasterService extends ServerService {
   getCompletedSnapshots(params: None): readonly SnapshotDescription[];
   deleteSnapshot(params: { name: string }): void;
   /** Creates the table if there is none. */
-  restoreSnapshot(params: OfTable & { name: string }): Submitted;
+  restoreSnapshot(params: OfTable & { name: string }): SubmittedProcedure;
   switchSnapshotCleanup(params: { enabled: boolean }): boolean;
   isSnapshotCleanupEnabled(params: None): boolean;
 
@@ -144,7 +147,7 @@ export interface MasterService extends ServerService {
 
   // --- procedures --------------------------------------------------------------------------
 
-  getProcedureResult(params: Submitted): {
+  getProcedureResult(params: SubmittedProcedure): {
     readonly state: 'NOT_FOUND' | 'RUNNING' | 'FINISHED';
     readonly error?: RemoteError;
   };

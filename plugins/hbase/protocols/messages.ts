@@ -25,12 +25,15 @@ import { TABLE_STATES, type TableState } from './tables.ts';
 const MAGIC = 'PBUF';
 
 /** Encodes a protobuf message after the prefix `PBUF`. */
-export function withMagic<D extends DescMessage>(schema: D, fields: MessageInitShape<D>): Bytes {
+export function encodeWithMagic<D extends DescMessage>(
+  schema: D,
+  fields: MessageInitShape<D>,
+): Bytes {
   return MAGIC + bytesOf(toBinary(schema, create(schema, fields)));
 }
 
-/** Decodes the result of {@link withMagic}. Undefined for other data. */
-export function withoutMagic<D extends DescMessage>(
+/** Decodes the result of {@link encodeWithMagic}. Undefined for other data. */
+export function decodeWithMagic<D extends DescMessage>(
   schema: D,
   data: Bytes,
 ): MessageShape<D> | undefined {
@@ -73,23 +76,31 @@ export function serverNameOf({ hostName, port, startCode }: ServerNameMessage): 
 
 /** `/hbase/master` and `/hbase/backup-masters/…` */
 export function masterContent(server: ServerName, infoPort: number): Bytes {
-  return withMagic(MasterSchema, { master: serverNameFields(server), rpcVersion: 0, infoPort });
+  return encodeWithMagic(MasterSchema, {
+    master: serverNameFields(server),
+    rpcVersion: 0,
+    infoPort,
+  });
 }
 
 export function readMaster(content: Bytes): ServerName | undefined {
-  const server = withoutMagic(MasterSchema, content)?.master;
+  const server = decodeWithMagic(MasterSchema, content)?.master;
   return server && serverNameOf(server);
 }
 
 /** `/hbase/meta-region-server` */
 export function metaLocationContent(name: ServerName, state: RegionState): Bytes {
   const server = serverNameFields(name);
-  return withMagic(MetaRegionServerSchema, { server, rpcVersion: 0, state: REGION_STATES[state] });
+  return encodeWithMagic(MetaRegionServerSchema, {
+    server,
+    rpcVersion: 0,
+    state: REGION_STATES[state],
+  });
 }
 
 /** Undefined while `hbase:meta` is not open. */
 export function readMetaLocation(content: Bytes): ServerName | undefined {
-  const location = withoutMagic(MetaRegionServerSchema, content);
+  const location = decodeWithMagic(MetaRegionServerSchema, content);
   if (!location?.server || location.state !== REGION_STATES.OPEN) return undefined;
   return serverNameOf(location.server);
 }
@@ -106,7 +117,7 @@ export function readTableState(message: Bytes): TableState | undefined {
 
 /** `info:regioninfo` */
 export function regionInfoContent(region: RegionInfo): Bytes {
-  return withMagic(RegionInfoSchema, regionInfoMessage(region));
+  return encodeWithMagic(RegionInfoSchema, regionInfoMessage(region));
 }
 
 export function regionInfoMessage(region: RegionInfo): RegionInfoMessage {
@@ -126,7 +137,7 @@ export function regionInfoMessage(region: RegionInfo): RegionInfoMessage {
 }
 
 export function readRegionInfo(content: Bytes): RegionInfo | undefined {
-  const message = withoutMagic(RegionInfoSchema, content);
+  const message = decodeWithMagic(RegionInfoSchema, content);
   return message && regionOfMessage(message);
 }
 

@@ -25,7 +25,7 @@ export function isSameAddress(a: ServerName, b: ServerName): boolean {
 }
 
 /** Returns why a name is illegal. It may have letters, digits and `_.-`, but not begin with `.` or `-`. */
-export function nameProblem(
+export function illegalNameReason(
   kind: 'User-space table' | 'Snapshot',
   name: string,
 ): string | undefined {

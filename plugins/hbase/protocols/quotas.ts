@@ -61,7 +61,7 @@ export function throttlesContent(throttles: readonly Throttle[]): Bytes {
   return bytesOfText(JSON.stringify(throttles));
 }
 
-export function quotasIn({ row, cells }: Result): readonly StoredQuota[] {
+export function readQuotas({ row, cells }: Result): readonly StoredQuota[] {
   const name = textOfBytes(row);
   const [kind, rest] = [name.slice(0, 1), name.slice(2)];
   return cells.map(({ qualifier, value }) => {

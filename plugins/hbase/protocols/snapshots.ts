@@ -6,7 +6,7 @@ import {
   SnapshotDescriptionSchema,
 } from '../proto/hbase_pb.ts';
 import type { Bytes } from './bytes.ts';
-import { withMagic, withoutMagic } from './messages.ts';
+import { decodeWithMagic, encodeWithMagic } from './messages.ts';
 import type { TableName } from './regions.ts';
 
 /** In the order of their numbers. */
@@ -67,11 +67,11 @@ export function readSnapshotFile(content: Uint8Array): SnapshotDescription {
 
 /** `/hbase/online-snapshot/acquired/…` */
 export function snapshotContent(snapshot: SnapshotDescription): Bytes {
-  return withMagic(SnapshotDescriptionSchema, messageOf(snapshot));
+  return encodeWithMagic(SnapshotDescriptionSchema, messageOf(snapshot));
 }
 
 /** Undefined for other data. */
 export function readSnapshot(content: Bytes): SnapshotDescription | undefined {
-  const message = withoutMagic(SnapshotDescriptionSchema, content);
+  const message = decodeWithMagic(SnapshotDescriptionSchema, content);
   return message && snapshotOf(message);
 }

@@ -28,7 +28,7 @@ import {
   type RegionTransition,
   YOU_ARE_DEAD,
 } from '../protocols/servers.ts';
-import { announce, HBaseServer } from '../server/hbase-server.ts';
+import { HBaseServer, logStartup } from '../server/hbase-server.ts';
 import { startInfoServer } from '../server/info-server.ts';
 import { NodeTracker } from '../zookeeper/node-tracker.ts';
 import { regionServerContent } from '../zookeeper/znode-contents.ts';
@@ -289,7 +289,7 @@ export const regionServer = daemon({
     hostsIn(host.conf.regionservers?.text ?? '').some((name) => isNamed(host, name)),
   decidedBy: 'the file `regionservers`',
   ports: (host) => [plannedPort(host, hbaseKeys['hbase.regionserver.port'])],
-  begin: (process) => announce(process, LOGGER, 'HRegionServer'),
+  begin: (process) => logStartup(process, LOGGER, 'HRegionServer'),
   login: ({ conf }) => [
     conf.read(hbaseKeys['hbase.regionserver.keytab.file']),
     conf.read(hbaseKeys['hbase.regionserver.kerberos.principal']),

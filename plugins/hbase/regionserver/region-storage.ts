@@ -14,7 +14,7 @@ import {
   type StoreFile,
   writeStoreFile,
 } from './store-file.ts';
-import { compacted } from './visible-cells.ts';
+import { cellsAfterCompaction } from './visible-cells.ts';
 
 const FAILED_ARCHIVE = 'org.apache.hadoop.hbase.backup.FailedArchiveException';
 const SEQUENCE_FILE = /^(\d+)\.seqid$/;
@@ -186,7 +186,7 @@ export class RegionStorage {
         const stored = region.rows
           .cells(row)
           .filter((cell) => cell.family === family && cell.seq <= flushedSeq);
-        const kept = isMajor ? compacted(stored, region.schema.families, now) : stored;
+        const kept = isMajor ? cellsAfterCompaction(stored, region.schema.families, now) : stored;
         if (kept.length > 0) rows.push([row, kept]);
       }
       const folder = fs.layout.family(region.info, textOfBytes(family));
@@ -200,7 +200,9 @@ export class RegionStorage {
     if (!isMajor) return;
     this.lastMajorCompactionMs = sys.clock.wall();
     if (region.memstore.length === 0) {
-      region.rows.rewrite((cells) => compacted(cells, region.schema.families, sys.clock.wall()));
+      region.rows.rewrite((cells) =>
+        cellsAfterCompaction(cells, region.schema.families, sys.clock.wall()),
+      );
     }
   }
 

@@ -31,7 +31,7 @@ export interface TableSchema {
   readonly scopes: readonly Bytes[] | undefined;
 }
 
-export function schemaOf(descriptor: TableDescriptor): TableSchema {
+export function createTableSchema(descriptor: TableDescriptor): TableSchema {
   const families = descriptor.families.map((family) => [bytesOfText(family.name), family] as const);
   const scopes = families
     .filter(([, { values }]) => values.REPLICATION_SCOPE === '1')

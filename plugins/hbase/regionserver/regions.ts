@@ -13,7 +13,7 @@ import type { TableDescriptor } from '../protocols/tables.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { Workers } from '../server/workers.ts';
 import type { Logs } from './logs.ts';
-import { Region, schemaOf, type TableSchema } from './region.ts';
+import { createTableSchema, Region, type TableSchema } from './region.ts';
 import { RegionStorage } from './region-storage.ts';
 
 /** `hbase.regionserver.executor.openregion.threads` and `closeregion.threads` */
@@ -150,7 +150,7 @@ export class Regions {
   private schema(descriptor: TableDescriptor): TableSchema {
     const known = this.schemas.get(descriptor.tableName);
     if (known && JSON.stringify(known.descriptor) === JSON.stringify(descriptor)) return known;
-    const schema = schemaOf(descriptor);
+    const schema = createTableSchema(descriptor);
     this.schemas.set(descriptor.tableName, schema);
     return schema;
   }

@@ -4,7 +4,7 @@ import type { ReplicationLoad } from '../protocols/cluster-status.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import type { ReplicationPeer } from '../protocols/replication.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { textOfContent } from '../zookeeper/znode-contents.ts';
+import { readTextContent } from '../zookeeper/znode-contents.ts';
 import { ReplicationSource } from './replication-source.ts';
 import { readEdits, type WalEntry } from './store-file.ts';
 
@@ -18,7 +18,7 @@ export class Replication {
   async setPeers(peers: readonly ReplicationPeer[]): Promise<void> {
     const { zk } = this.server;
     this.peers = peers;
-    if (this.ownId === '') this.ownId = textOfContent((await zk.read(zk.paths.clusterId)) ?? '');
+    if (this.ownId === '') this.ownId = readTextContent((await zk.read(zk.paths.clusterId)) ?? '');
     for (const [id, source] of this.sources) {
       const peer = this.peerOf(id);
       if (peer) source.update(peer);

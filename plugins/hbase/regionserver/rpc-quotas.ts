@@ -15,13 +15,13 @@ import {
   QUOTA_TABLE,
   type QuotaOwner,
   quotaCell,
-  quotasIn,
+  readQuotas,
   THROTTLE_TYPES,
   type ThrottleType,
 } from '../protocols/quotas.ts';
 import type { TableName } from '../protocols/regions.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { isOn } from '../zookeeper/znode-contents.ts';
+import { readSwitch } from '../zookeeper/znode-contents.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import type { Region } from './region.ts';
 
@@ -49,7 +49,7 @@ export class RpcQuotas {
     while (!this.server.isStopping) {
       await sys.sleep(periodMs, stopped);
       try {
-        this.isThrottling = isOn(await zk.read(zk.paths.in('rpc-throttle')));
+        this.isThrottling = readSwitch(await zk.read(zk.paths.in('rpc-throttle')));
         await this.read(connection);
       } catch (error) {
         if (!(error instanceof JavaException || error instanceof KeeperException)) throw error;
@@ -65,7 +65,7 @@ export class RpcQuotas {
     const found = new Map<string, readonly RateLimiter[]>();
     const scanner = connection.table(QUOTA_TABLE).scan(scanRows());
     for (let rows = await scanner.next(); rows.length > 0; rows = await scanner.next()) {
-      for (const { owner, throttles } of rows.flatMap(quotasIn)) {
+      for (const { owner, throttles } of rows.flatMap(readQuotas)) {
         const known = this.limiters.get(keyOf(owner)) ?? [];
         const limiters = throttles.map((throttle) => {
           const same = known.find(

@@ -61,7 +61,11 @@ export function newestVersions<C extends Cell>(cells: readonly C[], count: numbe
 }
 
 /** Returns the cells that a major compaction keeps. */
-export function compacted(cells: readonly StoredCell[], families: Families, nowMs: number) {
+export function cellsAfterCompaction(
+  cells: readonly StoredCell[],
+  families: Families,
+  nowMs: number,
+) {
   const keeps = ({ family }: Cell): boolean => keepsDeleted(families.get(family));
   const undeleted = cells.filter((cell) => cell.type === 'Put' || !keeps(cell));
   const kept = new Set(

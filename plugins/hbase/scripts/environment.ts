@@ -65,7 +65,7 @@ async function hbaseConfig(sys: System): Promise<HBaseScript | number> {
 }
 
 /** Undefined for a missing file. */
-export function textOf(sys: System, path: string): string | undefined {
+export function readTextIfExists(sys: System, path: string): string | undefined {
   try {
     return sys.disk.readText(path);
   } catch (error) {
@@ -75,12 +75,12 @@ export function textOf(sys: System, path: string): string | undefined {
 }
 
 /** @param file absolute, or in the folder of the configuration */
-export function hostsOf({ sys, confDir }: HBaseScript, file: string): readonly string[] {
-  return hostsIn(textOf(sys, resolvePath(confDir, file)) ?? '');
+export function readHostList({ sys, confDir }: HBaseScript, file: string): readonly string[] {
+  return hostsIn(readTextIfExists(sys, resolvePath(confDir, file)) ?? '');
 }
 
 /** Runs `hbase-daemon.sh` over ssh. Each line begins with the name of the host. */
-export function daemonOn(
+export function runDaemonScriptOn(
   { sys, home, confDir }: HBaseScript,
   host: string,
   args: readonly string[],
@@ -90,15 +90,17 @@ export function daemonOn(
 }
 
 /** Runs `hbase-daemon.sh` on all hosts of a file at the same time. */
-export async function onHosts(
+export async function runDaemonScriptOnAll(
   script: HBaseScript,
   file: string,
   args: readonly string[],
 ): Promise<void> {
-  await Promise.all(hostsOf(script, file).map((host) => daemonOn(script, host, args)));
+  await Promise.all(
+    readHostList(script, file).map((host) => runDaemonScriptOn(script, host, args)),
+  );
 }
 
-export function confOf({ sys, variables }: HBaseScript): Configuration {
+export function loadScriptConfiguration({ sys, variables }: HBaseScript): Configuration {
   for (const [name, value] of variables.environment()) sys.env.set(name, value);
   return Configuration.load(sys, HBASE_SITE);
 }

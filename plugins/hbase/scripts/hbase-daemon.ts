@@ -4,7 +4,7 @@
  */
 
 import { refuse } from '../../../core/plugin/internal.ts';
-import { type HBaseScript, hbaseScript, textOf } from './environment.ts';
+import { type HBaseScript, hbaseScript, readTextIfExists } from './environment.ts';
 
 const USAGE =
   'Usage: hbase-daemon.sh [--config <conf-dir>] (start|stop|restart|foreground_start) <hbase-command> <args...>';
@@ -83,7 +83,7 @@ async function start(daemon: Daemon): Promise<number> {
     detached: true,
   });
   await sys.sleep(POLL_MS);
-  const head = (textOf(sys, out) ?? '').split('\n').slice(0, 10).join('\n').trimEnd();
+  const head = (readTextIfExists(sys, out) ?? '').split('\n').slice(0, 10).join('\n').trimEnd();
   if (head !== '') sys.print(head);
   return 0;
 }
@@ -114,7 +114,7 @@ async function cleanAfterRun(
   env: ReadonlyMap<string, string>,
 ): Promise<void> {
   if (sys.disk.exists(pid)) sys.disk.remove(pid);
-  const path = textOf(sys, znode);
+  const path = readTextIfExists(sys, znode);
   if (path === undefined) return;
   const args = command === 'master' ? ['clear'] : ['delete', path];
   const child = sys.spawnProgram('HMasterCommandLine', ['HMasterCommandLine', ...args], {
@@ -129,7 +129,7 @@ async function cleanAfterRun(
 async function stop(daemon: Daemon): Promise<number> {
   const { command, pid: file } = daemon;
   const { sys } = daemon.script;
-  const written = textOf(sys, file)?.trim();
+  const written = readTextIfExists(sys, file)?.trim();
   if (written === undefined) {
     sys.print(`no ${command} to stop because no pid file ${file}`);
     return 0;
@@ -151,6 +151,6 @@ async function stop(daemon: Daemon): Promise<number> {
 }
 
 function livingPid({ script: { sys }, pid }: Daemon): number | undefined {
-  const number = Number(textOf(sys, pid) ?? Number.NaN);
+  const number = Number(readTextIfExists(sys, pid) ?? Number.NaN);
   return sys.processes().some((process) => process.pid === number) ? number : undefined;
 }

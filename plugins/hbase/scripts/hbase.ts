@@ -6,7 +6,7 @@ import { ABSENT_TOOLS } from '../absent.ts';
 import { tools } from '../tools/index.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import { VERSION_INFO } from '../zookeeper/znode-contents.ts';
-import { confOf, type HBaseScript, hbaseScript } from './environment.ts';
+import { type HBaseScript, hbaseScript, loadScriptConfiguration } from './environment.ts';
 
 interface Command {
   readonly about: string;
@@ -80,7 +80,7 @@ export const hbase = hbaseScript({
     const isTool = name === 'master' && args[0] !== 'start';
     const program = isTool ? 'HMasterCommandLine' : command.program;
     if (program === undefined) return refuse(sys, 'hbase', name);
-    const server = name === 'zkcli' ? ['-server', quorumOf(confOf(script))] : [];
+    const server = name === 'zkcli' ? ['-server', quorumOf(loadScriptConfiguration(script))] : [];
     return runProgram(script, program, [...server, ...args]);
   },
 });

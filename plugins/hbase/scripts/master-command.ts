@@ -7,7 +7,7 @@ import { MASTER_SERVICE, type MasterService } from '../protocols/master-service.
 import { readMaster } from '../protocols/messages.ts';
 import { serverAddress } from '../protocols/names.ts';
 import { ZKWatcher } from '../zookeeper/zk-watcher.ts';
-import { textOf } from './environment.ts';
+import { readTextIfExists } from './environment.ts';
 
 const USAGE = `Usage: Master [opts] start|stop|clear
  start  run a master
@@ -36,7 +36,7 @@ export const masterCommand: CommandDefinition = {
     if (action === 'stop') code = await shutDown(process, zk);
     else if (action === 'delete') await zk.delete(option!);
     else {
-      const own = textOf(sys, sys.env.get('HBASE_ZNODE_FILE') ?? '')?.trim();
+      const own = readTextIfExists(sys, sys.env.get('HBASE_ZNODE_FILE') ?? '')?.trim();
       if (own !== undefined && own === (await activeMaster(zk))) await zk.delete(zk.paths.master);
     }
     await zk.zk.close();

@@ -8,7 +8,13 @@ import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { bytesOf } from '../protocols/bytes.ts';
 import type { HBaseScript } from './environment.ts';
-import { confOf, daemonOn, hbaseScript, hostsOf, onHosts } from './environment.ts';
+import {
+  hbaseScript,
+  loadScriptConfiguration,
+  readHostList,
+  runDaemonScriptOn,
+  runDaemonScriptOnAll,
+} from './environment.ts';
 
 const GRACEFUL_USAGE =
   'graceful_stop.sh [--config <conf-dir>] [-e] [--restart [--reload]] [-nob |--nobalancer] [--noack] [--maxthreads <n>] [--movetimeout <s>] [-d |--designatedfile <file>] [-x |--excludefile <file>] <hostname>';
@@ -94,8 +100,8 @@ export const rollingRestart = script(
     }
     if (only !== '--rs-only') await restartMasters(call);
     if (only === '--master-only') return 0;
-    for (const host of hostsOf(call, 'regionservers'))
-      await daemonOn(call, host, ['restart', 'regionserver']);
+    for (const host of readHostList(call, 'regionservers'))
+      await runDaemonScriptOn(call, host, ['restart', 'regionserver']);
     return 0;
   },
 );
@@ -105,7 +111,7 @@ async function stopGently(call: ScriptCall, host: string): Promise<number> {
   const daemon = (action: string) => async () => {
     const words = [action, 'regionserver'];
     if (host === sys.host.name) return (await bin(call, 'hbase-daemon.sh', words)).code;
-    await daemonOn(call, host, words);
+    await runDaemonScriptOn(call, host, words);
     return 0;
   };
   const mover = (operation: string) => async () => {
@@ -154,7 +160,7 @@ async function restartMasters(call: ScriptCall): Promise<void> {
   const { sys } = call;
   const all = async (action: string): Promise<void> => {
     await bin(call, 'hbase-daemon.sh', [action, 'master']);
-    await onHosts(call, 'backup-masters', [action, 'master', '--backup']);
+    await runDaemonScriptOnAll(call, 'backup-masters', [action, 'master', '--backup']);
   };
   await all('stop');
   const znode = `${parentZnode(call)}/master`;
@@ -209,7 +215,7 @@ async function bin(
 }
 
 function parentZnode(call: ScriptCall): string {
-  return confOf(call).read(hbaseKeys['zookeeper.znode.parent']);
+  return loadScriptConfiguration(call).read(hbaseKeys['zookeeper.znode.parent']);
 }
 
 function say({ sys }: ScriptCall, text: string): void {

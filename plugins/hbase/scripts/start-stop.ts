@@ -2,7 +2,12 @@
 
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import { hbaseKeys } from '../conf/keys.ts';
-import { confOf, type HBaseScript, hbaseScript, onHosts } from './environment.ts';
+import {
+  type HBaseScript,
+  hbaseScript,
+  loadScriptConfiguration,
+  runDaemonScriptOnAll,
+} from './environment.ts';
 
 const POLL_MS = 1_000;
 
@@ -16,8 +21,8 @@ export const startHBase = hbaseScript({
     const command = [`${script.home}/bin/hbase-daemon.sh`, '--config', script.confDir];
     const env = script.variables.environment();
     await sys.spawn([...command, 'start', 'master'], { env }).exited;
-    await onHosts(script, 'regionservers', ['start', 'regionserver']);
-    await onHosts(script, 'backup-masters', ['start', 'master', '--backup']);
+    await runDaemonScriptOnAll(script, 'regionservers', ['start', 'regionserver']);
+    await runDaemonScriptOnAll(script, 'backup-masters', ['start', 'master', '--backup']);
     return 0;
   },
 });
@@ -58,8 +63,13 @@ export const hbaseDaemons = hbaseScript({
       return 1;
     }
     if (what === 'master-backup') {
-      await onHosts(script, hostsFile ?? 'backup-masters', [action, 'master', '--backup', ...more]);
-    } else await onHosts(script, hostsFile ?? 'regionservers', args);
+      await runDaemonScriptOnAll(script, hostsFile ?? 'backup-masters', [
+        action,
+        'master',
+        '--backup',
+        ...more,
+      ]);
+    } else await runDaemonScriptOnAll(script, hostsFile ?? 'regionservers', args);
     return 0;
   },
 });
@@ -68,7 +78,7 @@ export const hbaseDaemons = hbaseScript({
 function refusedSetup(script: HBaseScript): string | undefined {
   const refused = (feature: string, hint: string) =>
     recordRefusal(script.sys, 'start-hbase.sh', feature, hint);
-  if (!confOf(script).read(hbaseKeys['hbase.cluster.distributed'])) {
+  if (!loadScriptConfiguration(script).read(hbaseKeys['hbase.cluster.distributed'])) {
     return refused('all of HBase in one process', 'set hbase.cluster.distributed to true');
   }
   if (script.variables.get('HBASE_MANAGES_ZK') === 'false') return undefined;

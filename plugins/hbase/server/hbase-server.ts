@@ -160,7 +160,7 @@ function checkHostName(sys: System, conf: Configuration, { name }: Kind, port: n
 }
 
 /** Logs HBase's start-up lines instead of Hadoop's. */
-export function announce({ log }: DaemonProcess, logger: string, service: string): void {
+export function logStartup({ log }: DaemonProcess, logger: string, service: string): void {
   log.info(logger, `STARTING service ${service}`);
   log.info('util.VersionInfo', `HBase ${HBASE_VERSION}-hadoop3`);
 }

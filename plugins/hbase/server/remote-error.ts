@@ -1,7 +1,7 @@
 /** Converts or ignores caught errors. Each function rethrows errors that are bugs of the simulation. */
 
 import { KeeperException } from '../../../core/plugin/zookeeper.ts';
-import { JavaException, javaOf } from '../../hadoop-common/api.ts';
+import { JavaException, toJavaException } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
 
 /** Converts an exception to plain data, for answers that mix results and errors. */
@@ -12,7 +12,8 @@ export function remoteError(error: unknown): RemoteError {
 
 /** Converts an exception of HDFS or ZooKeeper to its Java form. */
 export function javaError(error: unknown): JavaException {
-  if (error instanceof JavaException || error instanceof KeeperException) return javaOf(error);
+  if (error instanceof JavaException || error instanceof KeeperException)
+    return toJavaException(error);
   throw error;
 }
 

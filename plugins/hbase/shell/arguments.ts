@@ -2,7 +2,7 @@
 
 import { type Bytes, textOfBytes } from '../protocols/bytes.ts';
 import type { Column } from '../protocols/cells.ts';
-import { nameProblem, tableParts } from '../protocols/names.ts';
+import { illegalNameReason, tableParts } from '../protocols/names.ts';
 import type { TableName } from '../protocols/regions.ts';
 import { notModelled, RubyError } from './ruby/errors.ts';
 import { type Hash, inspect, isHash, isList, toBytes, type Value } from './ruby/values.ts';
@@ -18,13 +18,13 @@ export function tableName(value: Value | undefined): TableName {
   const [namespace, qualifier] = tableParts(name);
   if (namespace === '') throw argumentError('Namespace name must not be empty');
   if (qualifier === '') throw argumentError('Table qualifier must not be empty');
-  const problem = nameProblem('User-space table', qualifier);
+  const problem = illegalNameReason('User-space table', qualifier);
   if (problem) throw argumentError(problem);
   return name;
 }
 
 /** Reads the options at the end of a command: `{LIMIT => 5}`, or `LIMIT => 5` without braces. */
-export function optionsOf(value: Value | undefined): Hash {
+export function optionsArgument(value: Value | undefined): Hash {
   if (value === undefined || value === null) return new Map();
   if (isHash(value)) return value;
   throw argumentError(`${inspect(value)} is not a Hash of options such as {LIMIT => 5}`);
@@ -49,7 +49,7 @@ export function isTrue(value: Value | undefined): boolean {
 }
 
 /** Refuses options that change the result in a way that is not modelled. */
-export function refuse(options: Hash, names: readonly string[]): void {
+export function refuseOptions(options: Hash, names: readonly string[]): void {
   const refused = names.find((name) => options.has(name));
   if (refused) throw notModelled(`The option ${refused} is`);
 }
@@ -59,7 +59,7 @@ export interface ShownColumn extends Column {
   readonly conversion?: string;
 }
 
-export function columnOf(value: Value): ShownColumn {
+export function columnArgument(value: Value): ShownColumn {
   const [family = '', qualifier, conversion] = toBytes(value).split(':');
   return {
     family,
@@ -70,16 +70,16 @@ export function columnOf(value: Value): ShownColumn {
 
 /** Reads a column to write. A family without a qualifier means the empty qualifier. */
 export function cellColumn(value: Value | undefined): Required<Column> {
-  const { family, qualifier = '' } = columnOf(value ?? null);
+  const { family, qualifier = '' } = columnArgument(value ?? null);
   return { family, qualifier };
 }
 
 /** Reads `COLUMNS`, which is a string or a list: `COLUMNS => ['cf:a', 'cf:b']`. */
-export function columnsOf(options: Hash): readonly ShownColumn[] {
+export function columnsOption(options: Hash): readonly ShownColumn[] {
   const written = options.get('COLUMNS') ?? options.get('COLUMN');
   if (written === undefined || written === null) return [];
-  if (typeof written === 'string') return [columnOf(written)];
-  if (isList(written)) return written.map(columnOf);
+  if (typeof written === 'string') return [columnArgument(written)];
+  if (isList(written)) return written.map(columnArgument);
   throw argumentError('COLUMNS must be specified as a String or an Array');
 }
 
@@ -90,6 +90,6 @@ export function fromStringBinary(value: Value): Bytes {
   );
 }
 
-export function rowOf(value: Value | undefined): Bytes {
+export function bytesArgument(value: Value | undefined): Bytes {
   return toBytes(value ?? null);
 }

@@ -4,7 +4,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 import { HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 import { FilterNotModelled } from '../protocols/row-filter.ts';
 import { RubyError } from './ruby/errors.ts';
-import { textOf, type Value } from './ruby/values.ts';
+import { rubyToString, type Value } from './ruby/values.ts';
 
 const TEXTS: Readonly<Record<string, (error: JavaException, first: string) => string | undefined>> =
   {
@@ -23,10 +23,10 @@ const TEXTS: Readonly<Record<string, (error: JavaException, first: string) => st
   };
 
 /** @returns undefined for errors that are bugs of the simulation */
-export function failureOf(error: unknown, args: readonly Value[]): RubyError | undefined {
+export function toRubyError(error: unknown, args: readonly Value[]): RubyError | undefined {
   if (error instanceof RubyError) return error;
   if (!(error instanceof JavaException)) return undefined;
-  const translated = TEXTS[error.javaClass]?.(error, textOf(args[0] ?? null));
+  const translated = TEXTS[error.javaClass]?.(error, rubyToString(args[0] ?? null));
   // The message of an exception that a server has sent starts with its class.
   const message = translated ?? (error.remote ? error.text : error.message);
   const kind =

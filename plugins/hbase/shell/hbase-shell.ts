@@ -7,7 +7,7 @@ import { HBASE_SITE } from '../conf/places.ts';
 import { versionText } from './commands/general.ts';
 import { allCommands } from './commands/index.ts';
 import { Interpreter } from './interpreter.ts';
-import { type Lines, Repl } from './repl.ts';
+import { type LineSource, Repl } from './repl.ts';
 import { RubyError } from './ruby/errors.ts';
 import { ShellSession } from './session.ts';
 
@@ -97,7 +97,7 @@ function readOptions(args: readonly string[]): Options | string {
 }
 
 /** Undefined if the file is missing. */
-function linesOf(sys: System, script: string): Lines | undefined {
+function linesOf(sys: System, script: string): LineSource | undefined {
   const path = resolvePath(sys.cwd, script);
   if (!sys.disk.exists(path)) return undefined;
   const lines = sys.disk.readText(path).split(/\r?\n/);

@@ -8,7 +8,7 @@ import { objectAddress } from './results.ts';
 import { notModelled, RubyError } from './ruby/errors.ts';
 import { Evaluator } from './ruby/evaluator.ts';
 import { parse } from './ruby/parser.ts';
-import { classOf, inspect, isList, textOf, type Value } from './ruby/values.ts';
+import { inspect, isList, rubyClassName, rubyToString, type Value } from './ruby/values.ts';
 
 /** Thrown by `exit`. */
 export class Exit extends Error {
@@ -54,7 +54,7 @@ export class Interpreter {
     const [first = null] = args;
     switch (name) {
       case 'help':
-        printHelp(this.shell, first === null ? undefined : textOf(first));
+        printHelp(this.shell, first === null ? undefined : rubyToString(first));
         return null;
       case 'tools':
         printHelp(this.shell, 'tools');
@@ -66,7 +66,7 @@ export class Interpreter {
         this.shell.console.line(linesOf(args).join('\n'));
         return null;
       case 'print':
-        this.shell.console.write(args.map(textOf).join(''));
+        this.shell.console.write(args.map(rubyToString).join(''));
         return null;
       case 'p':
         this.shell.console.line(args.map(inspect).join('\n'));
@@ -80,7 +80,7 @@ export class Interpreter {
 
   private async sleep(seconds: Value): Promise<Value> {
     if (typeof seconds !== 'bigint' && typeof seconds !== 'number') {
-      const type = seconds === null ? 'NilClass' : classOf(seconds);
+      const type = seconds === null ? 'NilClass' : rubyClassName(seconds);
       throw new RubyError('TypeError', `can't convert ${type} into time interval`);
     }
     if (seconds < 0) throw new RubyError('ArgumentError', 'time interval must be positive');
@@ -102,7 +102,7 @@ export class Interpreter {
 
 function linesOf(values: readonly Value[]): readonly string[] {
   if (values.length === 0) return [''];
-  return values.flatMap((value) => (isList(value) ? linesOf(value) : [textOf(value)]));
+  return values.flatMap((value) => (isList(value) ? linesOf(value) : [rubyToString(value)]));
 }
 
 /** Finds the closest command, within an edit distance of two. */

@@ -4,7 +4,14 @@ import { getRow, scanRows } from '../client/operations.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Get, Query, Scan } from '../protocols/cells.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
-import { argumentError, columnsOf, integer, isTrue, refuse, rowOf } from './arguments.ts';
+import {
+  argumentError,
+  bytesArgument,
+  columnsOption,
+  integer,
+  isTrue,
+  refuseOptions,
+} from './arguments.ts';
 import { notModelled } from './ruby/errors.ts';
 import { type Hash, isList } from './ruby/values.ts';
 
@@ -24,8 +31,8 @@ const REFUSED = [
 ];
 
 function queryOf(options: Hash): Query {
-  refuse(options, REFUSED);
-  const columns = columnsOf(options).map(({ conversion: _shown, ...column }) => column);
+  refuseOptions(options, REFUSED);
+  const columns = columnsOption(options).map(({ conversion: _shown, ...column }) => column);
   const versions = options.get('VERSIONS');
   const timeRange = timeRangeOf(options);
   const filter = options.get('FILTER') ?? '';
@@ -40,14 +47,14 @@ function queryOf(options: Hash): Query {
   };
 }
 
-export function getOf(row: Bytes, options: Hash): Get {
+export function getFromOptions(row: Bytes, options: Hash): Get {
   return getRow(row, queryOf(options));
 }
 
-export function scanOf(options: Hash): Scan {
+export function scanFromOptions(options: Hash): Scan {
   const prefix = options.get('ROWPREFIXFILTER');
-  const startRow = rowOf(prefix ?? options.get('STARTROW'));
-  const stopRow = prefix ? behindPrefix(startRow) : rowOf(options.get('STOPROW'));
+  const startRow = bytesArgument(prefix ?? options.get('STARTROW'));
+  const stopRow = prefix ? behindPrefix(startRow) : bytesArgument(options.get('STOPROW'));
   const reversed = isTrue(options.get('REVERSED'));
   const raw = isTrue(options.get('RAW'));
   return scanRows({ ...queryOf(options), startRow, stopRow, reversed, raw });

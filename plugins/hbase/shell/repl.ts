@@ -2,10 +2,10 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { Exit, type Interpreter } from './interpreter.ts';
-import { RubyError, Unfinished } from './ruby/errors.ts';
+import { RubyError, UnfinishedStatement } from './ruby/errors.ts';
 import { inspect } from './ruby/values.ts';
 
-export interface Lines {
+export interface LineSource {
   /** Undefined at the end. */
   next(): Promise<string | undefined> | string | undefined;
   /** Whether the user already sees each line, as in a terminal. */
@@ -23,10 +23,10 @@ export class Repl {
   ) {}
 
   /** Returns the exit code of `exit`; undefined at the end of the lines. @throws RubyError with `-n` */
-  async run(lines: Lines): Promise<number | undefined> {
+  async run(lines: LineSource): Promise<number | undefined> {
     let source = '';
     let firstLine = 1;
-    let waitsFor: Unfinished | undefined;
+    let waitsFor: UnfinishedStatement | undefined;
     for (;;) {
       this.line += 1;
       this.write(this.prompt(waitsFor));
@@ -42,7 +42,7 @@ export class Repl {
         const value = await this.interpreter.run(source, firstLine);
         if (value !== null) this.write(`=> ${inspect(value)}\n`);
       } catch (error) {
-        waitsFor = error instanceof Unfinished ? error : undefined;
+        waitsFor = error instanceof UnfinishedStatement ? error : undefined;
         if (waitsFor) continue;
         if (error instanceof Exit) return error.code;
         if (!(error instanceof RubyError)) throw error;
@@ -58,7 +58,7 @@ export class Repl {
   }
 
   /** `hbase:001:0> `. Inside brackets there is no prompt, unless the line ended with a comma or operator. */
-  private prompt(waitsFor: Unfinished | undefined): string {
+  private prompt(waitsFor: UnfinishedStatement | undefined): string {
     const number = `hbase:${String(this.line).padStart(3, '0')}`;
     if (!waitsFor) return `${number}:0> `;
     const { within, depth } = waitsFor;

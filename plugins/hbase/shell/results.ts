@@ -4,7 +4,7 @@ import type { Remote } from '../../hadoop-common/api.ts';
 import type { MasterService } from '../protocols/master-service.ts';
 import { argumentError } from './arguments.ts';
 import type { Shell } from './command.ts';
-import { type Thing, textOf, type Value } from './ruby/values.ts';
+import { type RubyObject, rubyToString, type Value } from './ruby/values.ts';
 
 export type MasterQuery = (master: Remote<MasterService>) => Promise<boolean>;
 
@@ -22,13 +22,13 @@ export function objectAddress({ sys }: Shell, stream: string): string {
 }
 
 /** A Java object as Ruby shows it: `#<Java::OrgApacheHadoopHbase::HRegionLocation:0x3f7d73e3>` */
-export function javaObject(shell: Shell, name: string): Thing {
+export function javaObject(shell: Shell, name: string): RubyObject {
   return { inspected: `#<Java::${name}:${objectAddress(shell, 'identityHashCode')}>` };
 }
 
 /** `Pattern.matches` for an optional regular expression. */
-export function matching(pattern: Value | undefined): (text: string) => boolean {
-  const source = pattern === undefined ? '.*' : textOf(pattern);
+export function patternMatcher(pattern: Value | undefined): (text: string) => boolean {
+  const source = pattern === undefined ? '.*' : rubyToString(pattern);
   try {
     const whole = new RegExp(`^(?:${source})$`, 's');
     return (text) => whole.test(text);

@@ -6,7 +6,7 @@ import { familyDescriptor } from '../protocols/table-text.ts';
 import type { ColumnFamilyDescriptor } from '../protocols/tables.ts';
 import { argumentError, fromStringBinary, integer, isTrue } from './arguments.ts';
 import { notModelled } from './ruby/errors.ts';
-import { type Hash, isHash, isList, textOf, type Value } from './ruby/values.ts';
+import { type Hash, isHash, isList, rubyToString, type Value } from './ruby/values.ts';
 
 type Kind = 'number' | 'boolean' | 'name' | 'seconds';
 
@@ -58,11 +58,11 @@ export interface Attributes {
 }
 
 /** Reads a family such as `{NAME => 'cf', VERSIONS => 5}`, on top of `known` if that is given. */
-export function familyOf(
+export function familyFromOptions(
   options: Hash,
   known?: ColumnFamilyDescriptor,
 ): { readonly family: ColumnFamilyDescriptor; readonly unknown: readonly string[] } {
-  const name = familyName(textOf(options.get('NAME') ?? null));
+  const name = familyName(rubyToString(options.get('NAME') ?? null));
   const { values, configuration, unknown } = attributesOf(options, FAMILY, ['NAME']);
   const before = known ?? familyDescriptor(name);
   const family = {
@@ -111,7 +111,7 @@ function attributesOf(
 }
 
 function attribute(key: string, value: Value, kind: Kind): string {
-  const text = textOf(value);
+  const text = rubyToString(value);
   if (kind === 'boolean') return String(text.toLowerCase() === 'true');
   if (key === 'VERSIONS' && integer(value, key) <= 0) {
     throw argumentError('Maximum versions must be positive');
@@ -130,7 +130,9 @@ function textsIn(options: Hash, key: string): Readonly<Record<string, string>> {
   const held = options.get(key);
   if (held === undefined || held === null) return {};
   if (!isHash(held)) throw argumentError(`${key} must be a Hash type`);
-  return Object.fromEntries([...held].map(([name, value]) => [textOfBytes(name), textOf(value)]));
+  return Object.fromEntries(
+    [...held].map(([name, value]) => [textOfBytes(name), rubyToString(value)]),
+  );
 }
 
 // --- split points ----------------------------------------------------------------------------
@@ -143,7 +145,7 @@ export function splitKeys(
   lines: (path: string) => readonly string[],
 ): readonly Bytes[] | undefined {
   const file = options.get('SPLITS_FILE');
-  if (file) return lines(textOf(file)).map(fromStringBinary);
+  if (file) return lines(rubyToString(file)).map(fromStringBinary);
   const splits = options.get('SPLITS');
   if (splits !== undefined) {
     if (!isList(splits)) throw argumentError('SPLITS must be an Array');
@@ -156,7 +158,7 @@ export function splitKeys(
   if (regions <= 1) throw argumentError('Number of regions must be greater than 1');
   const past = pastLimit('regions', regions);
   if (past) throw notModelled(`Creating ${past} is`);
-  return evenSplits(textOf(options.get('SPLITALGO') ?? null), regions);
+  return evenSplits(rubyToString(options.get('SPLITALGO') ?? null), regions);
 }
 
 /** `RegionSplitter`: keys that cut the space of all keys into equal parts. */

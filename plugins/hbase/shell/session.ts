@@ -6,7 +6,7 @@ import type { Admin } from '../client/admin.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import type { CommandGroup, Shell, ShellCommand } from './command.ts';
 import { Console } from './console.ts';
-import { failureOf } from './failure.ts';
+import { toRubyError } from './failure.ts';
 import { RubyError } from './ruby/errors.ts';
 import type { Value } from './ruby/values.ts';
 
@@ -55,7 +55,7 @@ export class ShellSession implements Shell {
       this.console.line(took());
       return value;
     } catch (error) {
-      const failure = failureOf(error, args);
+      const failure = toRubyError(error, args);
       if (!failure) throw error;
       if (this.endsOnError) {
         this.console.write(took());

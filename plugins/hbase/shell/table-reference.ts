@@ -2,12 +2,12 @@
 
 import type { Shell } from './command.ts';
 import { notModelled } from './ruby/errors.ts';
-import type { Thing } from './ruby/values.ts';
+import type { RubyObject } from './ruby/values.ts';
 
 const METHODS =
   /^(?:put|get|scan|count|delete|deleteall|incr|get_counter|append|get_splits|enable|disable|flush|drop|describe)$/;
 
-export function tableReference(name: string, shell: Shell): Thing {
+export function tableReference(name: string, shell: Shell): RubyObject {
   return {
     inspected: `Hbase::Table - ${name}`,
     call(method, args) {

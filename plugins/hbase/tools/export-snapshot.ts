@@ -10,7 +10,7 @@ import { SnapshotFiles } from '../fs/snapshots.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import { isExpired } from '../protocols/snapshots.ts';
 import { defineTool, type Tool } from './options.ts';
-import { type FoundFile, filesOf, openRoot } from './snapshot-contents.ts';
+import { type FoundFile, locateSnapshotFiles, openRoot } from './snapshot-contents.ts';
 
 const LOG = 'snapshot.ExportSnapshot';
 
@@ -67,7 +67,7 @@ async function run(tool: Tool): Promise<number> {
   log.info(LOG, `Copy Snapshot Manifest ${between}`);
   const manifest = await source.manifest(name);
   log.info(LOG, `Loading Snapshot '${name}' hfile list`);
-  const files = await filesOf(from, manifest);
+  const files = await locateSnapshotFiles(from, manifest);
   const counts = await copyFiles(log, from, to, files);
   log.info('mapreduce.Job', `Counters: ${Object.keys(counts).length}\n${countersText(counts)}`);
   if (counts.MISSING_FILES > 0) {

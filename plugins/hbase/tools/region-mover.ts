@@ -11,7 +11,7 @@ import { hbaseKeys } from '../conf/keys.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import { META_REGION } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
-import { textOf } from '../scripts/environment.ts';
+import { readTextIfExists } from '../scripts/environment.ts';
 import type { Tool } from './options.ts';
 import { defineTool } from './options.ts';
 
@@ -95,7 +95,7 @@ class Mover {
 
   async load(): Promise<string | undefined> {
     const { sys, log } = this.tool;
-    const regions = hostsIn(textOf(sys, this.file) ?? '');
+    const regions = hostsIn(readTextIfExists(sys, this.file) ?? '');
     if (regions.length === 0) return void log.info(LOG, 'No regions to load.Exiting');
     for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs; ) {
       const live = await this.liveServers();
@@ -130,7 +130,9 @@ class Mover {
   private listed(option: string): readonly string[] {
     const { sys, options } = this.tool;
     const path = options.get(option);
-    return path === undefined ? [] : hostsIn(textOf(sys, resolvePath(sys.cwd, path)) ?? '');
+    return path === undefined
+      ? []
+      : hostsIn(readTextIfExists(sys, resolvePath(sys.cwd, path)) ?? '');
   }
 
   /** Skips a region that has been split or deleted since its name was written to the file. */

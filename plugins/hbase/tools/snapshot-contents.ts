@@ -25,7 +25,7 @@ export function openRoot({ sys, conf, log }: Tool, root: string | undefined): HB
   return HBaseFileSystem.open(sys, conf, log);
 }
 
-export function filesOf(
+export function locateSnapshotFiles(
   fs: HBaseFileSystem,
   { regions }: SnapshotManifest,
 ): Promise<readonly FoundFile[]> {

@@ -5,7 +5,7 @@ import { SnapshotFiles } from '../fs/snapshots.ts';
 import type { SnapshotDescription } from '../protocols/snapshots.ts';
 import { tableText } from '../protocols/table-text.ts';
 import { defineTool, type Tool } from './options.ts';
-import { type FoundFile, filesOf, openRoot } from './snapshot-contents.ts';
+import { type FoundFile, locateSnapshotFiles, openRoot } from './snapshot-contents.ts';
 
 const RULE = '-'.repeat(40);
 
@@ -44,7 +44,7 @@ async function run(tool: Tool): Promise<number> {
   }
   const sizeText = (bytes: number): string =>
     options.has('size-in-bytes') ? String(bytes) : binaryPrefix(bytes, '', 1);
-  const files = await filesOf(fs, manifest);
+  const files = await locateSnapshotFiles(fs, manifest);
   if (options.has('files')) {
     const lines = files.map((file) => fileText(file, sizeText));
     sys.print(['Snapshot Files', RULE, ...lines, ''].join('\n'));

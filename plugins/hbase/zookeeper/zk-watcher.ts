@@ -13,7 +13,7 @@ import {
   ZooKeeper,
 } from '../../../core/plugin/zookeeper.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
-import { type HadoopProcess, javaOf } from '../../hadoop-common/api.ts';
+import { type HadoopProcess, toJavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { type Bytes, bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
@@ -148,7 +148,7 @@ export class ZKWatcher {
         return await call(this.zk, attempt);
       } catch (error) {
         // A missing parent fails only this operation, and does not abort the server.
-        if (error instanceof KeeperException && is(error, 'noNode')) throw javaOf(error);
+        if (error instanceof KeeperException && is(error, 'noNode')) throw toJavaException(error);
         if (!(error instanceof KeeperException) || error.code !== Code.connectionLoss) throw error;
         if (attempt >= retries) {
           const failed = `ZooKeeper ${error.path ?? ''} failed after ${retries} attempts`;

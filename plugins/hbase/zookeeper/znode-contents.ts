@@ -10,22 +10,27 @@ import {
   SwitchSchema,
 } from '../proto/hbase_pb.ts';
 import { type Bytes, bytesOf, bytesOfText, rawBytes, textOfBytes } from '../protocols/bytes.ts';
-import { serverNameFields, serverNameOf, withMagic, withoutMagic } from '../protocols/messages.ts';
+import {
+  decodeWithMagic,
+  encodeWithMagic,
+  serverNameFields,
+  serverNameOf,
+} from '../protocols/messages.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import type { NamespaceDescriptor } from '../protocols/tables.ts';
 
 /** `/hbase/hbaseid`, `/hbase/running`, `hbase.id`, `hbase.version` */
-export const textContent = (text: string): Bytes => withMagic(SingleTextSchema, { text });
+export const textContent = (text: string): Bytes => encodeWithMagic(SingleTextSchema, { text });
 
-export function textOfContent(content: Bytes): string {
-  return withoutMagic(SingleTextSchema, content)?.text ?? '';
+export function readTextContent(content: Bytes): string {
+  return decodeWithMagic(SingleTextSchema, content)?.text ?? '';
 }
 
 /** `/hbase/balancer`, `/hbase/switch/…` */
-export const switchContent = (on: boolean): Bytes => withMagic(SwitchSchema, { on });
+export const switchContent = (on: boolean): Bytes => encodeWithMagic(SwitchSchema, { on });
 
-export function isOn(content: Bytes | undefined): boolean {
-  return withoutMagic(SwitchSchema, content ?? '')?.on ?? true;
+export function readSwitch(content: Bytes | undefined): boolean {
+  return decodeWithMagic(SwitchSchema, content ?? '')?.on ?? true;
 }
 
 /** The version that every RegionServer publishes. */
@@ -43,7 +48,7 @@ export const VERSION_INFO = {
 
 /** `/hbase/rs/…` */
 export const regionServerContent = (infoPort: number): Bytes =>
-  withMagic(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO });
+  encodeWithMagic(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO });
 
 /** `/hbase/namespace/…`, which has no `PBUF`. */
 export function namespaceContent({ name, configuration }: NamespaceDescriptor): Bytes {
@@ -73,11 +78,11 @@ export interface SplitTask {
 
 export function taskContent({ state, server }: SplitTask): Bytes {
   const fields = { state: TASK_STATES.indexOf(state), serverName: serverNameFields(server) };
-  return withMagic(SplitLogTaskSchema, fields);
+  return encodeWithMagic(SplitLogTaskSchema, fields);
 }
 
 export function readTask(content: Bytes): SplitTask {
-  const task = withoutMagic(SplitLogTaskSchema, content);
+  const task = decodeWithMagic(SplitLogTaskSchema, content);
   return {
     state: TASK_STATES[task?.state ?? -1] ?? 'ERR',
     server: task?.serverName ? serverNameOf(task.serverName) : '',

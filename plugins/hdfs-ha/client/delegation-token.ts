@@ -1,6 +1,11 @@
 /** Gets and cancels delegation tokens, as `DFSClient` does. */
 
-import { identifierText, parseAddress, type Token, tokenFor } from '../../hadoop-common/api.ts';
+import {
+  formatTokenIdentifier,
+  parseAddress,
+  type Token,
+  tokenFor,
+} from '../../hadoop-common/api.ts';
 import type { DFSClient } from './dfs-client.ts';
 
 const LOGGER = 'hdfs.DFSClient';
@@ -13,13 +18,13 @@ export async function getDelegationToken(
   const identifier = await client.namenode.getDelegationToken({ renewer });
   if (!identifier) return undefined;
   const service = serviceOf(client);
-  client.log.info(LOGGER, `Created ${identifierText(identifier)} on ${service}`);
+  client.log.info(LOGGER, `Created ${formatTokenIdentifier(identifier)} on ${service}`);
   return tokenFor(identifier, service);
 }
 
 /** @throws JavaException */
 export async function cancelToken({ log, namenode }: DFSClient, token: Token): Promise<void> {
-  log.info(LOGGER, `Cancelling ${identifierText(token.identifier)} on ${token.service}`);
+  log.info(LOGGER, `Cancelling ${formatTokenIdentifier(token.identifier)} on ${token.service}`);
   await namenode.cancelDelegationToken({ identifier: token.identifier });
 }
 

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { FileReader } from '../commands/fs/file-system.ts';
 import { type ErasureCodingPolicy, ecPolicyById, unitLength } from '../erasure/policies.ts';
 import type { FileStatus } from '../protocols/client-protocol.ts';
-import { BYTES_PER_CHECKSUM, META_HEADER_BYTES, metaOf } from '../transfer/crc32c.ts';
+import { BYTES_PER_CHECKSUM, encodeChecksums, META_HEADER_BYTES } from '../transfer/crc32c.ts';
 
 /** Hadoop hashes the whole buffer of a `DataOutputBuffer`, which doubles as it fills. */
 const FIRST_BUFFER_BYTES = 32;
@@ -37,7 +37,7 @@ export async function fileChecksum(
 }
 
 function ofBlock(bytes: Uint8Array): Buffer {
-  return md5(metaOf(bytes).subarray(META_HEADER_BYTES));
+  return md5(encodeChecksums(bytes).subarray(META_HEADER_BYTES));
 }
 
 function ofAll(digests: readonly Uint8Array[]): Buffer {

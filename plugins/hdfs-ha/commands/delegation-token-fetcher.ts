@@ -3,12 +3,12 @@
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import {
   describeException,
+  formatTokenFile,
+  formatTokenIdentifier,
   GENERIC_USAGE,
-  identifierText,
   JavaException,
   readTokenFile,
   type Token,
-  tokensText,
 } from '../../hadoop-common/api.ts';
 import { cancelToken, getDelegationToken } from '../client/delegation-token.ts';
 import { DistributedFileSystem } from '../client/distributed-file-system.ts';
@@ -70,13 +70,13 @@ function describe({ identifier, service }: Token, isVerbose: boolean): string {
   const { kind, sequence, owner, renewer } = identifier;
   const name = owner.replace(/[/@].*/, '');
   const shown = isVerbose
-    ? identifierText(identifier)
+    ? formatTokenIdentifier(identifier)
     : `${kind} token ${sequence} for ${name} with renewer ${renewer}`;
   return `Token (${shown}) for ${service}`;
 }
 
 function save(sys: System, path: string, token: Token): void {
   const file = path.startsWith('/') ? path : `${sys.cwd}/${path}`;
-  sys.disk.write(file, tokensText([token]));
+  sys.disk.write(file, formatTokenFile([token]));
   sys.disk.chmod(file, 0o600);
 }

@@ -23,10 +23,10 @@ import type { DataNode, NameNodeCall } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 import { type LinkedPool, NameNodeLink } from './namenode-link.ts';
 
-export type Order = Exclude<DatanodeCommand, { action: 'register' }>;
+export type PoolCommand = Exclude<DatanodeCommand, { action: 'register' }>;
 
 /** The action codes of `DatanodeProtocol`, which appear in the log. */
-const NUMBERS: Readonly<Record<Order['action'], number>> = {
+const NUMBERS: Readonly<Record<PoolCommand['action'], number>> = {
   transfer: 1,
   invalidate: 2,
   shutdown: 3,
@@ -54,7 +54,11 @@ export class BlockPool implements LinkedPool {
   constructor(
     readonly datanode: DataNode,
     readonly nameserviceId: string,
-    private readonly execute: (pool: BlockPool, from: NameNodeLink, order: Order) => Promise<void>,
+    private readonly execute: (
+      pool: BlockPool,
+      from: NameNodeLink,
+      order: PoolCommand,
+    ) => Promise<void>,
   ) {
     this.joining = datanode.sys.lock(`block pool ${nameserviceId}`);
   }
@@ -132,7 +136,7 @@ export class BlockPool implements LinkedPool {
   }
 
   /** @throws JavaException, SystemError */
-  async onCommand(link: NameNodeLink, order: Order): Promise<void> {
+  async onCommand(link: NameNodeLink, order: PoolCommand): Promise<void> {
     const { log, sys } = this.datanode;
     const { action } = order;
     const txid = this.activeTxId;

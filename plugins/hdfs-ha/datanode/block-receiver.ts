@@ -4,7 +4,7 @@ import { ioError } from '../../../core/java/index.ts';
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';
-import type { DataChannel, Message, Patience } from '../transfer/channel.ts';
+import type { DataChannel, KeyedTimeout, Message } from '../transfer/channel.ts';
 import { crc32c } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
@@ -69,7 +69,7 @@ export class BlockReceiver implements ReplicaWriter {
     }
   }
 
-  private async next(patience: Patience) {
+  private async next(patience: KeyedTimeout) {
     try {
       return await this.upstream.receive<PacketHeader>(patience);
     } catch (error) {

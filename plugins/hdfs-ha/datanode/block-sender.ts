@@ -5,9 +5,9 @@ import type { System } from '../../../core/plugin/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
-import { PACKETS_AS_ONE, type PacketHeader } from '../protocols/data-transfer.ts';
-import type { DataChannel, Patience } from '../transfer/channel.ts';
-import { BYTES_PER_CHECKSUM, chunksOf, crc32c, type Range } from '../transfer/crc32c.ts';
+import { PACKETS_PER_BATCH, type PacketHeader } from '../protocols/data-transfer.ts';
+import type { DataChannel, KeyedTimeout } from '../transfer/channel.ts';
+import { alignToChunks, BYTES_PER_CHECKSUM, crc32c, type Range } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
 import type { Replica } from './replica.ts';
 
@@ -31,7 +31,7 @@ export class BlockSender {
     private readonly range: Range,
   ) {
     const { files } = datanode.dataset;
-    this.chunks = chunksOf(range);
+    this.chunks = alignToChunks(range);
     this.data = files.read(replica, this.chunks);
     this.isIntact = files.isIntact(replica, this.data, this.chunks);
   }
@@ -70,7 +70,7 @@ export class BlockSender {
   /** `sendBlock`, including the empty last packet. @throws JavaException */
   async send(
     channel: DataChannel,
-    patience: Patience,
+    patience: KeyedTimeout,
     throttle?: (bytes: number) => Promise<void>,
   ): Promise<void> {
     const { offset, length } = this.range;
@@ -78,7 +78,7 @@ export class BlockSender {
     const wanted = this.data.subarray(offset - this.chunks.offset, end - this.chunks.offset);
     for (let done = 0; done < length; ) {
       if (done > 0 && done % BURST.bytes === 0) await this.datanode.sys.sleep(BURST.ms);
-      const packets = length - done >= PACKETS_AS_ONE * PACKET_BYTES ? PACKETS_AS_ONE : 1;
+      const packets = length - done >= PACKETS_PER_BATCH * PACKET_BYTES ? PACKETS_PER_BATCH : 1;
       const data = wanted.subarray(done, done + packets * PACKET_BYTES);
       channel.send(this.header(offset + done, data, false), data);
       done += packets * PACKET_BYTES;

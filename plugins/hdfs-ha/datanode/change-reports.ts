@@ -6,10 +6,10 @@
 import type { System } from '../../../core/plugin/index.ts';
 import type { ReceivedDeletedBlocks } from '../protocols/datanode-protocol.ts';
 
-export type Change = ReceivedDeletedBlocks['blocks'][number];
+export type ReplicaChange = ReceivedDeletedBlocks['blocks'][number];
 
 export class ChangeReports {
-  private readonly pending = new Map<string, { storageId: string; change: Change }>();
+  private readonly pending = new Map<string, { storageId: string; change: ReplicaChange }>();
   private isUrgent = false;
   private notBeforeMs: number;
 
@@ -25,7 +25,7 @@ export class ChangeReports {
     return this.isUrgent ? this.notBeforeMs : Number.POSITIVE_INFINITY;
   }
 
-  note(storageId: string, change: Change): void {
+  note(storageId: string, change: ReplicaChange): void {
     const key = `${storageId} ${change.block.id}`;
     this.pending.delete(key);
     this.pending.set(key, { storageId, change });

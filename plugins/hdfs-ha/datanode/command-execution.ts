@@ -4,7 +4,7 @@ import { JAVA } from '../../../core/java/index.ts';
 import { ioException, JavaException } from '../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../protocols/block-names.ts';
 import type { Block, DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
-import type { BlockPool, Order } from './block-pool.ts';
+import type { BlockPool, PoolCommand } from './block-pool.ts';
 import { recoverBlocks } from './block-recovery-worker.ts';
 import { sendReplica } from './data-transfer.ts';
 import type { DataNode } from './datanode.ts';
@@ -16,7 +16,7 @@ import type { NameNodeLink } from './namenode-link.ts';
 export async function executeCommand(
   pool: BlockPool,
   link: NameNodeLink,
-  command: Order,
+  command: PoolCommand,
 ): Promise<void> {
   const { datanode } = pool;
   switch (command.action) {

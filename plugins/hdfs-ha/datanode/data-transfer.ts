@@ -6,7 +6,7 @@ import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import {
   type BlockConstructionStage,
   type BlockOpResponse,
-  targetsOf,
+  pipelineFields,
   type WriteBlock,
 } from '../protocols/data-transfer.ts';
 import { DataChannel } from '../transfer/channel.ts';
@@ -36,7 +36,7 @@ export async function sendReplica(datanode: DataNode, transfer: Transfer): Promi
       op: 'WRITE_BLOCK',
       block,
       clientName,
-      ...targetsOf(targets),
+      ...pipelineFields(targets),
       stage,
       minBytesRcvd: 0,
       maxBytesRcvd: 0,

@@ -8,9 +8,9 @@ import {
   type ClientReadStatus,
   type DataTransferOp,
   opResponse,
+  pipelineFields,
   type ReadBlock,
   type TransferBlock,
-  targetsOf,
   type WriteBlock,
 } from '../protocols/data-transfer.ts';
 import { DataChannel } from '../transfer/channel.ts';
@@ -114,7 +114,7 @@ async function connectMirror(
   try {
     const timeout = pipelineTimeout(datanode.settings, targets.length);
     mirror = await DataChannel.connect(datanode.sys, next.address, next.xferPort, timeout);
-    const forwarded: WriteBlock = { ...request, ...targetsOf(targets) };
+    const forwarded: WriteBlock = { ...request, ...pipelineFields(targets) };
     mirror.send(forwarded);
     if (clientName === '') return mirror;
     const { header } = await mirror.receive<BlockOpResponse>(timeout);

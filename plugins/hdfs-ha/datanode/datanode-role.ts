@@ -15,9 +15,9 @@ import { DataNode } from './datanode.ts';
 import { startDataNode } from './datanode-servers.ts';
 import { DATANODE_LOG } from './log.ts';
 import { checkSecureDataNode } from './secure-config.ts';
-import { NUMBERS } from './settings.ts';
+import { DATANODE_NUMBER_RULES } from './settings.ts';
 import { locationText } from './storage-location.ts';
-import { checkTolerance, checkVolumeCount } from './volume-failures.ts';
+import { checkToleratedFailures, checkVolumeCount } from './volume-failures.ts';
 
 const USAGE = `Usage: hdfs datanode [-regular | -rollback | -rollingupgrade rollback ]
   Starts a DataNode. Upgrades are not modelled.
@@ -28,7 +28,7 @@ export const dataNode = daemon({
   command: 'hdfs datanode',
   logger: DATANODE_LOG,
   site: HDFS_SITE,
-  numbers: NUMBERS,
+  numbers: DATANODE_NUMBER_RULES,
   logsPauses: true,
   summary: 'Stores replicas of blocks, and executes the commands of the active NameNode',
   states: ['registered', 'serving'],
@@ -81,7 +81,7 @@ function refuseOptions(sys: System, args: readonly string[]): number | undefined
 
 /** Creates the data directories. @throws JavaException if too many are unusable */
 function makeDirs(sys: System, { storage, settings, log }: DataNode): void {
-  checkTolerance(settings);
+  checkToleratedFailures(settings);
   const good = storage.dirs.filter((location) => {
     try {
       sys.disk.mkdir(location.dir, { parents: true });

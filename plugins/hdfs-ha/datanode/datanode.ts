@@ -16,13 +16,13 @@ import { extendedName } from '../protocols/block-names.ts';
 import type { DatanodeId, ExtendedBlock } from '../protocols/blocks.ts';
 import type { DatanodeProtocol, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
 import { BalanceThrottler } from './balance-throttler.ts';
-import type { Change } from './change-reports.ts';
+import type { ReplicaChange } from './change-reports.ts';
 import { DataStorage } from './data-storage.ts';
 import { FsDataset } from './fs-dataset.ts';
 import { DATANODE_LOG } from './log.ts';
 import type { Replica } from './replica.ts';
 import { type DataNodeSettings, readSettings } from './settings.ts';
-import { checkVolumeCount, maySurvive } from './volume-failures.ts';
+import { checkVolumeCount, hasEnoughVolumes } from './volume-failures.ts';
 
 export type NameNodeCall = (
   namenode: Remote<DatanodeProtocol>,
@@ -39,7 +39,7 @@ interface Pool {
     readonly address: NetAddress;
     readonly addressText: string;
     readonly info: Readonly<Record<string, string>>;
-    noteChange(storageId: string, change: Change): void;
+    noteChange(storageId: string, change: ReplicaChange): void;
     triggerBlockReport(incremental: boolean): void;
   }[];
   callAll(call: NameNodeCall): Promise<void>;
@@ -131,7 +131,7 @@ export class DataNode {
   // --- reports to NameNodes ------------------------------------------------------------------
 
   /** @param delHint the uuid of the DataNode that can delete its replica instead */
-  announce(replica: Replica, status: Change['status'], delHint: string | null = null): void {
+  announce(replica: Replica, status: ReplicaChange['status'], delHint: string | null = null): void {
     const pool = this.pools.find(({ info }) => info?.blockPoolId === replica.poolId);
     const change = { block: replica.block, status, delHint };
     for (const link of pool?.links ?? []) link.noteChange(replica.volume.storageId, change);
@@ -188,7 +188,7 @@ export class DataNode {
     log.warn(DATANODE_LOG, `checkDiskErrorAsync callback got ${list}`);
     const what = `DataNode failed volumes:${failed.join(';')};`;
     const healthy = storage.volumes.filter(({ dir }) => !failed.includes(dir));
-    const goesOn = maySurvive(settings, healthy.length);
+    const goesOn = hasEnoughVolumes(settings, healthy.length);
     const error = `DataNode.handleDiskError on: [${what}] Keep Running: ${goesOn}`;
     log.warn(DATANODE_LOG, error);
     if (goesOn) {

@@ -16,12 +16,12 @@ export function replicaNotFound(message: string): JavaException {
   return new JavaException(`${PACKAGE}.ReplicaNotFoundException`, message);
 }
 
-export function noReplica(block: string): JavaException {
+export function missingReplicaError(block: string): JavaException {
   return replicaNotFound(`Replica not found for ${block}. ${HARMLESS}`);
 }
 
 /** Hadoop uses this message for moves too. */
-export function unfinalized(block: ExtendedBlock): JavaException {
+export function unfinalizedReplicaError(block: ExtendedBlock): JavaException {
   return replicaNotFound(`Cannot append to an unfinalized replica ${extendedName(block)}`);
 }
 

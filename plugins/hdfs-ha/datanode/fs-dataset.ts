@@ -9,7 +9,12 @@ import type { StorageBlockReport } from '../protocols/datanode-protocol.ts';
 import type { StorageType } from '../protocols/storage-policy.ts';
 import { crc32c } from '../transfer/crc32c.ts';
 import type { Volume } from './data-storage.ts';
-import { DISK_OUT_OF_SPACE, noReplica, replicaAlreadyExists, unfinalized } from './exceptions.ts';
+import {
+  DISK_OUT_OF_SPACE,
+  missingReplicaError,
+  replicaAlreadyExists,
+  unfinalizedReplicaError,
+} from './exceptions.ts';
 import { Replica } from './replica.ts';
 import { ReplicaFiles } from './replica-files.ts';
 
@@ -67,7 +72,7 @@ export class FsDataset {
   /** @throws JavaException ReplicaNotFoundException */
   get(block: ExtendedBlock): Replica {
     const replica = this.find(block.poolId, block.id);
-    if (!replica) throw noReplica(extendedName(block));
+    if (!replica) throw missingReplicaError(extendedName(block));
     return replica;
   }
 
@@ -101,7 +106,7 @@ export class FsDataset {
   moveTo(block: ExtendedBlock, type: StorageType): Promise<Replica> {
     return this.locked(async () => {
       const old = this.get(block);
-      if (old.state !== 'FINALIZED') throw unfinalized(block);
+      if (old.state !== 'FINALIZED') throw unfinalizedReplicaError(block);
       if (old.volume.type === type) {
         throw replicaAlreadyExists(`Replica ${old} already exists on storage ${type}`);
       }
@@ -113,7 +118,7 @@ export class FsDataset {
       // The file can have been deleted in the meantime.
       if (this.find(old.poolId, old.id) !== old) {
         this.files.remove(moved);
-        throw noReplica(extendedName(block));
+        throw missingReplicaError(extendedName(block));
       }
       this.pools.get(old.poolId)?.set(old.id, moved);
       this.files.remove(old);

@@ -29,7 +29,7 @@ import {
   type DatanodeRegistration,
 } from '../protocols/datanode-protocol.ts';
 import { Monitor } from '../transfer/monitor.ts';
-import { type Change, ChangeReports } from './change-reports.ts';
+import { ChangeReports, type ReplicaChange } from './change-reports.ts';
 import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 
@@ -144,7 +144,7 @@ export class NameNodeLink {
     this.pool.remove(this);
   }
 
-  noteChange(storageId: string, change: Change): void {
+  noteChange(storageId: string, change: ReplicaChange): void {
     this.changes.note(storageId, change);
     const isNews = change.status === 'RECEIVED_BLOCK' && this.until(this.changes.dueMs) <= 0;
     if (isNews) this.alarm.notifyAll();

@@ -8,7 +8,7 @@ import {
   type TransferStatus,
   UNKNOWN_SEQNO,
 } from '../protocols/data-transfer.ts';
-import type { DataChannel, Patience } from '../transfer/channel.ts';
+import type { DataChannel, KeyedTimeout } from '../transfer/channel.ts';
 import { Monitor } from '../transfer/monitor.ts';
 import { DATANODE_LOG } from './log.ts';
 
@@ -25,7 +25,7 @@ export interface ResponderOptions {
   readonly name: string;
   readonly upstream: DataChannel;
   readonly mirror: DataChannel | undefined;
-  readonly mirrorPatience: Patience;
+  readonly mirrorPatience: KeyedTimeout;
   /** Called when this and all downstream DataNodes have the block up to `end`. */
   readonly acknowledged: (end: number) => void;
   /** Called when the block is complete. @throws JavaException */

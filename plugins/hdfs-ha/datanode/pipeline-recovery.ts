@@ -8,7 +8,7 @@ import { ioError } from '../../../core/java/index.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ReplicaState } from '../protocols/blocks.ts';
 import type { WriteBlock } from '../protocols/data-transfer.ts';
-import { replicaNotFound, unfinalized } from './exceptions.ts';
+import { replicaNotFound, unfinalizedReplicaError } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
@@ -53,7 +53,7 @@ export function resumeReplica(dataset: FsDataset, request: WriteBlock): Promise<
     if (!replica) throw replicaNotFound(`Replica does not exist ${name}`);
     if (!says) dataset.log.info(DATASET_LOG, `Appending to ${replica}`);
     if (!from.includes(replica.state)) {
-      throw refusal ? replicaNotFound(`${refusal} ${replica}`) : unfinalized(block);
+      throw refusal ? replicaNotFound(`${refusal} ${replica}`) : unfinalizedReplicaError(block);
     }
     replica.writer?.stop();
     if (says && (replica.stamp < block.stamp || replica.stamp > newStamp)) {

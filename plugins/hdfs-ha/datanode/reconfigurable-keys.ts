@@ -1,18 +1,18 @@
 /** The keys that `dfsadmin -reconfig datanode` changes without a restart. */
 
 import { hdfsKeys } from '../keys/index.ts';
-import { type KeyHandler, positive } from '../reconfiguration.ts';
+import { type KeyHandler, positiveKeyHandler } from '../reconfiguration.ts';
 import type { DataNode } from './datanode.ts';
 
 export function dataNodeKeys({ settings, balancing }: DataNode): Record<string, KeyHandler> {
   return {
     'dfs.datanode.data.dir': 'refused',
-    'dfs.datanode.balance.max.concurrent.moves': positive(
+    'dfs.datanode.balance.max.concurrent.moves': positiveKeyHandler(
       hdfsKeys['dfs.datanode.balance.max.concurrent.moves'],
       'balancer max concurrent movers must be larger than 0',
       (maxMoves) => Object.assign(balancing, { maxMoves }),
     ),
-    'dfs.blockreport.intervalMsec': positive(
+    'dfs.blockreport.intervalMsec': positiveKeyHandler(
       hdfsKeys['dfs.blockreport.intervalMsec'],
       'dfs.blockreport.intervalMsec should be larger than 0',
       (blockReportMs) => Object.assign(settings, { blockReportMs }),
@@ -21,7 +21,7 @@ export function dataNodeKeys({ settings, balancing }: DataNode): Record<string, 
     'dfs.blockreport.initialDelay': (next) => {
       settings.initialBlockReportMs = next.read(hdfsKeys['dfs.blockreport.initialDelay']);
     },
-    'dfs.datanode.max.transfer.threads': positive(
+    'dfs.datanode.max.transfer.threads': positiveKeyHandler(
       hdfsKeys['dfs.datanode.max.transfer.threads'],
       'dfs.datanode.max.transfer.threads should be larger than 0',
       (maxXceivers) => Object.assign(settings, { maxXceivers }),

@@ -6,10 +6,10 @@ import { parseBlockId } from '../protocols/block-names.ts';
 import type { ReplicaState } from '../protocols/blocks.ts';
 import {
   BYTES_PER_CHECKSUM,
+  encodeChecksums,
   isVerified,
   META_HEADER_BYTES,
   metaBytes,
-  metaOf,
   type Range,
   verifiedLength,
 } from '../transfer/crc32c.ts';
@@ -25,7 +25,7 @@ export class ReplicaFiles {
     const { disk } = this.sys;
     disk.mkdir(replica.dir, { parents: true });
     disk.write(replica.blockPath, NOTHING);
-    disk.write(replica.metaPath, metaOf(NOTHING));
+    disk.write(replica.metaPath, encodeChecksums(NOTHING));
   }
 
   /** @throws SystemError ENOSPC, without any change */
@@ -37,7 +37,7 @@ export class ReplicaFiles {
     try {
       disk.append(blockPath, data);
       disk.truncate(metaPath, metaBytes(from));
-      disk.append(metaPath, metaOf(chunks).subarray(META_HEADER_BYTES));
+      disk.append(metaPath, encodeChecksums(chunks).subarray(META_HEADER_BYTES));
     } catch (error) {
       this.truncate(replica, end);
       throw error;
@@ -57,7 +57,7 @@ export class ReplicaFiles {
   truncate(replica: Replica, bytes: number): void {
     const { disk } = this.sys;
     disk.truncate(replica.blockPath, bytes);
-    disk.write(replica.metaPath, metaOf(disk.read(replica.blockPath)));
+    disk.write(replica.metaPath, encodeChecksums(disk.read(replica.blockPath)));
     replica.bytesOnDisk = bytes;
     replica.lastChunk = undefined;
   }

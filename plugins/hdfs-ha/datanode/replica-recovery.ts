@@ -5,7 +5,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';
 import type { ReplicaRecoveryInfo } from '../protocols/datanode-protocol.ts';
-import { noReplica, RECOVERY_IN_PROGRESS } from './exceptions.ts';
+import { missingReplicaError, RECOVERY_IN_PROGRESS } from './exceptions.ts';
 import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
@@ -65,7 +65,7 @@ export function updateReplicaUnderRecovery(
   const replica = dataset.find(block.poolId, block.id);
   const what = `recoveryId=${recoveryId}, length=${newLength}, replica=${replica ?? null}`;
   log.info(DATASET_LOG, `updateReplica: ${name}, ${what}`);
-  if (!replica) throw noReplica(name);
+  if (!replica) throw missingReplicaError(name);
   if (!replica.recovery) throw ioError(`replica.getState() != RUR, replica=${replica}`);
   const { bytesOnDisk, recovery } = replica;
   if (bytesOnDisk !== block.bytes) {

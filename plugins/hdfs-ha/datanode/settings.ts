@@ -5,13 +5,13 @@ import {
   type Configuration,
   HANDLER_COUNT,
   isPositive,
-  type Numbers,
+  type NumberChecks,
   parseAddress,
 } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
-import type { Patience } from '../transfer/channel.ts';
+import type { KeyedTimeout } from '../transfer/channel.ts';
 
-export const NUMBERS: Numbers = {
+export const DATANODE_NUMBER_RULES: NumberChecks = {
   keys: /^dfs\.(datanode|heartbeat|blockreport|blocksize)/,
   ranges: {
     'dfs.datanode.handler.count': HANDLER_COUNT,
@@ -30,7 +30,10 @@ export const NUMBERS: Numbers = {
 export type DataNodeSettings = ReturnType<typeof readSettings>;
 
 /** The socket time-out, plus `HdfsConstants.READ_TIMEOUT_EXTENSION` for each downstream DataNode. */
-export function pipelineTimeout({ socketTimeout }: DataNodeSettings, downstream: number): Patience {
+export function pipelineTimeout(
+  { socketTimeout }: DataNodeSettings,
+  downstream: number,
+): KeyedTimeout {
   return { ...socketTimeout, ms: socketTimeout.ms + 5_000 * downstream };
 }
 

@@ -8,7 +8,7 @@ import type { DataNodeSettings } from './settings.ts';
 const ALL_BUT_ONE = -1;
 
 /** @throws JavaException if the key would let a DataNode run without a directory */
-export function checkTolerance({ dirs, toleratedFailures }: DataNodeSettings): void {
+export function checkToleratedFailures({ dirs, toleratedFailures }: DataNodeSettings): void {
   const invalid = `Invalid value configured for dfs.datanode.failed.volumes.tolerated - ${toleratedFailures}`;
   if (toleratedFailures < ALL_BUT_ONE) {
     throw hadoopIllegalArgument(`${invalid} should be greater than or equal to -1`);
@@ -19,13 +19,16 @@ export function checkTolerance({ dirs, toleratedFailures }: DataNodeSettings): v
   );
 }
 
-export function maySurvive({ dirs, toleratedFailures }: DataNodeSettings, good: number): boolean {
+export function hasEnoughVolumes(
+  { dirs, toleratedFailures }: DataNodeSettings,
+  good: number,
+): boolean {
   return good >= (toleratedFailures === ALL_BUT_ONE ? 1 : dirs.length - toleratedFailures);
 }
 
 /** @throws JavaException DiskErrorException */
 export function checkVolumeCount(settings: DataNodeSettings, good: number): void {
-  if (maySurvive(settings, good)) return;
+  if (hasEnoughVolumes(settings, good)) return;
   const { dirs, toleratedFailures } = settings;
   throw new JavaException(
     DISK_ERROR,

@@ -41,7 +41,7 @@ export function ecPolicyById(id: number | undefined): ErasureCodingPolicy | unde
 }
 
 /** Returns the names of these policies, sorted. */
-export function namesOf(ids: ReadonlySet<number>): readonly string[] {
+export function ecPolicyNames(ids: ReadonlySet<number>): readonly string[] {
   return ERASURE_CODING_POLICIES.filter(({ id }) => ids.has(id)).map(({ name }) => name);
 }
 
@@ -76,7 +76,7 @@ export function storedBytes(policy: ErasureCodingPolicy, groupBytes: number): nu
 }
 
 /** `ErasureCodingPolicy.toString` */
-export function policyText(policy: ErasureCodingPolicy): string {
+export function describeEcPolicy(policy: ErasureCodingPolicy): string {
   const { id, name, codec, dataUnits, parityUnits, cellBytes } = policy;
   const schema = `ECSchema=[Codec=${codec}, numDataUnits=${dataUnits}, numParityUnits=${parityUnits}]`;
   return `ErasureCodingPolicy=[Name=${name}, Schema=[${schema}], CellSize=${cellBytes}, Id=${id}]`;

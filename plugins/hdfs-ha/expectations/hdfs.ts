@@ -1,7 +1,7 @@
 /** `{ hdfs: /reports/hosts, owner: alice }`: checks a path in the namespace of the active NameNode. */
 
 import { defineExpectation, type TraceValue, t, textOf } from '../../../core/plugin/index.ts';
-import { joinTexts, matcherText, msg, render } from '../../../core/plugin/internal.ts';
+import { joinTexts, matcherToMessage, msg, render } from '../../../core/plugin/internal.ts';
 import { hostsOf } from '../../hadoop-common/api.ts';
 
 type PathView = Readonly<Record<string, TraceValue>>;
@@ -48,7 +48,7 @@ export const hdfs = defineExpectation({
     const wrong = PROPERTIES.flatMap((name) => {
       const [matcher, seen] = [wanted[name], view[name]];
       if (!matcher || (seen !== undefined && world.test(matcher, seen))) return [];
-      return msg`[is-expected] ${name} is ${textOf(seen ?? 'none')} (expected ${matcherText(matcher)})`;
+      return msg`[is-expected] ${name} is ${textOf(seen ?? 'none')} (expected ${matcherToMessage(matcher)})`;
     });
     const isDirectory = 'children' in view;
     const holds = wanted.exists && wrong.length === 0 && wanted.directory !== !isDirectory;

@@ -8,16 +8,16 @@ import type {
   Placement,
 } from '../../../core/plugin/index.ts';
 import {
-  assumed,
-  hiddenFailover,
+  assumedConf,
+  checkFailoverFile,
+  hostsRunning,
   isLocal,
   isWorker,
   ownIds,
   placeWorkers,
   plannedKeys,
   quorumOf,
-  running,
-  unset,
+  unsetKeys,
   workersOf,
 } from '../../hadoop-common/api.ts';
 import {
@@ -60,13 +60,13 @@ export const importing: ImportHints = {
       ? undefined
       : 'No key names a NameNode, so HDFS is not played.';
   },
-  refusal: (source) => hiddenFailover(source, 'hdfs-site.xml', 'NameNode'),
+  refusal: (source) => checkFailoverFile(source, 'hdfs-site.xml', 'NameNode'),
   complete: (cluster) => [...addresses(cluster), ...nameNodeIdsOf(cluster)],
 };
 
 /** Keeps a controller only beside a NameNode, or where the source shows one. */
 function controllers(cluster: DraftCluster): Placement {
-  const hosts = running(cluster, 'DFSZKFailoverController');
+  const hosts = hostsRunning(cluster, 'DFSZKFailoverController');
   return {
     hosts: hosts.filter(
       ({ roles, shown }) => roles.includes('NameNode') || shown.includes('DFSZKFailoverController'),
@@ -75,7 +75,7 @@ function controllers(cluster: DraftCluster): Placement {
 }
 
 function dataNodes(cluster: DraftCluster): Placement | undefined {
-  const [first] = running(cluster, 'NameNode');
+  const [first] = hostsRunning(cluster, 'NameNode');
   if (!first) return undefined;
   const listed = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
   // Containers start their daemons themselves, so their list of workers can be a forgotten one.
@@ -119,7 +119,7 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
 
 /** An HA nameservice has no SecondaryNameNode, even if a key names one. */
 function secondary(cluster: DraftCluster): Placement | undefined {
-  const [keys] = running(cluster, 'NameNode').map(plannedKeys);
+  const [keys] = hostsRunning(cluster, 'NameNode').map(plannedKeys);
   return keys && ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))
     ? { hosts: [] }
     : undefined;
@@ -127,7 +127,7 @@ function secondary(cluster: DraftCluster): Placement | undefined {
 
 /** Ambari and Cloudera Manager write the addresses of the daemons that they place. */
 function addresses(cluster: DraftCluster): MissingConf[] {
-  const nameNodes = running(cluster, 'NameNode');
+  const nameNodes = hostsRunning(cluster, 'NameNode');
   const [first] = nameNodes;
   if (!first || !cluster.source.isManaged) return [];
   const keys = plannedKeys(first);
@@ -139,7 +139,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
       .map((kind) => `dfs.namenode.${kind}-address`)
       .filter((key) => keys.get(key) !== undefined);
     const site = own.map((key) => [key, keys.get(key)!.replace(/^[^:]*/, first.name)]);
-    return assumed(why, {
+    return assumedConf(why, {
       'core-site.xml': { 'fs.defaultFS': `hdfs://${first.name}:8020` },
       'hdfs-site.xml': Object.fromEntries(site),
     });
@@ -148,7 +148,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
   const known = nameNodeIds(keys, name);
   const ids = known.length > 0 ? known : nameNodes.map((_, at) => `nn${at + 1}`);
   if (ids.every((id) => nameNodeAddress(keys, name, id))) return [];
-  const journals = running(cluster, 'JournalNode').map((host) => `${host.name}:8485`);
+  const journals = hostsRunning(cluster, 'JournalNode').map((host) => `${host.name}:8485`);
   const site = {
     'dfs.nameservices': name,
     [`dfs.ha.namenodes.${name}`]: ids.join(),
@@ -160,25 +160,30 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     'dfs.namenode.shared.edits.dir': `qjournal://${journals.join(';')}/${name}`,
     [`dfs.client.failover.proxy.provider.${name}`]: PROVIDER,
     'dfs.ha.automatic-failover.enabled': String(
-      running(cluster, 'DFSZKFailoverController').length > 0,
+      hostsRunning(cluster, 'DFSZKFailoverController').length > 0,
     ),
     'dfs.ha.fencing.methods': 'shell(/bin/true)',
   };
   const core = {
     'fs.defaultFS': `hdfs://${name}`,
-    ...unset(first, { 'ha.zookeeper.quorum': quorumOf(cluster) }),
+    ...unsetKeys(first, { 'ha.zookeeper.quorum': quorumOf(cluster) }),
   };
-  return assumed(why, { 'core-site.xml': core, 'hdfs-site.xml': unset(first, site) });
+  return assumedConf(why, { 'core-site.xml': core, 'hdfs-site.xml': unsetKeys(first, site) });
 }
 
 function nameNodeIdsOf(cluster: DraftCluster): MissingConf[] {
-  return ownIds(running(cluster, 'NameNode'), 'hdfs-site.xml', 'dfs.ha.namenode.id', (host) => {
-    const keys = plannedKeys(host);
-    const own = ownNameserviceIds(keys).flatMap((name) =>
-      nameNodeIds(keys, name).filter((id) =>
-        isLocalToPlan(host)(nameNodeAddress(keys, name, id)?.host ?? ''),
-      ),
-    );
-    return own[0];
-  });
+  return ownIds(
+    hostsRunning(cluster, 'NameNode'),
+    'hdfs-site.xml',
+    'dfs.ha.namenode.id',
+    (host) => {
+      const keys = plannedKeys(host);
+      const own = ownNameserviceIds(keys).flatMap((name) =>
+        nameNodeIds(keys, name).filter((id) =>
+          isLocalToPlan(host)(nameNodeAddress(keys, name, id)?.host ?? ''),
+        ),
+      );
+      return own[0];
+    },
+  );
 }

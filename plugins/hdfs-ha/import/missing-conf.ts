@@ -5,7 +5,7 @@
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
-  assumed,
+  assumedConf,
   hostOf,
   isWorker,
   keyTables,
@@ -13,7 +13,7 @@ import {
   partsOf,
   plannedKeys,
   QUORUMS,
-  unset,
+  unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { missingScripts } from '../user-scripts.ts';
 import { missingLogin } from './missing-login.ts';
@@ -75,8 +75,8 @@ function defaultFs(
     scheme === undefined ? 'No file has `fs.defaultFS`' : `\`${scheme}:\` is not simulated`;
   const why = `${reason}. Clients use \`${address}\`.`;
   const conf = { 'core-site.xml': { 'fs.defaultFS': address } };
-  if (shown || (written !== undefined && written !== ofHBase)) return assumed(why, conf);
-  return assumed(`${why} Copy the files of HDFS too: a single NameNode is a guess.`, conf, {
+  if (shown || (written !== undefined && written !== ofHBase)) return assumedConf(why, conf);
+  return assumedConf(`${why} Copy the files of HDFS too: a single NameNode is a guess.`, conf, {
     roles: ['NameNode'],
     supply: 'the `core-site.xml` and `hdfs-site.xml` of a NameNode',
   });
@@ -93,7 +93,7 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   const why = 'DataNodes have block tokens and privileged ports, as Kerberos demands.';
   return tables.length === 0
     ? []
-    : [...tables, ...assumed(why, { 'hdfs-site.xml': unset(host, site) })];
+    : [...tables, ...assumedConf(why, { 'hdfs-site.xml': unsetKeys(host, site) })];
 }
 
 function observerReads({ conf }: HostPlan): MissingConf[] {
@@ -101,7 +101,7 @@ function observerReads({ conf }: HostPlan): MissingConf[] {
     value.includes('.ObserverReadProxyProvider'),
   );
   const site = Object.fromEntries(keys.map(([key]) => [key, PROVIDER]));
-  return assumed(
+  return assumedConf(
     'Reads from observer NameNodes are not modelled. Clients ask the active one, and observers are standbys.',
     { 'hdfs-site.xml': site },
   );
@@ -140,7 +140,7 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
   const zookeeper = isQuorumSet ? [] : [[QUORUMS[0]!, quorum.join(',')]];
   const why =
     'These are files of clients, which do not say where NameNodes share their edits. Correct this guess, or copy the files of a NameNode.';
-  return assumed(
+  return assumedConf(
     why,
     { 'hdfs-site.xml': Object.fromEntries([...site, ...zookeeper]) },
     {

@@ -15,7 +15,7 @@ import {
 } from '../nameservices.ts';
 import { NAMENODE_LOGGER } from './server/assemble.ts';
 import { nameNodeLogin } from './startup/kerberos-login.ts';
-import { answerHelp, startup } from './startup/main.ts';
+import { printHelpIfRequested, runNameNode } from './startup/main.ts';
 
 type Host = Omit<HostPlan, 'roles'>;
 
@@ -53,9 +53,9 @@ export const nameNode = daemon({
       return httpBindAddress(plannedKeys(host), nameserviceId, id).port;
     }),
   id: (host) => known(() => ownIds(host).id),
-  answer: answerHelp,
+  answer: printHelpIfRequested,
   login: nameNodeLogin,
-  start: startup,
+  start: runNameNode,
   failed: ({ log }, why) => log.error(NAMENODE_LOGGER, 'Failed to start namenode.', why),
 });
 

@@ -9,6 +9,7 @@ import type {
   ShellCommand,
 } from '../../../core/plugin/index.ts';
 import {
+  addMasterToClient,
   dropsDirectory,
   hostsWith,
   type IdList,
@@ -16,10 +17,9 @@ import {
   isHostList,
   listIds,
   listMaster,
-  offerMaster,
   plannedKeys,
   readsOf,
-  refusing,
+  refuseKeys,
 } from '../../hadoop-common/api.ts';
 import {
   hasAutomaticFailover,
@@ -39,7 +39,7 @@ export const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'] as const;
 const RECONFIGURABLE = ['dfs.heartbeat.interval', 'dfs.namenode.heartbeat.recheck-interval'];
 
 const reads = readsOf(ROLE, 'hdfs_jaas.conf');
-const refusesKey = refusing(
+const refusesKey = refuseKeys(
   [/^dfs\.(internal\.)?nameservices$/, 'a nameservice must be formatted or moved'],
   [/^dfs\.ha\.automatic-failover\.enabled/, 'all NameNodes must stop for it'],
 );
@@ -116,7 +116,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   if (!peer || idsOn(peer, list).length < 2)
     rollout.refuse('a single NameNode must stop to get a standby');
   rollout.prepareClients(`Give the clients of HDFS the address of ${name}`, (client) =>
-    offerMaster(client, list, id, host),
+    addMasterToClient(client, list, id, host),
   );
   rollout.edit(`List ${name} among the NameNodes`, (other) =>
     listMaster(other, list, id, { peer, added: host }),

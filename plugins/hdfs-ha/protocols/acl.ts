@@ -15,7 +15,7 @@ export interface AclEntry {
 }
 
 /** An ACL as it is stored: the permission bits, and the entries that do not fit into them. */
-export interface AclParts {
+export interface ModeAndAcl {
   readonly mode: number;
   readonly acl?: readonly AclEntry[] | undefined;
 }
@@ -33,14 +33,14 @@ export const defaultEntries = (acl: readonly AclEntry[]) =>
   acl.filter(({ isDefault }) => isDefault);
 
 /** Returns all entries. If there are named entries, the group's bits are the mask. */
-export function wholeAcl({ mode, acl = [] }: AclParts): AclEntry[] {
+export function fullAclEntries({ mode, acl = [] }: ModeAndAcl): AclEntry[] {
   const more = accessEntries(acl);
   const group = more.length > 0 ? [...more, entry('mask', mode >> 3)] : [entry('group', mode >> 3)];
   return [entry('user', mode >> 6), ...group, entry('other', mode), ...defaultEntries(acl)];
 }
 
-/** The opposite of {@link wholeAcl}. @param mode for the sticky bit */
-export function aclParts(entries: readonly AclEntry[], mode: number): AclParts {
+/** The opposite of {@link fullAclEntries}. @param mode for the sticky bit */
+export function toModeAndAcl(entries: readonly AclEntry[], mode: number): ModeAndAcl {
   const access = accessEntries(entries);
   const bitsOf = (type: AclEntry['type']) =>
     access.find((aclEntry) => aclEntry.type === type && aclEntry.name === '')?.permission;
@@ -52,7 +52,7 @@ export function aclParts(entries: readonly AclEntry[], mode: number): AclParts {
   });
   return {
     mode: bits.reduce<number>((sum, bit = 0) => sum * 8 + bit, 0) | (mode & 0o1000),
-    acl: acl.length > 0 ? acl.sort(byPlace) : undefined,
+    acl: acl.length > 0 ? acl.sort(compareAclEntries) : undefined,
   };
 }
 
@@ -60,7 +60,7 @@ export function isSameEntry(a: AclEntry, b: AclEntry): boolean {
   return a.isDefault === b.isDefault && a.type === b.type && a.name === b.name;
 }
 
-export function byPlace(a: AclEntry, b: AclEntry): number {
+export function compareAclEntries(a: AclEntry, b: AclEntry): number {
   return (
     Number(a.isDefault) - Number(b.isDefault) ||
     ACL_TYPES.indexOf(a.type) - ACL_TYPES.indexOf(b.type) ||
@@ -68,12 +68,12 @@ export function byPlace(a: AclEntry, b: AclEntry): number {
   );
 }
 
-export const actionText = (permission: number): string =>
+export const formatRwx = (permission: number): string =>
   [...'rwx'].map((letter, at) => (permission & (4 >> at) ? letter : '-')).join('');
 
 /** `default:user:ann:rwx` */
-export function entryText({ isDefault, type, name, permission }: AclEntry): string {
-  return `${isDefault ? 'default:' : ''}${type}:${name}:${actionText(permission)}`;
+export function formatAclEntry({ isDefault, type, name, permission }: AclEntry): string {
+  return `${isDefault ? 'default:' : ''}${type}:${name}:${formatRwx(permission)}`;
 }
 
 /**
@@ -98,7 +98,7 @@ function parseEntry(text: string, hasPermissions: boolean): AclEntry {
     throw illegalArgument(`Invalid <aclSpec> : ${text}`);
   }
   if (!hasPermissions) return { isDefault, type, name, permission: 0 };
-  const permission = [0, 1, 2, 3, 4, 5, 6, 7].find((bits) => actionText(bits) === action);
+  const permission = [0, 1, 2, 3, 4, 5, 6, 7].find((bits) => formatRwx(bits) === action);
   if (permission === undefined) throw illegalArgument(`Invalid permission in <aclSpec> : ${text}`);
   return { isDefault, type, name, permission };
 }

@@ -2,7 +2,7 @@
 
 import type { TokenIdentifier } from '../../hadoop-common/api.ts';
 import type { ErasureCodingPolicy } from '../erasure/policies.ts';
-import type { AclEntry, AclParts } from './acl.ts';
+import type { AclEntry, ModeAndAcl } from './acl.ts';
 import type { DatanodeInfo, ExtendedBlock, LocatedBlock, StorageReport } from './blocks.ts';
 import type { CreateModes } from './create-modes.ts';
 import type { StoragePolicy } from './storage-policy.ts';
@@ -187,7 +187,7 @@ export interface ClientProtocol {
   mkdirs(params: Src & CreateModes & { createParent: boolean }): boolean;
 
   /** Without the entries that are in the permission bits. */
-  getAclStatus(params: Src): AclParts & Pick<FileStatus, 'owner' | 'group'>;
+  getAclStatus(params: Src): ModeAndAcl & Pick<FileStatus, 'owner' | 'group'>;
   modifyAclEntries(params: AclSpec): null;
   removeAclEntries(params: AclSpec): null;
   setAcl(params: AclSpec): null;

@@ -45,7 +45,7 @@ export interface WriteBlock {
 }
 
 /** Returns the fields of a {@link WriteBlock} for the first node: its storage type, and the nodes after it. */
-export function targetsOf(
+export function pipelineFields(
   nodes: readonly DatanodeInfo[],
 ): Pick<WriteBlock, 'storageType' | 'targets'> {
   const [first, ...targets] = nodes;
@@ -126,4 +126,4 @@ export const UNKNOWN_SEQNO = -2;
 export const HEARTBEAT_SEQNO = -1;
 
 /** In a large transfer, this many packets travel as one message, which makes the simulation faster. */
-export const PACKETS_AS_ONE = 16;
+export const PACKETS_PER_BATCH = 16;

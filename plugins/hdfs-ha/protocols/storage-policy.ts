@@ -40,7 +40,7 @@ export function policyById(id: number): StoragePolicy | undefined {
 }
 
 /** `BlockStoragePolicy.toString` */
-export function policyText(storagePolicy: StoragePolicy): string {
+export function describeStoragePolicy(storagePolicy: StoragePolicy): string {
   const lists = Object.entries({
     storageTypes: storagePolicy.types,
     creationFallbacks: storagePolicy.creationFallbacks,
@@ -50,7 +50,7 @@ export function policyText(storagePolicy: StoragePolicy): string {
 }
 
 /** The storage type of each replica. `RAM_DISK` is skipped, because it is not persistent. */
-export function typesFor({ types }: StoragePolicy, replication: number): StorageType[] {
+export function storageTypesFor({ types }: StoragePolicy, replication: number): StorageType[] {
   const lasting = types.filter((type) => type !== 'RAM_DISK');
   return Array.from(
     { length: replication },
@@ -64,7 +64,7 @@ export function excessTypes(
   replication: number,
   existing: readonly StorageType[],
 ): StorageType[] {
-  return difference(existing, typesFor(storagePolicy, replication));
+  return difference(existing, storageTypesFor(storagePolicy, replication));
 }
 
 /** Returns the types for the missing replicas. @param unavailable the types that are full */
@@ -79,10 +79,12 @@ export function missingTypes(
     ? storagePolicy.creationFallbacks
     : storagePolicy.replicationFallbacks;
   const fallback = fallbacks.find((type) => !unavailable.has(type));
-  const wanted = difference(typesFor(storagePolicy, replication), existing).flatMap((type) => {
-    if (!unavailable.has(type)) return type;
-    return fallback ?? [];
-  });
+  const wanted = difference(storageTypesFor(storagePolicy, replication), existing).flatMap(
+    (type) => {
+      if (!unavailable.has(type)) return type;
+      return fallback ?? [];
+    },
+  );
   return difference(wanted, excessTypes(storagePolicy, replication, existing));
 }
 

@@ -21,7 +21,7 @@ import { loadEdits } from '../namenode/image/edits-loader.ts';
 import { observeFiles } from '../namenode/image/list-files.ts';
 import { md5Of } from '../namenode/image/md5-file.ts';
 import { downloadEdits, downloadImage, uploadImage } from '../namenode/image/transfer-fs-image.ts';
-import { assemble } from '../namenode/server/assemble.ts';
+import { createNameNodeParts } from '../namenode/server/assemble.ts';
 import type { NameNodeCore } from '../namenode/server/core.ts';
 import type { NodeConf } from '../namenode/startup/node-conf.ts';
 import { NNStorage } from '../namenode/storage/nn-storage.ts';
@@ -57,7 +57,7 @@ export class Checkpointer {
       NAMENODE_PROTOCOL,
       node.serviceRpc ?? node.rpc,
     );
-    this.core = assemble(process, this.node, { reads: 'local' }).core;
+    this.core = createNameNodeParts(process, this.node, { reads: 'local' }).core;
   }
 
   /** @throws JavaException if another process has the storage */
@@ -150,7 +150,8 @@ export class Checkpointer {
       return false;
     }
     log.info(SECONDARY_LOGGER, 'Image has changed. Downloading updated image from NN.');
-    if (this.isUsed) this.core = assemble(this.process, this.node, { reads: 'local' }).core;
+    if (this.isUsed)
+      this.core = createNameNodeParts(this.process, this.node, { reads: 'local' }).core;
     this.isUsed = false;
     const { storage } = this.core.image;
     await storage.adopt(signature);

@@ -3,7 +3,7 @@
 import { ioError } from '../../../core/java/index.ts';
 import { daemon, plannedPort } from '../../hadoop-common/api.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
-import { nodeConfOf } from '../namenode/startup/node-conf.ts';
+import { readNodeConf } from '../namenode/startup/node-conf.ts';
 import { isHAEnabled, isLocalToHost, ownNameserviceId } from '../nameservices.ts';
 import { Checkpointer, SECONDARY_LOGGER } from './checkpointer.ts';
 import { startSecondaryWeb } from './web.ts';
@@ -28,7 +28,7 @@ export const secondaryNameNode = daemon({
         'Cannot use SecondaryNameNode in an HA cluster. The Standby Namenode will perform checkpointing.',
       );
     }
-    const checkpointer = new Checkpointer(process, nodeConfOf(sys, conf));
+    const checkpointer = new Checkpointer(process, readNodeConf(sys, conf));
     await checkpointer.open();
     startSecondaryWeb(process);
     log.info(SECONDARY_LOGGER, 'Web server init done');

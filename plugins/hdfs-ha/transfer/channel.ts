@@ -9,7 +9,7 @@ import { encodeUtf8, isZeros, msg } from '../../../core/plugin/internal.ts';
 import { JAVA, JavaException, joinBytes } from '../../hadoop-common/api.ts';
 
 /** A timeout and the configuration key that sets it. */
-export interface Patience {
+export interface KeyedTimeout {
   readonly ms: number;
   readonly key: string;
 }
@@ -63,7 +63,7 @@ export class DataChannel {
     sys: System,
     address: string,
     port: number,
-    patience: Patience,
+    patience: KeyedTimeout,
   ): Promise<DataChannel> {
     return sys.promise((resolve, reject) => {
       const options = { timeoutMs: patience.ms, timeoutKey: patience.key };
@@ -96,7 +96,7 @@ export class DataChannel {
   }
 
   /** Waits until the peer has received enough data. @throws JavaException SocketTimeoutException */
-  async flush(patience: Patience): Promise<void> {
+  async flush(patience: KeyedTimeout): Promise<void> {
     if (this.failure) throw this.failure;
     if (this.connection.pendingBytes <= SEND_BUFFER_BYTES) return;
     await this.sys.promise<void>((resolve, reject) => {
@@ -115,7 +115,7 @@ export class DataChannel {
   }
 
   /** @throws JavaException EOFException, SocketTimeoutException, IOException */
-  receive<H>(patience?: Patience): Promise<Message<H>> {
+  receive<H>(patience?: KeyedTimeout): Promise<Message<H>> {
     return this.sys.promise<Message<unknown>>((resolve, reject) => {
       const ready = this.messages.shift();
       if (ready) return resolve(ready);
@@ -185,7 +185,7 @@ export class DataChannel {
     this.drained?.();
   }
 
-  private timedOut(patience: Patience, what: 'read' | 'write'): JavaException {
+  private timedOut(patience: KeyedTimeout, what: 'read' | 'write'): JavaException {
     const state = `connected local=${this.local} remote=${this.remote}`;
     return new JavaException(JAVA.socketTimeout, timeoutText(patience, what, state));
   }
@@ -202,7 +202,7 @@ function exceptionOf({ code }: SystemError): JavaException {
 function connectException(
   { code }: SystemError,
   remote: string,
-  patience: Patience,
+  patience: KeyedTimeout,
 ): JavaException {
   if (code === 'EHOSTUNREACH') return new JavaException(JAVA.noRoute, ERRNO_TEXT[code]);
   if (code !== 'ETIMEDOUT') return new JavaException(JAVA.connect, ERRNO_TEXT[code]);
@@ -210,6 +210,6 @@ function connectException(
   return new JavaException(JAVA.connectTimeout, text);
 }
 
-function timeoutText({ ms }: Patience, operation: string, state: string): string {
+function timeoutText({ ms }: KeyedTimeout, operation: string, state: string): string {
   return `${ms} millis timeout while waiting for channel to be ready for ${operation}. ch : java.nio.channels.SocketChannel[${state}]`;
 }

@@ -59,7 +59,7 @@ export function metaBytes(bytes: number): number {
   return META_HEADER_BYTES + 4 * Math.ceil(bytes / BYTES_PER_CHECKSUM);
 }
 
-export function metaOf(data: Uint8Array): Uint8Array {
+export function encodeChecksums(data: Uint8Array): Uint8Array {
   const chunks = Math.ceil(data.length / BYTES_PER_CHECKSUM);
   const meta = new Uint8Array(metaBytes(data.length));
   meta.set(HEADER);
@@ -86,7 +86,7 @@ export interface Range {
 }
 
 /** The whole chunks that overlap a range of a replica. */
-export function chunksOf({ offset, length }: Range): Range {
+export function alignToChunks({ offset, length }: Range): Range {
   const start = offset - (offset % BYTES_PER_CHECKSUM);
   const end = Math.ceil((offset + length) / BYTES_PER_CHECKSUM) * BYTES_PER_CHECKSUM;
   return { offset: start, length: end - start };
@@ -94,7 +94,7 @@ export function chunksOf({ offset, length }: Range): Range {
 
 /** @param sums the part of a `.meta` file for these chunks */
 export function isVerified(chunks: Uint8Array, sums: Uint8Array): boolean {
-  const wanted = metaOf(chunks).subarray(META_HEADER_BYTES);
+  const wanted = encodeChecksums(chunks).subarray(META_HEADER_BYTES);
   return sums.length === wanted.length && wanted.every((byte, at) => byte === sums[at]);
 }
 

@@ -20,7 +20,7 @@ import { DFSInputStream } from '../client/streams/dfs-input-stream.ts';
 import { DFSOutputStream } from '../client/streams/dfs-output-stream.ts';
 import type { FileOutput } from '../client/streams/stream-client.ts';
 import { hdfsKeys } from '../keys/index.ts';
-import { HDFS } from '../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namenode/namesystem/exceptions.ts';
 import { WebHdfsParameters } from './parameters.ts';
 import { remoteException, statusOfError } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
@@ -121,7 +121,7 @@ function tokenHolder(sys: System, conf: Configuration, parameters: WebHdfsParame
   if (!self) return undefined;
   const text = parameters.text('delegation');
   if (text !== undefined) return self.holding(tokenOf(text));
-  throw new JavaException(HDFS.illegalArgument, 'Invalid argument, newValue is null');
+  throw new JavaException(HDFS_EXCEPTION.illegalArgument, 'Invalid argument, newValue is null');
 }
 
 async function store(stream: FileOutput, bytes: Uint8Array): Promise<void> {

@@ -3,7 +3,7 @@
 import { json } from '../../../core/java/index.ts';
 import { DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import { ecPolicyById } from '../erasure/policies.ts';
-import { entryText } from '../protocols/acl.ts';
+import { formatAclEntry } from '../protocols/acl.ts';
 import type {
   ClientProtocol,
   ContentSummary,
@@ -51,7 +51,7 @@ export function fileStatuses(entries: readonly FileStatus[]): string {
 export function aclStatus(status: ReturnType<ClientProtocol['getAclStatus']>) {
   const { group, owner, mode, acl = [] } = status;
   return {
-    entries: acl.map(entryText),
+    entries: acl.map(formatAclEntry),
     group,
     owner,
     permission: (mode & 0o777).toString(8),

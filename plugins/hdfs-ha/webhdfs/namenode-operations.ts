@@ -14,7 +14,7 @@ import {
   fileStatuses,
   quotaUsage,
 } from './file-status-json.ts';
-import type { Asked, Operation } from './operation.ts';
+import type { Operation, OperationRequest } from './operation.ts';
 import { fileNotFound } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
 
@@ -185,20 +185,20 @@ export const ABSENT: Readonly<Record<HttpRequest['method'], readonly string[]>> 
 };
 
 /** Gets a delegation token, encoded for a URL. Undefined without Kerberos. @throws JavaException */
-export async function newToken(asked: Asked): Promise<string | undefined> {
+export async function newToken(asked: OperationRequest): Promise<string | undefined> {
   const { namenode, call, parameters, service } = asked;
   const renewer = parameters.text('renewer') ?? call.user;
   const identifier = await namenode.getDelegationToken({ renewer }, call);
   return identifier ? encodeUrlToken(tokenFor(identifier, service)) : undefined;
 }
 
-async function statusOf({ namenode, src, call }: Asked): Promise<FileStatus> {
+async function statusOf({ namenode, src, call }: OperationRequest): Promise<FileStatus> {
   const status = await namenode.getFileInfo({ src }, call);
   if (status) return status;
   throw fileNotFound(`File does not exist: ${src}`);
 }
 
-async function pageOf({ namenode, src, call }: Asked, startAfter: string) {
+async function pageOf({ namenode, src, call }: OperationRequest, startAfter: string) {
   const page = await namenode.getListing({ src, startAfter }, call);
   if (page) return page;
   throw fileNotFound(`File ${src} does not exist.`);

@@ -14,7 +14,7 @@ import {
 import { serveClients } from '../namenode/namesystem/client-protocol.ts';
 import type { NameNodeParts } from '../namenode/server/parts.ts';
 import { ABSENT, OPERATIONS } from './namenode-operations.ts';
-import type { Asked } from './operation.ts';
+import type { OperationRequest } from './operation.ts';
 import { invalid, WebHdfsParameters } from './parameters.ts';
 import { redirection } from './redirect.ts';
 import { remoteException, statusOfError } from './remote-exception.ts';
@@ -54,7 +54,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     const what = msg`[answer-without] the answer is as without it`;
     sys.caveat({ notModelled: msg`[webhdfs] ${name} of WebHDFS`, what });
   }
-  const asked: Asked = {
+  const asked: OperationRequest = {
     op,
     parameters,
     src: parameters.src,

@@ -4,7 +4,7 @@ import type { RpcCall, Served } from '../../hadoop-common/api.ts';
 import type { ClientProtocol } from '../protocols/client-protocol.ts';
 import type { WebHdfsParameters } from './parameters.ts';
 
-export interface Asked {
+export interface OperationRequest {
   readonly op: string;
   readonly parameters: WebHdfsParameters;
   /** {@link WebHdfsParameters.src} */
@@ -19,4 +19,4 @@ export interface Asked {
 
 /** An object for JSON, a text that is JSON already, or nothing. */
 type Answer = object | string | null | void;
-export type Operation = (asked: Asked) => Answer | Promise<Answer>;
+export type Operation = (asked: OperationRequest) => Answer | Promise<Answer>;

@@ -10,7 +10,7 @@ import type { DatanodeManager } from '../namenode/blocks/datanode-manager.ts';
 import { chooseTargets } from '../namenode/blocks/placement.ts';
 import type { DatanodeId } from '../protocols/blocks.ts';
 import { newToken } from './namenode-operations.ts';
-import type { Asked } from './operation.ts';
+import type { OperationRequest } from './operation.ts';
 import { WEBHDFS } from './parameters.ts';
 import { fileNotFound } from './remote-exception.ts';
 
@@ -49,7 +49,7 @@ export interface Redirects {
 /** Undefined for operations that the NameNode answers itself. @throws JavaException */
 export async function redirection(
   method: string,
-  asked: Asked,
+  asked: OperationRequest,
   redirects: Redirects,
 ): Promise<string | undefined> {
   const { op, parameters } = asked;
@@ -72,14 +72,17 @@ export async function redirection(
 }
 
 /** With Kerberos, the client gets a delegation token, because a DataNode accepts no ticket. */
-async function credentials(asked: Asked, sys: System): Promise<[string, string | undefined]> {
+async function credentials(
+  asked: OperationRequest,
+  sys: System,
+): Promise<[string, string | undefined]> {
   const { parameters } = asked;
   if (!kerberosUserOf(sys)) return ['user.name', parameters.user];
   return ['delegation', parameters.text('delegation') ?? (await newToken(asked))];
 }
 
 /** The first DataNode with the wanted block; undefined for an empty file or a directory. */
-async function holderOf(asked: Asked): Promise<DatanodeId | undefined> {
+async function holderOf(asked: OperationRequest): Promise<DatanodeId | undefined> {
   const { op, parameters, src, namenode, call } = asked;
   const status = await namenode.getFileInfo({ src }, call);
   if (!status) throw fileNotFound(`File ${src} not found.`);
@@ -98,7 +101,7 @@ async function holderOf(asked: Asked): Promise<DatanodeId | undefined> {
   throw ioError('No active nodes contain this block');
 }
 
-function anyNode({ call }: Asked, { sys, datanodes }: Redirects): DatanodeId {
+function anyNode({ call }: OperationRequest, { sys, datanodes }: Redirects): DatanodeId {
   const [target] = chooseTargets(datanodes, sys.random('NamenodeWebHdfsMethods'), {
     replicas: 1,
     writer: call.address,

@@ -2,13 +2,13 @@
 
 import { json } from '../../../core/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
-import { HDFS } from '../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namenode/namesystem/exceptions.ts';
 
 const STATUS: Readonly<Record<string, number>> = {
   [JAVA.fileNotFound]: 404,
   [JAVA.illegalArgument]: 400,
   [JAVA.unsupported]: 400,
-  [HDFS.illegalArgument]: 400,
+  [HDFS_EXCEPTION.illegalArgument]: 400,
 };
 const FORBIDDEN = 403;
 

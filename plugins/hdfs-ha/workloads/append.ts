@@ -13,7 +13,7 @@ import {
 import { msg } from '../../../core/plugin/internal.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { connectHdfs, type Hdfs, type HdfsWriter } from '../public/index.ts';
-import { persistently } from './persistence.ts';
+import { retryUntilSuccess } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
 
 /** Separates the block reports of two files, because their order decides the order of the next pipeline. */
@@ -99,7 +99,7 @@ class Appender {
       if (!(await this.fs.status(this.path))) await (await this.fs.create(this.path)).close();
       if (replication !== undefined) await this.fs.setReplication(this.path, replication);
     };
-    await persistently(this.sys, prepared, () => {
+    await retryUntilSuccess(this.sys, prepared, () => {
       this.fs = connectHdfs(this.sys);
     });
   }
@@ -147,7 +147,7 @@ class Appender {
   /** Uses a new client, so that the NameNode ends the lease of the old one. */
   private async recover(): Promise<void> {
     this.fs = connectHdfs(this.sys);
-    await persistently(this.sys, async () => {
+    await retryUntilSuccess(this.sys, async () => {
       while (!(await this.fs.recoverLease(this.path))) {
         await this.sys.sleep(1_000);
       }
@@ -157,7 +157,7 @@ class Appender {
   /** Counts the acknowledged lines that are missing, the unanswered ones that exist, and duplicates. */
   async verify(): Promise<Record<'lost' | 'tookPlace' | 'twice', number>> {
     const { acknowledged, unanswered } = this;
-    const text = await persistently(this.sys, () => this.fs.readText(this.path));
+    const text = await retryUntilSuccess(this.sys, () => this.fs.readText(this.path));
     const counts = new Map<string, number>();
     for (const line of text.split('\n')) counts.set(line, (counts.get(line) ?? 0) + 1);
     const lost = acknowledged.filter((line) => !counts.has(line));

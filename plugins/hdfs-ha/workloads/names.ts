@@ -11,7 +11,7 @@ import {
 import { resultOrException } from '../../hadoop-common/api.ts';
 import { childOf } from '../commands/fs/path.ts';
 import { connectHdfs, type Hdfs } from '../public/index.ts';
-import { persistently } from './persistence.ts';
+import { retryUntilSuccess } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
 
 export const names = defineWorkload({
@@ -70,7 +70,7 @@ class NameChanger {
 
   async prepare(): Promise<void> {
     const made = () => this.fs.mkdirs(this.directory);
-    await persistently(this.sys, made, () => {
+    await retryUntilSuccess(this.sys, made, () => {
       this.fs = connectHdfs(this.sys);
     });
   }
@@ -92,7 +92,7 @@ class NameChanger {
   }
 
   async verify(operations: Operations): Promise<void> {
-    const entries = await persistently(this.sys, () => this.fs.list(this.directory));
+    const entries = await retryUntilSuccess(this.sys, () => this.fs.list(this.directory));
     const there = new Set(entries.map(({ name }) => name));
     const wrong = [...this.expected].filter(([name, expected]) =>
       there.has(name) ? expected === 'gone' : expected === 'there',

@@ -10,7 +10,7 @@ const PAUSE_MS = 1_000;
  * Repeats a task until it succeeds, so the task must be idempotent. If access is denied, the process
  * continues as the superuser (`HADOOP_USER_NAME`), and `renewed` must create new clients.
  */
-export async function persistently<T>(
+export async function retryUntilSuccess<T>(
   sys: System,
   task: () => Promise<T>,
   renewed: () => void = () => {},

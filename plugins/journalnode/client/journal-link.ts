@@ -36,7 +36,7 @@ const HEARTBEAT_MS = 1_000;
 const SLOW_BATCH_MS = 1_000;
 
 /** The state that all links of one journal share. */
-export interface Writer {
+export interface JournalWriter {
   readonly sys: System;
   readonly conf: Configuration;
   readonly rpc: RpcClient;
@@ -61,7 +61,7 @@ export class JournalLink {
   private signed = 0;
 
   constructor(
-    private readonly writer: Writer,
+    private readonly writer: JournalWriter,
     private readonly address: NetAddress,
   ) {
     this.name = `${pinnedAddress(writer.sys, address) ?? address.host}:${address.port}`;

@@ -28,7 +28,7 @@ import { journalKeys } from '../keys.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { NamespaceInfo, QJournalProtocol } from '../protocol.ts';
 import { selectInputStreams } from './journal-input-streams.ts';
-import { JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
+import { JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
 import { parseJournalUri } from './journal-uri.ts';
 import { Quorum } from './quorum.ts';
 import { finalizeSegment, recoverSegment } from './segment-recovery.ts';
@@ -51,7 +51,7 @@ export class QuorumJournalManager implements JournalManager {
   readonly links: readonly JournalLink[];
   /** The last txid of each JournalNode's copy of the recovered segment, before the recovery. */
   readonly endsFound = new Set<number | undefined>();
-  private readonly writer: Writer;
+  private readonly writer: JournalWriter;
   private readonly quorum: Quorum;
   private hasRecovered = false;
 

@@ -7,7 +7,7 @@
 
 import { ioError } from '../../../core/java/index.ts';
 import { type HadoopKey, JavaException, resultOrException } from '../../hadoop-common/api.ts';
-import { type JournalLink, QJM_LOGGER, type Writer } from './journal-link.ts';
+import { type JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
 
 const REMINDER_MS = 1_000;
 
@@ -30,7 +30,7 @@ export class Quorum {
   readonly majority: number;
 
   constructor(
-    readonly writer: Writer,
+    readonly writer: JournalWriter,
     readonly links: readonly JournalLink[],
   ) {
     this.majority = Math.floor(links.length / 2) + 1;

@@ -9,7 +9,7 @@ import { journalKeys } from '../keys.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { PrepareRecoveryResponse as Copy } from '../protocol.ts';
 import { assertionError } from '../server/journal-exceptions.ts';
-import { textOfCopy, textOfSegment } from '../server/paxos-record.ts';
+import { formatRecoveryState, formatSegmentState } from '../server/paxos-record.ts';
 import { QJM_LOGGER } from './journal-link.ts';
 import type { Quorum } from './quorum.ts';
 
@@ -36,20 +36,20 @@ export async function recoverSegment(
     },
     isMutantOn(sys, 'recover-from-minority') ? 1 : undefined,
   );
-  const listed = replies.map(([link, copy]) => `${link}: ${textOfCopy(copy)}`).join('\n');
+  const listed = replies.map(([link, copy]) => `${link}: ${formatRecoveryState(copy)}`).join('\n');
   say(`Recovery prepare phase complete. Responses:\n${listed}`);
   const copies = replies.map(([, copy]) => copy);
-  const best = bestCopy(copies, isMutantOn(sys, 'prefer-longer-log'));
+  const best = chooseRecoverySource(copies, isMutantOn(sys, 'prefer-longer-log'));
   if (!best?.segmentState) return say(`None of the responders had a log to recover: ${listed}`);
 
   const [source] = replies[copies.indexOf(best)]!;
   const { segmentState: stateToAccept } = best;
-  const chosen = textOfSegment(stateToAccept);
+  const chosen = formatSegmentState(stateToAccept);
   const kind =
     best.acceptedInEpoch === undefined
       ? 'longest log'
       : `already-accepted recovery for segment starting at txid ${segmentTxId}`;
-  say(`Using ${kind}: ${source}=${textOfCopy(best)}`);
+  say(`Using ${kind}: ${source}=${formatRecoveryState(best)}`);
   const [witness, seen] =
     replies.find(([, copy]) => (copy.lastCommittedTxId ?? 0) > stateToAccept.endTxId) ?? [];
   if (seen) {
@@ -77,7 +77,10 @@ export async function finalizeSegment(quorum: Quorum, first: number, last: numbe
 }
 
 /** Of equally good copies, returns the first; undefined if no JournalNode has the segment. @throws JavaException */
-export function bestCopy(replies: readonly Copy[], isLengthFirst = false): Copy | undefined {
+export function chooseRecoverySource(
+  replies: readonly Copy[],
+  isLengthFirst = false,
+): Copy | undefined {
   const length = ({ segmentState }: Copy) => segmentState!.endTxId;
   const epoch = (copy: Copy) => Math.max(copy.acceptedInEpoch ?? 0, copy.lastWriterEpoch);
   let left = replies.filter(({ segmentState }) => segmentState);
@@ -85,7 +88,7 @@ export function bestCopy(replies: readonly Copy[], isLengthFirst = false): Copy 
   if (final) {
     const odd = others.find((copy) => length(copy) !== length(final));
     if (!odd) return final;
-    const both = `${textOfCopy(odd)} vs ${textOfCopy(final)}`;
+    const both = `${formatRecoveryState(odd)} vs ${formatRecoveryState(final)}`;
     throw assertionError(`finalized segs with different lengths: ${both}`);
   }
   for (const merit of isLengthFirst ? [length, epoch] : [epoch, length]) {

@@ -2,7 +2,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, journalOf, numberOf, rangeOf } from './journals.ts';
+import { describeTxRange, type Fail, journalOf, numberField } from './journals.ts';
 
 const MODULUS = 2 ** 32;
 
@@ -62,12 +62,12 @@ function checkFinalized(segment: Segment, first: number, fail: Fail): void {
 }
 
 const batchOf = (event: TraceEvent): Batch => ({
-  last: numberOf(event, 'last'),
-  digest: numberOf(event, 'digest'),
+  last: numberField(event, 'last'),
+  digest: numberField(event, 'digest'),
 });
 
 function finalize(state: State, event: TraceEvent, fail: Fail): void {
-  const first = numberOf(event, 'first');
+  const first = numberField(event, 'first');
   const segment = segmentOf(state, event, first);
   segment.finalized = { ...batchOf(event), host: event.host };
   checkFinalized(segment, first, fail);
@@ -81,8 +81,8 @@ export const durableSurvive = defineInvariant({
       state.delete(journalOf(event));
     },
     'edits-sent': (state, event) => {
-      const { batches, durable } = segmentOf(state, event, numberOf(event, 'segment'));
-      const first = numberOf(event, 'first');
+      const { batches, durable } = segmentOf(state, event, numberField(event, 'segment'));
+      const first = numberField(event, 'first');
       if (first <= durable) return;
       const batch = batchOf(event);
       const known = batches.get(first) ?? [];
@@ -90,15 +90,15 @@ export const durableSurvive = defineInvariant({
       batches.set(first, [...known, batch]);
     },
     'edits-durable': (state, event, fail) => {
-      const begin = numberOf(event, 'segment');
+      const begin = numberField(event, 'segment');
       const segment = segmentOf(state, event, begin);
-      if (numberOf(event, 'first') !== segment.durable + 1) {
+      if (numberField(event, 'first') !== segment.durable + 1) {
         fail(
-          msg`[edits-durable-after] edits ${rangeOf(event)} are durable after those up to ${segment.durable}`,
+          msg`[edits-durable-after] edits ${describeTxRange(event)} are durable after those up to ${segment.durable}`,
         );
       }
-      segment.durable = numberOf(event, 'last');
-      segment.digest = (segment.digest + numberOf(event, 'digest')) % MODULUS;
+      segment.durable = numberField(event, 'last');
+      segment.digest = (segment.digest + numberField(event, 'digest')) % MODULUS;
       for (const first of [...segment.batches.keys()]) {
         if (first <= segment.durable) segment.batches.delete(first);
       }

@@ -2,7 +2,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, numberOf, storageOf } from './journals.ts';
+import { type Fail, journalCopyKey, numberField } from './journals.ts';
 
 interface Epochs {
   promised: number;
@@ -12,8 +12,8 @@ interface Epochs {
 type State = Map<string, Epochs>;
 
 function epochsOf(state: State, event: TraceEvent): Epochs {
-  const known = state.get(storageOf(event)) ?? { promised: 0, writer: 0 };
-  state.set(storageOf(event), known);
+  const known = state.get(journalCopyKey(event)) ?? { promised: 0, writer: 0 };
+  state.set(journalCopyKey(event), known);
   return known;
 }
 
@@ -37,22 +37,22 @@ export const epochsGrow = defineInvariant({
   start: (): State => new Map(),
   on: {
     formatted: (state, event) => {
-      state.delete(storageOf(event));
+      state.delete(journalCopyKey(event));
     },
     'journal-opened': (state, event, fail) => {
       const epochs = epochsOf(state, event);
-      const promised = numberOf(event, 'promised');
+      const promised = numberField(event, 'promised');
       if (promised < epochs.promised) {
         fail(
           msg`[starts-promise-after] ${event.host} starts with promise ${promised}, after it has promised ${epochs.promised}`,
         );
       }
       epochs.promised = promised;
-      checkWriterEpoch(epochs, numberOf(event, 'writer'), event, fail);
+      checkWriterEpoch(epochs, numberField(event, 'writer'), event, fail);
     },
     'epoch-promised': (state, event, fail) => {
       const epochs = epochsOf(state, event);
-      const epoch = numberOf(event, 'epoch');
+      const epoch = numberField(event, 'epoch');
       if (epoch <= epochs.promised) {
         fail(
           msg`[promises-epoch-after] ${event.host} promises epoch ${epoch}, after it has promised ${epochs.promised}`,
@@ -61,11 +61,11 @@ export const epochsGrow = defineInvariant({
       epochs.promised = epoch;
     },
     'segment-started': (state, event, fail) => {
-      checkWriterEpoch(epochsOf(state, event), numberOf(event, 'epoch'), event, fail);
+      checkWriterEpoch(epochsOf(state, event), numberField(event, 'epoch'), event, fail);
     },
     'recovery-accepted': (state, event, fail) => {
       const { promised } = epochsOf(state, event);
-      const epoch = numberOf(event, 'epoch');
+      const epoch = numberField(event, 'epoch');
       if (epoch > promised) {
         fail(
           msg`[accepts-recovery-epoch] ${event.host} accepts a recovery of epoch ${epoch}, and has promised only ${promised}`,

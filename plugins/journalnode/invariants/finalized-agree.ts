@@ -2,7 +2,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, journalOf, numberOf, rangeOf } from './journals.ts';
+import { describeTxRange, type Fail, journalOf, numberField } from './journals.ts';
 
 interface Segment {
   readonly first: number;
@@ -18,9 +18,9 @@ function finalize(state: State, event: TraceEvent, fail: Fail): void {
   const segments = state.get(journalOf(event)) ?? new Map<number, Segment>();
   state.set(journalOf(event), segments);
   const mine: Segment = {
-    first: numberOf(event, 'first'),
-    last: numberOf(event, 'last'),
-    digest: numberOf(event, 'digest'),
+    first: numberField(event, 'first'),
+    last: numberField(event, 'last'),
+    digest: numberField(event, 'digest'),
     host: event.host,
   };
   const same = segments.get(mine.first);
@@ -28,7 +28,7 @@ function finalize(state: State, event: TraceEvent, fail: Fail): void {
     for (const { first, last, host } of segments.values()) {
       if (mine.last < first || mine.first > last) continue;
       fail(
-        msg`[segment] ${event.host} has the segment ${rangeOf(event)}, and ${host} ${first} to ${last}`,
+        msg`[segment] ${event.host} has the segment ${describeTxRange(event)}, and ${host} ${first} to ${last}`,
       );
     }
     segments.set(mine.first, mine);
@@ -38,7 +38,7 @@ function finalize(state: State, event: TraceEvent, fail: Fail): void {
     );
   } else if (same.digest !== mine.digest) {
     fail(
-      msg`[segment-not] the segment ${rangeOf(event)} on ${event.host} is not that on ${same.host}`,
+      msg`[segment-not] the segment ${describeTxRange(event)} on ${event.host} is not that on ${same.host}`,
     );
   }
 }

@@ -7,10 +7,12 @@ export type Fail = (why: Text) => void;
 
 export const journalOf = (event: TraceEvent): string => event.data.journal as string;
 
-export const storageOf = (event: TraceEvent): string => `${event.hostIndex} ${journalOf(event)}`;
+export const journalCopyKey = (event: TraceEvent): string =>
+  `${event.hostIndex} ${journalOf(event)}`;
 
-export const numberOf = (event: TraceEvent, field: string): number => event.data[field] as number;
+export const numberField = (event: TraceEvent, field: string): number =>
+  event.data[field] as number;
 
 /** `1 to 42` */
-export const rangeOf = (event: TraceEvent): Text =>
-  msg`[range] ${numberOf(event, 'first')} to ${numberOf(event, 'last')}`;
+export const describeTxRange = (event: TraceEvent): Text =>
+  msg`[range] ${numberField(event, 'first')} to ${numberField(event, 'last')}`;

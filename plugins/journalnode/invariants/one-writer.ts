@@ -2,7 +2,7 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, journalOf, numberOf, storageOf } from './journals.ts';
+import { type Fail, journalCopyKey, journalOf, numberField } from './journals.ts';
 
 interface Writers {
   /** Journal and epoch -> process of the writer. */
@@ -12,8 +12,8 @@ interface Writers {
 }
 
 function checkPromisedEpoch(state: Writers, event: TraceEvent, fail: Fail): void {
-  const promised = state.promises.get(storageOf(event)) ?? 0;
-  const epoch = numberOf(event, 'epoch');
+  const promised = state.promises.get(journalCopyKey(event)) ?? 0;
+  const epoch = numberField(event, 'epoch');
   if (epoch < promised) {
     fail(
       msg`[listens-epoch-although] ${event.host} listens to epoch ${epoch} although it has promised ${promised}`,
@@ -26,7 +26,7 @@ export const oneWriter = defineInvariant({
   start: (): Writers => ({ writers: new Map(), promises: new Map() }),
   on: {
     'writer-epoch': ({ writers }, event, fail) => {
-      const epoch = numberOf(event, 'epoch');
+      const epoch = numberField(event, 'epoch');
       const key = `${journalOf(event)} ${epoch}`;
       const other = writers.get(key);
       if (other !== undefined)
@@ -36,14 +36,14 @@ export const oneWriter = defineInvariant({
       writers.set(key, event.host);
     },
     formatted: ({ promises, writers }, event) => {
-      promises.delete(storageOf(event));
+      promises.delete(journalCopyKey(event));
       for (const key of [...writers.keys()]) {
         if (key.startsWith(`${journalOf(event)} `)) writers.delete(key);
       }
     },
     'epoch-promised': ({ promises }, event) => {
-      const before = promises.get(storageOf(event)) ?? 0;
-      promises.set(storageOf(event), Math.max(before, numberOf(event, 'epoch')));
+      const before = promises.get(journalCopyKey(event)) ?? 0;
+      promises.set(journalCopyKey(event), Math.max(before, numberField(event, 'epoch')));
     },
     'edit-accepted': checkPromisedEpoch,
     'segment-started': checkPromisedEpoch,

@@ -14,7 +14,7 @@ import type {
 } from '../protocol.ts';
 import type { Journal } from './journal.ts';
 import { discardSegments, readJournaledEdits, readManifest } from './journal-reader.ts';
-import { acceptCopy, describeCopy } from './journal-recovery.ts';
+import { acceptRecovery, prepareRecovery } from './journal-recovery.ts';
 import { appendBatch, endSegment, startSegment } from './open-segment.ts';
 
 export function journalMethods(
@@ -79,11 +79,15 @@ export function journalMethods(
     }),
     prepareRecovery: gated((journal, { segmentTxId }) => {
       journal.setOpen(undefined);
-      return describeCopy(journal, segmentTxId);
+      return prepareRecovery(journal, segmentTxId);
     }),
     acceptRecovery: gated(async (journal, { stateToAccept, epoch, fromUrl }) => {
       journal.setOpen(undefined);
-      await acceptCopy(journal, { segmentState: stateToAccept, acceptedInEpoch: epoch }, fromUrl);
+      await acceptRecovery(
+        journal,
+        { segmentState: stateToAccept, acceptedInEpoch: epoch },
+        fromUrl,
+      );
       return null;
     }),
     getEditLogManifest: manifest,

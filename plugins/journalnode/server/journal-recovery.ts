@@ -18,14 +18,14 @@ import { LOGGER } from './loggers.ts';
 import {
   decodePaxosRecord,
   encodePaxosRecord,
-  textOfCopy,
-  textOfSegment,
+  formatRecoveryState,
+  formatSegmentState,
   type PaxosRecord as Vote,
 } from './paxos-record.ts';
 import { writeAtomically } from './persistent-long-file.ts';
 
 /** @throws JavaException, SystemError */
-export async function describeCopy(
+export async function prepareRecovery(
   journal: Journal,
   first: number,
 ): Promise<PrepareRecoveryResponse> {
@@ -46,12 +46,12 @@ export async function describeCopy(
     lastWriterEpoch: epochs.lastWriter,
     ...(epochs.committedTxId >= 0 && { lastCommittedTxId: epochs.committedTxId }),
   };
-  journal.say(`Prepared recovery for segment ${first}: ${textOfCopy(copy)}`);
+  journal.say(`Prepared recovery for segment ${first}: ${formatRecoveryState(copy)}`);
   return copy;
 }
 
 /** @throws JavaException, SystemError */
-export async function acceptCopy(journal: Journal, vote: Vote, url: string): Promise<void> {
+export async function acceptRecovery(journal: Journal, vote: Vote, url: string): Promise<void> {
   const { host, id, storage } = journal;
   const { sys } = host;
   const { segmentState: chosen, acceptedInEpoch: epoch } = vote;
@@ -66,7 +66,7 @@ export async function acceptCopy(journal: Journal, vote: Vote, url: string): Pro
   const steps = {
     async download() {
       prepareReplacement(journal, own, chosen);
-      host.log.info(LOGGER.journal, `Synchronizing log ${textOfSegment(chosen)} from ${url}`);
+      host.log.info(LOGGER.journal, `Synchronizing log ${formatSegmentState(chosen)} from ${url}`);
       await host.download(url, temporary);
     },
     async vote() {
@@ -77,11 +77,13 @@ export async function acceptCopy(journal: Journal, vote: Vote, url: string): Pro
   };
   let order = [steps.download, steps.vote, steps.rename];
   if (own?.endTxId === last) {
-    journal.say(`Skipping download of log ${textOfSegment(chosen)}: already have up-to-date logs`);
+    journal.say(
+      `Skipping download of log ${formatSegmentState(chosen)}: already have up-to-date logs`,
+    );
     order = [steps.vote];
   } else if (isMutantOn(sys, 'hdfs-3955')) order = [steps.download, steps.rename, steps.vote];
   for (const step of order) await step();
-  journal.say(`Accepted recovery for segment ${first}: ${textOfCopy(vote)}`);
+  journal.say(`Accepted recovery for segment ${first}: ${formatRecoveryState(vote)}`);
   const digest = digestOf(scanSegment(sys.disk.read(place)).records);
   sys.observe('recovery-accepted', { journal: id, epoch, first, last, digest });
 }
@@ -90,13 +92,13 @@ export async function acceptCopy(journal: Journal, vote: Vote, url: string): Pro
 function checkVote(journal: Journal, vote: Vote): void {
   const { startTxId: first, endTxId: last } = vote.segmentState;
   if (last < Math.max(first, 1)) {
-    const text = `bad recovery state for segment ${first}: ${textOfSegment(vote.segmentState)}`;
+    const text = `bad recovery state for segment ${first}: ${formatSegmentState(vote.segmentState)}`;
     throw illegalArgument(text + journal.suffix);
   }
   const earlier = voteOn(journal, first) ?? vote;
   if (earlier.acceptedInEpoch <= vote.acceptedInEpoch) return;
   throw assertionError(
-    `Bad paxos transition, out-of-order epochs.\nOld: ${textOfCopy(earlier)}\nNew: ${textOfCopy(vote)}\nJournalId: ${journal.id}\n`,
+    `Bad paxos transition, out-of-order epochs.\nOld: ${formatRecoveryState(earlier)}\nNew: ${formatRecoveryState(vote)}\nJournalId: ${journal.id}\n`,
   );
 }
 
@@ -108,7 +110,7 @@ function prepareReplacement(
 ): void {
   const { highestWrittenTxId: highest, suffix } = journal;
   const { committedTxId: committed } = journal.epochs;
-  const [mine, theirs] = [own && textOfSegment(own), textOfSegment(chosen)];
+  const [mine, theirs] = [own && formatSegmentState(own), formatSegmentState(chosen)];
   const lack = mine ? `old segment ${mine} is not the right length` : 'no current segment in place';
   journal.say(`Synchronizing log ${theirs}: ${lack}`);
   const objections = [
@@ -133,6 +135,6 @@ function voteOn({ host, storage, suffix }: Journal, first: number): Vote | undef
   if (!host.sys.disk.exists(path)) return undefined;
   const vote = decodePaxosRecord(host.sys.disk.read(path));
   if (vote?.segmentState.startTxId === first) return vote;
-  const text = `Bad persisted data for segment ${first}: ${vote ? textOfCopy(vote) : null}`;
+  const text = `Bad persisted data for segment ${first}: ${vote ? formatRecoveryState(vote) : null}`;
   throw illegalState(text + suffix);
 }

@@ -61,15 +61,18 @@ function fieldsOf(bytes: Uint8Array) {
 }
 
 /** `TextFormat.shortDebugString` of a segment's state. */
-export function textOfSegment({ startTxId, endTxId, isInProgress }: SegmentState): string {
+export function formatSegmentState({ startTxId, endTxId, isInProgress }: SegmentState): string {
   return `startTxId: ${startTxId} endTxId: ${endTxId} isInProgress: ${isInProgress}`;
 }
 
 /** A record, or a reply to `prepareRecovery`, in the one-line text of protocol buffers. */
-export function textOfCopy({ segmentState, ...numbers }: Partial<PrepareRecoveryResponse>): string {
+export function formatRecoveryState({
+  segmentState,
+  ...numbers
+}: Partial<PrepareRecoveryResponse>): string {
   const names = ['acceptedInEpoch', 'lastWriterEpoch', 'lastCommittedTxId'] as const;
   const fields = names.flatMap((name) => (name in numbers ? `${name}: ${numbers[name]}` : []));
-  if (segmentState) fields.unshift(`segmentState { ${textOfSegment(segmentState)} }`);
+  if (segmentState) fields.unshift(`segmentState { ${formatSegmentState(segmentState)} }`);
   return fields.join(' ');
 }
 

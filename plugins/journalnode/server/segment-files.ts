@@ -17,7 +17,7 @@ import type { SegmentState } from '../protocol.ts';
 import type { JournalContext } from './journal-context.ts';
 import { outOfSync } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
-import { textOfSegment } from './paxos-record.ts';
+import { formatSegmentState } from './paxos-record.ts';
 
 export class SegmentFiles {
   constructor(private readonly journal: JournalContext) {}
@@ -48,7 +48,7 @@ export class SegmentFiles {
       return this.moveAside(file, `Edit log file ${text} appears to be empty. Moving it aside...`);
     }
     const state = { startTxId, endTxId, isInProgress: file.inProgress };
-    this.journal.say(`getSegmentInfo(${startTxId}): ${text} -> ${textOfSegment(state)}`);
+    this.journal.say(`getSegmentInfo(${startTxId}): ${text} -> ${formatSegmentState(state)}`);
     return state;
   }
 

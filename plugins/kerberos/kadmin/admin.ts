@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { compilePattern, patternChars } from '../../linux/api.ts';
-import { DATABASE, databaseText, type Principal } from '../database.ts';
+import { DATABASE, formatDatabase, type Principal } from '../database.ts';
 
 export interface Kadmin {
   readonly sys: System;
@@ -27,7 +27,7 @@ export function fullName(name: string, { realm }: Kadmin): string {
 /** Writes the database atomically, so that the change survives a power loss. */
 export async function save({ sys: { disk }, database }: Kadmin): Promise<void> {
   const written = `${DATABASE}.new`;
-  disk.write(written, databaseText(database.values()));
+  disk.write(written, formatDatabase(database.values()));
   await disk.fsync(written);
   await disk.rename(written, DATABASE);
 }

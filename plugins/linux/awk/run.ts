@@ -1,11 +1,18 @@
 /** Runs an awk program over lines of text. */
 
-import { demandWithin } from '../lib/errors.ts';
+import { checkSizeLimit } from '../lib/errors.ts';
 import { COMPARISONS } from '../lib/numbers.ts';
-import { printfText } from '../lib/printf.ts';
+import { formatPrintf } from '../lib/printf.ts';
 import { callFunction, type Evaluator } from './functions.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
-import { calculate, looksNumeric, regexOf, toNumber, toText, type Value } from './values.ts';
+import {
+  calculate,
+  compileAwkRegex,
+  looksNumeric,
+  toNumber,
+  toText,
+  type Value,
+} from './values.ts';
 
 class Jump extends Error {
   constructor(readonly to: 'next' | 'break' | 'continue' | 'exit') {
@@ -89,7 +96,11 @@ export class AwkRun implements Evaluator {
     const separator = toText(this.get('FS'));
     const isBlank = separator === ' ';
     const source = isBlank ? line.trim() : line;
-    const pattern = isBlank ? /\s+/ : separator.length === 1 ? separator : regexOf(separator);
+    const pattern = isBlank
+      ? /\s+/
+      : separator.length === 1
+        ? separator
+        : compileAwkRegex(separator);
     this.fields = source === '' ? [] : source.split(pattern);
     this.variables.set('NF', this.fields.length);
   }
@@ -143,7 +154,7 @@ export class AwkRun implements Evaluator {
   /** @returns false after `break` */
   private runLoopBody(body: Statement): boolean {
     this.iterations += 1;
-    demandWithin('awkRounds', this.iterations);
+    checkSizeLimit('awkRounds', this.iterations);
     try {
       this.run(body);
     } catch (error) {
@@ -160,7 +171,7 @@ export class AwkRun implements Evaluator {
       case 'string':
         return expression.text;
       case 'regex':
-        return Number(regexOf(expression.text).test(this.record));
+        return Number(compileAwkRegex(expression.text).test(this.record));
       case 'name':
         return this.get(expression.text);
       case 'field': {
@@ -219,7 +230,7 @@ export class AwkRun implements Evaluator {
 
   format(args: readonly Expression[]): string {
     const [format = '', ...rest] = args.map((arg) => this.text(arg));
-    return printfText(format, rest).text;
+    return formatPrintf(format, rest).text;
   }
 
   assign(target: Expression, value: Value): void {
@@ -230,7 +241,7 @@ export class AwkRun implements Evaluator {
     } else if (target.kind === 'field') {
       const number = this.number(target.number);
       if (number === 0) return this.setRecord(toText(value));
-      demandWithin('awkFields', number);
+      checkSizeLimit('awkFields', number);
       while (this.fields.length < number) this.fields.push('');
       this.fields[number - 1] = toText(value);
       this.record = this.fields.join(toText(this.get('OFS')));
@@ -253,7 +264,7 @@ export class AwkRun implements Evaluator {
   }
 
   regex(expression: Expression): RegExp {
-    return regexOf(expression.kind === 'regex' ? expression.text : this.text(expression));
+    return compileAwkRegex(expression.kind === 'regex' ? expression.text : this.text(expression));
   }
 
   private truth(expression: Expression): boolean {

@@ -31,6 +31,6 @@ export function looksNumeric(value: Value): boolean {
   );
 }
 
-export function regexOf(pattern: string): RegExp {
+export function compileAwkRegex(pattern: string): RegExp {
   return new RegExp(translateRegex(pattern, 'extended'), 'u');
 }

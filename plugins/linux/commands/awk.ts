@@ -4,7 +4,7 @@ import { unescapeText } from '../awk/lexer.ts';
 import { parseAwk } from '../awk/parser.ts';
 import { AwkRun } from '../awk/run.ts';
 import { command } from '../lib/command.ts';
-import { CommandError, reasonOf } from '../lib/errors.ts';
+import { CommandError, strerror } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
 
 export const awk = command({
@@ -31,7 +31,7 @@ export const awk = command({
       try {
         isRunning = run.lines(linesOf(await readText(sys, path)));
       } catch (error) {
-        sys.stderr.write(`awk: cannot open "${path}" (${reasonOf(error)})\n`);
+        sys.stderr.write(`awk: cannot open "${path}" (${strerror(error)})\n`);
         run.exitCode = 2;
       }
     }

@@ -1,7 +1,7 @@
 /** base64: encodes and decodes bytes as text. */
 
 import { command } from '../lib/command.ts';
-import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, strerror, UsageError } from '../lib/errors.ts';
 import { readBytes } from '../lib/files.ts';
 
 export const base64 = command({
@@ -22,7 +22,7 @@ export const base64 = command({
     try {
       bytes = await readBytes(sys, path);
     } catch (error) {
-      const reason = reasonOf(error);
+      const reason = strerror(error);
       const verb = reason === 'Is a directory' ? 'read error' : path;
       return sys.fail(1, `base64: ${verb}: ${reason}`);
     }

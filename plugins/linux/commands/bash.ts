@@ -2,7 +2,7 @@
 
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
-import { NotModelled, reasonOf } from '../lib/errors.ts';
+import { NotModelled, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { becomeExaminer, isExaminersTerminal } from '../shell/examiner.ts';
 import { type ForkedState, takeForkedState } from '../shell/fork.ts';
@@ -85,7 +85,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
   try {
     text = sys.disk.readText(path);
   } catch (error) {
-    const reason = reasonOf(error);
+    const reason = strerror(error);
     if (reason === ERRNO_TEXT.EISDIR) return sys.fail(126, `${file}: ${file}: ${reason}`);
     return sys.fail(127, `${shell.name}: ${file}: ${reason}`);
   }

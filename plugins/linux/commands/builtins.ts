@@ -3,7 +3,7 @@
 import { type Command, rawCommand } from '../lib/command.ts';
 import { CommandError } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
-import { echoText, printfText } from '../lib/printf.ts';
+import { echoText, formatPrintf } from '../lib/printf.ts';
 import { evaluateTest } from '../lib/test-expression.ts';
 
 export const echo = rawCommand({
@@ -19,7 +19,7 @@ export const printf = rawCommand({
   usage: 'printf FORMAT [ARG]...',
   main(sys, args) {
     const [format = '', ...rest] = expectOperands(args[0] === '--' ? args.slice(1) : args, 1);
-    const printed = printfText(format, rest);
+    const printed = formatPrintf(format, rest);
     for (const error of printed.errors) sys.stderr.write(`printf: ${error}\n`);
     sys.stdout.write(printed.text);
     return printed.errors.length > 0 ? 1 : 0;

@@ -1,7 +1,7 @@
 /** cat, tac, less and more: print files. The pagers print all at once, as terminals have no height. */
 
 import { type Command, command, rawCommand } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { forEachPath, orStdin, readBytes, readText } from '../lib/files.ts';
 
 export const cat = command({
@@ -18,7 +18,7 @@ export const cat = command({
       try {
         bytes = await readBytes(sys, path);
       } catch (error) {
-        code = sys.fail(1, `cat: ${path}: ${reasonOf(error)}`);
+        code = sys.fail(1, `cat: ${path}: ${strerror(error)}`);
         continue;
       }
       if (!options.has('n')) {
@@ -45,7 +45,7 @@ export const tac = command({
         const lines = (await readText(sys, path)).split(/(?<=\n)/);
         sys.stdout.write(lines.reverse().join(''));
       } catch (error) {
-        const reason = reasonOf(error);
+        const reason = strerror(error);
         const isFolder = reason === 'Is a directory';
         const what = isFolder ? `${path}: read error` : `failed to open '${path}' for reading`;
         code = sys.fail(1, `tac: ${what}: ${reason}`);

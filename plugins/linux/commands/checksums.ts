@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import type { System } from '../../../core/plugin/index.ts';
 import { type Command, command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { forEachPath, linesOf, orStdin, readBytes, readText } from '../lib/files.ts';
 import type { Options } from '../lib/options.ts';
 
@@ -55,7 +55,7 @@ function checksum(name: string, algorithm: string, digits: number): Command {
           sys.print(`${path}: ${isSame ? 'OK' : 'FAILED'}`);
         }
       } catch (error) {
-        const reason = reasonOf(error);
+        const reason = strerror(error);
         if (options.has('m') && reason === 'No such file or directory') continue;
         count.unreadable += 1;
         sys.stderr.write(`${name}: ${path}: ${reason}\n`);

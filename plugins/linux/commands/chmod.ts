@@ -2,9 +2,15 @@
 
 import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { accountOf, groupsIn, groupsOf } from '../lib/accounts.ts';
+import { accountOf, groupsOf, readGroups } from '../lib/accounts.ts';
 import { type Command, command, rawCommand } from '../lib/command.ts';
-import { CommandError, NotModelled, noteIgnored, reasonOf, UsageError } from '../lib/errors.ts';
+import {
+  CommandError,
+  NotModelled,
+  reportIgnoredOptions,
+  strerror,
+  UsageError,
+} from '../lib/errors.ts';
 import { statOf } from '../lib/files.ts';
 import { expectOperands } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
@@ -71,7 +77,7 @@ function changeFiles(
     try {
       change(path, stat);
     } catch (error) {
-      code = sys.fail(1, `${name}: changing ${attribute} of '${file}': ${reasonOf(error)}`);
+      code = sys.fail(1, `${name}: changing ${attribute} of '${file}': ${strerror(error)}`);
       return;
     }
     if (!isRecursive || stat.kind !== 'directory') return;
@@ -94,7 +100,7 @@ function ownerCommand(name: string, usage: string, parse: OwnerParser): Command 
     options: { flags: 'Rvfh', long: { recursive: 'R' } },
     main(sys, options) {
       const [who = '', ...files] = expectOperands(options.operands, 2);
-      noteIgnored(sys, name, options, {
+      reportIgnoredOptions(sys, name, options, {
         h: msg`[target-link-changes] the target of a link changes`,
         v: msg`[nothing-printed] nothing is printed`,
       });
@@ -119,7 +125,7 @@ export const chgrp = ownerCommand('chgrp', 'chgrp [-R] GROUP FILE...', (sys, tex
 });
 
 function groupNamed(sys: System, text: string): string {
-  const found = groupsIn(sys).find(({ name, gid }) => name === text || String(gid) === text);
+  const found = readGroups(sys).find(({ name, gid }) => name === text || String(gid) === text);
   if (!found) throw new CommandError(`invalid group: ‘${text}’`);
   return found.name;
 }

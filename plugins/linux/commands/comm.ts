@@ -4,7 +4,7 @@
  */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { linesOf, readText } from '../lib/files.ts';
 import { expectOperands } from '../lib/options.ts';
 
@@ -19,7 +19,7 @@ export const comm = command({
       try {
         files.push(linesOf(await readText(sys, path)));
       } catch (error) {
-        return sys.fail(1, `comm: ${path}: ${reasonOf(error)}`);
+        return sys.fail(1, `comm: ${path}: ${strerror(error)}`);
       }
     }
     const rows = merged(files);

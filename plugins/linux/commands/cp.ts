@@ -3,7 +3,7 @@
 import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
-import { CommandError, failureOf, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, failureOf, strerror, UsageError } from '../lib/errors.ts';
 import { isDirectory, statOf } from '../lib/files.ts';
 import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
 
@@ -98,7 +98,7 @@ async function move(sys: System, source: string, target: string): Promise<string
     await sys.disk.rename(from, to);
     return undefined;
   } catch (error) {
-    return `cannot move '${source}' to '${target}': ${reasonOf(error)}`;
+    return `cannot move '${source}' to '${target}': ${strerror(error)}`;
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../../core/http/index.ts';
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { joinBytes } from '../../../core/plugin/internal.ts';
-import { negotiation } from '../kerberos/service-ticket.ts';
+import { negotiateHeader } from '../kerberos/service-ticket.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
@@ -146,7 +146,7 @@ async function authorization(
   const user = options.value('u');
   if (user === undefined) return {};
   if (options.has('^')) {
-    const Authorization = await negotiation(sys, host);
+    const Authorization = await negotiateHeader(sys, host);
     return Authorization === undefined ? {} : { Authorization };
   }
   if (!user.includes(':')) throw new NotModelled('-u without a password');

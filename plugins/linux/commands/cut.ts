@@ -1,7 +1,7 @@
 /** cut: selects fields or characters of each line. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf, UsageError } from '../lib/errors.ts';
+import { strerror, UsageError } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
 
 export const cut = command({
@@ -25,7 +25,7 @@ export const cut = command({
     let code = 0;
     for (const path of orStdin(options.operands)) {
       const text = await readText(sys, path).catch((error: unknown) => {
-        code = sys.fail(1, `cut: ${path}: ${reasonOf(error)}`);
+        code = sys.fail(1, `cut: ${path}: ${strerror(error)}`);
         return '';
       });
       for (const line of linesOf(text)) {

@@ -6,7 +6,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
 import { readDevice, readSize } from '../lib/devices.ts';
-import { CommandError, NotModelled, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, NotModelled, strerror, UsageError } from '../lib/errors.ts';
 import { scale } from '../lib/file-format.ts';
 import { readBytes } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
@@ -30,7 +30,7 @@ export const dd = rawCommand({
     try {
       input = readDevice(sys, from, block * count) ?? (await readBytes(sys, from));
     } catch (error) {
-      return sys.fail(1, `dd: failed to open '${from}': ${reasonOf(error)}`);
+      return sys.fail(1, `dd: failed to open '${from}': ${strerror(error)}`);
     }
     const start = sizeOf(given.get('skip') ?? '0') * block;
     const bytes = input.subarray(start, start + block * count);
@@ -40,7 +40,7 @@ export const dd = rawCommand({
       const isSynced = flags.includes('fsync') || flags.includes('fdatasync');
       if (isSynced && to !== undefined) await sys.disk.fsync(resolvePath(sys.cwd, to));
     } catch (error) {
-      const reason = reasonOf(error);
+      const reason = strerror(error);
       const verb = reason === 'No space left on device' ? 'error writing' : 'failed to open';
       return sys.fail(1, `dd: ${verb} '${to}': ${reason}`);
     }

@@ -2,8 +2,8 @@
 
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { hunksOf, normalText, unifiedText } from '../lib/diff-text.ts';
-import { CommandError, reasonOf, type UsageError } from '../lib/errors.ts';
+import { computeHunks, formatNormalDiff, formatUnifiedDiff } from '../lib/diff-text.ts';
+import { CommandError, strerror, type UsageError } from '../lib/errors.ts';
 import { describeKind } from '../lib/file-format.ts';
 import { isDirectory, readBytes, statOf } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
@@ -112,7 +112,7 @@ class Comparison {
         const isEmpty = options.has('N') && path !== '-' && !statOf(sys, path);
         contents.push(isEmpty ? new Uint8Array(0) : await readBytes(sys, path));
       } catch (error) {
-        code = sys.fail(ERROR_CODE, `diff: ${path}: ${reasonOf(error)}`);
+        code = sys.fail(ERROR_CODE, `diff: ${path}: ${strerror(error)}`);
       }
     }
     if (code > 0) return code;
@@ -124,7 +124,7 @@ class Comparison {
     const context = options.has('u') ? USUAL_CONTEXT : 0;
     const lines = Number(options.value('U') ?? options.value('u') ?? context);
     const keyOf = (line: string) => comparedPart(options, line);
-    const hunks = hunksOf(before.map(keyOf), after.map(keyOf));
+    const hunks = computeHunks(before.map(keyOf), after.map(keyOf));
     if (hunks.length === 0) {
       if (options.has('s')) sys.print(`Files ${first} and ${second} are identical`);
       return 0;
@@ -135,7 +135,9 @@ class Comparison {
     }
     const texts = { before, after };
     const isUnified = lines > 0 || options.value('U') !== undefined;
-    const body = isUnified ? unifiedText(hunks, texts, lines) : normalText(hunks, texts);
+    const body = isUnified
+      ? formatUnifiedDiff(hunks, texts, lines)
+      : formatNormalDiff(hunks, texts);
     const heads = isUnified ? this.heads(first, second) : '';
     sys.stdout.write(`${title}${heads}${body}`);
     return 1;

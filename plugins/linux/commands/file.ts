@@ -1,9 +1,9 @@
 /** file: the kind of files, by their first bytes. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { archiveOf } from '../lib/archives.ts';
+import { parseArchiveStub } from '../lib/archives.ts';
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { entryAt } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
@@ -42,7 +42,7 @@ function kindOf(sys: System, name: string, follows: boolean): string {
     if (entry.kind === 'directory') return entry.mode & 0o1000 ? 'sticky, directory' : 'directory';
     return entry.size === 0 ? 'empty' : contentKind(sys.disk.read(path));
   } catch (error) {
-    return `cannot open \`${name}' (${reasonOf(error)})`;
+    return `cannot open \`${name}' (${strerror(error)})`;
   }
 }
 
@@ -58,7 +58,7 @@ function contentKind(bytes: Uint8Array): string {
   }
   // Simulated programs and archives are text files, but are reported like the real ones.
   if (text.startsWith('#!quorate ')) return 'ELF 64-bit LSB pie executable, x86-64';
-  if (archiveOf(text) !== undefined) return 'gzip compressed data';
+  if (parseArchiveStub(text) !== undefined) return 'gzip compressed data';
   const script = SCRIPTS.find(([pattern]) => pattern.test(text))?.[1];
   if (script) return `${script}, ${encoding} executable`;
   if (text.startsWith('<?xml ')) return `XML 1.0 document, ${encoding}`;

@@ -3,12 +3,12 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';
-import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
+import { entryAt, forEachPath, type LinkStat } from '../lib/files.ts';
 import { compilePattern, patternChars } from '../lib/glob.ts';
 import { baseName, joinPath, resolvePath } from '../lib/paths.ts';
 import { launch } from '../lib/relay.ts';
 
-type Test = (path: string, entry: Entry, sys: System) => boolean;
+type Test = (path: string, entry: LinkStat, sys: System) => boolean;
 
 interface Search {
   readonly tests: readonly Test[];

@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { isDirectory, linesOf, orStdin, readText } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
@@ -107,7 +107,7 @@ class Search {
     try {
       this.text(path, await readText(this.sys, path));
     } catch (error) {
-      this.reportError(path, reasonOf(error));
+      this.reportError(path, strerror(error));
     }
   }
 

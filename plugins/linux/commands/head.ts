@@ -3,7 +3,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
 import { readDevice, readSize } from '../lib/devices.ts';
-import { CommandError, reasonOf } from '../lib/errors.ts';
+import { CommandError, strerror } from '../lib/errors.ts';
 import { orStdin, readBytes } from '../lib/files.ts';
 import { follow, takeFollow } from '../lib/follow.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
@@ -88,7 +88,7 @@ async function showParts(
         sys.stdout.write((choose(lines, amount, sign) as readonly string[]).join(''));
       }
     } catch (error) {
-      const reason = reasonOf(error);
+      const reason = strerror(error);
       if (reason === 'Is a directory') {
         header(path);
         code = sys.fail(1, `${name}: error reading '${path}': ${reason}`);

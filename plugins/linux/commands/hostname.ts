@@ -2,7 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled, reasonOf } from '../lib/errors.ts';
+import { NotModelled, strerror } from '../lib/errors.ts';
 
 export const hostname = command({
   name: 'hostname',
@@ -22,7 +22,7 @@ export const hostname = command({
       else sys.print(options.has('f') ? fullName(sys, name) : name);
       return 0;
     } catch (error) {
-      return sys.fail(1, `hostname: ${reasonOf(error)}`);
+      return sys.fail(1, `hostname: ${strerror(error)}`);
     }
   },
 });

@@ -4,7 +4,7 @@ import { command, rawCommand } from '../lib/command.ts';
 import { failureOf, NotModelled, UsageError } from '../lib/errors.ts';
 import { parseOptions } from '../lib/options.ts';
 import { commandName, sortedProcesses } from '../lib/process-table.ts';
-import { chooseSignal, SIGNAL_OPTION, sendSignal, translateSignal } from '../lib/signals.ts';
+import { parseSignal, SIGNAL_OPTION, sendSignal, translateSignal } from '../lib/signals.ts';
 
 export const kill = rawCommand({
   name: 'kill',
@@ -22,7 +22,7 @@ export const kill = rawCommand({
     const isGiven = !isLong && /^-./.test(first) && first !== '--';
     const name = isLong ? second : isGiven ? first.slice(1) : 'TERM';
     const pids = args.slice(isLong ? 2 : Number(isGiven)).filter((arg) => arg !== '--');
-    const choice = chooseSignal(name);
+    const choice = parseSignal(name);
     if ('unknown' in choice) return sys.fail(1, `kill: invalid argument ${name}`);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
     if (pids.length === 0) return sys.usage() - 1;
@@ -48,7 +48,7 @@ export const killall = rawCommand({
     );
     if (options.operands.length === 0) throw new UsageError('no process name given');
     const name = options.value('s') ?? args.find(isSignal)?.slice(1) ?? 'TERM';
-    const choice = chooseSignal(name);
+    const choice = parseSignal(name);
     if ('unknown' in choice)
       return sys.fail(1, `${name}: unknown signal; killall -l lists signals.`);
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);

@@ -8,7 +8,7 @@ import {
 } from '../../../core/plugin/kerberos.ts';
 import { newTicket } from '../kerberos/new-ticket.ts';
 import { command } from '../lib/command.ts';
-import { noteIgnored } from '../lib/errors.ts';
+import { reportIgnoredOptions } from '../lib/errors.ts';
 
 const HOST_KEYTAB = '/etc/krb5.keytab';
 
@@ -18,7 +18,7 @@ export const kinit = command({
   usage: 'kinit [-V] [-l LIFE] [-r RENEWABLE_LIFE] [-R] [-k] [-t KEYTAB] [-c CACHE] [PRINCIPAL]',
   options: { flags: 'kVfFpPaARv', values: 'tlrcS', usageCode: 2 },
   async main(sys, options) {
-    noteIgnored(sys, 'kinit', options, {
+    reportIgnoredOptions(sys, 'kinit', options, {
       S: msg`[ticket-one-grants] the ticket is one that grants tickets`,
       v: msg`[new-ticket-requested] a new ticket is requested`,
     });

@@ -15,7 +15,7 @@ import {
   realmOf,
 } from '../../../core/plugin/kerberos.ts';
 import { command } from '../lib/command.ts';
-import { noteIgnored } from '../lib/errors.ts';
+import { reportIgnoredOptions } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
@@ -27,7 +27,7 @@ export const klist = command({
   usage: 'klist [-s] [-e] [-c] [CACHE] | klist -k [-t] [-e] [KEYTAB]',
   options: { flags: 'scefanktK' },
   main(sys, options) {
-    noteIgnored(sys, 'klist', options, {
+    reportIgnoredOptions(sys, 'klist', options, {
       f: msg`[no-flags-shown] no flags are shown`,
       K: msg`[no-keys-shown] no keys are shown`,
       a: msg`[no-addresses-shown] no addresses are shown`,

@@ -3,7 +3,7 @@
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { formatMode, humanSize, kilobytesOf } from '../lib/file-format.ts';
-import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
+import { entryAt, forEachPath, type LinkStat } from '../lib/files.ts';
 import { compare } from '../lib/numbers.ts';
 import type { Options } from '../lib/options.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
@@ -11,7 +11,7 @@ import { joinPath, resolvePath } from '../lib/paths.ts';
 interface ListedFile {
   readonly name: string;
   readonly path: string;
-  readonly stat: Entry;
+  readonly stat: LinkStat;
 }
 
 const HALF_YEAR_MS = (365.2425 / 2) * 86_400_000;
@@ -73,7 +73,7 @@ function listDirectory(sys: System, directory: ListedFile, options: Options): vo
 }
 
 /** Follows a symbolic link, except with `-l` or `-d`. */
-function operandAt(sys: System, path: string, options: Options): Entry {
+function operandAt(sys: System, path: string, options: Options): LinkStat {
   const entry = entryAt(sys, path);
   if (entry.kind !== 'link' || options.has('l', 'd')) return entry;
   return sys.disk.exists(path) ? sys.disk.stat(path) : entry;
@@ -107,7 +107,7 @@ function formatEntries(sys: System, entries: readonly ListedFile[], options: Opt
     .join('');
 }
 
-function dateOf(sys: System, { modifiedMs }: Entry): string {
+function dateOf(sys: System, { modifiedMs }: LinkStat): string {
   const age = sys.clock.wall() - modifiedMs;
   const isRecent = age >= 0 && age < HALF_YEAR_MS;
   return formatTime(modifiedMs, isRecent ? '%b %e %H:%M' : '%b %e  %Y');

@@ -1,7 +1,7 @@
 /** mktemp: creates a file or directory with an unused name. */
 
 import { command } from '../lib/command.ts';
-import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, strerror, UsageError } from '../lib/errors.ts';
 import { joinPath, resolvePath } from '../lib/paths.ts';
 
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'];
@@ -46,7 +46,7 @@ export const mktemp = command({
         if (options.has('q')) return 1;
         const shown = place(`${template}${options.value('S') ?? ''}`);
         throw new CommandError(
-          `failed to create ${kind} via template ‘${shown}’: ${reasonOf(error)}`,
+          `failed to create ${kind} via template ‘${shown}’: ${strerror(error)}`,
         );
       }
       sys.print(path);

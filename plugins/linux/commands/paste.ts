@@ -1,7 +1,7 @@
 /** paste: joins the lines of files side by side. With -s, it joins all lines of each file. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
 
@@ -33,7 +33,7 @@ export const paste = command({
       try {
         files.set(path, linesOf(await readText(sys, path)));
       } catch (error) {
-        code = sys.fail(1, `paste: ${path}: ${reasonOf(error)}`);
+        code = sys.fail(1, `paste: ${path}: ${strerror(error)}`);
         if (!options.has('s')) return code;
       }
     }

@@ -6,7 +6,7 @@ import { CommandError, NotModelled } from '../lib/errors.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
 import { commandLine, commandName, sortedProcesses } from '../lib/process-table.ts';
-import { chooseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
+import { parseSignal, SIGNAL_OPTION } from '../lib/signals.ts';
 
 export const pgrep = command({
   name: 'pgrep',
@@ -31,7 +31,7 @@ export const pkill = rawCommand({
   main(sys, args) {
     const [first = '', ...rest] = args;
     const hasSignal = SIGNAL_OPTION.test(first);
-    const choice = chooseSignal(hasSignal ? first.slice(1) : 'TERM');
+    const choice = parseSignal(hasSignal ? first.slice(1) : 'TERM');
     if ('notModelled' in choice) throw new NotModelled(`signal ${choice.notModelled}`);
     const options = parseOptions(hasSignal ? rest : args, { flags: 'fx', usageCode: 2 });
     const found = searchProcesses(sys, 'pkill', options);

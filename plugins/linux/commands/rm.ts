@@ -1,7 +1,7 @@
 /** rm: removes files, and with -r whole trees. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf, UsageError } from '../lib/errors.ts';
+import { strerror, UsageError } from '../lib/errors.ts';
 import { statOf } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
@@ -34,7 +34,7 @@ export const rm = command({
       try {
         sys.disk.remove(absolute, { recursive: isRecursive });
       } catch (error) {
-        const reason = stat?.kind === 'directory' ? 'Is a directory' : reasonOf(error);
+        const reason = stat?.kind === 'directory' ? 'Is a directory' : strerror(error);
         code = sys.fail(1, `rm: cannot remove '${path}': ${reason}`);
       }
     }

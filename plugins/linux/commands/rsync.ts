@@ -6,7 +6,7 @@
 import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { failureOf, NotModelled } from '../lib/errors.ts';
-import { excluding } from '../lib/exclude.ts';
+import { createExcludeFilter } from '../lib/exclude.ts';
 import { statOf } from '../lib/files.ts';
 import { parseOptions } from '../lib/options.ts';
 import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
@@ -85,7 +85,7 @@ export const rsync = command({
         isVerbose: options.has('v'),
         keepsLinks: options.has('a', 'l'),
         deletes: options.has('-'),
-        isExcluded: excluding(options, '!'),
+        isExcluded: createExcludeFilter(options, '!'),
       });
       copy.printVerbose(`${from === undefined ? 'sending' : 'receiving'} incremental file list`);
       const paths = sources.map(({ path }) => path);

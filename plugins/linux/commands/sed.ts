@@ -5,7 +5,7 @@ import { NotModelled, UsageError } from '../lib/errors.ts';
 import { forEachPath, linesOf, orStdin, readText } from '../lib/files.ts';
 import { parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
-import { editLines, readScript } from '../lib/sed-script.ts';
+import { editLines, parseSedScript } from '../lib/sed-script.ts';
 
 export const sed = rawCommand({
   name: 'sed',
@@ -30,7 +30,7 @@ export const sed = rawCommand({
     if (given.length === 0 && script === undefined) throw new UsageError('no script specified');
     const files = given.length > 0 ? options.operands : rest;
     const text = given.length > 0 ? given.join('\n') : (script ?? '');
-    const commands = readScript(text, options.has('E', 'r'));
+    const commands = parseSedScript(text, options.has('E', 'r'));
     const edit = (input: readonly string[]) => editLines(input, commands, options.has('n'));
     const lines: string[] = [];
     const failure = (path: string) => `sed: can't read ${path}`;

@@ -1,7 +1,7 @@
 /** seq: prints a sequence of numbers. */
 
 import { rawCommand } from '../lib/command.ts';
-import { demandWithin, NotModelled, UsageError } from '../lib/errors.ts';
+import { checkSizeLimit, NotModelled, UsageError } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
 
 export const seq = rawCommand({
@@ -20,7 +20,7 @@ export const seq = rawCommand({
     const first = numbers.length > 1 ? (numbers[0] ?? 1) : 1;
     const step = numbers.length > 2 ? (numbers[1] ?? 1) : 1;
     if (step === 0) throw new UsageError(`invalid Zero increment value: ‘${args[1]}’`);
-    demandWithin('sequence', Math.floor((last - first) / step) + 1);
+    checkSizeLimit('sequence', Math.floor((last - first) / step) + 1);
     // Adding to such numbers may not change them.
     if (!numbers.every(Number.isSafeInteger)) throw new NotModelled('numbers above 2^53');
     for (let n = first; step > 0 ? n <= last : n >= last; n += step) sys.print(`${n}`);

@@ -5,7 +5,7 @@ import { command, rawCommand } from '../lib/command.ts';
 import { NotModelled, UsageError } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
 import { forwardSignals, launch } from '../lib/relay.ts';
-import { chooseSignal } from '../lib/signals.ts';
+import { parseSignal } from '../lib/signals.ts';
 
 const UNIT_MS: Readonly<Record<string, number>> = {
   '': 1_000,
@@ -100,7 +100,7 @@ export const timeout = command({
 });
 
 function signalOf(text: string): Signal {
-  const choice = chooseSignal(text);
+  const choice = parseSignal(text);
   if ('signal' in choice) return choice.signal;
   if ('unknown' in choice) throw new UsageError(`‘${text}’: invalid signal`, CANNOT_RUN);
   throw new NotModelled(`signal ${text}`);

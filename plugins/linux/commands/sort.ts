@@ -1,7 +1,7 @@
 /** sort: orders lines by code unit, as in the C locale. */
 
 import { command } from '../lib/command.ts';
-import { CommandError, reasonOf } from '../lib/errors.ts';
+import { CommandError, strerror } from '../lib/errors.ts';
 import { linesOf, orStdin, readText } from '../lib/files.ts';
 import { compare } from '../lib/numbers.ts';
 
@@ -16,7 +16,7 @@ export const sort = command({
       try {
         for (const line of linesOf(await readText(sys, path))) lines.push(line);
       } catch (error) {
-        const reason = reasonOf(error);
+        const reason = strerror(error);
         const verb = reason === 'Is a directory' ? 'read failed' : 'cannot read';
         throw new CommandError(`${verb}: ${path}: ${reason}`, 2);
       }

@@ -8,7 +8,7 @@ import { resolvePath } from '../lib/paths.ts';
 import { loginWith, parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
 import type { Login } from '../ssh/frames.ts';
 import { publicKeysIn } from '../ssh/keys.ts';
-import { homeOf, loggedIn, USUAL_IDENTITIES } from '../ssh/log-in.ts';
+import { DEFAULT_IDENTITY_FILES, homeOf, withLogin } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 
 const NAME = '/usr/bin/ssh-copy-id';
@@ -27,7 +27,9 @@ export const sshCopyId = command({
       return sys.fail(1, `Usage: ${NAME} [-i [identity_file]] [user@]hostname`);
     const given = options.value('i');
     const names =
-      given === undefined ? USUAL_IDENTITIES.map((name) => `${homeOf(sys)}/.ssh/${name}`) : [given];
+      given === undefined
+        ? DEFAULT_IDENTITY_FILES.map((name) => `${homeOf(sys)}/.ssh/${name}`)
+        : [given];
     // Take the newest key, which usually comes from the last ssh-keygen.
     const [path] = names
       .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
@@ -68,7 +70,7 @@ export const sshCopyId = command({
         return 'typed';
       };
       const append = (login: Login) => channel.run({ ...login, command: APPEND, stdin });
-      const code = await loggedIn(sys, channel, to, append, answer);
+      const code = await withLogin(sys, channel, to, append, answer);
       if (code === 0) sys.print('\nNumber of key(s) added: 1\n');
       return Math.min(code, 1);
     } catch (error) {

@@ -3,12 +3,12 @@
 import { createHash } from 'node:crypto';
 import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
-import { NotModelled, reasonOf } from '../lib/errors.ts';
+import { NotModelled, strerror } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
 import { directoryName, resolvePath } from '../lib/paths.ts';
-import { INSTALLED_KEY, privateText, publicText, type SshKey } from '../ssh/keys.ts';
+import { formatPrivateKey, formatPublicKey, INSTALLED_KEY, type SshKey } from '../ssh/keys.ts';
 import { homeOf, loadKey } from '../ssh/log-in.ts';
-import { drawing } from '../ssh/randomart.ts';
+import { drawRandomart } from '../ssh/randomart.ts';
 import { toBase64 } from './base64.ts';
 
 /** `head` is the common prefix of all public keys of a type. */
@@ -50,7 +50,8 @@ async function makeKey(sys: System, options: Options): Promise<number> {
   const file = await askForFile(sys, options, 'Enter file in which to save the key', name);
   const path = resolvePath(sys.cwd, file);
   // Tutorials assume a new host, so the pre-installed key is overwritten without asking.
-  const isTaken = sys.disk.exists(path) && sys.disk.readText(path) !== privateText(INSTALLED_KEY);
+  const isTaken =
+    sys.disk.exists(path) && sys.disk.readText(path) !== formatPrivateKey(INSTALLED_KEY);
   if (isTaken && !/^y/i.test(await ask(sys, `${file} already exists.\nOverwrite (y/n)? `)))
     return 1;
   const key: SshKey = {
@@ -66,11 +67,11 @@ async function makeKey(sys: System, options: Options): Promise<number> {
       sys.disk.mkdir(folder);
       sys.disk.chmod(folder, 0o700);
     }
-    sys.disk.write(path, privateText(key));
+    sys.disk.write(path, formatPrivateKey(key));
     sys.disk.chmod(path, 0o600);
-    sys.disk.write(`${path}.pub`, publicText(key));
+    sys.disk.write(`${path}.pub`, formatPublicKey(key));
   } catch (error) {
-    return sys.fail(1, `Saving key "${file}" failed: ${reasonOf(error)}`);
+    return sys.fail(1, `Saving key "${file}" failed: ${strerror(error)}`);
   }
   const print = createHash('sha256').update(key.id).digest();
   say(`Your identification has been saved in ${file}\n`);
@@ -79,7 +80,7 @@ async function makeKey(sys: System, options: Options): Promise<number> {
     `SHA256:${toBase64(print).replace(/=+$/, '')} ${key.comment}\nThe key's randomart image is:\n`,
   );
   const bits = (name === 'rsa' && options.value('b')) || kind.bits;
-  say(drawing(print, `${name.toUpperCase()} ${bits}`));
+  say(drawRandomart(print, `${name.toUpperCase()} ${bits}`));
   return 0;
 }
 
@@ -97,12 +98,15 @@ async function useKey(sys: System, options: Options): Promise<number> {
     return sys.fail(FAILED, `${prefix}: incorrect passphrase supplied to decrypt private key`);
   }
   if (options.has('y')) {
-    sys.stdout.write(publicText(key));
+    sys.stdout.write(formatPublicKey(key));
     return 0;
   }
   if (key.format === 'OpenSSH') sys.print(`Key has comment '${key.comment}'`);
   const passphrase = options.value('N') ?? (await askTwice(sys, 'new passphrase'));
-  sys.disk.write(path, privateText({ ...key, passphrase, format: formatOf(key.type, options) }));
+  sys.disk.write(
+    path,
+    formatPrivateKey({ ...key, passphrase, format: formatOf(key.type, options) }),
+  );
   sys.print('Your identification has been saved with the new passphrase.');
   return 0;
 }

@@ -6,7 +6,7 @@
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
-import { loggedIn } from '../ssh/log-in.ts';
+import { withLogin } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 
 export const ssh = command({
@@ -33,7 +33,7 @@ export const ssh = command({
           'Pseudo-terminal will not be allocated because stdin is not a terminal.\n',
         );
       }
-      const code = await loggedIn(sys, channel, to, (login) =>
+      const code = await withLogin(sys, channel, to, (login) =>
         channel.run({ ...login, command, stdin }),
       );
       channel.close();

@@ -5,7 +5,7 @@
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { Admission } from '../ssh/admission.ts';
+import { LoginPolicy } from '../ssh/admission.ts';
 import { SshServerSession } from '../ssh/server.ts';
 
 const PORT = 22;
@@ -17,9 +17,9 @@ export const sshd = rawCommand({
   kind: 'role',
   startup: { minMs: 10, maxMs: 30 },
   main(sys) {
-    let admission = new Admission(sys);
+    let admission = new LoginPolicy(sys);
     sys.onSignal('HUP', () => {
-      admission = new Admission(sys);
+      admission = new LoginPolicy(sys);
     });
     try {
       sys.net.listen(PORT, (connection) => new SshServerSession(sys, connection, admission));

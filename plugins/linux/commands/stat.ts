@@ -4,11 +4,11 @@
  */
 
 import { formatTime, type System } from '../../../core/plugin/index.ts';
-import { accountOf, groupsIn } from '../lib/accounts.ts';
+import { accountOf, readGroups } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { describeKind, formatMode, kilobytesOf } from '../lib/file-format.ts';
-import { type Entry, entryAt, forEachPath } from '../lib/files.ts';
+import { entryAt, forEachPath, type LinkStat } from '../lib/files.ts';
 import { expectOperands } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
@@ -63,7 +63,7 @@ function fill(format: string, values: Readonly<Record<string, string | number>>)
   );
 }
 
-function valuesOf(sys: System, name: string, path: string, found: Entry) {
+function valuesOf(sys: System, name: string, path: string, found: LinkStat) {
   const { kind, size, modifiedMs, mode, owner, group } = found;
   const seconds = Math.floor(modifiedMs / 1_000);
   const fraction = String(modifiedMs - seconds * 1_000).padStart(3, '0');
@@ -82,7 +82,7 @@ function valuesOf(sys: System, name: string, path: string, found: Entry) {
     Ld: DEVICE & 0xff,
     f: (KIND_BITS[kind] | mode).toString(16),
     F: describeKind(found),
-    g: groupsIn(sys).find((candidate) => candidate.name === group)?.gid ?? 65_534,
+    g: readGroups(sys).find((candidate) => candidate.name === group)?.gid ?? 65_534,
     G: group,
     h: isDirectory ? 2 + folders.length : 1,
     i: inodeOf(path),

@@ -3,7 +3,7 @@
 import { msg } from '../../../core/plugin/internal.ts';
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
-import { CommandError, noteIgnored, UsageError } from '../lib/errors.ts';
+import { CommandError, reportIgnoredOptions, UsageError } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
 import { relay } from '../lib/relay.ts';
 
@@ -19,7 +19,7 @@ export const sudo = command({
     ordered: true,
   },
   async main(sys, options) {
-    noteIgnored(sys, 'sudo', options, {
+    reportIgnoredOptions(sys, 'sudo', options, {
       g: msg`[command-groups-user] the command has the groups of its user`,
     });
     const name = options.value('u') ?? 'root';

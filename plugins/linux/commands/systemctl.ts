@@ -4,7 +4,13 @@ import type { SpawnOptions, System } from '../../../core/plugin/index.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { commandName } from '../lib/process-table.ts';
-import { findUnit, processOf, type ServiceUnit, startUnit, stopUnit } from '../lib/service-unit.ts';
+import {
+  findProcessOfProgram,
+  findUnit,
+  type ServiceUnit,
+  startUnit,
+  stopUnit,
+} from '../lib/service-unit.ts';
 
 const SSHD = /^(ssh|sshd)(\.service)?$/;
 /** The second action that `--now` adds. */
@@ -66,7 +72,7 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
   const installed = findUnit(sys, unit);
   const isSshd = SSHD.test(name);
   const program = installed?.program ?? (isSshd ? 'sshd' : undefined);
-  const running = program === undefined ? undefined : processOf(sys, program);
+  const running = program === undefined ? undefined : findProcessOfProgram(sys, program);
   if (action === 'is-active') {
     if (!isQuiet) sys.print(running ? 'active' : 'inactive');
     return running ? 0 : 3;
@@ -134,7 +140,7 @@ See "systemctl status ${unit.name}" and "journalctl -xeu ${unit.name}" for detai
 }
 
 function printStatus(sys: System, unit: ServiceUnit): number {
-  const running = processOf(sys, unit.program);
+  const running = findProcessOfProgram(sys, unit.program);
   sys.print(`${running ? '●' : '○'} ${unit.name} - ${unit.description}
      Loaded: loaded (${unit.path}; ${isEnabled(sys, unit) ? 'enabled' : 'disabled'}; preset: enabled)
      Active: ${running ? 'active (running)' : 'inactive (dead)'}`);

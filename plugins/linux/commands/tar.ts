@@ -1,14 +1,14 @@
 /** tar: creates, lists and extracts archives: its own, and those of the catalogue (lib/archives.ts). */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { ARCHIVE_ROOT, archiveOf } from '../lib/archives.ts';
+import { ARCHIVE_ROOT, parseArchiveStub } from '../lib/archives.ts';
 import { rawCommand } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
-import { CommandError, failureOf, NotModelled, reasonOf } from '../lib/errors.ts';
-import { excluding } from '../lib/exclude.ts';
+import { CommandError, failureOf, NotModelled, strerror } from '../lib/errors.ts';
+import { createExcludeFilter } from '../lib/exclude.ts';
 import { isDirectory } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
-import { type Member, packMembers, unpackMembers } from '../lib/packed-files.ts';
+import { packMembers, type TarMember, unpackMembers } from '../lib/packed-files.ts';
 import { directoryName, joinPath, resolvePath } from '../lib/paths.ts';
 
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.";
@@ -84,8 +84,8 @@ function create(sys: System, options: Options): number {
   const file = options.value('f');
   if (file === undefined || file === '-') throw new NotModelled('an archive on standard output');
   const own = resolvePath(sys.cwd, file);
-  const members: Member[] = [];
-  const isExcluded = excluding(options, '!');
+  const members: TarMember[] = [];
+  const isExcluded = createExcludeFilter(options, '!');
   let hasFailed = false;
   const add = (shown: string): void => {
     const path = resolvePath(resolvePath(sys.cwd, options.value('C') ?? '.'), shown);
@@ -104,7 +104,7 @@ function create(sys: System, options: Options): number {
       });
       if (kind === 'directory') for (const child of disk.list(path)) add(name + child);
     } catch (error) {
-      sys.stderr.write(`tar: ${shown}: Cannot stat: ${reasonOf(error)}\n`);
+      sys.stderr.write(`tar: ${shown}: Cannot stat: ${strerror(error)}\n`);
       hasFailed = true;
     }
   };
@@ -116,7 +116,7 @@ function create(sys: System, options: Options): number {
   return hasFailed ? sys.fail(2, 'tar: Exiting with failure status due to previous errors') : 0;
 }
 
-function restore({ disk }: System, { name, mode, target, content }: Member, into: string): void {
+function restore({ disk }: System, { name, mode, target, content }: TarMember, into: string): void {
   const path = resolvePath(into, name);
   disk.mkdir(name.endsWith('/') ? path : directoryName(path), { parents: true });
   if (target !== undefined) {
@@ -158,18 +158,18 @@ function modernStyle(args: readonly string[]): string[] {
 }
 
 /** Returns the members, or the name in the catalogue. */
-function openArchive(sys: System, file: string, isCompressed: boolean): Member[] | string {
+function openArchive(sys: System, file: string, isCompressed: boolean): TarMember[] | string {
   let bytes: Uint8Array;
   try {
     bytes = sys.disk.read(resolvePath(sys.cwd, file));
   } catch (error) {
-    const message = `${file}: Cannot open: ${reasonOf(error)}`;
+    const message = `${file}: Cannot open: ${strerror(error)}`;
     if (!isCompressed) throw fatal(message);
     sys.stderr.write(`tar (child): ${message}\n`);
     sys.stderr.write('tar (child): Error is not recoverable: exiting now\n');
     throw fatal('Child returned status 2');
   }
-  const found = unpackMembers(bytes) ?? archiveOf(new TextDecoder().decode(bytes));
+  const found = unpackMembers(bytes) ?? parseArchiveStub(new TextDecoder().decode(bytes));
   if (found !== undefined) return found;
   if (isCompressed) {
     sys.stderr.write('\ngzip: stdin: not in gzip format\n');

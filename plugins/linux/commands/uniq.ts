@@ -1,7 +1,7 @@
 /** uniq: joins equal lines that follow each other. */
 
 import { command } from '../lib/command.ts';
-import { CommandError, reasonOf } from '../lib/errors.ts';
+import { CommandError, strerror } from '../lib/errors.ts';
 import { linesOf, readText } from '../lib/files.ts';
 import { expectOperands, type Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
@@ -35,7 +35,7 @@ export const uniq = command({
         else groups.push({ line, key, count: 1 });
       }
     } catch (error) {
-      const reason = reasonOf(error);
+      const reason = strerror(error);
       const subject = reason === 'Is a directory' ? `error reading '${input}'` : input;
       return sys.fail(1, `uniq: ${subject}: ${reason}`);
     }

@@ -7,7 +7,7 @@ const PACKAGES = 'packages; all programs that are modelled are installed';
 
 const DNS = 'DNS servers; `getent hosts NAME` looks in /etc/hosts';
 
-export const REASONS: Readonly<Record<string, string>> = {
+export const UNMODELLED_REASONS: Readonly<Record<string, string>> = {
   apt: PACKAGES,
   'apt-get': PACKAGES,
   crontab: 'commands at fixed times; a loop with `sleep` repeats them',
@@ -26,14 +26,15 @@ export const REASONS: Readonly<Record<string, string>> = {
   yum: PACKAGES,
 };
 
-export const UNMODELLED: readonly Command[] = Object.entries(REASONS).map(([name, reason]) =>
-  rawCommand({
-    name,
-    summary: `Not modelled: ${reason}`,
-    usage: name,
-    main(sys) {
-      sys.caveat({ notModelled: name, what: msg`[refused] it was refused`, isRefused: true });
-      return sys.fail(2, `${name}: not modelled: ${reason}`);
-    },
-  }),
+export const UNMODELLED: readonly Command[] = Object.entries(UNMODELLED_REASONS).map(
+  ([name, reason]) =>
+    rawCommand({
+      name,
+      summary: `Not modelled: ${reason}`,
+      usage: name,
+      main(sys) {
+        sys.caveat({ notModelled: name, what: msg`[refused] it was refused`, isRefused: true });
+        return sys.fail(2, `${name}: not modelled: ${reason}`);
+      },
+    }),
 );

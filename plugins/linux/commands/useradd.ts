@@ -1,7 +1,7 @@
 /** useradd and groupadd: add accounts to this host. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { accountOf, accountsOf, findGroup, groupsIn } from '../lib/accounts.ts';
+import { accountOf, findGroup, readAccounts, readGroups } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
 import { UsageError } from '../lib/errors.ts';
 
@@ -20,7 +20,9 @@ export const useradd = command({
     const [name] = options.operands;
     if (name === undefined) throw new UsageError('usage: useradd [options] LOGIN', 2);
     if (accountOf(sys, name)) return sys.fail(9, `useradd: user '${name}' already exists`);
-    const uid = Number(options.value('u') ?? nextId(accountsOf(sys).map((account) => account.uid)));
+    const uid = Number(
+      options.value('u') ?? nextId(readAccounts(sys).map((account) => account.uid)),
+    );
     const others = options.value('G')?.split(',') ?? [];
     const absent = others.find((other) => !findGroup(sys, other));
     if (absent !== undefined) return sys.fail(6, `useradd: group '${absent}' does not exist`);
@@ -58,7 +60,7 @@ export const groupadd = command({
 });
 
 function addGroup(sys: System, name: string): void {
-  sys.disk.append('/etc/group', `${name}:x:${nextId(groupsIn(sys).map(({ gid }) => gid))}:\n`);
+  sys.disk.append('/etc/group', `${name}:x:${nextId(readGroups(sys).map(({ gid }) => gid))}:\n`);
 }
 
 function join(sys: System, group: string, user: string): void {

@@ -1,7 +1,7 @@
 /** wc: counts lines, words and bytes. */
 
 import { command } from '../lib/command.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { orStdin, readBytes, statOf } from '../lib/files.ts';
 
 export const wc = command({
@@ -23,7 +23,7 @@ export const wc = command({
       try {
         bytes = await readBytes(sys, path);
       } catch (error) {
-        const reason = reasonOf(error);
+        const reason = strerror(error);
         results.push({ name: path, reason });
         if (reason !== 'Is a directory') continue;
       }

@@ -4,10 +4,10 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { archiveText, isInCatalogue } from '../lib/archives.ts';
+import { formatArchiveStub, isInCatalogue } from '../lib/archives.ts';
 import { rawCommand } from '../lib/command.ts';
 import { Download } from '../lib/download.ts';
-import { CommandError, NotModelled, reasonOf } from '../lib/errors.ts';
+import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import { tryResolve } from '../lib/network.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
@@ -72,7 +72,7 @@ async function fetchUrl(sys: System, options: Options, url: string, download: Do
     );
     return 8;
   }
-  const content = archiveText(name);
+  const content = formatArchiveStub(name);
   const size = content.length;
   const target = download.chooseFile(name);
   log('HTTP request sent, awaiting response... 200 OK\n');
@@ -83,7 +83,7 @@ async function fetchUrl(sys: System, options: Options, url: string, download: Do
     if (target === '-') sys.stdout.write(content);
     else sys.disk.write(resolvePath(sys.cwd, target), content);
   } catch (error) {
-    const reason = reasonOf(error);
+    const reason = strerror(error);
     return sys.fail(3, `${target}: ${reason}\n\nCannot write to ‘${target}’ (${reason}).`);
   }
   log(`${now()} (1.00 MB/s) - ‘${target}’ saved [${size}/${size}]\n\n`);

@@ -2,7 +2,7 @@
 
 import type { Child, System } from '../../../core/plugin/index.ts';
 import { rawCommand } from '../lib/command.ts';
-import { CommandError, reasonOf, UsageError } from '../lib/errors.ts';
+import { CommandError, strerror, UsageError } from '../lib/errors.ts';
 import { readText } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { launch } from '../lib/relay.ts';
@@ -90,7 +90,7 @@ async function readInput(sys: System, path: string): Promise<string> {
   try {
     return await readText(sys, path);
   } catch (error) {
-    throw new CommandError(`Cannot open input file ‘${path}’: ${reasonOf(error)}`);
+    throw new CommandError(`Cannot open input file ‘${path}’: ${strerror(error)}`);
   }
 }
 

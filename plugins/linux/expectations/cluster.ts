@@ -9,7 +9,7 @@ import {
   type Violation,
 } from '../../../core/plugin/index.ts';
 import { joinTexts, msg, render, type Text } from '../../../core/plugin/internal.ts';
-import { contenderOf, isCutOff, processesOf } from './subject.ts';
+import { isCutOff, lastChangeOfCandidate, processesOf } from './subject.ts';
 
 interface Defect {
   readonly violation: Extract<Violation, { role: string }>;
@@ -96,6 +96,6 @@ function leaderlessRoles(world: CheckWorld): Defect[] {
         standing[state] === 'leads' && !stopped && !isCutOff(world, host),
     );
     const violation = { kind: 'no-leader', role, state: leading } as const;
-    return isLed ? [] : { violation, changed: contenderOf(role, world) };
+    return isLed ? [] : { violation, changed: lastChangeOfCandidate(role, world) };
   });
 }

@@ -2,7 +2,7 @@
 
 import { defineExpectation, describeSelector, t } from '../../../core/plugin/index.ts';
 import { concat, joinTexts, render, term } from '../../../core/plugin/internal.ts';
-import { contenderOf, processesOf } from './subject.ts';
+import { lastChangeOfCandidate, processesOf } from './subject.ts';
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
@@ -36,7 +36,7 @@ export const count = defineExpectation({
       /** The last changes of all counted processes if one of them changed last; otherwise the role's last change. */
       get evidence() {
         const leads = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
-        if (leads && seen === 0) return [contenderOf(role, world) ?? []].flat();
+        if (leads && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();
         const counted = all().filter(({ state }) => wanted === undefined || state === wanted);
         const made = counted.map(({ changed }) => changed);
         const isTheirs = made.some(

@@ -8,7 +8,7 @@ import {
   type TraceEvent,
   t,
 } from '../../../core/plugin/index.ts';
-import { concat, matcherText, msg, render, type Text } from '../../../core/plugin/internal.ts';
+import { concat, matcherToMessage, msg, render, type Text } from '../../../core/plugin/internal.ts';
 
 interface EventFilter {
   readonly host: Selector | undefined;
@@ -44,7 +44,7 @@ export const event = defineExpectation({
     const never = narrowed !== undefined && world.events(kind).length === 0;
     const holds = world.test(times, found.length);
     // Under `never`, a check that holds is reported, and needs no expected value.
-    const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherText(times)})`;
+    const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
     return render({
       evidence: found.slice(-2),
       absent: never ? `no ${kind} happened, anywhere` : undefined,

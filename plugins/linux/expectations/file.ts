@@ -1,7 +1,7 @@
 /** `{ file: /etc/hosts, host: m1, contains: … }`: checks a file on a host. */
 
 import { defineExpectation, type TraceValue, t, textOf } from '../../../core/plugin/index.ts';
-import { concat, joinTexts, matcherText, msg, render } from '../../../core/plugin/internal.ts';
+import { concat, joinTexts, matcherToMessage, msg, render } from '../../../core/plugin/internal.ts';
 
 export const file = defineExpectation({
   summary: 'Checks a file on the disk of a host: whether it exists, its text, and what is synced',
@@ -31,7 +31,7 @@ export const file = defineExpectation({
         ? msg`[saw-no-file] no ${file} on ${host}`
         : msg`[file-contents] ${file} on ${host}: ${text}`,
     );
-    const hint = wanted ? msg`[saw-expected]  (expected ${matcherText(wanted)})` : '';
+    const hint = wanted ? msg`[saw-expected]  (expected ${matcherToMessage(wanted)})` : '';
     const nowhere = exists !== false && seen.every(({ text }) => text === undefined);
     const absent = nowhere ? `${file} never was there` : undefined;
     return render({ holds, absent, saw: concat`${joinTexts(said, '\n')}${holds ? '' : hint}` });

@@ -1,7 +1,13 @@
 /** `{ measure: writer.p99, is: at most 500ms, outside: cut }`: checks a measured number. */
 
 import { defineExpectation, describeMatcher, t } from '../../../core/plugin/index.ts';
-import { matcherText, measureText, messageAt, msg, render } from '../../../core/plugin/internal.ts';
+import {
+  matcherToMessage,
+  measureToMessage,
+  messageAt,
+  msg,
+  render,
+} from '../../../core/plugin/internal.ts';
 
 export const measure = defineExpectation({
   summary: 'Checks a measure of a workload or a plugin, for the timeline or a part of it',
@@ -23,12 +29,12 @@ export const measure = defineExpectation({
       return render({ holds: false, saw, absent: found.missing, violations: violations() });
     }
     const { value, unit, isOpen } = found;
-    const said = msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureText(value, unit)}${isOpen ? msg`[saw-not-ended]  and has not ended` : ''}`;
+    const said = msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and has not ended` : ''}`;
     const holds = world.test(is, value) && (!isOpen || world.test(is, Number.MAX_SAFE_INTEGER));
     if (holds) return render({ holds, saw: said });
     return {
       holds,
-      ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherText(is)})` }),
+      ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherToMessage(is)})` }),
       violations: violations(value),
       // Lazy, because it reads all operations, and a waiting step needs it only at its end.
       get evidence() {

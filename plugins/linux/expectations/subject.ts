@@ -18,7 +18,7 @@ export function processesOf(world: CheckWorld, role: string): ProcessView[] {
 }
 
 /** The last change of a process that could become the role's leader; otherwise the role's last change. */
-export function contenderOf(program: string, world: CheckWorld): EventPlace | undefined {
+export function lastChangeOfCandidate(program: string, world: CheckWorld): EventPlace | undefined {
   const able = processesOf(world, program).filter(
     (view) => !view.stopped && !isCutOff(world, view.host),
   );

@@ -22,7 +22,7 @@ import {
 import { CommandError } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 
-export interface WantedTicket {
+export interface KinitOptions {
   /** As typed: `alice`, `nn/m1@LAB`. */
   readonly name: string | undefined;
   readonly keytab: string | undefined;
@@ -37,7 +37,7 @@ const USUAL_LIFETIME_MS = 36_000_000;
 const MAX_LIFETIME_MS = 86_400_000;
 
 /** @throws CommandError */
-export async function newTicket(sys: System, wanted: WantedTicket): Promise<Ticket> {
+export async function newTicket(sys: System, wanted: KinitOptions): Promise<Ticket> {
   const conf = Krb5Conf.load(sys.disk);
   const isChecked = hasKdc(sys.disk);
   if (isChecked && conf.isMalformed) {
@@ -62,7 +62,7 @@ export async function newTicket(sys: System, wanted: WantedTicket): Promise<Tick
 function principalOf(
   sys: System,
   { defaultRealm }: Krb5Conf,
-  { name, keytab, cache }: WantedTicket,
+  { name, keytab, cache }: KinitOptions,
   isChecked: boolean,
 ): string {
   const known = isChecked ? readTicketCache(sys, cache.path)?.principal : undefined;
@@ -78,7 +78,7 @@ function principalOf(
 async function requestInitialTicket(
   sys: System,
   conf: Krb5Conf,
-  wanted: WantedTicket,
+  wanted: KinitOptions,
   principal: string,
 ): Promise<Ticket> {
   const key = wanted.keytab === undefined ? undefined : keyIn(sys, wanted.keytab, principal);
@@ -97,7 +97,7 @@ async function requestInitialTicket(
   return toCacheContent(principal, ticket);
 }
 
-async function renewTicket(sys: System, conf: Krb5Conf, { cache }: WantedTicket): Promise<Ticket> {
+async function renewTicket(sys: System, conf: Krb5Conf, { cache }: KinitOptions): Promise<Ticket> {
   const old = readTicketCache(sys, cache.path)?.tickets?.[0];
   if (!old) {
     const what = `No credentials cache found (filename: ${cache.path})`;

@@ -41,7 +41,7 @@ export async function serviceTicket(
 }
 
 /** The `Authorization` header of `curl --negotiate`; undefined without a ticket. */
-export async function negotiation(sys: System, host: string): Promise<string | undefined> {
+export async function negotiateHeader(sys: System, host: string): Promise<string | undefined> {
   const { defaultRealm = '' } = Krb5Conf.load(sys.disk);
   try {
     const server = `HTTP/${host.toLowerCase()}@${defaultRealm}`;

@@ -15,7 +15,7 @@ export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/
 
 const ROOT: Account = { name: 'root', uid: 0, gid: 0, home: '/root', shell: '/bin/bash' };
 
-export function accountsOf(sys: System): readonly Account[] {
+export function readAccounts(sys: System): readonly Account[] {
   const accounts = readTable(sys, '/etc/passwd').map(
     ([name = '', , uid, gid, , home = '/', shell]) => {
       return { name, uid: Number(uid), gid: Number(gid), home, shell: shell || '/bin/sh' };
@@ -25,12 +25,12 @@ export function accountsOf(sys: System): readonly Account[] {
 }
 
 export function accountOf(sys: System, name: string): Account | undefined {
-  return accountsOf(sys).find((account) => account.name === name || String(account.uid) === name);
+  return readAccounts(sys).find((account) => account.name === name || String(account.uid) === name);
 }
 
 /** The groups of a user, the primary one first. */
 export function groupsOf(sys: System, { name, gid }: Account): readonly Group[] {
-  const groups = groupsIn(sys);
+  const groups = readGroups(sys);
   const primary = groups.find((group) => group.gid === gid) ?? {
     name: String(gid),
     gid,
@@ -46,7 +46,7 @@ export function groupNamesOf(sys: System, user: string): readonly string[] {
 }
 
 /** Whether the mode of a file or directory lets this process read or write it. */
-export function hasRight(sys: System, path: string, right: 'read' | 'write'): boolean {
+export function hasPermission(sys: System, path: string, right: 'read' | 'write'): boolean {
   if (sys.user === 'root') return true;
   const { owner, group, mode } = sys.disk.stat(path);
   const shift = owner === sys.user ? 6 : groupNamesOf(sys, sys.user).includes(group) ? 3 : 0;
@@ -59,7 +59,7 @@ export interface Group {
   readonly members: readonly string[];
 }
 
-export function groupsIn(sys: System): readonly Group[] {
+export function readGroups(sys: System): readonly Group[] {
   const groups = readTable(sys, '/etc/group').map(([name = '', , gid, members = '']) => {
     return { name, gid: Number(gid), members: members.split(',').filter((part) => part !== '') };
   });
@@ -67,7 +67,7 @@ export function groupsIn(sys: System): readonly Group[] {
 }
 
 export function findGroup(sys: System, name: string): Group | undefined {
-  return groupsIn(sys).find((group) => group.name === name);
+  return readGroups(sys).find((group) => group.name === name);
 }
 
 /** The variables that `login` sets for a user. */

@@ -9,11 +9,11 @@ export const ARCHIVE_ROOT = '/usr/share/quorate/archives';
 
 const HEADER = /^#!quorate-archive (\S+)\n/;
 
-export function archiveText(name: string): string {
+export function formatArchiveStub(name: string): string {
   return `#!quorate-archive ${name}\n`;
 }
 
-export function archiveOf(text: string): string | undefined {
+export function parseArchiveStub(text: string): string | undefined {
   return HEADER.exec(text)?.[1];
 }
 

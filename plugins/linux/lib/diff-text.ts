@@ -11,13 +11,13 @@ interface Hunk {
   readonly to: readonly [start: number, end: number];
 }
 
-export interface Texts {
+export interface ComparedLines {
   /** Lines with their newlines. */
   readonly before: readonly string[];
   readonly after: readonly string[];
 }
 
-export function hunksOf(before: string[], after: string[]): Hunk[] {
+export function computeHunks(before: string[], after: string[]): Hunk[] {
   const changes = withoutClock(() => diffArrays(before, after, { maxEditLength: MAX_EDITS }));
   if (!changes) return [{ from: [0, before.length], to: [0, after.length] }];
   const hunks: Hunk[] = [];
@@ -43,7 +43,7 @@ function withoutClock<T>(compute: () => T): T {
   }
 }
 
-export function normalText(hunks: readonly Hunk[], { before, after }: Texts): string {
+export function formatNormalDiff(hunks: readonly Hunk[], { before, after }: ComparedLines): string {
   return hunks
     .map(({ from, to }) => {
       const removed = from[1] > from[0];
@@ -60,7 +60,11 @@ export function normalText(hunks: readonly Hunk[], { before, after }: Texts): st
 }
 
 /** @param context the number of equal lines around changes */
-export function unifiedText(hunks: readonly Hunk[], texts: Texts, context: number): string {
+export function formatUnifiedDiff(
+  hunks: readonly Hunk[],
+  texts: ComparedLines,
+  context: number,
+): string {
   const groups: Hunk[][] = [];
   for (const hunk of hunks) {
     const last = groups.at(-1)?.at(-1);
@@ -70,7 +74,11 @@ export function unifiedText(hunks: readonly Hunk[], texts: Texts, context: numbe
   return groups.map((group) => unifiedGroup(group, texts, context)).join('');
 }
 
-function unifiedGroup(group: readonly Hunk[], { before, after }: Texts, context: number): string {
+function unifiedGroup(
+  group: readonly Hunk[],
+  { before, after }: ComparedLines,
+  context: number,
+): string {
   const [first, last] = [group[0]!, group.at(-1)!];
   const lead = Math.min(context, first.from[0]);
   const trail = Math.min(context, before.length - last.from[1]);

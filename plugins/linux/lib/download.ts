@@ -8,10 +8,10 @@ import {
   hostHeader,
 } from '../../../core/http/index.ts';
 import { formatTime, type System } from '../../../core/plugin/index.ts';
-import { NotModelled, reasonOf } from './errors.ts';
+import { NotModelled, strerror } from './errors.ts';
 import type { Options } from './options.ts';
 import { joinPath, resolvePath } from './paths.ts';
-import { progressText, rateText, roundedLength } from './wget-progress.ts';
+import { formatProgress, formatRate, roundedLength } from './wget-progress.ts';
 
 const MAX_REDIRECTS = 20;
 const USUAL_TRIES = 20;
@@ -125,7 +125,7 @@ export class Download {
       return message;
     } catch (error) {
       if (!(error instanceof HttpFailure)) throw error;
-      const reason = error.error ? reasonOf(error.error) : 'Connection timed out';
+      const reason = error.error ? strerror(error.error) : 'Connection timed out';
       if (error.kind === 'closed') this.log('No data received.\n');
       else if (error.kind === 'not connected') this.logAlways(`failed: ${reason}.\n`);
       else this.log(`Read error (${reason}) in headers.\n`);
@@ -162,9 +162,9 @@ export class Download {
     if (isStdout) sys.stdout.write(body);
     else if (this.write(file, body) > 0) return 3;
     const counts = `[${size}${declaredLength === undefined ? '' : `/${size}`}]`;
-    this.log(progressText(size, ms, declaredLength !== undefined));
+    this.log(formatProgress(size, ms, declaredLength !== undefined));
     const result = isStdout ? 'written to stdout' : `‘${file}’ saved`;
-    this.log(`${this.now()} (${rateText(size, ms)}) - ${result} ${counts}\n\n`);
+    this.log(`${this.now()} (${formatRate(size, ms)}) - ${result} ${counts}\n\n`);
     if (options.has('n'))
       this.logAlways(`${this.now()} URL:${address} ${counts} -> "${file}" [1]\n`);
     return 0;
@@ -176,7 +176,7 @@ export class Download {
       if (path !== '/dev/null') this.sys.disk.write(path, content);
       return 0;
     } catch (error) {
-      return this.sys.fail(1, `${file}: ${reasonOf(error)}`);
+      return this.sys.fail(1, `${file}: ${strerror(error)}`);
     }
   }
 

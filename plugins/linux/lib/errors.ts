@@ -23,7 +23,7 @@ export class CommandError extends Error {
 export class UsageError extends CommandError {}
 
 /** `strerror(errno)` of a system error. @throws any other error, which is a bug */
-export function reasonOf(error: unknown): string {
+export function strerror(error: unknown): string {
   if (error instanceof SystemError) return ERRNO_TEXT[error.code];
   throw error;
 }
@@ -34,7 +34,7 @@ export function failureOf(action: () => void): string | undefined {
     action();
     return undefined;
   } catch (error) {
-    return reasonOf(error);
+    return strerror(error);
   }
 }
 
@@ -56,13 +56,13 @@ export class NotModelled extends Error {
 }
 
 /** @throws NotModelled if `count` is past the limit */
-export function demandWithin(limit: SizeLimit, count: number): void {
+export function checkSizeLimit(limit: SizeLimit, count: number): void {
   const past = pastLimit(limit, count);
   if (past !== undefined) throw new NotModelled(past);
 }
 
 /** Reports a caveat for each given option that is accepted but has no effect. @param lacks by letter */
-export function noteIgnored(
+export function reportIgnoredOptions(
   sys: System,
   command: string,
   options: { has(letter: string): boolean; value(letter: string): string | undefined },
@@ -83,7 +83,7 @@ export const ABSENT_PROGRAMS = `chattr, chronyc, cksum, cmp, column, dmesg, etht
   vmstat, w, who, xxd, zcat, zip`;
 
 /** If `word` is one of {@link ABSENT_PROGRAMS}, records its refusal and returns the message. */
-export function absentProgram(sys: System, word: string): string | undefined {
+export function refuseAbsentProgram(sys: System, word: string): string | undefined {
   return splitList(ABSENT_PROGRAMS).includes(word)
     ? recordRefusal(sys, word, 'this program')
     : undefined;

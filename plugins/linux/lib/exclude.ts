@@ -7,7 +7,7 @@ import type { Options } from './options.ts';
  * Returns a test for excluded paths. A pattern matches the last components of a path, or with a
  * leading `/` the whole path. With a trailing `/`, it matches only a path that ends with `/`.
  */
-export function excluding(options: Options, letter: string): (path: string) => boolean {
+export function createExcludeFilter(options: Options, letter: string): (path: string) => boolean {
   const tests = options.all(letter).map((text) => {
     const regex = compilePattern(patternChars(text.replace(/^\/|\/$/g, ''), false));
     return (path: string) => {

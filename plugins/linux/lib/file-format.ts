@@ -1,17 +1,17 @@
 /** Formats the metadata of files as coreutils do: mode, kind and size. */
 
-import type { Entry } from './files.ts';
+import type { LinkStat } from './files.ts';
 
 const KIND_LETTERS = { directory: 'd', file: '-', link: 'l' };
 
 /** `drwxr-xr-t` */
-export function formatMode({ kind, mode }: Entry): string {
+export function formatMode({ kind, mode }: LinkStat): string {
   const letters = [...'rwxrwxrwx'].map((letter, at) => ((mode >> (8 - at)) & 1 ? letter : '-'));
   if (mode & 0o1000) letters[8] = mode & 1 ? 't' : 'T';
   return KIND_LETTERS[kind] + letters.join('');
 }
 
-export function describeKind({ kind, size }: Entry): string {
+export function describeKind({ kind, size }: LinkStat): string {
   if (kind === 'link') return 'symbolic link';
   if (kind === 'directory') return kind;
   return size === 0 ? 'regular empty file' : 'regular file';
@@ -20,7 +20,7 @@ export function describeKind({ kind, size }: Entry): string {
 const BLOCK = 4_096;
 
 /** The disk space of a file, directory or link, in KiB. */
-export function kilobytesOf(stat: Pick<Entry, 'kind' | 'size'>): number {
+export function kilobytesOf(stat: Pick<LinkStat, 'kind' | 'size'>): number {
   if (stat.kind === 'link') return 0;
   return stat.kind === 'directory' ? 4 : (Math.ceil(stat.size / BLOCK) * BLOCK) / 1_024;
 }

@@ -1,7 +1,7 @@
 /** File access for commands: relative paths, `-` for standard input, `/dev/null`. */
 
 import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
-import { reasonOf } from './errors.ts';
+import { strerror } from './errors.ts';
 import { resolvePath } from './paths.ts';
 
 /** @returns undefined if the path cannot be reached */
@@ -21,14 +21,14 @@ export function statOf(sys: System, path: string): FileStat | undefined {
 }
 
 /** The result of `lstat`: like `FileStat`, but a symbolic link is not followed. */
-export interface Entry extends Omit<FileStat, 'kind'> {
+export interface LinkStat extends Omit<FileStat, 'kind'> {
   readonly kind: FileStat['kind'] | 'link';
   /** The target of a symbolic link. */
   readonly target?: string;
 }
 
 /** @param path absolute. @throws SystemError */
-export function entryAt({ disk }: System, path: string): Entry {
+export function entryAt({ disk }: System, path: string): LinkStat {
   const link = disk.readLink(path);
   if (!link) return disk.stat(path);
   const access = { executable: true, owner: 'root', group: 'root', mode: 0o777 };
@@ -97,7 +97,7 @@ export async function forEachPath(
     try {
       await action(path);
     } catch (error) {
-      code = sys.fail(1, `${failure(path)}: ${reasonOf(error)}`);
+      code = sys.fail(1, `${failure(path)}: ${strerror(error)}`);
     }
   }
   return code;

@@ -78,15 +78,16 @@ function bracket(
     }
     const to = at(2);
     if (isPlain(1, '-') && to !== undefined && !isPlain(2, ']')) {
-      body += item.char <= to.char ? `${escapeSet(item.char)}-${escapeSet(to.char)}` : '';
+      body +=
+        item.char <= to.char ? `${escapeInBracket(item.char)}-${escapeInBracket(to.char)}` : '';
       index += 3;
     } else {
-      body += escapeSet(item.char);
+      body += escapeInBracket(item.char);
       index += 1;
     }
   }
 }
 
-export function escapeSet(char: string): string {
+export function escapeInBracket(char: string): string {
   return /[\\\]^[-]/.test(char) ? `\\${char}` : char;
 }

@@ -35,7 +35,10 @@ export function isPlainPath(value: string): boolean {
  * in which the simulated software is installed.
  * @param places variable -> folder, as `{ HADOOP_HOME: '/root/hadoop-3.3.6' }`
  */
-export function foldersNamed(host: HostPlan, places: Readonly<Record<string, string>>): FileTree {
+export function homeFolderAliases(
+  host: HostPlan,
+  places: Readonly<Record<string, string>>,
+): FileTree {
   const assignments = assignmentsOf(host).filter(([, value]) => isPlainPath(value));
   const found = Object.entries(places).flatMap(([variable, sameAs]) => {
     const values = assignments.filter(([name]) => name === variable);
@@ -46,7 +49,7 @@ export function foldersNamed(host: HostPlan, places: Readonly<Record<string, str
 }
 
 /** Users that run services according to the scripts of a host: `HDFS_NAMENODE_USER=hdfs`. */
-export function namedUsers(host: Pick<HostPlan, 'conf'>): string[] {
+export function serviceUsersInScripts(host: Pick<HostPlan, 'conf'>): string[] {
   const users = assignmentsOf(host).filter(([name]) => name.endsWith('_USER'));
   return users.map(([, user]) => user).filter((user) => /^[A-Za-z_][\w.-]*$/.test(user));
 }

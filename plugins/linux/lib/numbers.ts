@@ -1,7 +1,7 @@
 /** Parses and compares values like coreutils and bash. */
 
 /** An integer with an optional sign; undefined for other text. */
-export function wholeNumber(text: string): number | undefined {
+export function parseShellInteger(text: string): number | undefined {
   return /^\s*[+-]?\d+\s*$/.test(text) ? Number(text) : undefined;
 }
 

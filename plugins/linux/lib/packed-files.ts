@@ -2,7 +2,7 @@
 
 import { joinBytes } from '../../../core/plugin/internal.ts';
 
-export interface Member {
+export interface TarMember {
   /** A relative path, with a trailing `/` for a directory. */
   readonly name: string;
   readonly mode: number;
@@ -14,19 +14,19 @@ export interface Member {
 const HEADER = '#!quorate-tar\n';
 const LINE_FEED = 10;
 
-export function packMembers(members: readonly Member[]): Uint8Array {
+export function packMembers(members: readonly TarMember[]): Uint8Array {
   const list = members.map(({ content, ...member }) => ({ ...member, size: content.length }));
   const head = new TextEncoder().encode(`${HEADER}${JSON.stringify(list)}\n`);
   return joinBytes([head, ...members.map(({ content }) => content)]);
 }
 
 /** Returns undefined for a file of another format, or a damaged one. */
-export function unpackMembers(bytes: Uint8Array): Member[] | undefined {
+export function unpackMembers(bytes: Uint8Array): TarMember[] | undefined {
   let at = bytes.indexOf(LINE_FEED, HEADER.length) + 1;
   const head = new TextDecoder().decode(bytes.subarray(0, at));
   if (!head.startsWith(HEADER)) return undefined;
   try {
-    const list: (Member & { size: number })[] = JSON.parse(head.slice(HEADER.length));
+    const list: (TarMember & { size: number })[] = JSON.parse(head.slice(HEADER.length));
     const members = list.map(({ size, ...member }) => {
       at += size;
       return { ...member, name: String(member.name), content: bytes.slice(at - size, at) };

@@ -4,7 +4,7 @@
  */
 
 import { CommandError } from './errors.ts';
-import { CHARACTER_CLASSES, escapeRegExp, escapeSet } from './glob.ts';
+import { CHARACTER_CLASSES, escapeInBracket, escapeRegExp } from './glob.ts';
 
 export type RegexStyle = 'basic' | 'extended' | 'fixed';
 
@@ -85,7 +85,8 @@ function bracket(pattern: string, start: number): { source: string; last: number
       continue;
     }
     const isRange = pattern[index + 1] === '-' && pattern[index + 2] !== ']';
-    body += escapeSet(char) + (isRange ? `-${escapeSet(pattern[index + 2] ?? '')}` : '');
+    body +=
+      escapeInBracket(char) + (isRange ? `-${escapeInBracket(pattern[index + 2] ?? '')}` : '');
     index += isRange ? 3 : 1;
   }
 }

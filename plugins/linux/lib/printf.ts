@@ -1,7 +1,7 @@
 /** The output of `echo` and `printf`, for the builtins and the programs. */
 
-import { type Expanded, expandEscapes, readEscape } from '../shell/ansi-string.ts';
-import { demandWithin, NotModelled } from './errors.ts';
+import { type ExpandedEscapes, expandEscapes, readEscape } from '../shell/ansi-string.ts';
+import { checkSizeLimit, NotModelled } from './errors.ts';
 
 export function echoText(args: readonly string[]): string {
   let first = 0;
@@ -20,7 +20,7 @@ export function echoText(args: readonly string[]): string {
   return expanded.stopped ? expanded.text : expanded.text + end;
 }
 
-export interface Printed {
+export interface PrintfOutput {
   readonly text: string;
   /** Messages without a prefix. */
   readonly errors: readonly string[];
@@ -29,7 +29,7 @@ export interface Printed {
 const CONVERSION = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+))?([a-zA-Z%])/y;
 
 /** Repeats the format until all arguments are used. @throws NotModelled */
-export function printfText(format: string, args: readonly string[]): Printed {
+export function formatPrintf(format: string, args: readonly string[]): PrintfOutput {
   const errors: string[] = [];
   const left = [...args];
   let text = '';
@@ -43,7 +43,7 @@ export function printfText(format: string, args: readonly string[]): Printed {
 }
 
 /** `stopped` is true after `\c`, which ends all output. */
-function formatOnce(format: string, args: string[], errors: string[]): Expanded {
+function formatOnce(format: string, args: string[], errors: string[]): ExpandedEscapes {
   let text = '';
   let position = 0;
   while (position < format.length) {
@@ -71,7 +71,10 @@ function formatOnce(format: string, args: string[], errors: string[]): Expanded 
     }
     const size = Number(width === '*' ? (args.shift() ?? 0) : width);
     const digits = precision === '*' ? args.shift() : precision;
-    demandWithin('fieldWidth', Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)));
+    checkSizeLimit(
+      'fieldWidth',
+      Math.max(Math.abs(size), letter === 's' ? 0 : Number(digits ?? 0)),
+    );
     if (/[fF]/.test(letter) && Number(digits) > 100)
       throw new NotModelled('more than 100 decimal places');
     const argument = args.shift();

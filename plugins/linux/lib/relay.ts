@@ -8,7 +8,7 @@ import {
   SystemError,
 } from '../../../core/plugin/index.ts';
 import { lookUpCommand } from '../shell/lookup.ts';
-import { absentProgram } from './errors.ts';
+import { refuseAbsentProgram } from './errors.ts';
 
 type RelayOptions = SpawnOptions & { readonly env: ReadonlyMap<string, string> };
 
@@ -26,7 +26,7 @@ export function launch(
   if (found.found !== 'file') {
     const isMissing = found.found === 'nothing';
     const reason = isMissing ? ERRNO_TEXT.ENOENT : ERRNO_TEXT.EACCES;
-    const refused = isMissing ? absentProgram(sys, word) : undefined;
+    const refused = isMissing ? refuseAbsentProgram(sys, word) : undefined;
     sys.stderr.write(`${name}: ${refused ?? describe(word, reason)}\n`);
     return isMissing ? 127 : 126;
   }

@@ -17,7 +17,7 @@ export interface SedCommand {
 }
 
 /** @throws UsageError, NotModelled */
-export function readScript(script: string, extended: boolean): SedCommand[] {
+export function parseSedScript(script: string, extended: boolean): SedCommand[] {
   const reader = new Reader(script, extended);
   const commands: SedCommand[] = [];
   while (reader.skip()) commands.push(reader.command());

@@ -61,20 +61,20 @@ function readUnit({ disk }: System, directory: string, name: string): ServiceUni
   };
 }
 
-export function processOf(sys: System, program: string): ProcessInfo | undefined {
+export function findProcessOfProgram(sys: System, program: string): ProcessInfo | undefined {
   return sortedProcesses(sys).find((info) => info.program === program);
 }
 
 /** Returns whether the start command succeeded. The daemon may still fail afterwards. */
 export async function startUnit(sys: System, unit: ServiceUnit): Promise<boolean> {
-  if (processOf(sys, unit.program)) return true;
+  if (findProcessOfProgram(sys, unit.program)) return true;
   // Its output goes to the journal.
   const argv = ['bash', '-c', `(${unit.start}) > /dev/null 2>&1`];
   return (await sys.spawnProgram('bash', argv, { cwd: '/' }).exited).code === 0;
 }
 
 export async function stopUnit(sys: System, unit: ServiceUnit): Promise<void> {
-  const running = processOf(sys, unit.program);
+  const running = findProcessOfProgram(sys, unit.program);
   if (!running) return;
   sys.kill(running.pid, 'TERM');
   // So that a paused process ends, too.

@@ -13,7 +13,7 @@ const MODELLED: readonly Signal[] = ['TERM', 'KILL', 'INT', 'HUP', 'STOP', 'CONT
 /** `-9` or `-KILL`, as `pkill` and `killall` take it. */
 export const SIGNAL_OPTION = /^-(\d+|[A-Z]{3,}\d*)$/;
 
-export type SignalChoice =
+export type ParsedSignal =
   | { readonly signal: Signal }
   /** `kill -0`: only checks whether the process exists. */
   | { readonly probe: true }
@@ -21,7 +21,7 @@ export type SignalChoice =
   | { readonly unknown: true };
 
 /** Parses a signal: `9`, `KILL`, `SIGKILL`, `kill`. */
-export function chooseSignal(text: string): SignalChoice {
+export function parseSignal(text: string): ParsedSignal {
   const name = /^\d+$/.test(text) ? NAMES[Number(text)] : text.toUpperCase().replace(/^SIG/, '');
   if (name === undefined || !NAMES.includes(name)) return { unknown: true };
   if (name === 'EXIT') return { probe: true };
@@ -30,7 +30,7 @@ export function chooseSignal(text: string): SignalChoice {
 }
 
 /** Sends the signal. For signal 0, only checks that the process exists. @throws SystemError */
-export function sendSignal(sys: System, pid: number, choice: SignalChoice): void {
+export function sendSignal(sys: System, pid: number, choice: ParsedSignal): void {
   if ('signal' in choice) sys.kill(pid, choice.signal);
   else if (!sys.processes().some((info) => info.pid === pid))
     throw new SystemError('ESRCH', `${pid}`);

@@ -1,9 +1,9 @@
 /** The conditions of `test` and `[`: by number of arguments as in POSIX, otherwise by a grammar. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { groupNamesOf, hasRight } from './accounts.ts';
+import { groupNamesOf, hasPermission } from './accounts.ts';
 import { CommandError } from './errors.ts';
-import { COMPARISONS, wholeNumber } from './numbers.ts';
+import { COMPARISONS, parseShellInteger } from './numbers.ts';
 import { resolvePath } from './paths.ts';
 
 /** An invalid condition, with bash's message and exit code 2. */
@@ -134,7 +134,7 @@ function unary(sys: System, operator: string, operand: string): boolean {
       return stat.executable || stat.kind === 'directory';
     case '-r':
     case '-w':
-      return hasRight(sys, path, operator === '-r' ? 'read' : 'write');
+      return hasPermission(sys, path, operator === '-r' ? 'read' : 'write');
     case '-O':
       return stat.owner === sys.user;
     case '-G':
@@ -155,7 +155,7 @@ function binary(sys: System, left: string, operator: string, right: string): boo
 }
 
 function integer(text: string): number {
-  const number = wholeNumber(text);
+  const number = parseShellInteger(text);
   if (number === undefined) throw new TestError(`${text}: integer expression expected`);
   return number;
 }

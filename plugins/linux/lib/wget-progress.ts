@@ -13,13 +13,13 @@ export function roundedLength(bytes: number): string {
 }
 
 /** `1.2 MB/s` */
-export function rateText(bytes: number, ms: number): string {
+export function formatRate(bytes: number, ms: number): string {
   const { value, unit } = rateOf(bytes, ms);
   return `${value} ${unit}B/s`;
 }
 
 /** @param isKnown whether the server sent `Content-Length` */
-export function progressText(bytes: number, ms: number, isKnown: boolean): string {
+export function formatProgress(bytes: number, ms: number, isKnown: boolean): string {
   const rows: string[] = [];
   const { value, unit } = rateOf(bytes, ms);
   const rate = `${value}${unit || ' '}`.padStart(6);

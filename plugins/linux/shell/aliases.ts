@@ -4,12 +4,12 @@ import { plainText, type Script, type SimpleCommand } from './ast.ts';
 import { parseShell } from './parser.ts';
 import type { Shell } from './shell.ts';
 
-export interface Unaliased {
+export interface ExpandedAlias {
   readonly name: string;
   readonly script: Script;
 }
 
-export function unaliased(shell: Shell, command: SimpleCommand): Unaliased | undefined {
+export function expandAlias(shell: Shell, command: SimpleCommand): ExpandedAlias | undefined {
   const [first] = command.words;
   if (!shell.interactive || !first || command.assignments.length > 0) return undefined;
   const name = plainText(first) ?? '';
@@ -19,9 +19,9 @@ export function unaliased(shell: Shell, command: SimpleCommand): Unaliased | und
 }
 
 /** Runs an expanded alias. It is disabled meanwhile, so that `alias ls='ls -l'` does not recurse. */
-export async function runUnaliased(
+export async function runExpandedAlias(
   shell: Shell,
-  { name, script }: Unaliased,
+  { name, script }: ExpandedAlias,
   run: (script: Script) => Promise<number>,
 ): Promise<number> {
   const text = shell.aliases.get(name)!;

@@ -19,7 +19,7 @@ interface Decoded {
   readonly end: number;
 }
 
-export interface Expanded {
+export interface ExpandedEscapes {
   readonly text: string;
   /** True after `\c`, which ends all output. */
   readonly stopped: boolean;
@@ -34,7 +34,7 @@ export function readAnsiString(source: string, start: number): Decoded | undefin
 }
 
 /** Expands the text of `echo -e` or a `printf` format. */
-export function expandEscapes(source: string, style: 'echo' | 'printf'): Expanded {
+export function expandEscapes(source: string, style: 'echo' | 'printf'): ExpandedEscapes {
   const { text, end } = decodeUntil('\\c', source, 0, style);
   return { text, stopped: end < source.length };
 }

@@ -1,6 +1,6 @@
 /** Brace expansion: `{a,b}` and `{1..3}` turn one word into several before all other expansions. */
 
-import { demandWithin } from '../lib/errors.ts';
+import { checkSizeLimit } from '../lib/errors.ts';
 import type { Word, WordPart } from './ast.ts';
 import { append } from './word-parts.ts';
 
@@ -21,7 +21,7 @@ function expand(items: readonly Item[]): Item[][] {
     if (!found) continue;
     const prefix = items.slice(0, open);
     const tails = expand(items.slice(found.close + 1));
-    demandWithin('braceWords', found.alternatives.length * tails.length);
+    checkSizeLimit('braceWords', found.alternatives.length * tails.length);
     return found.alternatives.flatMap((middle) =>
       tails.map((tail) => [...prefix, ...middle, ...tail]),
     );
@@ -66,7 +66,7 @@ function expandSequence(items: readonly Item[]): Item[][] | undefined {
   const from = numbers ? Number(first) : first.codePointAt(0)!;
   const to = numbers ? Number(last) : last.codePointAt(0)!;
   const step = Math.abs(Number(increment ?? 1)) || 1;
-  demandWithin('braceWords', Math.floor(Math.abs(to - from) / step) + 1);
+  checkSizeLimit('braceWords', Math.floor(Math.abs(to - from) / step) + 1);
   if (![from, to].every(Number.isSafeInteger)) return undefined;
   const isPadded = numbers && [first, last].some((each) => /^-?0\d/.test(each));
   const width = isPadded ? Math.max(first.length, last.length) : 0;

@@ -1,7 +1,7 @@
 /** Starts programs for the shell. Scripts run in a separate `bash`, as their `#!` line says. */
 
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
-import { absentProgram, NotModelled } from '../lib/errors.ts';
+import { NotModelled, refuseAbsentProgram } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { lookUpCommand } from './lookup.ts';
 import type { Shell } from './shell.ts';
@@ -23,7 +23,7 @@ export function launch(
   const found = lookUpCommand(sys, word, search);
   if (found.found !== 'file') {
     const isMissing = found.found === 'nothing';
-    const refused = isMissing ? absentProgram(sys, word) : undefined;
+    const refused = isMissing ? refuseAbsentProgram(sys, word) : undefined;
     const reason = {
       nothing: word.includes('/') ? 'No such file or directory' : 'command not found',
       directory: 'Is a directory',

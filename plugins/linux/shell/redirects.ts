@@ -1,7 +1,7 @@
 /** Opens the redirections of a command, in source order. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
@@ -78,7 +78,7 @@ function openSink(shell: Shell, target: string, append: boolean, open: Streams):
     else if (disk.exists(path) && disk.stat(path).kind === 'file') disk.truncate(path, 0);
     else disk.write(path, '');
   } catch (error) {
-    throw new RedirectFailure(`${target}: ${reasonOf(error)}`);
+    throw new RedirectFailure(`${target}: ${strerror(error)}`);
   }
   return { to: 'file', path };
 }
@@ -91,6 +91,6 @@ function openSource(shell: Shell, target: string, stdin: Source): Source {
     // In the real system, a directory can be opened, and reading it fails.
     return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
   } catch (error) {
-    throw new RedirectFailure(`${target}: ${reasonOf(error)}`);
+    throw new RedirectFailure(`${target}: ${strerror(error)}`);
   }
 }

@@ -4,13 +4,13 @@
  */
 
 import type { Child } from '../../../core/plugin/index.ts';
-import { NotModelled, reasonOf } from '../lib/errors.ts';
+import { NotModelled, strerror } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
-import { runUnaliased, unaliased } from './aliases.ts';
+import { expandAlias, runExpandedAlias } from './aliases.ts';
 import { type Assignment, plainText, quotedWord, type SimpleCommand, type Word } from './ast.ts';
 import type { Builtin } from './builtins/builtin.ts';
 import { BUILTINS } from './builtins/index.ts';
-import { functionOf } from './builtins/scope.ts';
+import { shellFunction } from './builtins/scope.ts';
 import { DECLARATIONS } from './command-parser.ts';
 import { launch } from './execute.ts';
 import { type Expander, ExpansionFailure } from './expander.ts';
@@ -32,8 +32,9 @@ export async function runSimple(
   streams: Streams,
 ): Promise<number> {
   shell.substitutionStatus = undefined;
-  const other = unaliased(shell, command);
-  if (other) return runUnaliased(shell, other, (script) => shell.runner.runScript(script, streams));
+  const other = expandAlias(shell, command);
+  if (other)
+    return runExpandedAlias(shell, other, (script) => shell.runner.runScript(script, streams));
   const prepared = await prepare(shell, command, streams, shell.variables);
   const { argv, assignments } = prepared;
   if (shell.options.has('xtrace')) trace(shell, prepared);
@@ -43,7 +44,7 @@ export async function runSimple(
     return shell.substitutionStatus ?? 0;
   }
   const body = shell.functions.get(word);
-  const builtin = body ? functionOf(body) : BUILTINS.get(word);
+  const builtin = body ? shellFunction(body) : BUILTINS.get(word);
   if (builtin) {
     const status = await runBuiltin(shell, builtin, prepared, command);
     for (const array of command.arrays ?? []) {
@@ -74,7 +75,7 @@ export async function startSimple(
   command: SimpleCommand,
   streams: Streams,
 ): Promise<Child> {
-  const other = unaliased(shell, command);
+  const other = expandAlias(shell, command);
   if (other) return fork(shell, other.script, streams);
   const variables = shell.variables.copy();
   let prepared: Prepared;
@@ -209,7 +210,7 @@ async function runBuiltin(
     });
   } catch (error) {
     if (error instanceof NotModelled) return fail(2, error.record(shell.sys, name));
-    return fail(1, `write error: ${reasonOf(error)}`);
+    return fail(1, `write error: ${strerror(error)}`);
   } finally {
     for (const { variable, saved, isExported } of before) {
       variables.putBack(variable, saved);

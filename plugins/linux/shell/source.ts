@@ -15,7 +15,9 @@ import type { Variables } from './variables.ts';
 const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
 /** Returns the first construct of a script that is not modelled, with its line. */
-export function refusedConstruct(text: string): { line: number; construct: string } | undefined {
+export function findUnmodelledConstruct(
+  text: string,
+): { line: number; construct: string } | undefined {
   try {
     parseShell(text);
     return undefined;
@@ -37,7 +39,7 @@ export async function sourceFile(
   functions = '',
 ): Promise<number | undefined> {
   const text = sys.disk.readText(resolvePath(sys.cwd, path));
-  const refused = refusedConstruct(text);
+  const refused = findUnmodelledConstruct(text);
   if (refused) return refuse(sys, `${path}: line ${refused.line}`, refused.construct);
   const shell = newShell(sys);
   shell.variables = variables;

@@ -31,7 +31,7 @@ const UNMODELLED_KEYWORDS = [
 
 const DEFAULT_KEY_FILES = ['.ssh/authorized_keys', '.ssh/authorized_keys2'];
 
-export class Admission {
+export class LoginPolicy {
   /** By keyword in lower case. */
   private readonly settings = new Map<string, readonly string[]>();
 

@@ -1,7 +1,7 @@
 /** Copies trees over an {@link SshChannel}, with the error messages of OpenSSH 9's scp. */
 
 import type { FileStat, System } from '../../../core/plugin/index.ts';
-import { failureOf, reasonOf } from '../lib/errors.ts';
+import { failureOf, strerror } from '../lib/errors.ts';
 import { isDirectory, statOf } from '../lib/files.ts';
 import { baseName, directoryName, joinPath, resolvePath } from '../lib/paths.ts';
 import { type SshChannel, SshFailure } from './client.ts';
@@ -147,7 +147,7 @@ export class Transfer {
       if (isNew) this.sys.disk.chmod(path, stat.mode & 0o755);
       return true;
     } catch (error) {
-      return this.fail(`open local "${target}": ${reasonOf(error)}`);
+      return this.fail(`open local "${target}": ${strerror(error)}`);
     }
   }
 

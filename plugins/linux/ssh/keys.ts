@@ -31,13 +31,13 @@ export const INSTALLED_KEY: SshKey = {
 const MARK = 'quorate key ';
 const ARMOUR = /^-----BEGIN ((?:\w+ )?)PRIVATE KEY-----\r?\n(.*)^-----END \1PRIVATE KEY-----/ms;
 
-export function privateText({ type, id, format, passphrase, comment }: SshKey): string {
+export function formatPrivateKey({ type, id, format, passphrase, comment }: SshKey): string {
   const kind = format === 'OpenSSH' ? 'OPENSSH' : type === 'ssh-rsa' ? 'RSA' : 'EC';
   const body = btoa(MARK + encodeURI(JSON.stringify({ type, id, passphrase, comment })));
   return `-----BEGIN ${kind} PRIVATE KEY-----\n${body.replace(/.{64}(?!$)/g, '$&\n')}\n-----END ${kind} PRIVATE KEY-----\n`;
 }
 
-export function publicText({ type, id, comment }: SshKey): string {
+export function formatPublicKey({ type, id, comment }: SshKey): string {
   return `${type} ${id} ${comment}\n`;
 }
 
@@ -73,10 +73,10 @@ export function readPrivateKey(sys: System, path: string): SshKey | undefined {
 
 /** `~/.ssh` of an account, as after `ssh-keygen -m PEM` and `ssh-copy-id` to every host. */
 export function installedKeys(owner: string, home: string): FileTree {
-  const text = publicText(INSTALLED_KEY);
+  const text = formatPublicKey(INSTALLED_KEY);
   return {
     [`${home}/.ssh`]: { directory: true, owner, mode: 0o700 },
-    [`${home}/.ssh/id_rsa`]: { text: privateText(INSTALLED_KEY), owner, mode: 0o600 },
+    [`${home}/.ssh/id_rsa`]: { text: formatPrivateKey(INSTALLED_KEY), owner, mode: 0o600 },
     [`${home}/.ssh/id_rsa.pub`]: { text, owner },
     [`${home}/.ssh/authorized_keys`]: { text, owner, mode: 0o600 },
   };

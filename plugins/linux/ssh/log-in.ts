@@ -6,7 +6,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
-import { reasonOf } from '../lib/errors.ts';
+import { strerror } from '../lib/errors.ts';
 import { readTextIfExists } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { type Destination, loginWith, SshChannel, SshFailure } from './client.ts';
@@ -14,7 +14,7 @@ import type { Login } from './frames.ts';
 import { readPrivateKey, type SshKey } from './keys.ts';
 import type { SshSettings } from './options.ts';
 
-export const USUAL_IDENTITIES = ['id_rsa', 'id_ecdsa', 'id_ed25519'];
+export const DEFAULT_IDENTITY_FILES = ['id_rsa', 'id_ecdsa', 'id_ed25519'];
 
 export function homeOf(sys: System): string {
   return accountOf(sys, sys.user)?.home ?? '/root';
@@ -26,7 +26,7 @@ export async function openLoggedIn(
   to: Destination & SshSettings,
 ): Promise<SshChannel> {
   const channel = await SshChannel.open(sys, to);
-  await loggedIn(sys, channel, to, async (login) => (await channel.logIn(login)) || undefined);
+  await withLogin(sys, channel, to, async (login) => (await channel.logIn(login)) || undefined);
   return channel;
 }
 
@@ -35,7 +35,7 @@ export async function openLoggedIn(
  * @param answer reads the reply to a prompt; undefined if there is no terminal
  * @throws SshFailure
  */
-export async function loggedIn<T>(
+export async function withLogin<T>(
   sys: System,
   channel: SshChannel,
   to: Destination & SshSettings,
@@ -81,7 +81,7 @@ function identities(sys: System, named: readonly string[]): (SshKey & { readonly
   for (const name of named.filter((file) => !found.includes(file))) {
     sys.stderr.write(`Warning: Identity file ${name} not accessible: No such file or directory.\n`);
   }
-  const usual = USUAL_IDENTITIES.map((name) => `${home}/.ssh/${name}`);
+  const usual = DEFAULT_IDENTITY_FILES.map((name) => `${home}/.ssh/${name}`);
   const paths = found.length > 0 ? found : usual.filter((path) => sys.disk.exists(path));
   return paths.flatMap((path) => {
     const key = loadKey(sys, resolve(path), path);
@@ -107,6 +107,6 @@ export function loadKey(sys: System, path: string, name: string): SshKey | strin
     );
     return 'bad permissions';
   } catch (error) {
-    return reasonOf(error);
+    return strerror(error);
   }
 }

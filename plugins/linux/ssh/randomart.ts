@@ -8,7 +8,7 @@ const HEIGHT = 9;
 const MARKS = ' .o+=*BOX@%&#/^';
 
 /** @param title `RSA 3072` */
-export function drawing(fingerprint: Uint8Array, title: string): string {
+export function drawRandomart(fingerprint: Uint8Array, title: string): string {
   const moves = [...fingerprint].flatMap((byte) => [0, 2, 4, 6].map((shift) => byte >> shift));
   const [columns, rows] = [track(moves, 1, WIDTH), track(moves, 2, HEIGHT)];
   const squares = rows.map((row, step) => row * WIDTH + columns[step]!);

@@ -5,10 +5,10 @@
 
 import type { Connection, System } from '../../../core/plugin/index.ts';
 import { type Account, accountOf, groupsOf, loginEnvironment } from '../lib/accounts.ts';
-import { failureOf, reasonOf } from '../lib/errors.ts';
+import { failureOf, strerror } from '../lib/errors.ts';
 import { linesOf, readTextIfExists } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
-import type { Admission } from './admission.ts';
+import type { LoginPolicy } from './admission.ts';
 import {
   decodeJson,
   type ExecRequest,
@@ -31,7 +31,7 @@ export class SshServerSession {
   constructor(
     private readonly sys: System,
     private readonly connection: Connection,
-    private readonly admission: Admission,
+    private readonly admission: LoginPolicy,
   ) {
     const reader = new FrameReader();
     connection.onData = (bytes) => {
@@ -138,7 +138,7 @@ export class SshServerSession {
         }
       }
     } catch (error) {
-      this.reply({ error: reasonOf(error) });
+      this.reply({ error: strerror(error) });
     }
   }
 

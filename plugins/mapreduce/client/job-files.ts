@@ -5,7 +5,7 @@ import { type Configuration, JAVA, JavaException } from '../../hadoop-common/api
 import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { resolvePath } from '../../linux/api.ts';
 import type { LocalResource } from '../../yarn-ha/api.ts';
-import { pathOf } from '../io/split.ts';
+import { hdfsUriPath } from '../io/split.ts';
 import type { JobTool } from '../jobs/job-type.ts';
 import { mapredKeys } from '../keys.ts';
 
@@ -53,7 +53,7 @@ export function cachedFiles(
     namesIn(conf, UPLOADED_KEY).map(async (uri) => {
       const [url = '', name = ''] = uri.split('#');
       const { length: size = 0, modificationTime: timestamp = 0 } =
-        (await fs.status(pathOf(url))) ?? {};
+        (await fs.status(hdfsUriPath(url))) ?? {};
       return { name, url, size, timestamp };
     }),
   );

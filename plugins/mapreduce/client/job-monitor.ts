@@ -5,7 +5,7 @@
 
 import { type HadoopProcess, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import type { YarnClient } from '../../yarn-ha/api.ts';
-import { countersText } from '../counters.ts';
+import { formatCounters } from '../counters.ts';
 import { mapredKeys } from '../keys.ts';
 import type { CompletionEvent, JobReport } from '../protocols/mr-client-protocol.ts';
 import { RemoteJob } from './remote-job.ts';
@@ -46,7 +46,7 @@ export async function monitorJob(
   const failed = `failed with state ${end.state} due to: ${end.diagnostics}`;
   log.info(LOG, `Job ${jobId} ${isSuccessful ? 'completed successfully' : failed}`);
   const counters = await ask.getCounters({});
-  if (counters) log.info(LOG, countersText(counters));
+  if (counters) log.info(LOG, formatCounters(counters));
   return isSuccessful;
 }
 

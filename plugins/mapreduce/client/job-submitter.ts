@@ -11,11 +11,11 @@ import {
 import { getDelegationToken, PathData } from '../../hdfs-ha/api.ts';
 import { lookForResourceTypes, YarnClient, yarnKeys } from '../../yarn-ha/api.ts';
 import { jobIdOf } from '../ids.ts';
-import { fileSplits, only } from '../io/file-input.ts';
+import { fileSplits, hdfsOnlyResolver } from '../io/file-input.ts';
 import { writeFile } from '../io/files.ts';
 import { writeSplits } from '../io/split.ts';
 import type { AnyJobType, JobSpec, JobTool } from '../jobs/job-type.ts';
-import { limit } from '../jobs/limits.ts';
+import { checkJobLimit } from '../jobs/limits.ts';
 import { mapredKeys } from '../keys.ts';
 import { stagingFolder, uploadFiles } from './job-files.ts';
 import { masterSubmission } from './master-submission.ts';
@@ -26,7 +26,7 @@ const ONLY_OWNER = 0o700;
 /** @param number of the job in this client, from 1. @throws JavaException */
 export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, number = 1) {
   const { sys, conf, log, fs } = tool;
-  await describeJob(tool, type, spec);
+  await configureJob(tool, type, spec);
   const client = new YarnClient(tool);
   const applicationId = await client.newApplicationId();
   const jobId = jobIdOf(applicationId);
@@ -40,7 +40,7 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
     await uploadFiles(tool, folder);
     const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
     log.info(LOG, `number of splits:${splits.length}`);
-    limit(sys, 'tasks', splits.length + conf.read(mapredKeys['mapreduce.job.reduces']));
+    checkJobLimit(sys, 'tasks', splits.length + conf.read(mapredKeys['mapreduce.job.reduces']));
     conf.set('mapreduce.job.maps', String(splits.length));
     conf.set('mapreduce.job.dir', fs.qualify(folder));
     const { data, info } = writeSplits(splits);
@@ -70,12 +70,12 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
 }
 
 /** Writes the job into the configuration. @throws JavaException FileAlreadyExistsException */
-export async function describeJob({ conf, fs }: JobTool, type: AnyJobType, spec: JobSpec) {
+export async function configureJob({ conf, fs }: JobTool, type: AnyJobType, spec: JobSpec) {
   const { name, output } = spec;
   conf.set('mapreduce.job.name', name);
   conf.set('mapreduce.job.map.class', type.mapClass);
   if (output === undefined) return;
-  const folder = await PathData.of(only(fs), output);
+  const folder = await PathData.of(hdfsOnlyResolver(fs), output);
   if (folder.exists) {
     throw new JavaException(
       'org.apache.hadoop.mapred.FileAlreadyExistsException',

@@ -1,7 +1,7 @@
 /** `LocalJobRunner`: without YARN, the client runs the tasks of a job itself, one after the other. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
-import { type Counters, countersText, sumOf } from '../counters.ts';
+import { type Counters, formatCounters, sumCounters } from '../counters.ts';
 import { type TaskType, taskAttemptIdText } from '../ids.ts';
 import { fileSplits } from '../io/file-input.ts';
 import { readSplitInfo, type Split, writeSplits } from '../io/split.ts';
@@ -12,7 +12,7 @@ import { mapSplit, sortOutput, splitText } from '../task/map-task.ts';
 import { reduceParts, type TaskResult } from '../task/reduce-task.ts';
 import { createTaskContext } from '../task/task-context.ts';
 import { outputName } from '../task/task-process.ts';
-import { describeJob } from './job-submitter.ts';
+import { configureJob } from './job-submitter.ts';
 
 const RUNNER = 'mapred.LocalJobRunner';
 const JOB = 'mapreduce.Job';
@@ -27,7 +27,7 @@ export async function runLocalJob(
   number: number,
 ): Promise<JobResult> {
   const { sys, conf, log } = tool;
-  await describeJob(tool, type, spec);
+  await configureJob(tool, type, spec);
   const splits = spec.splits ?? (await fileSplits(tool, spec.input ?? [], type.isOldApi));
   const random = sys.random('LocalJobRunner').int(0, LARGEST_INT - 1);
   const jobId = `job_local${random}_${String(number).padStart(4, '0')}`;
@@ -43,7 +43,7 @@ export async function runLocalJob(
   if (isSuccessful) log.info(JOB, ` map 100% reduce ${job.reduces > 0 ? 100 : 0}%`);
   const end = isSuccessful ? 'completed successfully' : 'failed with state FAILED due to: NA';
   log.info(JOB, `Job ${jobId} ${end}`);
-  log.info(JOB, countersText(sumOf(job.counters)));
+  log.info(JOB, formatCounters(sumCounters(job.counters)));
   return { jobId, isSuccessful };
 }
 
@@ -125,7 +125,7 @@ class LocalJob {
     }
     this.counters.push(counters);
     log.info('mapred.Task', `Task '${id}' done.`);
-    log.info('mapred.Task', `Final Counters for ${id}: ${countersText(counters)}`);
+    log.info('mapred.Task', `Final Counters for ${id}: ${formatCounters(counters)}`);
     log.info(RUNNER, `Finishing task: ${id}`);
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Configuration, Token } from '../../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
-import { type FullApplication, type LocalResource, yarnKeys } from '../../yarn-ha/api.ts';
+import { type InternalApplication, type LocalResource, yarnKeys } from '../../yarn-ha/api.ts';
 import type { JobTool } from '../jobs/job-type.ts';
 import { mapredKeys } from '../keys.ts';
 
@@ -21,7 +21,7 @@ export async function masterSubmission(
   applicationId: string,
   folder: string,
   tokens: readonly Token[],
-): Promise<FullApplication> {
+): Promise<InternalApplication> {
   const resources = RESOURCES.map((name) => localResource(fs, folder, name));
   const localResources = await Promise.all(resources);
   const javaOptions = conf.read(mapredKeys['yarn.app.mapreduce.am.command-opts']);
@@ -35,7 +35,7 @@ export async function masterSubmission(
     memoryMb: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.mb']),
     vcores: conf.read(mapredKeys['yarn.app.mapreduce.am.resource.cpu-vcores']),
     command: javaCommand(javaOptions, MR_APP_MASTER),
-    env: environmentOf(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
+    env: containerEnvironment(conf, conf.read(mapredKeys['yarn.app.mapreduce.am.env'])),
     localResources,
     tokens,
   };
@@ -70,7 +70,7 @@ export function javaCommand(options: string, javaClass: string, ...args: string[
 }
 
 /** @param own variables of this container: `A=b,C=d` */
-export function environmentOf(conf: Configuration, own: string): Record<string, string> {
+export function containerEnvironment(conf: Configuration, own: string): Record<string, string> {
   const classPath = [
     '$PWD',
     ...conf.read(yarnKeys['yarn.application.classpath']),

@@ -39,7 +39,7 @@ const encoded = (text: string): string =>
 const decoded = (text: string): string => decodeURIComponent(text.replaceAll('+', '%20'));
 
 /** The name of a finished job's history file, which holds its summary. */
-export function fileNameOf(job: JobIndex): string {
+export function historyFileName(job: JobIndex): string {
   const parts = [
     job.jobId,
     job.submittedAt,

@@ -14,9 +14,15 @@ import {
   refusalPage,
   VERSION,
 } from '../../hadoop-common/api.ts';
-import { answer, FRAMES, notFound, tablesPage, toStartPage } from '../../yarn-ha/api.ts';
+import {
+  FRAME_OPTIONS_HEADER,
+  notFound,
+  restResponse,
+  tablesPage,
+  toStartPage,
+} from '../../yarn-ha/api.ts';
 import { ABSENT_ROUTES } from '../absent.ts';
-import { groupsOf } from '../counters.ts';
+import { groupCounters } from '../counters.ts';
 import type { JobIndex, JobRecord } from '../history/job-record.ts';
 import { parseJobId } from '../ids.ts';
 import type { HistoryFileManager } from './history-file-manager.ts';
@@ -49,14 +55,14 @@ export function startHistoryWeb(
   });
   const startedOn = sys.clock.wall();
   const info = (request: HttpRequest) =>
-    answer(sys, request, { historyInfo: { startedOn, ...build() } });
+    restResponse(sys, request, { historyInfo: { startedOn, ...build() } });
   server.handle(ROOT, info);
   server.handle(`${ROOT}/info`, info);
   server.handle(JOBS, async (request) => {
     const jobs = await files.all();
-    return answer(sys, request, { jobs: { job: jobs.map(summaryOf) } });
+    return restResponse(sys, request, { jobs: { job: jobs.map(summaryOf) } });
   });
-  addMonitoringPages(server, sys, { conf, beans, headers: FRAMES });
+  addMonitoringPages(server, sys, { conf, beans, headers: FRAME_OPTIONS_HEADER });
   server.handle('/', (request) => toStartPage(sys, request, '/jobhistory'));
   server.handle('/jobhistory', async () => {
     const records = (await files.all()).map(summaryOf);
@@ -74,10 +80,10 @@ export function startHistoryWeb(
     try {
       const job = await files.find(parseJobId(id));
       if (!job) throw notFound(`job, ${id}, is not found`);
-      return answer(sys, request, page(await files.read(job)));
+      return restResponse(sys, request, page(await files.read(job)));
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      return answer(sys, request, error);
+      return restResponse(sys, request, error);
     }
   });
   server.start();
@@ -122,7 +128,7 @@ function detailsOf(record: JobRecord): object {
 }
 
 function countersPage({ jobId, counters }: JobRecord): object {
-  const groups = groupsOf(counters?.total ?? {}).map((group) => ({
+  const groups = groupCounters(counters?.total ?? {}).map((group) => ({
     counterGroupName: group.name,
     counter: group.counters.map(({ name, title, value }) => ({
       name,

@@ -45,7 +45,7 @@ export async function fileSplits(
   const splits: Split[] = [];
   for (const { path, length, blockSize } of files) {
     const hostsAt = await locate(fs, path, length);
-    for (const range of rangesOf(length, Math.max(minSize, Math.min(wanted, blockSize)))) {
+    for (const range of splitRanges(length, Math.max(minSize, Math.min(wanted, blockSize)))) {
       const file = { path: fs.qualify(path), ...range };
       splits.push({ className: FILE_SPLIT, file, hosts: hostsAt(range.start) });
     }
@@ -55,7 +55,7 @@ export async function fileSplits(
 }
 
 /** Divides a file into ranges of `size` bytes. The last range takes the rest, and may be 10 % larger. */
-export function rangesOf(length: number, size: number): { start: number; length: number }[] {
+export function splitRanges(length: number, size: number): { start: number; length: number }[] {
   const count = Math.max(1, Math.ceil((10 * length - size) / (10 * size)));
   return Array.from({ length: count }, (_, at) => ({
     start: at * size,
@@ -64,7 +64,7 @@ export function rangesOf(length: number, size: number): { start: number; length:
 }
 
 /** A resolver for {@link PathData} that accepts only paths in HDFS. */
-export function only(fs: DistributedFileSystem) {
+export function hdfsOnlyResolver(fs: DistributedFileSystem) {
   return {
     of: ({ scheme }: { readonly scheme: string | undefined }) => {
       if (scheme === undefined || scheme === 'hdfs') return fs;
@@ -86,7 +86,7 @@ async function locate(fs: DistributedFileSystem, src: string, length: number) {
 
 /** Skips files that begin with `_` or `.`. A nested folder is included, and fails in its map task. */
 async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<InputFile[]> {
-  const found = await PathData.glob(only(fs), pattern);
+  const found = await PathData.glob(hdfsOnlyResolver(fs), pattern);
   if (found.length === 0) {
     const message = `Input Pattern ${fs.qualify(pattern)} matches 0 files`;
     throw new JavaException(INVALID_INPUT, message);

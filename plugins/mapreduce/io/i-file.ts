@@ -2,7 +2,7 @@
 
 import { crc32, JuteWriter } from '../../../core/plugin/zookeeper.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
-import { bytesOf, readVInt, type Writable, writeVInt } from './writable.ts';
+import { readVInt, serializeWritable, type Writable, writeVInt } from './writable.ts';
 
 export type Pair<K, V> = readonly [key: K, value: V];
 
@@ -15,7 +15,7 @@ const END_MARK = 0xff;
 const CHECKSUM_BYTES = 4;
 
 /** Groups the values by key, and sorts the groups. */
-export function grouped<K, V>({ key }: PairType<K, V>, pairs: Iterable<Pair<K, V>>): [K, V[]][] {
+export function groupByKey<K, V>({ key }: PairType<K, V>, pairs: Iterable<Pair<K, V>>): [K, V[]][] {
   const groups = new Map<K, V[]>();
   for (const [key, value] of pairs) {
     const group = groups.get(key);
@@ -31,8 +31,8 @@ export function encodePairs<K, V>(
 ): Uint8Array {
   const output = new JuteWriter();
   for (const [recordKey, recordValue] of pairs) {
-    const keyBytes = bytesOf(key, recordKey);
-    const valueBytes = bytesOf(value, recordValue);
+    const keyBytes = serializeWritable(key, recordKey);
+    const valueBytes = serializeWritable(value, recordValue);
     writeVInt(output, keyBytes.length);
     writeVInt(output, valueBytes.length);
     output.raw(keyBytes);

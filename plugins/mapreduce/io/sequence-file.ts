@@ -2,7 +2,7 @@
 
 import { JuteWriter } from '../../../core/plugin/zookeeper.ts';
 import type { Pair, PairType } from './i-file.ts';
-import { bytesOf, TEXT } from './writable.ts';
+import { serializeWritable, TEXT } from './writable.ts';
 
 const MAGIC = [...new TextEncoder().encode('SEQ'), 6];
 export const SYNC_BYTES = 16;
@@ -22,8 +22,8 @@ export function sequenceFile<K, V>(
   output.int(0); // metadata
   output.raw(sync);
   for (const [recordKey, recordValue] of pairs) {
-    const keyBytes = bytesOf(key, recordKey);
-    const valueBytes = bytesOf(value, recordValue);
+    const keyBytes = serializeWritable(key, recordKey);
+    const valueBytes = serializeWritable(value, recordValue);
     output.int(keyBytes.length + valueBytes.length);
     output.int(keyBytes.length);
     output.raw(keyBytes);

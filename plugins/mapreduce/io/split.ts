@@ -35,7 +35,7 @@ const INFO_HEADER = new TextEncoder().encode('META-SPL');
 const VERSION = 1;
 
 /** Removes scheme and authority from an HDFS URI: `/in/a.txt`. */
-export const pathOf = (uri: string): string => uri.replace(/^hdfs:\/\/[^/]*/, '');
+export const hdfsUriPath = (uri: string): string => uri.replace(/^hdfs:\/\/[^/]*/, '');
 
 /** The contents of `job.split` and `job.splitmetainfo`. */
 export function writeSplits(splits: readonly Split[]): { data: Uint8Array; info: Uint8Array } {

@@ -3,7 +3,7 @@
 import { joinBytes } from '../../hadoop-common/api.ts';
 import type { InputRead, TaskContext } from '../jobs/job-type.ts';
 import type { Pair } from './i-file.ts';
-import { type FileRange, pathOf } from './split.ts';
+import { type FileRange, hdfsUriPath } from './split.ts';
 
 /** An open file, such as `DFSInputStream`. */
 interface TextFile {
@@ -16,12 +16,12 @@ const NEWLINE = 10;
 const RETURN = 13;
 
 /** The records of a split are its lines. */
-export async function readText(
+export async function readTextSplit(
   { fs }: TaskContext,
   range: FileRange | undefined,
 ): Promise<InputRead<string>> {
   if (!range) return { records: [], bytes: 0 };
-  const { lines, bytes } = await readLines(await fs.open(pathOf(range.path)), range);
+  const { lines, bytes } = await readLines(await fs.open(hdfsUriPath(range.path)), range);
   return { records: lines, bytes };
 }
 

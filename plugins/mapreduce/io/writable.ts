@@ -70,7 +70,7 @@ export const NULL: Writable<null> = {
   hash: () => 0,
 };
 
-export function bytesOf<T>(type: Writable<T>, value: T): Uint8Array {
+export function serializeWritable<T>(type: Writable<T>, value: T): Uint8Array {
   const output = new JuteWriter();
   type.write(output, value);
   return output.finish();

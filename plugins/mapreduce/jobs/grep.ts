@@ -5,8 +5,8 @@ import { recordRefusal } from '../../../core/plugin/internal.ts';
 import { GENERIC_USAGE, JavaException } from '../../hadoop-common/api.ts';
 import { readFile } from '../io/files.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
-import { pathOf } from '../io/split.ts';
-import { readText, textOutput } from '../io/text-lines.ts';
+import { hdfsUriPath } from '../io/split.ts';
+import { readTextSplit, textOutput } from '../io/text-lines.ts';
 import { LONG, TEXT } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
 import { wordCount } from './word-count.ts';
@@ -42,7 +42,7 @@ export const grep: JobType<string, string, number> = {
     return 0;
   },
 
-  read: readText,
+  read: readTextSplit,
   map({ conf, fs }, line, emit) {
     const group = Number(conf.get(GROUP) ?? 0);
     for (const match of line.matchAll(javaPattern(fs.client.sys, conf.get(PATTERN) ?? ''))) {
@@ -66,7 +66,7 @@ export const grepSort: JobType<readonly [string, number], number, string> = {
   output: { key: { ...LONG, compare: (a, b) => b - a }, value: TEXT },
 
   async read({ fs }, file) {
-    const bytes = file ? await readFile(fs, pathOf(file.path)) : new Uint8Array(0);
+    const bytes = file ? await readFile(fs, hdfsUriPath(file.path)) : new Uint8Array(0);
     return { records: readSequenceFile(grep.output, bytes), bytes: bytes.length };
   },
   map(_context, [match, count], emit) {

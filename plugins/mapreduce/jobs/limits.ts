@@ -4,7 +4,7 @@ import { pastLimit, type SizeLimit, type System } from '../../../core/plugin/ind
 import { refuse } from '../../../core/plugin/internal.ts';
 
 /** Ends the command if a job is too large. */
-export function limit(sys: System, what: SizeLimit, count: number): void {
+export function checkJobLimit(sys: System, what: SizeLimit, count: number): void {
   const past = pastLimit(what, count);
   if (past) sys.exit(refuse(sys, 'yarn jar', past));
 }

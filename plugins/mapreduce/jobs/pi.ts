@@ -4,11 +4,11 @@ import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
 import { GENERIC_USAGE, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { readFile, writeFile } from '../io/files.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';
-import { pathOf } from '../io/split.ts';
+import { hdfsUriPath } from '../io/split.ts';
 import { BOOLEAN, LONG } from '../io/writable.ts';
 import { pointsInside } from './halton.ts';
 import type { JobTool, JobType, TaskContext } from './job-type.ts';
-import { limit } from './limits.ts';
+import { checkJobLimit } from './limits.ts';
 
 const CLASS = 'org.apache.hadoop.examples.QuasiMonteCarlo';
 const NAME = 'QuasiMonteCarlo';
@@ -36,8 +36,8 @@ export const pi: JobType<Samples, boolean, number> = {
     }
     const maps = parseJavaInt(args[0] as string);
     const samples = parseJavaLong(args[1] as string);
-    limit(sys, 'tasks', maps);
-    limit(sys, 'samples', maps * samples);
+    checkJobLimit(sys, 'tasks', maps);
+    checkJobLimit(sys, 'samples', maps * samples);
     sys.print(`Number of Maps  = ${maps}`);
     sys.print(`Samples per Map = ${samples}`);
     const folder = `${NAME}_${sys.clock.wall()}_${sys.random(NAME).int(0, 2 ** 31 - 2)}`;
@@ -48,7 +48,7 @@ export const pi: JobType<Samples, boolean, number> = {
   },
 
   async read({ fs }, file) {
-    const bytes = file ? await readFile(fs, pathOf(file.path)) : new Uint8Array(0);
+    const bytes = file ? await readFile(fs, hdfsUriPath(file.path)) : new Uint8Array(0);
     const records = readSequenceFile(COUNTS, bytes).map(([offset, size]) => ({ offset, size }));
     return { records, bytes: bytes.length };
   },
@@ -78,7 +78,7 @@ export const pi: JobType<Samples, boolean, number> = {
 async function writeCounts(context: TaskContext, inside: number, outside: number): Promise<number> {
   const { fs, conf, random } = context;
   const bytes = sequenceFile(COUNTS, [[inside, outside]], random.bytes(SYNC_BYTES));
-  const folder = pathOf(conf.get('mapreduce.output.fileoutputformat.outputdir') ?? '');
+  const folder = hdfsUriPath(conf.get('mapreduce.output.fileoutputformat.outputdir') ?? '');
   await writeFile(fs, `${folder}/reduce-out`, bytes);
   return bytes.length;
 }

@@ -4,7 +4,7 @@ import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
 import { type Configuration, GENERIC_USAGE, JavaException } from '../../hadoop-common/api.ts';
 import { INT, NULL } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
-import { limit } from './limits.ts';
+import { checkJobLimit } from './limits.ts';
 
 const USAGE =
   'SleepJob [-m numMapper] [-r numReducer] [-mt mapSleepTime (msec)] [-rt reduceSleepTime (msec)] [-recordt recordSleepTime (msec)] [-name]';
@@ -34,8 +34,12 @@ export const sleep: JobType<SleepRecord, number, null> = {
     }
     const options = readOptions(args);
     const { sys, conf } = tool;
-    limit(sys, 'tasks', options.maps);
-    limit(sys, 'records', Math.max(options.map, options.reduce * options.reduces) / options.record);
+    checkJobLimit(sys, 'tasks', options.maps);
+    checkJobLimit(
+      sys,
+      'records',
+      Math.max(options.map, options.reduce * options.reduces) / options.record,
+    );
     for (const task of ['map', 'reduce'] as const) {
       const { time, count } = keysOf(task);
       conf.set(time, String(options[task]));

@@ -3,7 +3,7 @@
 import { HADOOP_HOME, JavaException } from '../../hadoop-common/api.ts';
 import { STREAMING_JAR } from '../client/jars.ts';
 import type { Pair } from '../io/i-file.ts';
-import { readText, textOutput } from '../io/text-lines.ts';
+import { readTextSplit, textOutput } from '../io/text-lines.ts';
 import { TEXT } from '../io/writable.ts';
 import type { JobType, TaskContext } from './job-type.ts';
 import { readStreamingOptions } from './streaming-options.ts';
@@ -50,7 +50,7 @@ export const streaming: JobType<string, string, string> = {
     return 0;
   },
 
-  read: readText,
+  read: readTextSplit,
   async mapAll(context, lines) {
     return pairsIn(context, 'map', await pipe(context, 'map', lines));
   },

@@ -1,6 +1,6 @@
 /** `wordcount`: counts the words in files. */
 
-import { readText, textOutput } from '../io/text-lines.ts';
+import { readTextSplit, textOutput } from '../io/text-lines.ts';
 import { INT, TEXT } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';
 
@@ -19,7 +19,7 @@ export const wordCount: JobType<string, string, number> = {
     return (await tool.runJob(wordCount, job)).isSuccessful ? 0 : 1;
   },
 
-  read: readText,
+  read: readTextSplit,
   map(_context, line, emit) {
     for (const word of line.split(SEPARATORS)) if (word !== '') emit(word, 1);
   },

@@ -14,7 +14,7 @@ import { mapredKeys } from '../keys.ts';
 import type { Job } from './job.ts';
 import { progressOf } from './job-report.ts';
 import type { TaskAttempt } from './task.ts';
-import { memoryOf } from './task-size.ts';
+import { taskMemoryMb } from './task-size.ts';
 
 const LOG = 'rm.RMContainerAllocator';
 const COMMUNICATOR = 'rm.RMCommunicator';
@@ -173,7 +173,7 @@ export class ContainerAllocator {
   private resourceOf(kind: 'map' | 'reduce'): Resource {
     const { conf } = this.process;
     const vcores = conf.read(mapredKeys[`mapreduce.${kind}.cpu.vcores`]);
-    return { memoryMb: memoryOf(kind, conf), vcores };
+    return { memoryMb: taskMemoryMb(kind, conf), vcores };
   }
 }
 

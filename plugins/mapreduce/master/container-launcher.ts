@@ -1,8 +1,8 @@
 /** `ContainerLauncherImpl`: starts and stops the containers of tasks on their nodes. */
 
 import { type HadoopProcess, JavaException } from '../../hadoop-common/api.ts';
-import type { FullLaunch, LocalResource, MasterClient } from '../../yarn-ha/api.ts';
-import { environmentOf, javaCommand } from '../client/master-submission.ts';
+import type { InternalLaunch, LocalResource, MasterClient } from '../../yarn-ha/api.ts';
+import { containerEnvironment, javaCommand } from '../client/master-submission.ts';
 import { mapredKeys } from '../keys.ts';
 import type { TaskAttempt } from './task.ts';
 import { javaOptionsOf } from './task-size.ts';
@@ -41,12 +41,12 @@ export class ContainerLauncher {
     }
   }
 
-  private launchOf({ id, task: { kind } }: TaskAttempt): FullLaunch {
+  private launchOf({ id, task: { kind } }: TaskAttempt): InternalLaunch {
     const { conf, sys } = this.process;
     const args = [sys.host.address, String(this.port), id];
     return {
       command: javaCommand(javaOptionsOf(kind, conf), YARN_CHILD, ...args),
-      env: environmentOf(conf, conf.read(mapredKeys[`mapreduce.${kind}.env`])),
+      env: containerEnvironment(conf, conf.read(mapredKeys[`mapreduce.${kind}.env`])),
       localResources: this.localResources,
       services: ['mapreduce_shuffle'],
     };

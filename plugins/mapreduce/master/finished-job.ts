@@ -3,14 +3,14 @@
 import { writeHadoopXml } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, userOf } from '../../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
-import { sumOf } from '../counters.ts';
+import { sumCounters } from '../counters.ts';
 import { createFolder, intermediateFolder, PERMISSION } from '../history/folders.ts';
-import { fileNameOf, type JobRecord } from '../history/job-record.ts';
+import { historyFileName, type JobRecord } from '../history/job-record.ts';
 import { writeFile } from '../io/files.ts';
 import { mapredKeys } from '../keys.ts';
 import type { TaskReport } from '../protocols/mr-client-protocol.ts';
 import type { Job } from './job.ts';
-import { countersOf, taskReportOf } from './job-report.ts';
+import { collectJobCounters, taskReportOf } from './job-report.ts';
 import type { Task } from './task.ts';
 
 const LOG = 'jobhistory.JobHistoryEventHandler';
@@ -27,7 +27,7 @@ export function hasHistoryServer({ conf, sys }: HadoopProcess): boolean {
 }
 
 /** @param folder the staging folder of the job. @throws JavaException */
-export async function leaveHistory(
+export async function writeJobHistory(
   { sys, conf, log }: HadoopProcess,
   fs: DistributedFileSystem,
   folder: string,
@@ -54,7 +54,7 @@ export async function leaveHistory(
     tasks: job.tasks.map((task) => killUnfinished(taskReportOf(task), now)),
     events: job.events,
     ...(isSuccessful && {
-      counters: { map: sum(maps), reduce: sum(reduces), total: countersOf(job, conf) },
+      counters: { map: sum(maps), reduce: sum(reduces), total: collectJobCounters(job, conf) },
     }),
   };
   const own = `${intermediateFolder(conf)}/${user}`;
@@ -65,7 +65,7 @@ export async function leaveHistory(
   const files = {
     [`${jobId}.summary`]: JSON.stringify(summary),
     [`${jobId}_conf.xml`]: writeHadoopXml(conf.written()),
-    [fileNameOf(record)]: JSON.stringify(record),
+    [historyFileName(record)]: JSON.stringify(record),
   };
   for (const [name, content] of Object.entries(files)) {
     const path = `${own}/${name}`;
@@ -86,4 +86,4 @@ function killUnfinished(task: TaskReport, now: number): TaskReport {
 }
 
 const sum = (tasks: readonly Task[]) =>
-  sumOf(tasks.flatMap(({ successful }) => (successful ? [successful.counters] : [])));
+  sumCounters(tasks.flatMap(({ successful }) => (successful ? [successful.counters] : [])));

@@ -1,15 +1,15 @@
 /** Builds the reports for the client of a job: state, progress and counters. */
 
 import type { Configuration } from '../../hadoop-common/api.ts';
-import { type Counters, sumOf } from '../counters.ts';
+import { type Counters, sumCounters } from '../counters.ts';
 import { mapredKeys } from '../keys.ts';
 import type { JobReport, TaskReport } from '../protocols/mr-client-protocol.ts';
 import type { Job } from './job.ts';
 import type { Task, TaskAttempt } from './task.ts';
-import { memoryOf } from './task-size.ts';
+import { taskMemoryMb } from './task-size.ts';
 
 /** @param isUnregistered the job counts as running until its ApplicationMaster has unregistered */
-export function reportOf(job: Job, isUnregistered: boolean): JobReport {
+export function createJobReport(job: Job, isUnregistered: boolean): JobReport {
   const isKilled = job.end === 'KILLED';
   return {
     state: isUnregistered && job.end ? job.end : 'RUNNING',
@@ -44,10 +44,10 @@ function averageOf(tasks: readonly Task[]): number {
 }
 
 /** Until the first attempt ends, only the launched maps are counted. */
-export function countersOf(job: Job, conf: Configuration): Counters {
+export function collectJobCounters(job: Job, conf: Configuration): Counters {
   const { maps, reduces, tasks, attempts, end } = job;
   if (!end && !attempts.some(({ isOver }) => isOver)) return launched('map', startedOf(maps));
-  return sumOf([
+  return sumCounters([
     countTasks('map', maps, conf),
     startedOf(reduces).length > 0
       ? countTasks('reduce', reduces, conf)
@@ -68,7 +68,7 @@ function countTasks(kind: 'map' | 'reduce', tasks: readonly Task[], conf: Config
     return sum + Math.max(0, endedAt - startedAt);
   }, 0);
   const cores = conf.read(mapredKeys[`mapreduce.${kind}.cpu.vcores`]);
-  const memoryMb = memoryOf(kind, conf);
+  const memoryMb = taskMemoryMb(kind, conf);
   return {
     ...launched(kind, started),
     [`Total time spent by all ${kind}s in occupied slots (ms)`]: ms,

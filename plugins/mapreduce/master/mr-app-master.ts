@@ -33,10 +33,10 @@ import {
 } from '../protocols/task-umbilical-protocol.ts';
 import { ContainerAllocator } from './container-allocator.ts';
 import { ContainerLauncher } from './container-launcher.ts';
-import { hasHistoryServer, leaveHistory } from './finished-job.ts';
+import { hasHistoryServer, writeJobHistory } from './finished-job.ts';
 import { Job } from './job.ts';
 import { JobHistory } from './job-history.ts';
-import { countersOf, reportOf, taskReportOf } from './job-report.ts';
+import { collectJobCounters, createJobReport, taskReportOf } from './job-report.ts';
 import { Task, type TaskAttempt } from './task.ts';
 import { TaskListener } from './task-listener.ts';
 
@@ -180,8 +180,8 @@ class MRAppMaster {
     const listener = new TaskListener(process, job, attempt, () => allocator.isInTouch);
     this.server.serve<TaskUmbilicalProtocol>(TASK_UMBILICAL_PROTOCOL, listener);
     const client: Served<MRClientProtocol> = {
-      getJobReport: () => reportOf(job, this.isUnregistered),
-      getCounters: () => countersOf(job, process.conf),
+      getJobReport: () => createJobReport(job, this.isUnregistered),
+      getCounters: () => collectJobCounters(job, process.conf),
       getTaskAttemptCompletionEvents: ({ from, max }) => job.events.slice(from, from + max),
       getDiagnostics: ({ attemptId }) => job.attempt(attemptId)?.diagnostics ?? [],
       getTaskReports: ({ type }) => (type === 'm' ? job.maps : job.reduces).map(taskReportOf),
@@ -281,7 +281,7 @@ class MRAppMaster {
   private async leaveHistory(): Promise<void> {
     if (!hasHistoryServer(this.process)) return;
     try {
-      await leaveHistory(this.process, this.fs, this.folder, this.job, this.startedAt);
+      await writeJobHistory(this.process, this.fs, this.folder, this.job, this.startedAt);
     } catch (error) {
       const why = ioException(error);
       this.process.log.error('jobhistory.JobHistoryEventHandler', 'Error writing History', why);

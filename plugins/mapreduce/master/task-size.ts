@@ -1,7 +1,7 @@
 /** The memory of a task and the heap of its JVM. Each follows from the other if only one is set. */
 
 import type { Configuration } from '../../hadoop-common/api.ts';
-import { heapMbIn } from '../../yarn-ha/api.ts';
+import { parseMaxHeapMb } from '../../yarn-ha/api.ts';
 import { mapredKeys } from '../keys.ts';
 
 const USUAL_MEMORY_MB = 1_024;
@@ -15,10 +15,10 @@ const writtenOptions = (kind: Kind, conf: Configuration): string =>
 const heapPart = (conf: Configuration): number =>
   conf.read(mapredKeys['mapreduce.job.heap.memory-mb.ratio']);
 
-export function memoryOf(kind: Kind, conf: Configuration): number {
+export function taskMemoryMb(kind: Kind, conf: Configuration): number {
   const memoryMb = conf.read(mapredKeys[`mapreduce.${kind}.memory.mb`]);
   if (memoryMb > 0) return memoryMb;
-  const heapMb = heapMbIn(writtenOptions(kind, conf));
+  const heapMb = parseMaxHeapMb(writtenOptions(kind, conf));
   return heapMb ? Math.ceil(heapMb / heapPart(conf)) : USUAL_MEMORY_MB;
 }
 
@@ -26,5 +26,5 @@ export function javaOptionsOf(kind: Kind, conf: Configuration): string {
   const options = writtenOptions(kind, conf);
   return options.includes('-Xmx')
     ? options
-    : `${options} -Xmx${Math.ceil(memoryOf(kind, conf) * heapPart(conf))}m`;
+    : `${options} -Xmx${Math.ceil(taskMemoryMb(kind, conf) * heapPart(conf))}m`;
 }

@@ -3,9 +3,9 @@
 import { JuteWriter } from '../../../core/plugin/zookeeper.ts';
 import { mapOutputFiles } from '../../yarn-ha/api.ts';
 import type { Counters } from '../counters.ts';
-import { encodePairs, grouped, type Pair } from '../io/i-file.ts';
-import { type FileRange, pathOf, readSplit } from '../io/split.ts';
-import { bytesOf } from '../io/writable.ts';
+import { encodePairs, groupByKey, type Pair } from '../io/i-file.ts';
+import { type FileRange, hdfsUriPath, readSplit } from '../io/split.ts';
+import { serializeWritable } from '../io/writable.ts';
 import type { AnyJobType, TaskContext } from '../jobs/job-type.ts';
 import type { TaskProcess } from './task-process.ts';
 
@@ -17,7 +17,7 @@ type Value = unknown;
 export async function runMap(task: TaskProcess): Promise<Counters> {
   const { type, context, spec, fs, process, reduces } = task;
   const { offset = 0, size = 0 } = spec.split ?? {};
-  const folder = pathOf(process.conf.get('mapreduce.job.dir') ?? '');
+  const folder = hdfsUriPath(process.conf.get('mapreduce.job.dir') ?? '');
   const file = readSplit(await (await fs.open(`${folder}/job.split`)).read(offset, size));
   process.log.info('mapred.MapTask', `Processing split: ${splitText(file)}`);
   const weight = reduces > 0 ? MAP_PHASE : 1;
@@ -34,7 +34,7 @@ export async function runMap(task: TaskProcess): Promise<Counters> {
 }
 
 /** A job type and the context of one of its tasks. */
-export interface Work {
+export interface TaskWork {
   readonly type: AnyJobType;
   readonly context: TaskContext;
 }
@@ -44,7 +44,7 @@ export const splitText = (file: FileRange | undefined): string =>
 
 /** Reads the records of a split and maps them. */
 export async function mapSplit(
-  { type, context }: Work,
+  { type, context }: TaskWork,
   file: FileRange | undefined,
   onProgress: (part: number) => void = () => {},
 ) {
@@ -110,8 +110,8 @@ export function sortOutput(
   const { key: keyType, value: valueType } = type.output;
   const parts: Pair<Value, Value>[][] = Array.from({ length: reduces }, () => []);
   let bytes = 0;
-  for (const [key, values] of grouped<Value, Value>(type.output, output)) {
-    const keySize = keyType.size ?? bytesOf(keyType, key).length;
+  for (const [key, values] of groupByKey<Value, Value>(type.output, output)) {
+    const keySize = keyType.size ?? serializeWritable(keyType, key).length;
     bytes += values.length * (keySize + (valueType.size ?? 0));
     const part = parts[(keyType.hash(key) & 0x7fffffff) % reduces] as Pair<Value, Value>[];
     const combined = type.combine ? [type.combine(key, values)] : values;

@@ -1,8 +1,8 @@
 /** `ReduceTask`: merges the output of all maps by key, reduces each key, and writes the result. */
 
 import type { Counters } from '../counters.ts';
-import { decodePairs, grouped, type Pair } from '../io/i-file.ts';
-import type { Work } from './map-task.ts';
+import { decodePairs, groupByKey, type Pair } from '../io/i-file.ts';
+import type { TaskWork } from './map-task.ts';
 import { COPY_PHASE, fetchMapOutputs } from './shuffle.ts';
 import type { TaskProcess } from './task-process.ts';
 
@@ -28,12 +28,12 @@ export async function runReduce(task: TaskProcess): Promise<Counters> {
 
 /** Reduces one part of each map's output. */
 export async function reduceParts(
-  { type, context }: Work,
+  { type, context }: TaskWork,
   parts: readonly Uint8Array[],
   onProgress: (part: number) => void = () => {},
 ): Promise<TaskResult> {
   const input = parts.flatMap((part) => decodePairs<Value, Value>(type.output, part));
-  const groups = grouped<Value, Value>(type.output, input);
+  const groups = groupByKey<Value, Value>(type.output, input);
   const reducer = type.reducer(context);
   const result: Pair<Value, Value>[] = [...((await reducer.reduceAll?.(groups)) ?? [])];
   for (const [at, [key, values]] of groups.entries()) {

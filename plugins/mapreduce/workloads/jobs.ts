@@ -11,7 +11,7 @@ import {
   t,
 } from '../../../core/plugin/index.ts';
 import { HADOOP_HOME, JavaException } from '../../hadoop-common/api.ts';
-import { logInWorkload, persistently } from '../../hdfs-ha/api.ts';
+import { logInWorkload, retryUntilSuccess } from '../../hdfs-ha/api.ts';
 import { connectHdfs, type Hdfs } from '../../hdfs-ha/public/index.ts';
 import { type ApplicationReport, hasEnded, YarnClient } from '../../yarn-ha/api.ts';
 import { JobClient } from '../client/job-client.ts';
@@ -89,7 +89,7 @@ class JobRunner {
   }
 
   async prepare(): Promise<void> {
-    await persistently(this.sys, async () => {
+    await retryUntilSuccess(this.sys, async () => {
       const fs = connectHdfs(this.sys);
       // Find the active NameNode first. Otherwise a hedging client retries a refused write for minutes.
       await fs.status(this.folder);
@@ -130,7 +130,9 @@ class JobRunner {
       };
       if (!(await this.endOf(applicationId))) count('forgotten');
       else {
-        const attempts = await persistently(this.sys, () => this.client.attempts(applicationId));
+        const attempts = await retryUntilSuccess(this.sys, () =>
+          this.client.attempts(applicationId),
+        );
         if (attempts.slice(0, -1).some(({ state }) => state === 'FINISHED')) count('ended-twice');
       }
       if (job.isSuccessful && (await this.resultOf(job, fs)) !== RESULT) count('lost');
@@ -143,7 +145,7 @@ class JobRunner {
   /** Waits for the end of an application. Returns undefined if it is unknown. */
   private async endOf(applicationId: string): Promise<ApplicationReport | undefined> {
     for (;;) {
-      const all = await persistently(this.sys, () => this.client.list());
+      const all = await retryUntilSuccess(this.sys, () => this.client.list());
       const report = all.find((each) => each.applicationId === applicationId);
       if (!report || hasEnded(report)) return report;
       await this.sys.sleep(AGAIN_MS);
@@ -151,7 +153,7 @@ class JobRunner {
   }
 
   private resultOf({ output }: AcceptedJob, fs: Hdfs): Promise<string> {
-    return persistently(this.sys, async () => {
+    return retryUntilSuccess(this.sys, async () => {
       const path = `${output}/part-m-00000`;
       const isThere = (await fs.status(`${output}/_SUCCESS`)) && (await fs.status(path));
       return isThere ? fs.readText(path) : '';

@@ -3,13 +3,13 @@
 import { Console } from 'node:console';
 import { Readable, Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import type { OutputStream } from '../../../core/plugin/index.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
 export function createConsole(runtime: Runtime): object {
   const { stdout, stderr } = runtime.builtin<Record<'stdout' | 'stderr', Writable>>('process');
-  const console = untrapped(() => new Console({ stdout, stderr, colorMode: false }));
+  const console = withoutTraps(() => new Console({ stdout, stderr, colorMode: false }));
   const started = new Map<string, number>();
   const timeLog = (label = 'default', ...more: unknown[]) => {
     const ms = runtime.loop.monotonic() - (started.get(label) ?? Number.NaN);
@@ -28,7 +28,11 @@ export function createConsole(runtime: Runtime): object {
 }
 
 /** Synchronous, as Node's output to files and pipes is. */
-export function outputOf({ loop, launch }: Runtime, target: OutputStream, fd: number): Writable {
+export function createOutputStream(
+  { loop, launch }: Runtime,
+  target: OutputStream,
+  fd: number,
+): Writable {
   const decoder = new StringDecoder();
   let partialLine = '';
   const stream = new Writable({
@@ -47,7 +51,7 @@ export function outputOf({ loop, launch }: Runtime, target: OutputStream, fd: nu
   return Object.assign(stream, { fd, _isStdio: true });
 }
 
-export function inputOf({ sys, loop }: Runtime): Readable {
+export function createInputStream({ sys, loop }: Runtime): Readable {
   let isWaiting = false;
   const keep = () => loop.keep(stream, isWaiting && !stream.isPaused() && !stream.destroyed);
   const stream = new Readable({

@@ -1,10 +1,10 @@
 /** `node:crypto`: real hashes and ciphers, with random bytes from the seed of the run. */
 
 import crypto from 'node:crypto';
-import { coded } from '../runtime/errors.ts';
+import { errorWithCode } from '../runtime/errors.ts';
 import type { Loop } from '../runtime/loop.ts';
 import { pick } from '../runtime/real.ts';
-import { refused } from '../runtime/refusal.ts';
+import { refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 
 const PURE = `Hash Hmac KeyObject X509Certificate constants createCipheriv createDecipheriv
@@ -52,7 +52,7 @@ export function createCrypto(runtime: Runtime): object {
   const randomInt = (first: number, second?: number) => {
     const [min, max] = second === undefined ? [0, first] : [first, second];
     if (!(max > min))
-      throw coded('ERR_OUT_OF_RANGE', 'The value of "max" is out of range', RangeError);
+      throw errorWithCode('ERR_OUT_OF_RANGE', 'The value of "max" is out of range', RangeError);
     return min + Number(randomBytes(8).readBigUInt64BE() % BigInt(max - min));
   };
   const randomUUID = () => {
@@ -66,7 +66,7 @@ export function createCrypto(runtime: Runtime): object {
     hash.update(ArrayBuffer.isView(data) ? data : new Uint8Array(data));
     return new Uint8Array(hash.digest()).buffer;
   };
-  const subtle = { ...refused(runtime, 'crypto.subtle', SUBTLE), digest };
+  const subtle = { ...refusingStubs(runtime, 'crypto.subtle', SUBTLE), digest };
   const webcrypto = { getRandomValues: randomFillSync, randomUUID, subtle };
   const { hkdfSync: hkdf, pbkdf2Sync: pbkdf2, scryptSync: scrypt, sign, verify } = crypto;
   const calls = {
@@ -81,7 +81,7 @@ export function createCrypto(runtime: Runtime): object {
   };
   return {
     ...pick(crypto, PURE),
-    ...refused(runtime, 'crypto', RANDOM),
+    ...refusingStubs(runtime, 'crypto', RANDOM),
     ...Object.fromEntries(
       Object.entries(calls).map(([name, work]) => [name, withCallback(loop, work)]),
     ),

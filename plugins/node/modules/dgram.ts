@@ -9,7 +9,7 @@ import {
   RECEIVE_BUFFER_BYTES,
 } from '../../../core/plugin/guest.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
-import { bytesOf, callError, coded, lookupError } from '../runtime/errors.ts';
+import { bytesOf, callError, errorWithCode, lookupError } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
@@ -44,7 +44,7 @@ export function createDgram(runtime: Runtime): object {
       if (type === 'udp6') throw refusal(runtime, 'UDP over IPv6');
       if (type !== 'udp4') {
         const message = 'Bad socket type specified. Valid types are: udp4, udp6';
-        throw coded('ERR_SOCKET_BAD_TYPE', message, TypeError);
+        throw errorWithCode('ERR_SOCKET_BAD_TYPE', message, TypeError);
       }
       this.type = type;
       this.#isShared = reuseAddr;
@@ -54,7 +54,7 @@ export function createDgram(runtime: Runtime): object {
 
     bind(...values: unknown[]): this {
       this.#checkOpen();
-      if (this.#bound) throw coded('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
+      if (this.#bound) throw errorWithCode('ERR_SOCKET_ALREADY_BOUND', 'Socket is already bound');
       const done = takeCallback(values);
       const [first, second] = values;
       const given = typeof first === 'object' && first ? first : { port: first, address: second };
@@ -121,7 +121,7 @@ export function createDgram(runtime: Runtime): object {
     }
 
     remoteAddress(): object {
-      if (!this.#remote) throw coded('ERR_SOCKET_DGRAM_NOT_CONNECTED', 'Not connected');
+      if (!this.#remote) throw errorWithCode('ERR_SOCKET_DGRAM_NOT_CONNECTED', 'Not connected');
       return { address: this.#remote.address, family: 'IPv4', port: this.#remote.port };
     }
 
@@ -194,7 +194,7 @@ export function createDgram(runtime: Runtime): object {
       const number = Number(port);
       if (!Number.isInteger(number) || number <= 0 || number > 65_535) {
         const message = `Port should be > 0 and < 65536. Received ${port}.`;
-        throw coded('ERR_SOCKET_BAD_PORT', message, RangeError);
+        throw errorWithCode('ERR_SOCKET_BAD_PORT', message, RangeError);
       }
       this.#checkOpen();
       if (!this.#bound) this.bind();
@@ -214,11 +214,11 @@ export function createDgram(runtime: Runtime): object {
     }
 
     #checkOpen(): void {
-      if (this.#isClosed) throw coded('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
+      if (this.#isClosed) throw errorWithCode('ERR_SOCKET_DGRAM_NOT_RUNNING', 'Not running');
     }
 
     #checkNotConnected(): void {
-      if (this.#remote) throw coded('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
+      if (this.#remote) throw errorWithCode('ERR_SOCKET_DGRAM_IS_CONNECTED', 'Already connected');
     }
   }
 

@@ -5,7 +5,7 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { type Disk, type FileStat, SystemError } from '../../../core/plugin/index.ts';
 import type { Code } from '../runtime/errors.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -36,7 +36,7 @@ export class ProgramDisk {
     const file = this.host.exists(path) ? undefined : this.shipped(path);
     if (!file) return this.host.read(path, offset, length);
     if (file.kind === 'directory') fail('EISDIR');
-    const bytes = untrapped(() => readFileSync(file.real));
+    const bytes = withoutTraps(() => readFileSync(file.real));
     return bytes.subarray(offset).subarray(0, length);
   }
 
@@ -45,7 +45,7 @@ export class ProgramDisk {
     if (!folder) return this.host.list(path);
     if (folder.kind === 'file') fail('ENOTDIR');
     const own = this.host.exists(path) ? this.host.list(path) : [];
-    return [...new Set([...own, ...untrapped(() => readdirSync(folder.real))])].sort();
+    return [...new Set([...own, ...withoutTraps(() => readdirSync(folder.real))])].sort();
   }
 
   /** Returns the host's disk after copying these paths to it. Pending output is sent first. */
@@ -112,7 +112,7 @@ export class ProgramDisk {
 
 function statOf(real: string) {
   try {
-    return untrapped(() => statSync(real, { throwIfNoEntry: false }));
+    return withoutTraps(() => statSync(real, { throwIfNoEntry: false }));
   } catch {
     return undefined;
   }

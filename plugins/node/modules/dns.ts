@@ -3,7 +3,7 @@
 import { promisify } from 'node:util';
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { lookupError } from '../runtime/errors.ts';
-import { refused } from '../runtime/refusal.ts';
+import { refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 
 const QUERIES = `Resolver lookupService resolve resolve4 resolve6 resolveCname resolveMx resolveNs
@@ -40,7 +40,7 @@ export function createDns(runtime: Runtime): object {
     });
   }
   const shared = {
-    ...refused(runtime, 'dns', QUERIES),
+    ...refusingStubs(runtime, 'dns', QUERIES),
     getServers: () => [],
     setDefaultResultOrder: () => {},
   };

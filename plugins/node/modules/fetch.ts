@@ -2,7 +2,7 @@
 
 import type http from 'node:http';
 import type { Readable } from 'node:stream';
-import { coded } from '../runtime/errors.ts';
+import { errorWithCode } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
@@ -67,7 +67,7 @@ function failed(cause: unknown, message = 'fetch failed'): Error {
 }
 
 function undiciError(name: string, code: string, message: string): Error {
-  return Object.assign(coded(code, message), { name });
+  return Object.assign(errorWithCode(code, message), { name });
 }
 
 function timedOut(what: 'Connect' | 'Headers' | 'Body'): Error {

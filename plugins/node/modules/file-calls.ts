@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { SystemError } from '../../../core/plugin/index.ts';
-import { bytesOf, coded, fileError, wrongType } from '../runtime/errors.ts';
+import { bytesOf, errorWithCode, fileError, wrongType } from '../runtime/errors.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { type Done, fail, ProgramDisk } from './disk.ts';
@@ -80,7 +80,7 @@ function flagsOf(flags: Flags): number {
   if (typeof flags === 'number') return flags;
   if (!/^[xs]?[rwa][xs]?\+?$/.test(flags)) {
     const message = `The argument 'flags' is invalid. Received '${flags}'`;
-    throw coded('ERR_INVALID_ARG_VALUE', message, TypeError);
+    throw errorWithCode('ERR_INVALID_ARG_VALUE', message, TypeError);
   }
   const bits = { w: O_CREAT | O_TRUNC, a: O_CREAT | O_APPEND, x: O_EXCL, s: O_DSYNC };
   const access = flags.includes('+') ? O_RDWR : flags.includes('r') ? O_RDONLY : O_WRONLY;
@@ -111,9 +111,9 @@ function rangeOf(buffer: Data, [first, length, position]: unknown[]) {
 }
 
 /** Runs a step that waits for the disk. An asynchronous call passes `done`; a synchronous one blocks. */
-export type Slow = (start: (done?: Done) => void) => void;
+export type DiskWait = (start: (done?: Done) => void) => void;
 
-export function fileCalls(runtime: Runtime, slow: Slow) {
+export function fileCalls(runtime: Runtime, slow: DiskWait) {
   const { sys, guest } = runtime;
   const disk = new ProgramDisk(runtime);
   const files = new Map<number, OpenFile>();
@@ -286,7 +286,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
       const stats = (options.dereference ? calls.stat : calls.lstat)(from)!;
       if (`${pathOf(to)}/`.startsWith(`${pathOf(from)}/`)) {
         const message = `Invalid src or dest: cannot copy ${from} to itself, ${to}`;
-        throw coded('ERR_FS_CP_EINVAL', message);
+        throw errorWithCode('ERR_FS_CP_EINVAL', message);
       }
       if (stats.isDirectory()) {
         if (!recursive) throw isDirectoryError('cp', `${from} is a directory (not copied)`, from);
@@ -302,7 +302,7 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
         if (options.preserveTimestamps) guest.setTimes(pathOf(to), stats.mtimeMs, stats.mtimeMs);
       } else if (options.errorOnExist) {
         const message = `Target already exists: cp returned EEXIST (${to} already exists) ${to}`;
-        throw coded('ERR_FS_CP_EEXIST', message);
+        throw errorWithCode('ERR_FS_CP_EEXIST', message);
       }
     },
     link(source: Path, target: Path): void {
@@ -437,7 +437,10 @@ export function fileCalls(runtime: Runtime, slow: Slow) {
 }
 
 function isDirectoryError(call: string, why: string, path: Path): Error {
-  return coded('ERR_FS_EISDIR', `Path is a directory: ${call} returned EISDIR (${why}) ${path}`);
+  return errorWithCode(
+    'ERR_FS_EISDIR',
+    `Path is a directory: ${call} returned EISDIR (${why}) ${path}`,
+  );
 }
 
 const SYSTEM_CALLS: Readonly<Record<string, string>> = {

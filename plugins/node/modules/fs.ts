@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { checkCallback } from '../runtime/errors.ts';
-import { derived } from '../runtime/real.ts';
+import { callableSubclass } from '../runtime/real.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import type { Done } from './disk.ts';
 import { asNodeError, CONSTANTS, fileCalls } from './file-calls.ts';
@@ -113,7 +113,7 @@ function withBuffer(name: string, values: unknown[]): unknown[] {
 /** Node's own streams, which take the functions that they call as an option. */
 function streamsOf(module: Calls) {
   const over = <T extends object>(Real: abstract new (...values: never[]) => T) =>
-    derived(Real, {}, (stream, [path, given]) => {
+    callableSubclass(Real, {}, (stream, [path, given]) => {
       const options = typeof given === 'string' ? { encoding: given } : (given as object);
       (Real as unknown as Callback).call(stream, path, { fs: module, ...options });
     });

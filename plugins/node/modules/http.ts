@@ -1,8 +1,8 @@
 /** `node:http`: Node's own classes and parser, over simulated sockets and with the host's date. */
 
 import http from 'node:http';
-import { derived, pick } from '../runtime/real.ts';
-import { refusal, refused } from '../runtime/refusal.ts';
+import { callableSubclass, pick } from '../runtime/real.ts';
+import { refusal, refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { serverMembers } from './server.ts';
 import type { Socket } from './socket.ts';
@@ -20,15 +20,15 @@ const UNCORKED = {
 
 export function createHttp(runtime: Runtime): object {
   const net = runtime.builtin<{ connect: Callback }>('net');
-  const Agent = derived(http.Agent, {
+  const Agent = callableSubclass(http.Agent, {
     createConnection: (...values: unknown[]) => net.connect(...values),
   });
-  const ClientRequest = derived(http.ClientRequest, UNCORKED, (request, values) => {
+  const ClientRequest = callableSubclass(http.ClientRequest, UNCORKED, (request, values) => {
     const withAgent = withOptions(values, { _defaultAgent: module.globalAgent });
     (http.ClientRequest as unknown as Callback).apply(request, withAgent);
   });
   const request = (...values: unknown[]) => new ClientRequest(...values);
-  const IncomingMessage = derived(http.IncomingMessage, {});
+  const IncomingMessage = callableSubclass(http.IncomingMessage, {});
   const ServerResponse = datedResponse(runtime);
   const Server = serverOf(runtime, { IncomingMessage, ServerResponse });
   const module = {
@@ -51,8 +51,8 @@ export function createHttps(runtime: Runtime): object {
   const createConnection = () => {
     throw refusal(runtime, 'https.Agent');
   };
-  const Agent = derived(http.Agent, { createConnection });
-  const others = refused(runtime, 'https', 'Server createServer get request');
+  const Agent = callableSubclass(http.Agent, { createConnection });
+  const others = refusingStubs(runtime, 'https', 'Server createServer get request');
   return { ...others, Agent, globalAgent: new Agent() };
 }
 
@@ -78,7 +78,7 @@ function serverOf(runtime: Runtime, classes: object) {
       for (const socket of socketsOf(this)) if (socket.parser) socket.destroy();
     },
   });
-  return derived(http.Server, members, (server, values) => {
+  return callableSubclass(http.Server, members, (server, values) => {
     (http.Server as unknown as Callback).apply(server, withOptions(values, classes));
     // Node's listener would start a real timer for `headersTimeout` and `requestTimeout`.
     server.removeAllListeners('listening');
@@ -98,7 +98,7 @@ interface Header {
 
 function datedResponse({ loop }: Runtime) {
   const store: Callback = Reflect.get(http.ServerResponse.prototype, '_storeHeader');
-  return derived(http.ServerResponse, {
+  return callableSubclass(http.ServerResponse, {
     ...UNCORKED,
     _storeHeader(this: Header, ...values: unknown[]) {
       const { sendDate } = this;

@@ -2,7 +2,7 @@
 
 import { builtinModules, isBuiltin } from 'node:module';
 import { pick, real } from '../runtime/real.ts';
-import { refused } from '../runtime/refusal.ts';
+import { refusingStubs } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { createConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
@@ -30,7 +30,7 @@ function promisesOf(name: string): Make {
 
 /** A module that loads but refuses every call, because packages load many modules that they never use. */
 function unusable(name: string, functions: string, values?: () => object): Record<string, Make> {
-  return { [name]: (runtime) => ({ ...refused(runtime, name, functions), ...values?.() }) };
+  return { [name]: (runtime) => ({ ...refusingStubs(runtime, name, functions), ...values?.() }) };
 }
 
 export const MODULES: Readonly<Record<string, Make>> = {
@@ -96,7 +96,7 @@ function createModule(runtime: Runtime): object {
     return runtime.requireFrom(name.startsWith('file:') ? decodeURI(new URL(name).pathname) : name);
   };
   return {
-    ...refused(runtime, 'module', 'Module register'),
+    ...refusingStubs(runtime, 'module', 'Module register'),
     builtinModules,
     isBuiltin,
     createRequire,
@@ -109,7 +109,11 @@ function createPerformance(runtime: Runtime): object {
   const others = 'clearMarks clearMeasures eventLoopUtilization getEntries mark measure timerify';
   const timeOrigin = runtime.loop.wall() - now();
   return {
-    ...refused(runtime, 'perf_hooks', 'PerformanceObserver createHistogram monitorEventLoopDelay'),
-    performance: { ...refused(runtime, 'performance', others), now, timeOrigin },
+    ...refusingStubs(
+      runtime,
+      'perf_hooks',
+      'PerformanceObserver createHistogram monitorEventLoopDelay',
+    ),
+    performance: { ...refusingStubs(runtime, 'performance', others), now, timeOrigin },
   };
 }

@@ -4,9 +4,9 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { posix, win32 } from 'node:path';
 import url from 'node:url';
 import util from 'node:util';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { real } from '../runtime/real.ts';
-import { refused } from '../runtime/refusal.ts';
+import { refusingStubs } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
 export function createPath({ sys }: Runtime): object {
@@ -31,7 +31,7 @@ export function createUtil(runtime: Runtime): object {
   const args = () => runtime.builtin<{ argv: string[] }>('process').argv.slice(2);
   const debuglog = () => Object.assign(() => {}, { enabled: false });
   return {
-    ...untrapped(() => ({ ...util })),
+    ...withoutTraps(() => ({ ...util })),
     debuglog,
     debug: debuglog,
     parseArgs: (config?: util.ParseArgsConfig) => util.parseArgs({ args: args(), ...config }),
@@ -46,7 +46,11 @@ export function createAsyncHooks(runtime: Runtime): object {
       runtime.guest.onEnd(() => this.disable());
     }
   }
-  const others = refused(runtime, 'async_hooks', 'createHook executionAsyncId triggerAsyncId');
+  const others = refusingStubs(
+    runtime,
+    'async_hooks',
+    'createHook executionAsyncId triggerAsyncId',
+  );
   return { ...others, AsyncLocalStorage: Storage, AsyncResource };
 }
 

@@ -3,7 +3,7 @@
 import { EventEmitter } from 'node:events';
 import net from 'node:net';
 import type { DuplexOptions } from 'node:stream';
-import { derived, pick } from '../runtime/real.ts';
+import { callableSubclass, pick } from '../runtime/real.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { type Server, serverMembers } from './server.ts';
 import { endpointOf, Socket as SimulatedSocket } from './socket.ts';
@@ -20,12 +20,16 @@ export function createNet(runtime: Runtime): object {
     const options = endpointOf(runtime, values);
     return new Socket(options).setTimeout(options.timeout ?? 0).connect(...values);
   };
-  const Server = derived<Server>(EventEmitter, serverMembers(runtime).members, (server, values) => {
-    (EventEmitter as unknown as Callback).call(server);
-    server.allowHalfOpen = (values[0] as DuplexOptions | undefined)?.allowHalfOpen ?? false;
-    const listener = values.at(-1);
-    if (typeof listener === 'function') server.on('connection', listener as Callback);
-  });
+  const Server = callableSubclass<Server>(
+    EventEmitter,
+    serverMembers(runtime).members,
+    (server, values) => {
+      (EventEmitter as unknown as Callback).call(server);
+      server.allowHalfOpen = (values[0] as DuplexOptions | undefined)?.allowHalfOpen ?? false;
+      const listener = values.at(-1);
+      if (typeof listener === 'function') server.on('connection', listener as Callback);
+    },
+  );
   return {
     ...pick(net, 'BlockList SocketAddress isIP isIPv4 isIPv6'),
     Socket,

@@ -4,11 +4,11 @@ import { EventEmitter } from 'node:events';
 import { posix } from 'node:path';
 import { inspect, types } from 'node:util';
 import { type Signal, SystemError } from '../../../core/plugin/index.ts';
-import { callError, checkCallback, fileError, placeOf } from '../runtime/errors.ts';
-import { lazily } from '../runtime/real.ts';
-import { refusal, refused } from '../runtime/refusal.ts';
+import { callError, checkCallback, fileError, topFrameLocation } from '../runtime/errors.ts';
+import { defineLazily } from '../runtime/real.ts';
+import { refusal, refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
-import { inputOf, outputOf } from './console.ts';
+import { createInputStream, createOutputStream } from './console.ts';
 
 /** The oldest Node that Quorate runs on, so that packages choose the same code on every machine. */
 const VERSION = '20.19.0';
@@ -32,56 +32,60 @@ export function createProcess(runtime: Runtime) {
   const { sys, loop, launch, project, global } = runtime;
   const startedMs = loop.monotonic();
   const id = () => (sys.user === 'root' ? 0 : 1_000);
-  const own = Object.assign(new EventEmitter(), refused(runtime, 'process', 'binding dlopen'), {
-    [Symbol.toStringTag]: 'process',
-    title: 'node',
-    version: `v${VERSION}`,
-    versions: { node: VERSION, v8: '11.3.244.8-node.26', modules: '115' },
-    release: { name: 'node' },
-    features: {},
-    config: { variables: {} },
-    platform: 'linux',
-    arch: 'x64',
-    pid: sys.pid,
-    ppid: sys.ppid,
-    execPath: '/usr/bin/node',
-    execArgv: [],
-    argv0: 'node',
-    argv: global.Array.of('/usr/bin/node', project.show(project.script), ...launch.args),
-    env: new Proxy(launch.env, { set: (env, name, value) => Reflect.set(env, name, `${value}`) }),
-    exitCode: undefined as number | string | undefined,
-    stdout: outputOf(runtime, sys.stdout, 1),
-    stderr: outputOf(runtime, sys.stderr, 2),
-    getuid: id,
-    geteuid: id,
-    getgid: id,
-    getegid: id,
-    umask: () => 0o022,
-    cwd: () => sys.cwd,
-    chdir(path: string) {
-      const { statSync } = runtime.builtin<typeof import('node:fs')>('fs');
-      if (!statSync(path).isDirectory()) throw fileError('ENOTDIR', 'chdir', path);
-      sys.cwd = posix.resolve(sys.cwd, path);
+  const own = Object.assign(
+    new EventEmitter(),
+    refusingStubs(runtime, 'process', 'binding dlopen'),
+    {
+      [Symbol.toStringTag]: 'process',
+      title: 'node',
+      version: `v${VERSION}`,
+      versions: { node: VERSION, v8: '11.3.244.8-node.26', modules: '115' },
+      release: { name: 'node' },
+      features: {},
+      config: { variables: {} },
+      platform: 'linux',
+      arch: 'x64',
+      pid: sys.pid,
+      ppid: sys.ppid,
+      execPath: '/usr/bin/node',
+      execArgv: [],
+      argv0: 'node',
+      argv: global.Array.of('/usr/bin/node', project.show(project.script), ...launch.args),
+      env: new Proxy(launch.env, { set: (env, name, value) => Reflect.set(env, name, `${value}`) }),
+      exitCode: undefined as number | string | undefined,
+      stdout: createOutputStream(runtime, sys.stdout, 1),
+      stderr: createOutputStream(runtime, sys.stderr, 2),
+      getuid: id,
+      geteuid: id,
+      getgid: id,
+      getegid: id,
+      umask: () => 0o022,
+      cwd: () => sys.cwd,
+      chdir(path: string) {
+        const { statSync } = runtime.builtin<typeof import('node:fs')>('fs');
+        if (!statSync(path).isDirectory()) throw fileError('ENOTDIR', 'chdir', path);
+        sys.cwd = posix.resolve(sys.cwd, path);
+      },
+      uptime: () => (loop.monotonic() - startedMs) / 1_000,
+      hrtime: hrtimeOf(runtime),
+      memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
+      cpuUsage: () => ({ user: 0, system: 0 }),
+      nextTick(task: Callback, ...values: unknown[]) {
+        checkCallback(task);
+        process.nextTick(task, ...values);
+      },
+      getBuiltinModule: (name: string) => runtime.builtin(name.replace(/^node:/, '')),
+      emitWarning(text: string | Error, kind?: string | { type?: string }) {
+        const name = (typeof kind === 'string' ? kind : kind?.type) ?? 'Warning';
+        const warning = typeof text === 'string' ? Object.assign(new Error(text), { name }) : text;
+        process.nextTick(() => own.emit('warning', warning));
+      },
+      kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
+      abort: () => sys.exit(EXIT.aborted),
     },
-    uptime: () => (loop.monotonic() - startedMs) / 1_000,
-    hrtime: hrtimeOf(runtime),
-    memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
-    cpuUsage: () => ({ user: 0, system: 0 }),
-    nextTick(task: Callback, ...values: unknown[]) {
-      checkCallback(task);
-      process.nextTick(task, ...values);
-    },
-    getBuiltinModule: (name: string) => runtime.builtin(name.replace(/^node:/, '')),
-    emitWarning(text: string | Error, kind?: string | { type?: string }) {
-      const name = (typeof kind === 'string' ? kind : kind?.type) ?? 'Warning';
-      const warning = typeof text === 'string' ? Object.assign(new Error(text), { name }) : text;
-      process.nextTick(() => own.emit('warning', warning));
-    },
-    kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
-    abort: () => sys.exit(EXIT.aborted),
-  });
+  );
   own.on('warning', (warning) => own.stderr.write(`(node:${sys.pid}) ${warning}\n`));
-  lazily(own, 'stdin', () => inputOf(runtime));
+  defineLazily(own, 'stdin', () => createInputStream(runtime));
   catchSignals(runtime, own);
   if (!/^((Etc\/)?(UTC|GMT))?$/.test(launch.env.TZ ?? '')) {
     sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
@@ -112,7 +116,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
     loop.flush(true);
     sys.stderr.write(`${describe(error)}\n`);
     const [text = ''] = (types.isNativeError(error) ? `${error}` : inspect(error)).split('\n');
-    sys.observe('crashed', { role: launch.name, error: text, place: placeOf(error) });
+    sys.observe('crashed', { role: launch.name, error: text, place: topFrameLocation(error) });
   };
   const uncaught = (error: unknown, origin: unknown) => {
     try {

@@ -2,7 +2,7 @@
 
 import type { EventEmitter } from 'node:events';
 import { type Connection, type Listener, SystemError } from '../../../core/plugin/index.ts';
-import { callError, coded, lookupError } from '../runtime/errors.ts';
+import { callError, errorWithCode, lookupError } from '../runtime/errors.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
 import { ATTACH, type Endpoint, endpointOf, type Socket } from './socket.ts';
@@ -97,7 +97,7 @@ export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]
       const port = portOf(this);
       if (port.listener) {
         const message = 'Listen method has been called more than once without closing.';
-        throw coded('ERR_SERVER_ALREADY_LISTEN', message);
+        throw errorWithCode('ERR_SERVER_ALREADY_LISTEN', message);
       }
       const endpoint = endpointOf(runtime, values);
       const listener = values.at(-1);
@@ -113,7 +113,7 @@ export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]
       const port = portOf(this);
       const notRunning = port.listener
         ? undefined
-        : coded('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
+        : errorWithCode('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
       if (typeof done === 'function') this.once('close', () => done(notRunning));
       beforeClose?.(socketsOf(this));
       port.close();

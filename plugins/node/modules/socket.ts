@@ -2,7 +2,7 @@
 
 import { Duplex, type DuplexOptions } from 'node:stream';
 import type { Connection, SystemError, Timer } from '../../../core/plugin/index.ts';
-import { type Code, callError, coded, lookupError } from '../runtime/errors.ts';
+import { type Code, callError, errorWithCode, lookupError } from '../runtime/errors.ts';
 import { inContext } from '../runtime/loop.ts';
 import { refusal } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
@@ -38,7 +38,7 @@ export function endpointOf(runtime: Runtime, values: readonly unknown[]): Endpoi
   const number = Number(endpoint.port ?? 0);
   if (Number.isInteger(number) && number >= 0 && number < 65_536) return endpoint;
   const message = `Port should be >= 0 and < 65536. Received ${endpoint.port}.`;
-  throw coded('ERR_SOCKET_BAD_PORT', message, RangeError);
+  throw errorWithCode('ERR_SOCKET_BAD_PORT', message, RangeError);
 }
 
 /** Gives a socket the connection that a server has accepted. */
@@ -100,7 +100,7 @@ export class Socket extends Duplex {
     const { host, port } = endpointOf(this.#runtime, values);
     if (port === undefined) {
       const message = 'The "options" or "port" or "path" argument must be specified';
-      throw coded('ERR_MISSING_ARGS', message, TypeError);
+      throw errorWithCode('ERR_MISSING_ARGS', message, TypeError);
     }
     const listener = values.at(-1);
     if (typeof listener === 'function') this.once('connect', listener as Callback);
@@ -179,7 +179,7 @@ export class Socket extends Duplex {
   override write(chunk: unknown, ...rest: unknown[]): boolean {
     const isShut = this.writableEnded && this.readableEnded && !this.allowHalfOpen;
     if (!isShut) return super.write(chunk, ...(rest as []));
-    const error = coded('EPIPE', 'This socket has been ended by the other party');
+    const error = errorWithCode('EPIPE', 'This socket has been ended by the other party');
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done, error);
     this.destroy(error);
@@ -218,7 +218,7 @@ export class Socket extends Duplex {
     this.connecting = false;
     this.#outgoing = [];
     this.#outgoingBytes = 0;
-    this.#takeBlocked()?.(error ?? coded('ECANCELED', 'write ECANCELED'));
+    this.#takeBlocked()?.(error ?? errorWithCode('ECANCELED', 'write ECANCELED'));
     this.#touch();
     this.#forget?.();
     loop.output(() => (resets ? connection?.reset() : connection?.close()));
@@ -272,12 +272,12 @@ export class Socket extends Duplex {
       const closed = () => {
         this.off('connect', opened);
         const message = 'Socket closed before the connection was established';
-        done(coded('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
+        done(errorWithCode('ERR_SOCKET_CLOSED_BEFORE_CONNECTION', message));
       };
       const opened = () => this.off('close', closed).#whenOpen(done, task);
       this.once('connect', opened).once('close', closed);
     } else if (this.#connection) task(this.#connection);
-    else done(coded('ERR_SOCKET_CLOSED', 'Socket is closed'));
+    else done(errorWithCode('ERR_SOCKET_CLOSED', 'Socket is closed'));
   }
 
   /** A write is complete when the send buffer of the host has taken it. */

@@ -2,7 +2,7 @@
 
 import type { Inode } from '../../../core/plugin/guest.ts';
 import type { FileStat } from '../../../core/plugin/index.ts';
-import { coded } from '../runtime/errors.ts';
+import { errorWithCode } from '../runtime/errors.ts';
 import type { Callback } from '../runtime/runtime.ts';
 
 export const FILE_TYPES = {
@@ -82,7 +82,7 @@ export class Dir {
   }
 
   readSync(): Dirent | null {
-    if (!this.#entries) throw coded('ERR_DIR_CLOSED', 'Directory handle was closed');
+    if (!this.#entries) throw errorWithCode('ERR_DIR_CLOSED', 'Directory handle was closed');
     return this.#entries.shift() ?? null;
   }
 

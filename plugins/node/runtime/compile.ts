@@ -9,7 +9,7 @@ import { dirname, extname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import type { Jiti } from 'jiti';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { packageOf } from './project.ts';
 import { real } from './real.ts';
 
@@ -51,7 +51,7 @@ function isTypeScript(file: string): boolean {
 /** The real file that a specifier names, or undefined. */
 export function resolveFile(specifier: string, from: string, how: 'import' | 'require') {
   const key = `${how} ${extname(from)} ${dirname(from)} ${specifier}`;
-  return untrapped(() => {
+  return withoutTraps(() => {
     const known = resolved.get(key);
     if (known !== undefined && existsSync(known)) return known;
     const file = search(specifier, from, how);
@@ -79,7 +79,7 @@ function readSource(file: string): string {
 
 /** `shown`: its name in stacks. @throws SyntaxError */
 export function compile(file: string, shown: string): Compiled {
-  return untrapped(() => {
+  return withoutTraps(() => {
     const { mtimeMs, size } = statSync(file);
     const stamp = `${mtimeMs} ${size} ${shown}`;
     const known = compiled.get(file);

@@ -32,13 +32,17 @@ const ERRNO: Readonly<Record<Code, readonly [number, string]>> = {
   ETIMEDOUT: [110, 'connection timed out'],
 };
 
-export function coded(code: string, message: string, kind: ErrorConstructor = Error): Error {
+export function errorWithCode(
+  code: string,
+  message: string,
+  kind: ErrorConstructor = Error,
+): Error {
   return Object.assign(new kind(message), { code });
 }
 
 export function wrongType(name: string, wanted: string): Error {
   const message = `The "${name}" argument must be of type ${wanted}`;
-  return coded('ERR_INVALID_ARG_TYPE', message, TypeError);
+  return errorWithCode('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
 
 /** The bytes of the argument `name`, without a copy if it is a buffer. */
@@ -96,7 +100,7 @@ export function formatStack(
 }
 
 /** `/opt/Api/server.js:12`; empty if the stack has no call of the program. */
-export function placeOf(error: unknown): string {
+export function topFrameLocation(error: unknown): string {
   const stack = (error as Error | undefined)?.stack;
   if (typeof stack !== 'string') return '';
   return /^(?: {4}at (?:.* \()?)?(\/.*?:\d+)(?::\d+\)?)?$/m.exec(stack)?.[1] ?? '';

@@ -1,11 +1,11 @@
 /** The globals that Node adds to JavaScript. */
 
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { createFetch } from '../modules/fetch.ts';
 import { encodedBody, encodedInit } from '../modules/forms.ts';
 import { checkCallback } from './errors.ts';
-import { filled, lazily, pick } from './real.ts';
-import { refused } from './refusal.ts';
+import { defineLazily, pick, withMappedArguments } from './real.ts';
+import { refusingStubs } from './refusal.ts';
 import type { Callback, Runtime } from './runtime.ts';
 
 const PURE = `Buffer URL URLSearchParams TextEncoder TextDecoder atob btoa structuredClone
@@ -20,27 +20,38 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
   const { loop, global } = runtime;
   const part = (module: string, name: string) => () =>
     Reflect.get(runtime.builtin<object>(module), name);
-  for (const name of PURE) lazily(sandbox, name, () => realGlobal(name));
-  lazily(sandbox, 'Request', () =>
-    filled(realGlobal('Request'), ([input, init]) => [input, encodedInit(runtime, init as object)]),
+  for (const name of PURE) defineLazily(sandbox, name, () => realGlobal(name));
+  defineLazily(sandbox, 'Request', () =>
+    withMappedArguments(realGlobal('Request'), ([input, init]) => [
+      input,
+      encodedInit(runtime, init as object),
+    ]),
   );
-  lazily(sandbox, 'Response', () =>
-    filled(realGlobal('Response'), ([body, init]) => [encodedBody(runtime, body), init]),
+  defineLazily(sandbox, 'Response', () =>
+    withMappedArguments(realGlobal('Response'), ([body, init]) => [
+      encodedBody(runtime, body),
+      init,
+    ]),
   );
-  lazily(sandbox, 'console', () => runtime.builtin('console'));
-  lazily(sandbox, 'performance', part('perf_hooks', 'performance'));
-  lazily(sandbox, 'crypto', part('crypto', 'webcrypto'));
-  Object.assign(sandbox, pick(runtime.builtin('timers'), TIMERS), refused(runtime, '', REFUSED), {
-    global,
-    process: runtime.builtin('process'),
-    fetch: createFetch(runtime),
-    AbortSignal: simulatedSignal(runtime),
-    queueMicrotask(task: () => void) {
-      checkCallback(task);
-      void Promise.resolve().then(() => loop.guarded(task));
+  defineLazily(sandbox, 'console', () => runtime.builtin('console'));
+  defineLazily(sandbox, 'performance', part('perf_hooks', 'performance'));
+  defineLazily(sandbox, 'crypto', part('crypto', 'webcrypto'));
+  Object.assign(
+    sandbox,
+    pick(runtime.builtin('timers'), TIMERS),
+    refusingStubs(runtime, '', REFUSED),
+    {
+      global,
+      process: runtime.builtin('process'),
+      fetch: createFetch(runtime),
+      AbortSignal: simulatedSignal(runtime),
+      queueMicrotask(task: () => void) {
+        checkCallback(task);
+        void Promise.resolve().then(() => loop.guarded(task));
+      },
     },
-  });
-  Object.assign(global.Atomics, refused(runtime, 'Atomics', 'wait waitAsync'));
+  );
+  Object.assign(global.Atomics, refusingStubs(runtime, 'Atomics', 'wait waitAsync'));
   // Node 20 adds these to its own context only.
   for (const name of ['dispose', 'asyncDispose']) {
     if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
@@ -49,7 +60,7 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
 
 /** Node loads some globals on first use, so the traps for real calls are off meanwhile. */
 function realGlobal(name: string): Callback {
-  return untrapped(() => Reflect.get(globalThis, name));
+  return withoutTraps(() => Reflect.get(globalThis, name));
 }
 
 function simulatedSignal({ loop }: Runtime): typeof AbortSignal {

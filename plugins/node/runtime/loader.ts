@@ -5,7 +5,7 @@ import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
 import type { Context } from 'node:vm';
 import { type Compiled, compile, resolveFile } from './compile.ts';
-import { coded } from './errors.ts';
+import { errorWithCode } from './errors.ts';
 import { refusal } from './refusal.ts';
 import type { Callback, Runtime } from './runtime.ts';
 
@@ -54,7 +54,7 @@ export class Loader {
       if (file.startsWith('node:')) return this.runtime.builtin(file.slice('node:'.length));
       if (this.awaits(file)) {
         const message = 'require() cannot be used on an ESM graph with top-level await';
-        throw coded('ERR_REQUIRE_ASYNC_MODULE', message);
+        throw errorWithCode('ERR_REQUIRE_ASYNC_MODULE', message);
       }
       return this.load(file, parent).exports;
     };
@@ -80,8 +80,8 @@ export class Loader {
     if (file) return file;
     const missing = `Cannot find module '${specifier}'`;
     throw how === 'import'
-      ? coded('ERR_MODULE_NOT_FOUND', `${missing} imported from ${this.show(from)}`)
-      : coded('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
+      ? errorWithCode('ERR_MODULE_NOT_FOUND', `${missing} imported from ${this.show(from)}`)
+      : errorWithCode('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
   }
 
   /** Finds a file that the cluster or a program has written on the host. It hides the project's file. */

@@ -3,7 +3,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { GuestSystem } from '../../../core/plugin/guest.ts';
 import type { System, Timer } from '../../../core/plugin/index.ts';
-import { Lease, type Tenant } from './thread.ts';
+import { type Tenant, ThreadLease } from './thread.ts';
 
 type Task = () => void;
 
@@ -21,7 +21,7 @@ export class Loop {
   onEvent: Tenant['emit'] = () => {};
 
   private readonly sys: System;
-  private readonly lease: Lease;
+  private readonly lease: ThreadLease;
   private readonly tasks: Task[] = [];
   private readonly outputs: Task[] = [];
   private readonly keepers = new Set<object>();
@@ -40,7 +40,7 @@ export class Loop {
   ) {
     this.sys = guest.sys;
     const emit: Tenant['emit'] = (...parts) => this.guarded(() => this.onEvent(...parts));
-    this.lease = new Lease({ guarded: (task) => this.guarded(task), emit, owns });
+    this.lease = new ThreadLease({ guarded: (task) => this.guarded(task), emit, owns });
   }
 
   get isIdle(): boolean {

@@ -5,7 +5,7 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 
 export class Project {
   /** On the simulated host. */
@@ -21,7 +21,7 @@ export class Project {
 
   constructor(name: string, script: string) {
     this.home = `/opt/${name}`;
-    this.script = untrapped(() => (existsSync(script) ? realpathSync(script) : script));
+    this.script = withoutTraps(() => (existsSync(script) ? realpathSync(script) : script));
     this.root = packageOf(this.script) ?? dirname(this.script);
     this.mounts.set(this.home, this.root);
   }
@@ -60,7 +60,7 @@ export class Project {
     const found = packageOf(file);
     // Mounting a folder above the project would expose other files, so only this file is mounted.
     const real = found === undefined || isIn(this.root, found) ? file : found;
-    const way = untrapped(() => relative(this.root, real)).replaceAll(sep, '/');
+    const way = withoutTraps(() => relative(this.root, real)).replaceAll(sep, '/');
     // Wherever a package is installed, it has the same path.
     let folder = posix.resolve(this.home, way.replace(/^.*?\/(?=node_modules\/)/, '/'));
     while (this.mounts.has(folder)) folder += '~';
@@ -77,5 +77,5 @@ function isIn(path: string, folder: string): boolean {
 export function packageOf(path: string): string | undefined {
   const folder = dirname(path);
   if (folder === path) return undefined;
-  return untrapped(() => existsSync(join(folder, 'package.json'))) ? folder : packageOf(folder);
+  return withoutTraps(() => existsSync(join(folder, 'package.json'))) ? folder : packageOf(folder);
 }

@@ -1,14 +1,14 @@
 /** Helpers for reusing the parts of the real Node that depend on neither time, randomness nor the machine. */
 
 import { createRequire } from 'node:module';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import type { Callback } from './runtime.ts';
 
 const requireReal = createRequire(import.meta.url);
 
 /** Loads a module only when a program needs it. */
 export function real<T>(name: string): T {
-  return untrapped(() => requireReal(name));
+  return withoutTraps(() => requireReal(name));
 }
 
 /** Modules list their members, so that a program sees the same ones in every version of Node. */
@@ -17,7 +17,7 @@ export function pick(module: object, names: string): Record<string, unknown> {
 }
 
 /** A property that is computed at its first use, and that a program may replace. */
-export function lazily(holder: object, key: string, make: () => unknown): void {
+export function defineLazily(holder: object, key: string, make: () => unknown): void {
   const set = (value: unknown) => {
     Object.defineProperty(holder, key, { value, writable: true, configurable: true });
     return value;
@@ -26,7 +26,10 @@ export function lazily(holder: object, key: string, make: () => unknown): void {
 }
 
 /** Wraps a function or class, so that its arguments pass through `fill`. */
-export function filled(call: Callback, fill: (values: unknown[]) => unknown[]): Callback {
+export function withMappedArguments(
+  call: Callback,
+  fill: (values: unknown[]) => unknown[],
+): Callback {
   return new Proxy(call, {
     apply: (_, self, values) => Reflect.apply(call, self, fill(values)),
     construct: (_, values, target) => Reflect.construct(call, fill(values), target),
@@ -34,7 +37,7 @@ export function filled(call: Callback, fill: (values: unknown[]) => unknown[]): 
 }
 
 /** A subclass that also works without `new` and with `Base.call(this)`, as those of Node do. */
-export function derived<T extends object>(
+export function callableSubclass<T extends object>(
   base: abstract new (...values: never[]) => T,
   members: object,
   construct?: (self: T, values: unknown[]) => void,

@@ -4,7 +4,7 @@
  */
 
 import { types } from 'node:util';
-import { filled } from './real.ts';
+import { withMappedArguments } from './real.ts';
 import type { Runtime } from './runtime.ts';
 
 type Global = typeof globalThis;
@@ -91,7 +91,7 @@ const FORMATS = `Collator DateTimeFormat ListFormat NumberFormat PluralRules Rel
 
 function useLocale(global: Global, now: () => number): void {
   const change = (holder: object, key: string, fill: (values: unknown[]) => unknown[]) =>
-    Reflect.set(holder, key, filled(Reflect.get(holder, key), fill));
+    Reflect.set(holder, key, withMappedArguments(Reflect.get(holder, key), fill));
   const here = ([locale = LOCALE, options]: unknown[]) => {
     const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
     return [locale, { ...(options as object), timeZone }];

@@ -1,22 +1,22 @@
 /** Errors for features that are not simulated. They name the feature and the file that used it. */
 
-import { coded, placeOf } from './errors.ts';
+import { errorWithCode, topFrameLocation } from './errors.ts';
 import type { Runtime } from './runtime.ts';
 
 /** A program can catch the error, so the result of the run names it too. */
 export function refusal({ sys }: Pick<Runtime, 'sys'>, what: string): Error {
-  const place = placeOf(new Error());
+  const place = topFrameLocation(new Error());
   const asked = place === '' ? 'the program' : place;
   sys.caveat({
     notModelled: what,
     what: `${asked} asked for it, and got an error`,
     isRefused: true,
   });
-  return coded('ERR_NOT_SIMULATED', `not modelled: ${what}, which ${asked} asked for`);
+  return errorWithCode('ERR_NOT_SIMULATED', `not modelled: ${what}, which ${asked} asked for`);
 }
 
 /** Functions and classes that exist, so that packages load, but that fail when they are used. */
-export function refused(runtime: Runtime, owner: string, names: string): object {
+export function refusingStubs(runtime: Runtime, owner: string, names: string): object {
   const entries = names.split(/\s+/).map((name) => {
     function refuse(): never {
       throw refusal(runtime, owner === '' ? name : `${owner}.${name}`);

@@ -6,7 +6,7 @@
 import { Blob } from 'node:buffer';
 import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
-import { untrapped } from '../../../core/plugin/guest.ts';
+import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { formatStack } from './errors.ts';
 
 export interface Tenant {
@@ -37,7 +37,7 @@ function blobStream(this: Blob): ReadableStream {
   });
 }
 
-export class Lease {
+export class ThreadLease {
   /** Settings that the whole thread shares, each with the value that is currently swapped out. */
   private readonly settings: [holder: object, key: string, other: unknown][];
 
@@ -67,7 +67,7 @@ export class Lease {
   /** Between two immediates, Node drains its queues and runs nothing else. */
   run(task: () => void): Promise<void> {
     return new Promise((resolve) => {
-      untrapped(() => {
+      withoutTraps(() => {
         setImmediate(() => {
           this.swap();
           this.tenant.guarded(task);

@@ -2,21 +2,21 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { workInOrder } from './work-in-order.ts';
+import { defineWorkOrderInvariant } from './work-in-order.ts';
 
 /** Reader process -> the zxid of the newest configuration that it has read. */
 type NewestZxids = Map<string, bigint>;
 
 export const invariants = {
-  'one-master': workInOrder(
+  'one-master': defineWorkOrderInvariant(
     'No job of a master is done after one of a later master',
     'master-worked',
   ),
-  'one-holder': workInOrder(
+  'one-holder': defineWorkOrderInvariant(
     'No work under the lock is done after that of a later holder',
     'lock-used',
   ),
-  'one-writer': workInOrder(
+  'one-writer': defineWorkOrderInvariant(
     'No writer of the shared lock writes after a later one',
     'shared-written',
   ),

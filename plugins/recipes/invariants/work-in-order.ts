@@ -8,7 +8,7 @@ import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 /** `event` has a `number` and a `token`. */
-export function workInOrder(summary: string, event: string) {
+export function defineWorkOrderInvariant(summary: string, event: string) {
   return defineInvariant({
     summary,
     start: (): (bigint | undefined)[] => [],

@@ -1,8 +1,8 @@
 /** An exclusive lock, with or without a queue. A process can open many sessions that all want it. */
 
 import { type Client, Mutex, NaiveMutex } from '../../../core/plugin/zookeeper.ts';
-import { tapped } from '../../zookeeper/api.ts';
-import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
+import { withTracedConnections } from '../../zookeeper/api.ts';
+import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 type LockUserSys = Sys<'waiting' | 'holding', 'careless'>;
 
@@ -14,7 +14,7 @@ export const lockUser = {
   async main(sys: LockUserSys) {
     const { clients } = sys.conf('recipes.properties');
     sys.state('waiting');
-    const wire = tapped(sys);
+    const wire = withTracedConnections(sys);
     const takePart = async () => takeTurns(sys, await connectToZooKeeper(sys, wire));
     await Promise.all(Array.from({ length: clients }, takePart));
   },
@@ -24,7 +24,7 @@ async function takeTurns(sys: LockUserSys, zk: Client): Promise<never> {
   const { every, lock } = sys.conf('recipes.properties');
   const mutex = new (lock === 'naive' ? NaiveMutex : Mutex)(zk, '/exclusive_lock');
   for (;;) {
-    const held = await mutex.acquire(nameOf(sys));
+    const held = await mutex.acquire(processName(sys));
     sys.state('holding');
     do {
       const number = await zk.increment('/pieces', sys.hook('careless') ? undefined : held);

@@ -4,7 +4,7 @@
  */
 
 import { followChildren } from '../../../core/plugin/zookeeper.ts';
-import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
+import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 export const heartbeat = {
   summary: 'Is a member of `/members` for as long as it lives',
@@ -12,7 +12,7 @@ export const heartbeat = {
   standing: { joining: 'seeks' },
   async main(sys: Sys<'joining' | 'member'>) {
     const zk = await connectToZooKeeper(sys);
-    const member = nameOf(sys);
+    const member = processName(sys);
     const path = `/members/${member}`;
     await zk.ensure('/members');
     for (;;) {

@@ -4,7 +4,7 @@
  */
 
 import { NaiveMutex } from '../../../core/plugin/zookeeper.ts';
-import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
+import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 export const masterCandidate = {
   summary: 'Is the master while it owns `/master/lock`',
@@ -18,7 +18,7 @@ export const masterCandidate = {
     const isCareless = () => sys.hook('careless');
     for (;;) {
       sys.state('backup');
-      const held = await new NaiveMutex(zk, '/master').acquire(nameOf(sys));
+      const held = await new NaiveMutex(zk, '/master').acquire(processName(sys));
       sys.state('master');
       while (!held.lost.settled || isCareless()) {
         const number = await zk.increment('/jobs', isCareless() ? undefined : held);

@@ -5,7 +5,7 @@
 
 import { followChildren, followData, is } from '../../../core/plugin/zookeeper.ts';
 import { isOutage } from '../../zookeeper/api.ts';
-import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
+import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 const STEP_PERCENT = 10;
 
@@ -15,7 +15,7 @@ export const taskWorker = {
   async main(sys: Sys<'working' | 'done'>) {
     const { every } = sys.conf('recipes.properties');
     const zk = await connectToZooKeeper(sys);
-    const path = `/tasks/${nameOf(sys)}`;
+    const path = `/tasks/${processName(sys)}`;
     await zk.ensure('/tasks');
     for (;;) {
       sys.state('working');

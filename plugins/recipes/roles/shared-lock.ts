@@ -2,7 +2,7 @@
 
 import { ReadWriteLock } from '../../../core/plugin/zookeeper.ts';
 import { isOutage } from '../../zookeeper/api.ts';
-import { connectToZooKeeper, nameOf, type Sys } from '../connection.ts';
+import { connectToZooKeeper, processName, type Sys } from '../connection.ts';
 
 const LOCK = '/shared_lock';
 const VALUE = '/shared_value';
@@ -19,7 +19,7 @@ export const sharedReader = {
     const value = async () => Number((await zk.tryGet(VALUE))?.text ?? 0);
     for (;;) {
       sys.state('waiting');
-      const held = await new ReadWriteLock(zk, LOCK).read.acquire(nameOf(sys));
+      const held = await new ReadWriteLock(zk, LOCK).read.acquire(processName(sys));
       sys.state('holding');
       try {
         const first = await value();
@@ -45,7 +45,7 @@ export const sharedWriter = {
     const zk = await connectToZooKeeper(sys);
     for (;;) {
       sys.state('waiting');
-      const held = await new ReadWriteLock(zk, LOCK).write.acquire(nameOf(sys));
+      const held = await new ReadWriteLock(zk, LOCK).write.acquire(processName(sys));
       sys.state('holding');
       const number = await zk.increment(VALUE, held);
       if (number !== undefined) sys.observe('shared-written', { number, token: held.token });

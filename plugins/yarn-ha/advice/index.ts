@@ -1,15 +1,22 @@
 /** Checks for common mistakes in the configuration of YARN. Clusters turn them off by these names. */
 
-import { leftOut, queueCapacities } from './left-out.ts';
-import { election, noManager, oneId, recoveryOff, sameAddress, unfencedStore } from './managers.ts';
+import { queueCapacities, unmodelledSettings } from './left-out.ts';
+import {
+  election,
+  noManager,
+  recoveryOff,
+  sameAddress,
+  tooFewManagerIds,
+  unfencedStore,
+} from './managers.ts';
 
 export const advice = {
-  'one-id': oneId,
+  'one-id': tooFewManagerIds,
   'same-address': sameAddress,
   election,
   'no-manager': noManager,
   'recovery-off': recoveryOff,
   'unfenced-store': unfencedStore,
-  'left-out': leftOut,
+  'left-out': unmodelledSettings,
   'queue-capacities': queueCapacities,
 };

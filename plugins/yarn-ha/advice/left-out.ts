@@ -7,7 +7,7 @@ import { yarnKeys } from '../keys/index.ts';
 const SCHEDULER = yarnKeys['yarn.resourcemanager.scheduler.class'];
 const ACLS = yarnKeys['yarn.acl.enable'];
 
-export const leftOut: AdviceDefinition = {
+export const unmodelledSettings: AdviceDefinition = {
   summary: 'a setting asks for a part of YARN that is not simulated',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster)) {

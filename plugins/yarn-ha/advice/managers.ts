@@ -1,7 +1,7 @@
 /** Advice about the ids, addresses, election and recovery of ResourceManagers. */
 
 import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin/index.ts';
-import { hostsOf, type Planned, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
+import { hostsOf, type PlannedConf, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 
 const HA = yarnKeys['yarn.resourcemanager.ha.enabled'];
@@ -12,13 +12,13 @@ const STORE = yarnKeys['yarn.resourcemanager.store.class'];
 const ADDRESS = yarnKeys['yarn.resourcemanager.address'];
 
 /** The hosts whose `yarn-site.xml` enables high availability, with the ids that it lists. */
-function haHosts(cluster: ClusterPlan): { planned: Planned; ids: readonly string[] }[] {
+function haHosts(cluster: ClusterPlan): { planned: PlannedConf; ids: readonly string[] }[] {
   return plannedHosts(cluster)
     .filter((planned) => planned.get(HA) === 'true')
     .map((planned) => ({ planned, ids: partsOf(planned.get(IDS)) }));
 }
 
-export const oneId: AdviceDefinition = {
+export const tooFewManagerIds: AdviceDefinition = {
   summary: 'high availability with fewer than two ResourceManagers, so none starts',
   *check(cluster): Iterable<Advice> {
     for (const { planned, ids } of haHosts(cluster)) {

@@ -1,11 +1,11 @@
 /** Builds a `ContainerLaunchContext` from a caller's description of a container. */
 
 import {
+  formatTokenFile,
   type HadoopProcess,
   JAVA,
   JavaException,
   type Token,
-  tokensText,
 } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import type { ContainerSize, Launch } from '../public/types.ts';
@@ -13,19 +13,19 @@ import type { LaunchContext, LocalResource } from '../records/application.ts';
 import type { Resource } from '../records/resource.ts';
 
 /** A public {@link Launch}, with the fields that only built-in frameworks need. */
-export interface FullLaunch extends Launch {
+export interface InternalLaunch extends Launch {
   /** Files whose size and time are known. */
   readonly localResources?: readonly LocalResource[];
   readonly services?: readonly string[];
 }
 
-export function resourceOf({ memoryMb = 1_024, vcores = 1 }: ContainerSize): Resource {
+export function containerResource({ memoryMb = 1_024, vcores = 1 }: ContainerSize): Resource {
   return { memoryMb, vcores };
 }
 
-/** @param files from {@link localResourcesOf} */
+/** @param files from {@link statLocalResources} */
 export function launchContext(
-  { command, env = {}, localResources = [], services }: FullLaunch,
+  { command, env = {}, localResources = [], services }: InternalLaunch,
   files: readonly LocalResource[],
   tokens: readonly Token[],
 ): LaunchContext {
@@ -34,12 +34,12 @@ export function launchContext(
     environment: env,
     localResources: [...localResources, ...files],
     ...(services && { services }),
-    ...(tokens.length > 0 && { tokens: tokensText(tokens) }),
+    ...(tokens.length > 0 && { tokens: formatTokenFile(tokens) }),
   };
 }
 
 /** @throws JavaException FileNotFoundException */
-export async function localResourcesOf(
+export async function statLocalResources(
   process: HadoopProcess,
   { files = [] }: Launch,
 ): Promise<LocalResource[]> {

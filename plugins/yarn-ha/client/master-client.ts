@@ -24,8 +24,13 @@ import type * as Public from '../public/types.ts';
 import type { FinalStatus } from '../records/application.ts';
 import { type Container, EXIT } from '../records/container.ts';
 import { applicationIdText, attemptIdText, parseContainerId } from '../records/ids.ts';
-import { NOTHING, type Resource, resourceText } from '../records/resource.ts';
-import { type FullLaunch, launchContext, localResourcesOf, resourceOf } from './launch-context.ts';
+import { NO_RESOURCES, type Resource, resourceText } from '../records/resource.ts';
+import {
+  containerResource,
+  type InternalLaunch,
+  launchContext,
+  statLocalResources,
+} from './launch-context.ts';
 import { nodeProxy } from './node-proxy.ts';
 import { masterProxy } from './proxies.ts';
 
@@ -51,7 +56,7 @@ interface Assigned<T> {
   readonly container: Container;
 }
 
-export interface FullHeartbeat<T> extends Public.Heartbeat<T> {
+export interface InternalHeartbeat<T> extends Public.Heartbeat<T> {
   readonly allocated: readonly Assigned<T>[];
   /** Containers that no task needed any more. They are released. */
   readonly surplus: readonly Container[];
@@ -63,7 +68,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
   readonly applicationId: string;
   readonly attempt: number;
   /** The largest container that it can get. */
-  most: Resource = NOTHING;
+  most: Resource = NO_RESOURCES;
   private readonly attemptId: string;
   private readonly manager: Remote<ApplicationMasterProtocol>;
   private waiting: PendingRequest<T>[] = [];
@@ -113,7 +118,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
 
   request(task: T, request: Public.ContainerRequest = {}): void {
     const { priority = 1, hosts = [] } = request;
-    const size = resourceOf(request);
+    const size = containerResource(request);
     const before =
       this.waiting.some((waiting) => waiting.priority === priority) && this.sizes.get(priority);
     if (before && resourceText(before) !== resourceText(size)) {
@@ -135,7 +140,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     this.releases.add(containerId);
   }
 
-  async heartbeat(progress: number): Promise<FullHeartbeat<T>> {
+  async heartbeat(progress: number): Promise<InternalHeartbeat<T>> {
     const answer = await this.allocate(progress);
     const completed = this.notStarted.splice(0);
     for (const { containerId, exitStatus, diagnostics } of answer?.completed ?? []) {
@@ -162,9 +167,9 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
   }
 
   /** @throws JavaException if the node does not take the container */
-  async startContainer(container: Container, given: FullLaunch): Promise<void> {
+  async startContainer(container: Container, given: InternalLaunch): Promise<void> {
     const { process } = this;
-    const files = await localResourcesOf(process, given);
+    const files = await statLocalResources(process, given);
     const launch = launchContext(given, files, kerberosUserOf(process.sys)?.tokens ?? []);
     const user = userOf(process.sys);
     await nodeProxy(process, container.nodeId).startContainer({ container, launch, user });

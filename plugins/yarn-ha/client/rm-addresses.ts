@@ -38,7 +38,7 @@ export function addressOfRM(conf: Configuration, key: AddressKey, id?: string): 
 }
 
 /** The id of the ResourceManager on this host: `yarn.resourcemanager.ha.id`, or the id with a local address. */
-export function ownId(sys: System, conf: Configuration): string | undefined {
+export function localManagerId(sys: System, conf: Configuration): string | undefined {
   const set = conf.read(yarnKeys['yarn.resourcemanager.ha.id']);
   if (set !== undefined) return set;
   const ids = conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']);

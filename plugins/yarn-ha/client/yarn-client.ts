@@ -14,10 +14,10 @@ import type { ApplicationReport, AttemptReport } from '../records/application.ts
 import type { NodeReport } from '../records/node.ts';
 import { findApplication, killApplication, submitApplication } from './applications.ts';
 import {
-  type FullLaunch,
+  containerResource,
+  type InternalLaunch,
   launchContext,
-  localResourcesOf,
-  resourceOf,
+  statLocalResources,
   withHdfs,
 } from './launch-context.ts';
 import { clientProxy } from './proxies.ts';
@@ -25,7 +25,7 @@ import { clientProxy } from './proxies.ts';
 const ENDS: readonly ApplicationReport['state'][] = ['FINISHED', 'FAILED', 'KILLED'];
 const POLL_MS = 1_000;
 
-export interface FullApplication extends Application, FullLaunch {
+export interface InternalApplication extends Application, InternalLaunch {
   /** From {@link YarnClient.newApplicationId}, for files that are named after it. */
   readonly applicationId?: string;
   /** By default none or, with Kerberos, a new delegation token for HDFS. */
@@ -43,10 +43,10 @@ export class YarnClient implements Yarn {
     return (await this.manager.getNewApplication({})).applicationId;
   }
 
-  async submit(application: FullApplication): Promise<ApplicationReport> {
+  async submit(application: InternalApplication): Promise<ApplicationReport> {
     const { name, type = 'YARN', queue = 'default', maxAttempts = 0 } = application;
     const tags = [...new Set(application.tags?.map((tag) => tag.toLowerCase()))];
-    const files = await localResourcesOf(this.process, application);
+    const files = await statLocalResources(this.process, application);
     const tokens = application.tokens ?? (await this.newTokens());
     const master = launchContext(application, files, tokens);
     return submitApplication(this.process, this.manager, {
@@ -57,7 +57,7 @@ export class YarnClient implements Yarn {
       queue,
       priority: 0,
       maxAttempts,
-      resource: resourceOf(application),
+      resource: containerResource(application),
       master,
     });
   }

@@ -1,8 +1,8 @@
 /** `org.apache.hadoop.yarn.client.cli.ClusterCLI`: `yarn cluster`. There are no node labels. */
 
-import { notModelled, tool } from './cli/tool.ts';
+import { defineYarnTool, notModelled } from './cli/tool.ts';
 
-export const clusterCli = tool({
+export const clusterCli = defineYarnTool({
   summary: 'Lists the node labels of the cluster: yarn cluster',
   usage: 'yarn cluster -lnl',
   run({ sys }, args) {

@@ -10,9 +10,9 @@ import { hasEnded } from '../client/yarn-client.ts';
 import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
 import type { ApplicationReport } from '../records/application.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
-import { reportOf } from './application/applications.ts';
+import { findApplicationReport } from './application/applications.ts';
 import { LOGS_OPTIONS } from './cli/options.ts';
-import { notModelled, parseLine, type ToolContext, tool } from './cli/tool.ts';
+import { defineYarnTool, notModelled, parseLine, type ToolContext } from './cli/tool.ts';
 import { printStored, storedLogs } from './stored-logs.ts';
 
 /** `-applicationId` is not in `LOGS_OPTIONS`, because the help shows it only in its first line. */
@@ -26,7 +26,7 @@ const HELP = `usage: yarn logs -applicationId <application ID> [OPTIONS]
 general options are:
 ${optionHelp(LOGS_OPTIONS)}`;
 
-export const logsCli = tool({
+export const logsCli = defineYarnTool({
   summary: 'Prints the logs of an application: yarn logs',
   usage: 'yarn logs -applicationId APPLICATION',
   async run(context, args) {
@@ -40,7 +40,7 @@ export const logsCli = tool({
       ? line.value('applicationId')
       : applicationIdText(parseContainerId(line.value('containerId')));
     const complain = (text: string) => void sys.stderr.write(`${text}\n`);
-    const report = await reportOf(context, id);
+    const report = await findApplicationReport(context, id);
     if (!report) {
       complain(
         'Unable to get ApplicationState. Attempting to fetch logs directly from the filesystem.',

@@ -8,11 +8,11 @@ import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts
 import { resourceText } from '../records/resource.ts';
 import { NODE_OPTIONS } from './cli/options.ts';
 import {
+  defineYarnTool,
   lookForResourceTypes,
   printReport,
   printRow,
   type ToolContext,
-  tool,
   Usage,
 } from './cli/tool.ts';
 
@@ -20,7 +20,7 @@ const STATES = `The valid node state can be one of the following: ${NODE_STATES.
 
 const COLUMNS = [16, 15, 17, 28];
 
-export const nodeCli = tool({
+export const nodeCli = defineYarnTool({
   summary: 'Shows the nodes of the cluster: yarn node',
   usage: 'yarn node -list [-all | -states STATES] [-showDetails] | -status NODE',
   async run(context, args) {

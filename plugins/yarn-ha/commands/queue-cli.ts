@@ -3,9 +3,9 @@
 import { FAILED } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { QUEUE_OPTIONS } from './cli/options.ts';
-import { tool, Usage } from './cli/tool.ts';
+import { defineYarnTool, Usage } from './cli/tool.ts';
 
-export const queueCli = tool({
+export const queueCli = defineYarnTool({
   summary: 'Shows a queue: yarn queue',
   usage: 'yarn queue -status QUEUE',
   async run(context, args) {

@@ -48,6 +48,6 @@ export const BUGS = {
 
 export const behaviour = behaviourFault('yarn-ha', BUGS, 'YARN-5677');
 
-export function yarnBug(sys: System, bug: keyof typeof BUGS): boolean {
+export function hasYarnBug(sys: System, bug: keyof typeof BUGS): boolean {
   return hasBug(sys, BUGS, bug);
 }

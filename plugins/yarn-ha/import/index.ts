@@ -7,8 +7,9 @@ import type {
   Placement,
 } from '../../../core/plugin/index.ts';
 import {
-  assumed,
-  hiddenFailover,
+  assumedConf,
+  checkFailoverFile,
+  hostsRunning,
   isLocal,
   isWorker,
   isWrittenElsewhere,
@@ -16,11 +17,10 @@ import {
   placeWorkers,
   plannedKeys,
   quorumOf,
-  running,
-  unset,
+  unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { PORTS } from '../client/rm-addresses.ts';
-import { ownManager, plannedManagers } from '../resourcemanager/placement.ts';
+import { plannedManagerOn, plannedManagers } from '../resourcemanager/placement.ts';
 import { ZK_STORE } from './missing-conf.ts';
 
 const KEY = 'yarn.resourcemanager';
@@ -52,22 +52,22 @@ export const importing: ImportHints = {
       ? 'No host runs a ResourceManager, so YARN is not played.'
       : undefined;
   },
-  refusal: (source) => hiddenFailover(source, 'yarn-site.xml', 'ResourceManager'),
+  refusal: (source) => checkFailoverFile(source, 'yarn-site.xml', 'ResourceManager'),
   complete: (cluster) => [
     ...addresses(cluster),
     ...hostLists(cluster),
     ...ownIds(
-      running(cluster, 'ResourceManager'),
+      hostsRunning(cluster, 'ResourceManager'),
       'yarn-site.xml',
       `${KEY}.ha.id`,
-      (host) => ownManager(host)?.id,
+      (host) => plannedManagerOn(host)?.id,
     ),
   ],
 };
 
 function managers(cluster: DraftCluster): Placement | undefined {
-  const [first] = running(cluster, 'NameNode');
-  if (!first || running(cluster, 'ResourceManager').length > 0) return undefined;
+  const [first] = hostsRunning(cluster, 'NameNode');
+  if (!first || hostsRunning(cluster, 'ResourceManager').length > 0) return undefined;
   if (plannedManagers(first).some(({ host }) => host !== undefined && !isLocal(host)))
     return undefined;
   return {
@@ -77,9 +77,9 @@ function managers(cluster: DraftCluster): Placement | undefined {
 }
 
 function nodeManagers(cluster: DraftCluster): Placement {
-  if (running(cluster, 'ResourceManager').length === 0)
+  if (hostsRunning(cluster, 'ResourceManager').length === 0)
     return { hosts: cluster.hosts.filter(({ shown }) => shown.includes('NodeManager')) };
-  const dataNodes = running(cluster, 'DataNode');
+  const dataNodes = hostsRunning(cluster, 'DataNode');
   const isListed = cluster.hosts.some((host) => isWorker(host));
   const isShown = cluster.hosts.some(({ shown }) => shown.includes('NodeManager'));
   return isListed && !isShown
@@ -89,7 +89,7 @@ function nodeManagers(cluster: DraftCluster): Placement {
 
 /** Adds the addresses that Ambari and Cloudera Manager write when they place the daemons. */
 function addresses(cluster: DraftCluster): MissingConf[] {
-  const hosts = running(cluster, 'ResourceManager');
+  const hosts = hostsRunning(cluster, 'ResourceManager');
   const [first] = hosts;
   if (!first || !isWrittenElsewhere(cluster.source, 'yarn-site.xml', 'ResourceManager')) return [];
   const keys = plannedKeys(first);
@@ -111,7 +111,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     [`${KEY}.ha.enabled`]: 'true',
     [`${KEY}.ha.rm-ids`]: ids.join(),
     ...Object.fromEntries(hosts.map(({ name }, at) => [`${KEY}.hostname.${ids[at]}`, name])),
-    ...unset(first, {
+    ...unsetKeys(first, {
       ...Object.fromEntries(
         hosts.map(({ name }, at) => [`${KEY}.webapp.address.${ids[at]}`, `${name}:8088`]),
       ),
@@ -126,14 +126,14 @@ function addresses(cluster: DraftCluster): MissingConf[] {
     ...(isKnown ? {} : hosts.length === 1 ? single : several),
     ...(!hasQuorum && { 'hadoop.zk.address': quorumOf(cluster) }),
   };
-  return assumed('The addresses of YARN follow from where its daemons run.', {
+  return assumedConf('The addresses of YARN follow from where its daemons run.', {
     'yarn-site.xml': site,
   });
 }
 
 /** Adds missing include and exclude files, without which a ResourceManager does not become active. */
 function hostLists(cluster: DraftCluster): MissingConf[] {
-  const [first] = running(cluster, 'ResourceManager');
+  const [first] = hostsRunning(cluster, 'ResourceManager');
   const keys = [`${KEY}.nodes.include-path`, `${KEY}.nodes.exclude-path`];
   return keys.flatMap((key): MissingConf[] => {
     const path = first && plannedKeys(first).get(key)?.trim();

@@ -2,13 +2,13 @@
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
-  assumed,
+  assumedConf,
   isForClients,
   isWrittenElsewhere,
   keyTables,
   plannedKeys,
   releaseOf,
-  unset,
+  unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { plannedManagers } from '../resourcemanager/placement.ts';
@@ -45,11 +45,11 @@ function standIns(host: HostPlan): MissingConf[] {
     'yarn.resourcemanager.fs.state-store.uri': '/tmp/yarn-state',
   };
   return [
-    ...assumed(
+    ...assumedConf(
       `The ${scheduler}Scheduler is not modelled. The CapacityScheduler stands in for it.`,
       { 'yarn-site.xml': scheduler ? { [SCHEDULER.name]: SCHEDULER.default! } : {} },
     ),
-    ...assumed('The state store in LevelDB is not modelled. One in HDFS stands in for it.', {
+    ...assumedConf('The state store in LevelDB is not modelled. One in HDFS stands in for it.', {
       'yarn-site.xml': isLevelDb ? onDisk : {},
     }),
   ];
@@ -61,8 +61,8 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
   const site = managers.flatMap(({ id, host: name }) =>
     id && name ? [[`yarn.resourcemanager.webapp.address.${id}`, `${name}:8088`]] : [],
   );
-  return assumed('Each ResourceManager gets its web address, which only Hadoop 3 demands.', {
-    'yarn-site.xml': unset(host, Object.fromEntries(site)),
+  return assumedConf('Each ResourceManager gets its web address, which only Hadoop 3 demands.', {
+    'yarn-site.xml': unsetKeys(host, Object.fromEntries(site)),
   });
 }
 
@@ -88,7 +88,7 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   };
   const why =
     'Keys of NodeManagers are missing. They have the shuffle of MapReduce, and room for the largest container.';
-  const nodes = assumed(why, { 'yarn-site.xml': unset(host, site) });
+  const nodes = assumedConf(why, { 'yarn-site.xml': unsetKeys(host, site) });
   return isOfClients && !isManaged ? [...nodes, ...election(host, source)] : nodes;
 }
 
@@ -104,9 +104,9 @@ function election(host: HostPlan, { named }: ImportSource): MissingConf[] {
     [STORE]: ZK_STORE,
     ...(!hasQuorum && { 'hadoop.zk.address': quorum }),
   };
-  return assumed(
+  return assumedConf(
     'These are files of clients. The ResourceManagers are taken to use ZooKeeper for their election and their state.',
-    { 'yarn-site.xml': unset(host, site) },
+    { 'yarn-site.xml': unsetKeys(host, site) },
     { roles: ['ResourceManager'], supply: 'the `yarn-site.xml` of a ResourceManager' },
   );
 }

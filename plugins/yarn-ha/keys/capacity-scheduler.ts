@@ -56,7 +56,7 @@ const SHIPPED: Readonly<Record<string, string>> = {
   'workflow-priority-mappings-override.enable': 'whether these count for all applications',
 };
 
-export const shippedKeys = hadoopKeys(
+export const inertCapacityKeys = hadoopKeys(
   'capacity-scheduler.xml',
   Object.fromEntries(
     Object.entries(SHIPPED).map(([name, about]) => [

@@ -3,7 +3,7 @@
 import { hadoopSite } from '../../hadoop-common/api.ts';
 import queueNames from '../known-keys/capacity-scheduler.json' with { type: 'json' };
 import yarnNames from '../known-keys/yarn-site.json' with { type: 'json' };
-import { capacityKeys, shippedKeys } from './capacity-scheduler.ts';
+import { capacityKeys, inertCapacityKeys } from './capacity-scheduler.ts';
 import { yarnClientKeys } from './client.ts';
 import { nodeManagerKeys } from './nodemanager.ts';
 import { resourceManagerKeys, zooKeeperKeys } from './resourcemanager.ts';
@@ -18,6 +18,6 @@ export const yarnKeys = {
 export const YARN_SITE = hadoopSite('yarn-site.xml', yarnKeys, yarnNames);
 export const CAPACITY_SCHEDULER = hadoopSite(
   'capacity-scheduler.xml',
-  { ...capacityKeys, ...shippedKeys },
+  { ...capacityKeys, ...inertCapacityKeys },
   queueNames,
 );

@@ -6,7 +6,7 @@ import type { ContainerManagementProtocol } from '../protocols/container-managem
 import { YARN, yarnException } from '../protocols/exceptions.ts';
 import { EXIT, type RegisteredContainer } from '../records/container.ts';
 import { resourceText } from '../records/resource.ts';
-import { type ContainerPlaces, NodeContainer } from './container.ts';
+import { type ContainerContext, NodeContainer } from './container.ts';
 import { Localizer } from './localizer.ts';
 import type { LogUploader } from './log-aggregation.ts';
 
@@ -27,7 +27,7 @@ export class ContainerManager implements Protocol {
 
   constructor(
     private readonly process: HadoopProcess,
-    private readonly places: ContainerPlaces,
+    private readonly places: ContainerContext,
     private readonly uploadLogs: LogUploader | undefined,
   ) {
     this.localizer = new Localizer(process);

@@ -4,16 +4,16 @@ import { heapFlagError } from '../../../core/java/index.ts';
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
 import { type HadoopProcess, ioException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
-import { Lifecycle, type StateOf, table } from '../lifecycle.ts';
+import { Lifecycle, type StateOf, transitionTable } from '../lifecycle.ts';
 import type { LaunchContext } from '../records/application.ts';
 import { type Container, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
 import { classPathAdvice } from './class-path-advice.ts';
 import { CONTAINER_EXECUTOR } from './container-executor.ts';
-import { type ContainerProgram, programIn } from './launch-command.ts';
+import { type ContainerProgram, parseLaunchCommand } from './launch-command.ts';
 import type { Localizer } from './localizer.ts';
 import type { NMStateStore, StoredContainer } from './state-store.ts';
-import { overrunOf } from './virtual-memory.ts';
+import { virtualMemoryOverrun } from './virtual-memory.ts';
 
 const LOGGER = 'container.ContainerImpl';
 const KILLED_BY_SIGNAL: readonly number[] = [137, 143];
@@ -23,7 +23,7 @@ const LOST = 154;
 const POLL_MS = 1_000;
 
 // biome-ignore format: a table
-const TABLE = table(
+const TABLE = transitionTable(
   [['NEW', 'LOCALIZING'], ['SCHEDULED', 'RUNNING'], ['KILLING'], ['EXITED_WITH_SUCCESS', 'EXITED_WITH_FAILURE', 'LOCALIZATION_FAILED', 'CONTAINER_CLEANEDUP_AFTER_KILL', 'DONE']],
   {
     //                no process  running   KILLING    over
@@ -44,7 +44,7 @@ const ENDS: Partial<Record<State, 'completed' | 'failed'>> = {
   LOCALIZATION_FAILED: 'failed',
 };
 
-export interface ContainerPlaces {
+export interface ContainerContext {
   /** `yarn.nodemanager.local-dirs` */
   readonly local: string;
   /** `yarn.nodemanager.log-dirs` */
@@ -72,7 +72,7 @@ export class NodeContainer {
     readonly container: Container,
     private readonly launch: LaunchContext,
     private readonly user: string,
-    private readonly places: ContainerPlaces,
+    private readonly places: ContainerContext,
   ) {
     this.applicationId = applicationIdText(parseContainerId(container.containerId));
     this.createdAt = process.sys.clock.wall();
@@ -136,7 +136,7 @@ export class NodeContainer {
 
   private async watchMemory(pid: number): Promise<void> {
     const { conf, log, sys } = this.process;
-    const overrun = overrunOf(conf, this.launch.command, this.container.resource);
+    const overrun = virtualMemoryOverrun(conf, this.launch.command, this.container.resource);
     if (!overrun) return;
     await sys.sleep(overrun.afterMs);
     const text = `Container [pid=${pid},containerID=${this.container.containerId}] ${overrun.text}`;
@@ -270,7 +270,7 @@ export class NodeContainer {
   }
 
   private program(): ContainerProgram {
-    const { program, argv } = programIn(this.launch.command);
+    const { program, argv } = parseLaunchCommand(this.launch.command);
     const file = this.places.store?.exitCodeFile(this.container.containerId);
     if (file === undefined) return { program, argv };
     return { program: CONTAINER_EXECUTOR, argv: [CONTAINER_EXECUTOR, file, program, ...argv] };

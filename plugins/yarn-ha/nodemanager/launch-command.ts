@@ -13,7 +13,7 @@ const JAVA = /(?:^|\/)java$/;
  * `$JAVA_HOME/bin/java -Xmx1g org.example.Main one 1>out` runs the program `Main`. Any other command is
  * passed to `bash -c`.
  */
-export function programIn(command: string): ContainerProgram {
+export function parseLaunchCommand(command: string): ContainerProgram {
   const words = command.trim().split(/\s+/);
   if (!JAVA.test(words[0] ?? '')) return { program: 'bash', argv: ['bash', '-c', command] };
   const behind = words.slice(1).filter((word) => !/^\d?>/.test(word));

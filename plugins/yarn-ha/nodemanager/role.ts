@@ -7,7 +7,7 @@ import {
   HADOOP_HOME,
   HANDLER_COUNT,
   isWorker,
-  type Numbers,
+  type NumberChecks,
   parseAddress,
   plannedPort,
   RpcServer,
@@ -32,7 +32,7 @@ const LOGGER = 'nodemanager.NodeManager';
 const DEFAULT_SIZE = { memoryMb: 8_192, vcores: 8 };
 const SERVICES = ['mapreduce_shuffle'];
 
-const NUMBERS: Numbers = {
+const NUMBERS: NumberChecks = {
   keys: /^yarn\.nodemanager/,
   ranges: {
     'yarn.nodemanager.vmem-pmem-ratio': [

@@ -20,18 +20,18 @@ const FIRST_LOOK_MS = 500;
 const SECOND_LOOK_MS = 4_500;
 
 /** The last `-Xmx` among options of Java, in MB. */
-export function heapMbIn(options: string): number | undefined {
+export function parseMaxHeapMb(options: string): number | undefined {
   const [, count, unit = ''] = /.*(?:^|\s)-Xmx(\d+)([kmg]?)(?:\s|$)/is.exec(options) ?? [];
   return count === undefined ? undefined : Math.floor(Number(count) * UNITS[unit.toLowerCase()]!);
 }
 
 /** Returns when and with which message a container is killed; undefined if it stays within its limit. */
-export function overrunOf(
+export function virtualMemoryOverrun(
   conf: Configuration,
   command: string,
   { memoryMb }: Resource,
 ): { readonly afterMs: number; readonly text: string } | undefined {
-  const heapMb = heapMbIn(command);
+  const heapMb = parseMaxHeapMb(command);
   if (heapMb === undefined || !isChecked(conf)) return undefined;
   const usedMb = RESERVED.reduce(
     (sum, [mb, option]) => (option.test(command) ? sum : sum + mb),

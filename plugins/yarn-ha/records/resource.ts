@@ -5,22 +5,22 @@ export interface Resource {
   readonly vcores: number;
 }
 
-export const NOTHING: Resource = { memoryMb: 0, vcores: 0 };
+export const NO_RESOURCES: Resource = { memoryMb: 0, vcores: 0 };
 
 export function resourceText({ memoryMb, vcores }: Resource): string {
   return `<memory:${memoryMb}, vCores:${vcores}>`;
 }
 
-export function sum(a: Resource, b: Resource): Resource {
+export function addResources(a: Resource, b: Resource): Resource {
   return { memoryMb: a.memoryMb + b.memoryMb, vcores: a.vcores + b.vcores };
 }
 
-export function difference(a: Resource, b: Resource): Resource {
+export function subtractResources(a: Resource, b: Resource): Resource {
   return { memoryMb: a.memoryMb - b.memoryMb, vcores: a.vcores - b.vcores };
 }
 
-export function total(all: Iterable<Resource>): Resource {
-  let result = NOTHING;
-  for (const resource of all) result = sum(result, resource);
+export function sumResources(all: Iterable<Resource>): Resource {
+  let result = NO_RESOURCES;
+  for (const resource of all) result = addResources(result, resource);
   return result;
 }

@@ -14,7 +14,7 @@ import {
   rpcActivity,
 } from '../../hadoop-common/api.ts';
 import { type AddressKey, addressOfRM } from '../client/rm-addresses.ts';
-import { yarnBug } from '../history/bugs.ts';
+import { hasYarnBug } from '../history/bugs.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { APPLICATION_CLIENT_PROTOCOL } from '../protocols/application-client-protocol.ts';
 import { APPLICATION_MASTER_PROTOCOL } from '../protocols/application-master-protocol.ts';
@@ -132,7 +132,7 @@ export class ActiveServices {
   async start(): Promise<void> {
     const { conf, log, sys } = this.process;
     const { nodes, store } = this.context;
-    if (this.options.id === undefined || !yarnBug(sys, 'YARN-10896')) {
+    if (this.options.id === undefined || !hasYarnBug(sys, 'YARN-10896')) {
       nodes.showExcluded(this.options.hosts.excluded);
     }
     const recovers = conf.read(yarnKeys['yarn.resourcemanager.recovery.enabled']);

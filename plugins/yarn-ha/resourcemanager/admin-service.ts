@@ -13,7 +13,7 @@ import {
 import { yarnException } from '../protocols/exceptions.ts';
 import type { ResourceManagerAdministrationProtocol } from '../protocols/resource-manager-administration-protocol.ts';
 
-import type { Graceful } from './resource-tracker-service.ts';
+import type { GracefulTimeout } from './resource-tracker-service.ts';
 
 type Administration = Served<ResourceManagerAdministrationProtocol>;
 type Change = { readonly source: RequestSource };
@@ -28,7 +28,7 @@ interface ManagedResourceManager {
   /** After a forced change to standby. */
   forcedToStandby(): Promise<void>;
   refreshQueues(): void;
-  refreshNodes(graceful: Graceful | undefined): void;
+  refreshNodes(graceful: GracefulTimeout | undefined): void;
   readonly decommissioningNodes: readonly string[];
 }
 

@@ -3,24 +3,24 @@
 import { JavaException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { StateOf } from '../lifecycle.ts';
-import { Lifecycle, table } from '../lifecycle.ts';
+import { Lifecycle, transitionTable } from '../lifecycle.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { ApplicationReport, ApplicationState, Submission } from '../records/application.ts';
 import { parseAttemptId } from '../records/ids.ts';
 import { timeText } from '../web/times.ts';
 import { Attempt, type AttemptOwner } from './attempt.ts';
-import type { Recovered } from './recovery/state-store.ts';
+import type { RecoveredApplication } from './recovery/state-store.ts';
 import type { StoredApplication } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';
 import { queueNamed } from './scheduler/queues.ts';
-import { usageOf } from './scheduler/usage.ts';
+import { resourceUsage } from './scheduler/usage.ts';
 
 const LOGGER = 'rmapp.RMAppImpl';
 const QUEUE_INVALID =
   'org.apache.hadoop.yarn.server.resourcemanager.scheduler.QueueInvalidException';
 
 // biome-ignore format: a table
-const TABLE = table(
+const TABLE = transitionTable(
   [['NEW'], ['NEW_SAVING'], ['SUBMITTED'], ['ACCEPTED'], ['RUNNING'], ['KILLING'], ['FINAL_SAVING'], ['FINISHING'], ['FINISHED', 'FAILED', 'KILLED']],
   {
     //                     NEW      NEW_SAVING  SUBMITTED  ACCEPTED  RUNNING   KILLING   FINAL_SAVING  FINISHING  over
@@ -237,7 +237,7 @@ export class Application implements AttemptOwner {
 
   // --- recovery ------------------------------------------------------------------------------------
 
-  recover({ application, attempts }: Recovered): void {
+  recover({ application, attempts }: RecoveredApplication): void {
     const { log, sys } = this.context.process;
     const runsAgain = isMutantOn(sys, 'run-finished-again');
     this.final = runsAgain ? undefined : application.final;
@@ -303,7 +303,7 @@ export class Application implements AttemptOwner {
       launchTime: this.launchTime,
       finishTime: final?.finishTime ?? 0,
       diagnostics: final?.diagnostics ?? this.waiting,
-      usage: usageOf(
+      usage: resourceUsage(
         this.attempts.map(({ scheduled }) => scheduled),
         this.context.process.sys.clock.wall(),
       ),

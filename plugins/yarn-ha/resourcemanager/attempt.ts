@@ -2,7 +2,7 @@
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import type { StateOf } from '../lifecycle.ts';
-import { Lifecycle, table } from '../lifecycle.ts';
+import { Lifecycle, transitionTable } from '../lifecycle.ts';
 import type { AttemptReport, FinalStatus, Submission } from '../records/application.ts';
 import { type Container, type ContainerStatus, EXIT } from '../records/container.ts';
 import { attemptIdText, parseApplicationId } from '../records/ids.ts';
@@ -17,7 +17,7 @@ const NONE = 'N/A';
 const EXCUSED: readonly number[] = [EXIT.aborted, EXIT.killedByResourceManager];
 
 // biome-ignore format: a table
-const TABLE = table(
+const TABLE = transitionTable(
   [['NEW', 'SUBMITTED', 'SCHEDULED'], ['ALLOCATED_SAVING'], ['ALLOCATED'], ['LAUNCHED'], ['RUNNING'], ['FINAL_SAVING'], ['FINISHING'], ['FINISHED', 'FAILED', 'KILLED']],
   {
     //                    waiting  being stored  ALLOCATED  LAUNCHED  RUNNING  FINAL_SAVING  FINISHING  over

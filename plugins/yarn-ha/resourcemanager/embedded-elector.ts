@@ -10,7 +10,7 @@ import {
   JAVA,
   JavaException,
 } from '../../hadoop-common/api.ts';
-import { yarnBug } from '../history/bugs.ts';
+import { hasYarnBug } from '../history/bugs.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { activeRMInfo, electionSettings } from './election-settings.ts';
 
@@ -91,7 +91,7 @@ export class EmbeddedElector {
     );
     this.stepDown?.cancel();
     sys.observe('yarn-ha/contact-lost', { limitMs: timeoutMs });
-    if (yarnBug(sys, 'YARN-5677')) return;
+    if (hasYarnBug(sys, 'YARN-5677')) return;
     const origin = { label: 'no contact to ZooKeeper', key: key.name, limitMs: timeoutMs };
     this.stepDown = sys.timer(timeoutMs, () => void this.service.transitionToStandby(), origin);
   }

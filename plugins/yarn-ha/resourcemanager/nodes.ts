@@ -2,7 +2,7 @@
 
 import { type DaemonProcess, DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import type { NodeReport, NodeState } from '../records/node.ts';
-import { NOTHING, type Resource } from '../records/resource.ts';
+import { NO_RESOURCES, type Resource } from '../records/resource.ts';
 import type { Scheduler } from './scheduler/scheduler.ts';
 
 const LOGGER = 'rmnode.RMNodeImpl';
@@ -63,7 +63,7 @@ export class Nodes {
   /** Lists excluded hosts that never registered here as DECOMMISSIONED. Their port is unknown. */
   showExcluded(hosts: Iterable<string>): void {
     for (const host of hosts) {
-      const node = new RMNode(`${host}:-1`, 'N/A', NOTHING, 0);
+      const node = new RMNode(`${host}:-1`, 'N/A', NO_RESOURCES, 0);
       node.state = 'DECOMMISSIONED';
       this.all.set(node.nodeId, node);
     }
@@ -96,7 +96,7 @@ export class Nodes {
       state: node.state,
       httpAddress: node.httpAddress,
       containers: scheduled?.containers.size ?? 0,
-      used: scheduled?.used ?? NOTHING,
+      used: scheduled?.used ?? NO_RESOURCES,
       capability: node.capability,
       lastHealthUpdate: node.lastHealthUpdate,
       healthReport: node.healthReport,

@@ -34,7 +34,7 @@ export function plannedManagers(host: Host): PlannedManager[] {
   });
 }
 
-export function ownManager(host: Host): PlannedManager | undefined {
+export function plannedManagerOn(host: Host): PlannedManager | undefined {
   return plannedManagers(host).find(
     (manager) => manager.host !== undefined && isNamed(host, manager.host),
   );
@@ -42,5 +42,5 @@ export function ownManager(host: Host): PlannedManager | undefined {
 
 /** The port of the ResourceManager on a host, even if only a command starts one there. */
 export function managerPort(host: Host, key: AddressKey): number {
-  return (ownManager(host) ?? plannedManagers(host)[0])?.port(key) ?? PORTS[key];
+  return (plannedManagerOn(host) ?? plannedManagers(host)[0])?.port(key) ?? PORTS[key];
 }

@@ -11,14 +11,14 @@ import {
   type HAServiceState,
   JAVA,
   JavaException,
-  javaOf,
   RpcServer,
   releaseName,
   rpcActivity,
+  toJavaException,
   withLock,
 } from '../../hadoop-common/api.ts';
-import { addressOfRM, isHaEnabled, ownId } from '../client/rm-addresses.ts';
-import { yarnBug } from '../history/bugs.ts';
+import { addressOfRM, isHaEnabled, localManagerId } from '../client/rm-addresses.ts';
+import { hasYarnBug } from '../history/bugs.ts';
 import { yarnKeys } from '../keys/index.ts';
 import {
   ADMINISTRATION_PROTOCOL,
@@ -31,7 +31,7 @@ import { HostLists } from './host-lists.ts';
 import { openBackend } from './recovery/open-store.ts';
 import type { StateBackend } from './recovery/state-backend.ts';
 import { ZkBackend } from './recovery/zk-backend.ts';
-import type { Graceful } from './resource-tracker-service.ts';
+import type { GracefulTimeout } from './resource-tracker-service.ts';
 import type { SchedulerSettings } from './scheduler/settings.ts';
 import { readSchedulerSettings } from './scheduler/settings.ts';
 import { startWeb } from './web/web-app.ts';
@@ -59,7 +59,7 @@ export class ResourceManager {
     const { conf, sys } = process;
     this.since = sys.clock.wall();
     this.isHa = isHaEnabled(conf);
-    this.id = this.isHa ? ownId(sys, conf) : undefined;
+    this.id = this.isHa ? localManagerId(sys, conf) : undefined;
     const key = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
     this.isAutomatic = this.isHa && conf.read(key);
     this.hosts = new HostLists(process);
@@ -121,7 +121,7 @@ export class ResourceManager {
         this.active = undefined;
         await services.stop();
         if (!(error instanceof KeeperException || error instanceof JavaException)) throw error;
-        const why = javaOf(error);
+        const why = toJavaException(error);
         log.warn(LOGGER, 'Error when transitioning to Active mode', why);
         const text = `Error when transitioning to Active mode\n${why.text}`;
         throw new JavaException(JAVA.serviceFailed, text);
@@ -129,7 +129,7 @@ export class ResourceManager {
       this.enter('active');
       log.info(LOGGER, 'Transitioned to active state');
       const forgotten = [...this.hosts.excluded].filter((host) => !this.excludedAtRest.has(host));
-      if (forgotten.length > 0 && !yarnBug(sys, 'YARN-10896')) {
+      if (forgotten.length > 0 && !hasYarnBug(sys, 'YARN-10896')) {
         const what = msg`[new-active-resourcemanager] the new active ResourceManager does not list the decommissioned ${forgotten.join(', ')}`;
         sys.caveat({ bug: 'YARN-10896', release: releaseName(sys), what });
       }
@@ -154,7 +154,7 @@ export class ResourceManager {
 
   /** After `-transitionToStandby --forcemanual`, Hadoop 3.3.6 keeps the lock (YARN-11870). */
   async forcedToStandby(): Promise<void> {
-    if (!yarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
+    if (!hasYarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
   }
 
   /** Reads the queues and host lists again. @throws JavaException if a file is invalid */
@@ -190,7 +190,7 @@ export class ResourceManager {
     this.active?.context.scheduler.reinitialize(this.settings.queues, this.settings.limits);
   }
 
-  refreshNodes(graceful: Graceful | undefined): void {
+  refreshNodes(graceful: GracefulTimeout | undefined): void {
     this.hosts.refresh();
     this.active?.tracker.refreshNodes(graceful);
   }
@@ -210,7 +210,7 @@ export class ResourceManager {
         await backend.verify();
       } catch (error) {
         if (!(error instanceof KeeperException)) throw error;
-        return this.storeFailed(services, javaOf(error));
+        return this.storeFailed(services, toJavaException(error));
       }
     }
   }
@@ -248,7 +248,7 @@ export class ResourceManager {
   private async retreat(services: ActiveServices | undefined): Promise<void> {
     const { log, sys } = this.process;
     const isStale = services !== undefined && services !== this.active;
-    if (isStale && !yarnBug(sys, 'YARN-11622')) {
+    if (isStale && !hasYarnBug(sys, 'YARN-11622')) {
       const what = msg`[write-last-time] a write of its last time as the active one fails late, and makes the ResourceManager standby again`;
       if (this.active)
         sys.caveat({ bug: 'YARN-11622', release: releaseName(sys), what, isPossible: true });

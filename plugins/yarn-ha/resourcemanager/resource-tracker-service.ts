@@ -16,7 +16,7 @@ import type { ServiceContext } from './service-context.ts';
 const LOGGER = 'resourcemanager.ResourceTrackerService';
 const LOST_DIAGNOSTICS = 'Container released on a *lost* node';
 
-export interface Graceful {
+export interface GracefulTimeout {
   /** Undefined: no limit. */
   readonly timeoutMs: number | undefined;
 }
@@ -180,7 +180,7 @@ export class ResourceTrackerService implements Protocol {
   }
 
   /** `-refreshNodes`: nodes that are excluded now leave at once, or when their work is done. */
-  refreshNodes(graceful: Graceful | undefined): void {
+  refreshNodes(graceful: GracefulTimeout | undefined): void {
     const { nodes, process } = this.context;
     this.decommissioning.recommission();
     if (graceful) return this.decommissioning.begin(graceful.timeoutMs);

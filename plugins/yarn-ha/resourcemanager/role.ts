@@ -10,12 +10,12 @@ import {
   type HistoricalBug,
   JavaException,
 } from '../../hadoop-common/api.ts';
-import { type AddressKey, isHaEnabled, ownId, PORTS } from '../client/rm-addresses.ts';
+import { type AddressKey, isHaEnabled, localManagerId, PORTS } from '../client/rm-addresses.ts';
 import { BUGS } from '../history/bugs.ts';
 import { YARN_SITE, yarnKeys } from '../keys/index.ts';
 import { MUTANTS } from '../mutants.ts';
 import { yarnRuntimeException } from '../protocols/exceptions.ts';
-import { managerPort, ownManager } from './placement.ts';
+import { managerPort, plannedManagerOn } from './placement.ts';
 import { ZkBackend } from './recovery/zk-backend.ts';
 import { ResourceManager } from './resource-manager.ts';
 
@@ -48,7 +48,7 @@ export const resourceManager = daemon({
     ]),
     ...Object.entries(MUTANTS).map(([name, about]) => [`mutant:${name}`, about]),
   ]),
-  runsOn: (host) => ownManager(host) !== undefined,
+  runsOn: (host) => plannedManagerOn(host) !== undefined,
   decidedBy: '`yarn.resourcemanager.hostname` or `yarn.resourcemanager.address` in `yarn-site.xml`',
   port: (host) => managerPort(host, 'yarn.resourcemanager.address'),
   ports: (host) =>
@@ -56,7 +56,7 @@ export const resourceManager = daemon({
       .filter((key) => key !== WEB)
       .map((key) => managerPort(host, key)),
   webPort: (host) => managerPort(host, WEB),
-  id: (host) => ownManager(host)?.id,
+  id: (host) => plannedManagerOn(host)?.id,
   failedCode: 255,
   failed: ({ log }, why) => log.error(LOGGER, 'Error starting ResourceManager', why),
   login: ({ conf }) => [
@@ -90,7 +90,7 @@ function checkConfiguration({ conf, sys }: DaemonProcess): void {
     );
   }
   for (const id of ids) checkAddress(conf, id);
-  const own = ownId(sys, conf);
+  const own = localManagerId(sys, conf);
   if (own === undefined) {
     throw yarnRuntimeException(
       `Invalid configuration! Can not find valid RM_HA_ID. None of yarn.resourcemanager.address.${ids.join(' yarn.resourcemanager.address.')} are matching the local address OR yarn.resourcemanager.ha.id is not specified in HA Configuration`,

@@ -4,8 +4,8 @@ import type { Timer } from '../../../core/plugin/index.ts';
 import {
   type HadoopProcess,
   JavaException,
+  parseTokenFile,
   type Token,
-  tokensIn,
   tokenText,
 } from '../../hadoop-common/api.ts';
 import { cancelToken, DistributedFileSystem } from '../../hdfs-ha/api.ts';
@@ -34,7 +34,7 @@ export class TokenRenewer {
   private async add({ applicationId, master }: Submission): Promise<void> {
     if (master.tokens === undefined) return;
     this.timers.set(applicationId, []);
-    for (const token of tokensIn(master.tokens)) await this.renew(applicationId, token);
+    for (const token of parseTokenFile(master.tokens)) await this.renew(applicationId, token);
   }
 
   /** Renews the tokens of an application that was recovered from the state store. */
@@ -49,7 +49,7 @@ export class TokenRenewer {
     if (!timers || master.tokens === undefined) return;
     for (const timer of timers) timer.cancel();
     this.timers.delete(applicationId);
-    for (const token of tokensIn(master.tokens)) {
+    for (const token of parseTokenFile(master.tokens)) {
       await this.logged(`Failed to cancel token: ${tokenText(token)}`, () =>
         cancelToken(this.client, token),
       );

@@ -2,7 +2,7 @@
 
 import { jsonMembers, RawJson } from '../../../core/java/index.ts';
 
-export function xml(value: object): string {
+export function marshalXml(value: object): string {
   return `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>${elements(value)}`;
 }
 

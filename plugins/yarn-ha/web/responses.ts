@@ -8,10 +8,10 @@ import {
   JavaException,
   webPage,
 } from '../../hadoop-common/api.ts';
-import { xml } from './marshal.ts';
+import { marshalXml } from './marshal.ts';
 
 /** YARN and HDFS spell the name of this header differently. */
-export const FRAMES = { 'X-Frame-Options': 'SAMEORIGIN' } as const;
+export const FRAME_OPTIONS_HEADER = { 'X-Frame-Options': 'SAMEORIGIN' } as const;
 
 export function plainText(
   sys: System,
@@ -19,11 +19,11 @@ export function plainText(
   body: string,
   more: Readonly<Record<string, string>> = {},
 ): HttpResponse {
-  return webPage(sys, body, { status, headers: { ...FRAMES, ...more } });
+  return webPage(sys, body, { status, headers: { ...FRAME_OPTIONS_HEADER, ...more } });
 }
 
 /** A record or an exception, as JSON or, if the client accepts only that, as XML. */
-export function answer(
+export function restResponse(
   sys: System,
   { headers: asked }: HttpRequest,
   content: object,
@@ -32,10 +32,10 @@ export function answer(
   const value = content instanceof JavaException ? remote(content) : content;
   if (asked.get('accept')?.includes('application/xml')) {
     const type = 'application/xml; charset=utf-8';
-    return webPage(sys, xml(value), { type, status, headers: FRAMES });
+    return webPage(sys, marshalXml(value), { type, status, headers: FRAME_OPTIONS_HEADER });
   }
   const type = 'application/json;charset=utf-8';
-  return webPage(sys, json(value), { type, status, headers: FRAMES });
+  return webPage(sys, json(value), { type, status, headers: FRAME_OPTIONS_HEADER });
 }
 
 const NOT_FOUND = 'org.apache.hadoop.yarn.webapp.NotFoundException';

@@ -11,7 +11,7 @@ import {
   tableRows,
   webPage,
 } from '../../hadoop-common/api.ts';
-import { FRAMES } from './responses.ts';
+import { FRAME_OPTIONS_HEADER } from './responses.ts';
 
 interface Section {
   readonly title: string;
@@ -32,13 +32,13 @@ export function tablesPage(
   const menu = links.map((path) => ({ text: path, path }));
   const tables = sections.map((section) => htmlTable(section.title, rowsOf(section)));
   const html = htmlDocument(title, menu, tables.join(''));
-  return webPage(sys, html, { type: 'text/html;charset=utf-8', headers: FRAMES });
+  return webPage(sys, html, { type: 'text/html;charset=utf-8', headers: FRAME_OPTIONS_HEADER });
 }
 
 /** Redirects `/` to the start page. */
 export function toStartPage(sys: System, { headers }: HttpRequest, path: string): HttpResponse {
   const Location = `http://${headers.get('host') ?? sys.host.name}${path}`;
-  return webPage(sys, '', { status: 302, headers: { ...FRAMES, Location } });
+  return webPage(sys, '', { status: 302, headers: { ...FRAME_OPTIONS_HEADER, Location } });
 }
 
 function rowsOf({ records, fields = [], link }: Section): string {

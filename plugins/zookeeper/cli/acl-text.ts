@@ -29,7 +29,7 @@ export function parseAcl(text: string, err: OutputStream): Acl[] {
 }
 
 /** `Id.toString` is `'scheme,'id` and a newline. */
-export function aclText(acl: Acl): string {
+export function formatAcl(acl: Acl): string {
   const letters = [...PERMS].filter(([, bit]) => (acl.perms & bit) !== 0).map(([letter]) => letter);
   return `'${acl.scheme},'${acl.id}\n: ${letters.join('')}`;
 }

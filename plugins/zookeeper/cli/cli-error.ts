@@ -42,7 +42,7 @@ const SENTENCES: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** Converts a client error to the message of a command. Other errors are returned unchanged. */
-export function cliError(error: unknown): unknown {
+export function toCliError(error: unknown): unknown {
   if (error instanceof PathError) return new CliError(error.message);
   if (isParseException(error)) return new CliError(error.text);
   if (!(error instanceof KeeperException)) return error;

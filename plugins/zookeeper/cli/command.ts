@@ -24,6 +24,6 @@ export interface CliCommand extends Partial<Omit<CommandSyntax, 'parser'>> {
 }
 
 /** The path is the word after the name. */
-export function pathOf(options: CommandLine): string {
+export function pathArgument(options: CommandLine): string {
   return options.args[1] ?? '';
 }

@@ -13,7 +13,7 @@ import {
   type ZooKeeper,
 } from '../platform.ts';
 import { CliError } from './cli-error.ts';
-import { type CliCommand, type CliContext, pathOf } from './command.ts';
+import { type CliCommand, type CliContext, pathArgument } from './command.ts';
 import { childrenOf, listSubTree } from './tree-walk.ts';
 
 type QuotaKey = 'count' | 'bytes' | 'countHardLimit' | 'byteHardLimit';
@@ -65,7 +65,7 @@ export const setquota: CliCommand = {
   choice: 'required',
   arity: 2,
   async run(context, options) {
-    const path = pathOf(options);
+    const path = pathArgument(options);
     if (path.startsWith(QUOTA_ROOT))
       return context.err.write(`cannot set a quota under the path: ${QUOTA_ROOT}\n`);
     const wanted = wantedLimit(options);
@@ -139,7 +139,7 @@ export const listquota: CliCommand = {
   usage: 'path',
   arity: 2,
   async run({ zk, out, err }, options) {
-    const path = pathOf(options);
+    const path = pathArgument(options);
     err.write(`absolute path is ${limitsPath(path)}\n`);
     try {
       const limits = await numbersAt(zk, limitsPath(path));
@@ -160,7 +160,7 @@ export const delquota: CliCommand = {
   choice: 'optional',
   arity: 2,
   async run({ zk, out, err }, options) {
-    const path = pathOf(options);
+    const path = pathArgument(options);
     try {
       const node = limitsPath(path);
       if (!(await zk.exists(node))) return out.write(`Quota does not exist for ${path}\n`);

@@ -1,9 +1,9 @@
 /** The read commands of zkCli.sh. */
 
 import { Code, FULL_VERSION, KeeperException } from '../platform.ts';
-import { aclText } from './acl-text.ts';
+import { formatAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
-import { type CliCommand, pathOf } from './command.ts';
+import { type CliCommand, pathArgument } from './command.ts';
 import { printStat } from './stat-printer.ts';
 import { visitSubTree } from './tree-walk.ts';
 
@@ -19,10 +19,10 @@ export const ls: CliCommand = {
   async run({ zk, out }, options) {
     const watch = options.has('w');
     if (options.has('R')) {
-      await visitSubTree(zk, pathOf(options), watch, (path) => out.write(`${path}\n`));
+      await visitSubTree(zk, pathArgument(options), watch, (path) => out.write(`${path}\n`));
       return;
     }
-    const { children, stat } = await zk.getChildren(pathOf(options), watch);
+    const { children, stat } = await zk.getChildren(pathArgument(options), watch);
     out.write(`[${[...children].sort().join(', ')}]\n`);
     if (options.has('s')) printStat(out, stat);
   },
@@ -35,7 +35,7 @@ export const get: CliCommand = {
   arity: 2,
   deprecated: { old: 'get path [watch]', now: 'get [-s] [-w] path', watch: true },
   async run({ zk, out }, options) {
-    const { data, text, stat } = await zk.getData(pathOf(options), options.has('w'));
+    const { data, text, stat } = await zk.getData(pathArgument(options), options.has('w'));
     out.write(`${data === null ? 'null' : text}\n`);
     if (options.has('s')) printStat(out, stat);
   },
@@ -48,8 +48,8 @@ export const stat: CliCommand = {
   arity: 2,
   deprecated: { old: 'stat path [watch]', now: 'stat [-w] path', watch: true },
   async run({ zk, out }, options) {
-    const found = await zk.exists(pathOf(options), options.has('w'));
-    if (!found) throw new KeeperException(Code.noNode, pathOf(options));
+    const found = await zk.exists(pathArgument(options), options.has('w'));
+    if (!found) throw new KeeperException(Code.noNode, pathArgument(options));
     printStat(out, found);
   },
 };
@@ -60,8 +60,8 @@ export const getAcl: CliCommand = {
   options: ['-s'],
   arity: 2,
   async run({ zk, out }, options) {
-    const answer = await zk.getACL(pathOf(options));
-    for (const entry of answer.acl) out.write(`${aclText(entry)}\n`);
+    const answer = await zk.getACL(pathArgument(options));
+    for (const entry of answer.acl) out.write(`${formatAcl(entry)}\n`);
     if (options.has('s')) printStat(out, answer.stat);
   },
 };
@@ -81,7 +81,7 @@ export const getAllChildrenNumber: CliCommand = {
   usage: 'path',
   arity: 2,
   async run({ zk, out }, options) {
-    out.write(`${await zk.getAllChildrenNumber(pathOf(options))}\n`);
+    out.write(`${await zk.getAllChildrenNumber(pathArgument(options))}\n`);
   },
 };
 
@@ -91,7 +91,7 @@ export const sync: CliCommand = {
   arity: 2,
   async run({ sys, zk, out }, options) {
     // A server error is shown as its code. A time-out has no message.
-    const outcome = zk.sync(pathOf(options)).then(
+    const outcome = zk.sync(pathArgument(options)).then(
       () => 'Sync is OK',
       (error: unknown) => {
         if (!(error instanceof KeeperException)) throw error;

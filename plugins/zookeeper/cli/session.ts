@@ -13,10 +13,10 @@ import {
   parseCommandLine,
 } from '../../../core/java/index.ts';
 import { type ClientOptions, eventText, PathError, type System, ZooKeeper } from '../platform.ts';
-import { CliError, cliError } from './cli-error.ts';
+import { CliError, toCliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';
 import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
-import { wordsOf } from './words.ts';
+import { splitCliLine } from './words.ts';
 
 /** Connection options of the command line. `readOnly` is `-r`. */
 export type CliConnection = Pick<
@@ -52,8 +52,10 @@ export class CliSession {
     if (text === '') return;
     this.current = text;
     const meant =
-      wordsOf(text).length > 0 ? text : this.history.findLast((line) => wordsOf(line).length > 0);
-    if (meant !== undefined) await this.command(wordsOf(meant));
+      splitCliLine(text).length > 0
+        ? text
+        : this.history.findLast((line) => splitCliLine(line).length > 0);
+    if (meant !== undefined) await this.command(splitCliLine(meant));
     this.history.push(this.current);
   }
 
@@ -72,7 +74,7 @@ export class CliSession {
       else if (command) await this.run(command, words);
       this.exitCode = 0;
     } catch (error) {
-      const shown = cliError(error);
+      const shown = toCliError(error);
       if (!(shown instanceof CliError)) throw error;
       this.exitCode = this.sys.fail(shown.exitCode, shown.message);
     }
@@ -105,9 +107,9 @@ export class CliSession {
       if (!/^[+-]?(?:0[xX][\da-fA-F]+|\d+)$/.test(number)) throw numberFormatException(number);
       const line = this.history[Number(number)];
       if (line === undefined) throw new CliError('Command index out of range');
-      if (wordsOf(line)[0] === 'redo') throw new CliError('No redoing redos');
+      if (splitCliLine(line)[0] === 'redo') throw new CliError('No redoing redos');
       this.current = line;
-      await this.command(wordsOf(line));
+      await this.command(splitCliLine(line));
     },
   };
 

@@ -2,7 +2,7 @@
 import { JavaException } from '../../../core/java/index.ts';
 import { PathError } from '../platform.ts';
 import { CliError } from './cli-error.ts';
-import { type CliCommand, pathOf } from './command.ts';
+import { type CliCommand, pathArgument } from './command.ts';
 
 const MODES = { PERSISTENT: 'persistent', PERSISTENT_RECURSIVE: 'recursive' } as const;
 
@@ -23,7 +23,7 @@ export const addWatch: CliCommand = {
     }
     kept.set('addWatch', mode);
     try {
-      await zk.addWatch(pathOf(options), MODES[mode as keyof typeof MODES]);
+      await zk.addWatch(pathArgument(options), MODES[mode as keyof typeof MODES]);
     } catch (error) {
       if (!(error instanceof PathError)) throw error;
       throw new JavaException('java.lang.IllegalArgumentException', error.message);
@@ -38,6 +38,6 @@ export const removewatches: CliCommand = {
   arity: 2,
   run({ zk }, options) {
     const kind = options.has('c') ? 'children' : options.has('d') ? 'data' : 'any';
-    return zk.removeAllWatches(pathOf(options), kind, { local: options.has('l') });
+    return zk.removeAllWatches(pathArgument(options), kind, { local: options.has('l') });
   },
 };

@@ -3,7 +3,7 @@
  * unmatched quote is dropped. A line of blanks is one word, which is not a valid command.
  */
 
-export function wordsOf(line: string): string[] {
+export function splitCliLine(line: string): string[] {
   if (/^\s+$/.test(line)) return [line.slice(-1)];
   const found = line.matchAll(/(["'])(?<quoted>.*?)\1|(?![\s"'])\S+/g);
   return [...found].map((match) => match.groups?.quoted ?? match[0]);

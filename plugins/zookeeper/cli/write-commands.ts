@@ -5,7 +5,7 @@ import { parseJavaInt } from '../../../core/java/index.ts';
 import { type CreateOptions, is, KeeperException, OPEN_ACL } from '../platform.ts';
 import { parseAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';
-import { type CliCommand, pathOf } from './command.ts';
+import { type CliCommand, pathArgument } from './command.ts';
 import { printStat } from './stat-printer.ts';
 import { listSubTree, visitSubTree } from './tree-walk.ts';
 
@@ -64,7 +64,7 @@ export const set: CliCommand = {
   options: ['-s', '-v <arg>'],
   arity: 3,
   async run({ zk, out }, options) {
-    const stat = await zk.setData(pathOf(options), options.args[2] ?? '', versionOf(options));
+    const stat = await zk.setData(pathArgument(options), options.args[2] ?? '', versionOf(options));
     if (options.has('s')) printStat(out, stat);
   },
 };
@@ -75,7 +75,7 @@ export const remove: CliCommand = {
   options: ['-v <arg>'],
   arity: 2,
   deprecated: { old: 'delete path [version]', now: 'delete [-v version] path', watch: false },
-  run: ({ zk }, options) => zk.delete(pathOf(options), versionOf(options)),
+  run: ({ zk }, options) => zk.delete(pathArgument(options), versionOf(options)),
 };
 
 export const deleteall: CliCommand = {
@@ -86,7 +86,7 @@ export const deleteall: CliCommand = {
   async run({ zk, err }, options) {
     const text = options.get('b') ?? String(DELETE_BATCH);
     if (!/^[+-]?\d+$/.test(text)) throw new CliError('-b argument must be an int value');
-    const leavesFirst = (await listSubTree(zk, pathOf(options))).reverse();
+    const leavesFirst = (await listSubTree(zk, pathArgument(options))).reverse();
     const batch = Math.max(1, Number(text));
     for (let at = 0; at < leavesFirst.length; at += batch) {
       const paths = leavesFirst.slice(at, at + batch);
@@ -110,11 +110,11 @@ export const setAcl: CliCommand = {
     const acl = parseAcl(options.args[2] ?? '', err);
     const version = versionOf(options);
     if (!options.has('R')) {
-      const stat = await zk.setACL(pathOf(options), acl, version);
+      const stat = await zk.setACL(pathArgument(options), acl, version);
       if (options.has('s')) printStat(out, stat);
       return;
     }
-    await visitSubTree(zk, pathOf(options), false, async (path) => {
+    await visitSubTree(zk, pathArgument(options), false, async (path) => {
       try {
         await zk.setACL(path, acl, version);
       } catch (error) {

@@ -27,7 +27,7 @@ export function javaProgram(declared: Omit<Command, 'kind' | 'jvm' | 'startup'>)
 }
 
 /** Runs a tool. An uncaught exception ends it with exit code 1. */
-export async function javaTool(sys: System, body: () => Promise<number>): Promise<number> {
+export async function runJavaTool(sys: System, body: () => Promise<number>): Promise<number> {
   try {
     return await body();
   } catch (error) {
@@ -86,7 +86,7 @@ function opened<T>(path: string, open: () => T): T {
 }
 
 /** Reads standard input word by word (`Scanner.next`). */
-export class Words {
+export class WordScanner {
   private waiting: string[] = [];
 
   constructor(private readonly sys: System) {}

@@ -18,7 +18,7 @@ export function opensslDate(ms: number): string {
 }
 
 /** The output of `-text`. Undefined if the key is not RSA. */
-export function certificateText(certificate: Certificate): string | undefined {
+export function formatCertificate(certificate: Certificate): string | undefined {
   const { subject, issuer, serial, fromMs, untilMs } = certificate;
   const modulus = modulusOf(certificate);
   if (modulus === undefined) return undefined;

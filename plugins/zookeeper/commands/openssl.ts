@@ -13,7 +13,7 @@ import {
 } from '../platform.ts';
 import type { Command } from './java-tool.ts';
 import { fingerprint } from './keytool/texts.ts';
-import { certificateText, opensslDate, opensslName } from './openssl-text.ts';
+import { formatCertificate, opensslDate, opensslName } from './openssl-text.ts';
 
 const USAGE = 'openssl {x509|s_client} [OPTION]...';
 
@@ -45,7 +45,7 @@ const PRINTED: Readonly<
   '-dates': ({ fromMs, untilMs }) =>
     `notBefore=${opensslDate(fromMs)}\nnotAfter=${opensslDate(untilMs)}`,
   '-serial': ({ serial }) => `serial=${serial.toUpperCase()}`,
-  '-text': (certificate) => certificateText(certificate)?.trimEnd(),
+  '-text': (certificate) => formatCertificate(certificate)?.trimEnd(),
   '-fingerprint': (certificate, hash) => `${hash} Fingerprint=${fingerprint(certificate, hash)}`,
 };
 const QUIET = ['-noout', '-sha1', '-sha256'];

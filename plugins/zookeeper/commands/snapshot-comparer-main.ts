@@ -19,8 +19,8 @@ import {
   fileName,
   filePath,
   javaProgram,
-  javaTool,
   readFile,
+  runJavaTool,
 } from './java-tool.ts';
 
 const SYNTAX = 'java -cp <classPath> org.apache.zookeeper.server.SnapshotComparer';
@@ -40,7 +40,7 @@ export const snapshotComparerMain = javaProgram({
   name: 'SnapshotComparer',
   summary: 'Compares two ZooKeeper snapshots',
   usage: 'SnapshotComparer -l left -r right -b bytes -n nodes [-d] [-i]',
-  main: (sys) => javaTool(sys, () => run(sys)),
+  main: (sys) => runJavaTool(sys, () => run(sys)),
 });
 
 async function run(sys: System): Promise<number> {

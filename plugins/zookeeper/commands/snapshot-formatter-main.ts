@@ -20,8 +20,8 @@ import {
   fileName,
   filePath,
   javaProgram,
-  javaTool,
   readFile,
+  runJavaTool,
 } from './java-tool.ts';
 
 const USAGE = `USAGE: SnapshotFormatter [-d|-json] snapshot_file
@@ -34,7 +34,7 @@ export const snapshotFormatterMain = javaProgram({
   name: 'SnapshotFormatter',
   summary: 'Prints the contents of a ZooKeeper snapshot',
   usage: 'SnapshotFormatter [-d|-json] snapshot_file',
-  main: (sys) => javaTool(sys, async () => run(sys)),
+  main: (sys) => runJavaTool(sys, async () => run(sys)),
 });
 
 function run(sys: System): number {

@@ -29,10 +29,10 @@ export interface StoredLog {
   readonly flaw?: Error;
 }
 
-export const PARTIAL = 'Last transaction was partial.';
+export const PARTIAL_TXN_MESSAGE = 'Last transaction was partial.';
 
 /** @throws JuteUnderflow without a whole header */
-export function storedLog(sys: System, file: Uint8Array): StoredLog {
+export function readStoredLog(sys: System, file: Uint8Array): StoredLog {
   const input = new JuteReader(file, 0, fieldLimit(jvmFlags(sys, 'JVMFLAGS')));
   const header = readLogHeader(input);
   const records: StoredRecord[] = [];
@@ -46,7 +46,7 @@ export function storedLog(sys: System, file: Uint8Array): StoredLog {
       const record = { bytes, checksum, isSound: isSound(checksum, bytes), isWhole: false };
       records.push(record);
       record.isWhole = readEndOfRecord(input);
-      if (!record.isWhole) throw new JuteError(PARTIAL);
+      if (!record.isWhole) throw new JuteError(PARTIAL_TXN_MESSAGE);
     }
     return { header, records };
   } catch (flaw) {
@@ -55,6 +55,6 @@ export function storedLog(sys: System, file: Uint8Array): StoredLog {
   }
 }
 
-export function headerText({ dbid, version }: LogHeader): string {
+export function formatLogHeader({ dbid, version }: LogHeader): string {
   return `ZooKeeper Transactional Log File with dbid ${dbid} txnlog format version ${version}`;
 }

@@ -32,12 +32,18 @@ import {
   fileName,
   filePath,
   javaProgram,
-  javaTool,
   readFile,
-  Words,
+  runJavaTool,
+  WordScanner,
 } from './java-tool.ts';
-import { headerText, PARTIAL, type StoredLog, type StoredRecord, storedLog } from './stored-log.ts';
-import { txnText } from './txn-text.ts';
+import {
+  formatLogHeader,
+  PARTIAL_TXN_MESSAGE,
+  readStoredLog,
+  type StoredLog,
+  type StoredRecord,
+} from './stored-log.ts';
+import { formatTxn } from './txn-text.ts';
 
 const SYNTAX = 'TxnLogToolkit [-dhrvc] <txn_log_file_name> (-z <zxid>)';
 const OPTIONS = {
@@ -65,7 +71,7 @@ export const txnLogToolkitMain = javaProgram({
   name: 'TxnLogToolkit',
   summary: 'Prints, repairs or truncates a ZooKeeper transaction log',
   usage: SYNTAX,
-  main: (sys) => javaTool(sys, () => run(sys)),
+  main: (sys) => runJavaTool(sys, () => run(sys)),
 });
 
 async function run(sys: System): Promise<number> {
@@ -102,12 +108,13 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
     throw new Refusal(1, `Recovery file ${target} already exists or not writable`);
   const file = readFile(sys, path);
   if (isRepair) createFile(sys, target);
-  const log = storedLog(sys, file);
+  const log = readStoredLog(sys, file);
   if (log.header.magic !== LOG_MAGIC)
     throw new Refusal(2, `Invalid magic number for ${fileName(path)}`);
-  sys.print(headerText(log.header));
+  sys.print(formatLogHeader(log.header));
   const fixedCount = isRepair ? await repair(sys, log, target, options) : show(sys, log);
-  if (log.flaw) throw log.flaw.message === PARTIAL ? new Refusal(1, PARTIAL) : log.flaw;
+  if (log.flaw)
+    throw log.flaw.message === PARTIAL_TXN_MESSAGE ? new Refusal(1, PARTIAL_TXN_MESSAGE) : log.flaw;
   sys.print(`EOF reached after ${log.records.length} txns.`);
   if (isRepair)
     sys.print(`Recovery file ${target} has been written with ${fixedCount} fixed CRC error(s)`);
@@ -115,7 +122,7 @@ async function handle(sys: System, path: string, options: CommandLine): Promise<
 
 function show(sys: System, { records }: StoredLog): void {
   for (const { bytes, isSound } of records) {
-    const text = txnText(bytes);
+    const text = formatTxn(bytes);
     if (!isSound) sys.stdout.write(`CRC ERROR - ${text}`);
     sys.stdout.write(text);
   }
@@ -128,7 +135,7 @@ async function repair(
   target: string,
   options: CommandLine,
 ): Promise<number> {
-  const answers = new Words(sys);
+  const answers = new WordScanner(sys);
   const output = new JuteWriter();
   const save = () => sys.disk.append(resolvePath(sys.cwd, target), output.take());
   writeLogHeader(output, log.header);
@@ -136,14 +143,14 @@ async function repair(
   let fixedCount = 0;
   for (const { bytes, checksum, isSound, isWhole } of log.records) {
     let answer = isSound ? 'N' : options.has('y') ? 'Y' : '';
-    if (!isSound) sys.stdout.write(`CRC ${answer ? 'FIXED' : 'ERROR'} - ${txnText(bytes)}`);
+    if (!isSound) sys.stdout.write(`CRC ${answer ? 'FIXED' : 'ERROR'} - ${formatTxn(bytes)}`);
     while (!/^[YNA]$/.test(answer)) {
       sys.stdout.write('Would you like to fix it (Yes/No/Abort) ? ');
       answer = (await answers.next()).charAt(0).toUpperCase();
     }
     if (answer === 'A') throw new Refusal(0, 'Recovery aborted.');
     if (answer === 'Y') fixedCount++;
-    if (options.has('v')) sys.stdout.write(txnText(bytes));
+    if (options.has('v')) sys.stdout.write(formatTxn(bytes));
     if (!isWhole) break;
     writeRecord(output, bytes, answer === 'Y' ? undefined : checksum);
     save();
@@ -161,14 +168,14 @@ function chop(sys: System, path: string, zxid: bigint): void {
   try {
     const file = readFile(sys, path);
     createFile(sys, target);
-    const log = storedLog(sys, file);
+    const log = readStoredLog(sys, file);
     if (log.header.magic !== LOG_MAGIC) sys.stderr.write('Invalid magic number in txn log file\n');
     else if (writeUpTo(sys, log, zxid, target)) return;
     throw new JuteError(`Failed to chop ${fileName(path)}`);
   } catch (error) {
     if (!(error instanceof JuteError || error instanceof JavaException)) throw error;
     const { message } = error;
-    if (message === PARTIAL) sys.print(PARTIAL);
+    if (message === PARTIAL_TXN_MESSAGE) sys.print(PARTIAL_TXN_MESSAGE);
     sys.print(`Got exception: ${error instanceof JuteUnderflow ? null : message}`);
   }
 }
@@ -191,7 +198,7 @@ function writeUpTo(
   for (const { bytes } of kept) writeRecord(output, bytes);
   sys.disk.write(resolvePath(sys.cwd, target), output.finish());
 
-  for (const line of [headerText(header), ...gapsIn(zxids.slice(0, kept.length + 1))])
+  for (const line of [formatLogHeader(header), ...gapsIn(zxids.slice(0, kept.length + 1))])
     sys.print(line);
   if (laterAt < 0) {
     const damage = (damagedAt >= 0 && damageOf(records[damagedAt] as StoredRecord)) || flaw;
@@ -212,7 +219,7 @@ function writeUpTo(
 function damageOf({ bytes, checksum, isSound }: StoredRecord): JuteError | undefined {
   if (!isSound) return new JuteError(`CRC doesn't match ${checksum} vs ${adler32(bytes)}`);
   try {
-    txnText(bytes);
+    formatTxn(bytes);
     return undefined;
   } catch (error) {
     if (error instanceof JuteError) return error;

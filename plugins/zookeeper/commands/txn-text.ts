@@ -15,7 +15,7 @@ import {
 } from '../platform.ts';
 
 /** Usually one line; more if the record or its data contains newlines. @throws JuteError */
-export function txnText(bytes: Uint8Array): string {
+export function formatTxn(bytes: Uint8Array): string {
   const input = new JuteReader(bytes);
   const { time, clientId, cxid, zxid, type } = TxnHeader.read(input);
   const head = `${shortDate(time)} session 0x${hex(clientId)} cxid 0x${hex(BigInt(cxid))}`;

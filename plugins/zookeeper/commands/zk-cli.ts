@@ -12,7 +12,7 @@ import {
   readProperties,
   type System,
 } from '../platform.ts';
-import { EXIT_INVALID_INVOCATION, javaProgram, javaTool } from './java-tool.ts';
+import { EXIT_INVALID_INVOCATION, javaProgram, runJavaTool } from './java-tool.ts';
 import { jvmFlags, readEnvironment } from './zk-env.ts';
 
 const DEFAULT_SERVER = 'localhost:2181';
@@ -44,7 +44,7 @@ export const zkCli = javaProgram({
     commands: [...CLI_COMMANDS.keys(), ...SESSION_COMMANDS.keys()].sort(),
     paths: { role: 'QuorumPeerMain', view: 'znode' },
   },
-  main: (sys) => javaTool(sys, () => run(sys, parseArguments(sys))),
+  main: (sys) => runJavaTool(sys, () => run(sys, parseArguments(sys))),
 });
 
 async function run(sys: System, invocation: Invocation): Promise<number> {

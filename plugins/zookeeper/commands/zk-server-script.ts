@@ -12,7 +12,7 @@ export interface ServerScript extends ZkEnv {
 }
 
 /** Everything before the `case`: the two lines on stderr, the data and the log directory. */
-export function head(sys: System, env: ZkEnv): ServerScript | number {
+export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | number {
   const mainClass = jmx(sys);
   const [verb, name = ''] = env.args;
   let cfg = name === '' ? env.cfg : `${env.cfgDir}/${name}`;
@@ -38,7 +38,7 @@ export function head(sys: System, env: ZkEnv): ServerScript | number {
   return { ...env, cfg, verb, dataDir, pidFile, mainClass };
 }
 
-export const MAIN = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+export const MAIN_CLASS = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 
 const JMX = '-Dcom.sun.management.jmxremote';
 
@@ -55,16 +55,16 @@ const REMOTE_JMX = [
 function jmx({ env, stderr }: System): string {
   const isOn = (env.get('JMXDISABLE') || 'false') === 'false';
   stderr.write(isOn ? 'ZooKeeper JMX enabled by default\n' : 'JMX disabled by user request\n');
-  if (!isOn) return MAIN;
+  if (!isOn) return MAIN_CLASS;
   if (!env.get('JMXPORT'))
-    return `${JMX} ${JMX}.local.only=${env.get('JMXLOCALONLY') || 'false'} ${MAIN}`;
+    return `${JMX} ${JMX}.local.only=${env.get('JMXLOCALONLY') || 'false'} ${MAIN_CLASS}`;
   const flags = REMOTE_JMX.flatMap(([variable, usual, name, flag]) => {
     const value = env.get(variable) || usual;
     if (value) stderr.write(`ZooKeeper remote JMX ${name} set to ${value}\n`);
     return value ? [`${flag}=${value}`] : [];
   });
   // The host name is printed last, but is the first flag.
-  return [JMX, ...flags.slice(4), ...flags.slice(0, 4), MAIN].join(' ');
+  return [JMX, ...flags.slice(4), ...flags.slice(0, 4), MAIN_CLASS].join(' ');
 }
 
 /** `grep pattern file | sed -e 's/.*=//'`, including grep's error message. */

@@ -7,7 +7,7 @@ import { resolvePath } from '../../linux/api.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../platform.ts';
 import { readTextIfExists } from './java-tool.ts';
 import { classPath, shellScript, type ZkEnv } from './zk-env.ts';
-import { head, MAIN, type ServerScript } from './zk-server-script.ts';
+import { MAIN_CLASS, prepareServerScript, type ServerScript } from './zk-server-script.ts';
 import { serverStatus } from './zk-server-status.ts';
 
 const START_CHECK_MS = 1000;
@@ -25,7 +25,7 @@ export const zkServer = shellScript({
 });
 
 async function run(sys: System, env: ZkEnv): Promise<number> {
-  const script = head(sys, env);
+  const script = prepareServerScript(sys, env);
   if (typeof script === 'number') return script;
   switch (script.verb) {
     case 'start':
@@ -62,7 +62,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
     return 1;
   }
   const out = `${script.logDir}/${logName(sys)}.out`;
-  const child = sys.spawnProgram('QuorumPeerMain', [MAIN, script.cfg], {
+  const child = sys.spawnProgram('QuorumPeerMain', [MAIN_CLASS, script.cfg], {
     stdin: 'null',
     stdout: { file: resolvePath(sys.cwd, out), append: false },
     stderr: 'stdout',
@@ -88,7 +88,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
 async function startForeground(sys: System, script: ServerScript): Promise<number> {
   const env = serverEnvironment(sys, script);
   const java = javaOf(sys, script);
-  const child = sys.spawnProgram('QuorumPeerMain', [MAIN, script.cfg], { env, java });
+  const child = sys.spawnProgram('QuorumPeerMain', [MAIN_CLASS, script.cfg], { env, java });
   for (const signal of ['TERM', 'INT', 'HUP'] as const) {
     sys.onSignal(signal, () => sys.kill(child.pid, signal));
   }

@@ -6,17 +6,21 @@ import {
   type Holder,
   type TraceEvent,
 } from '../../../core/plugin/index.ts';
-import { matcherText, msg, type Text } from '../../../core/plugin/internal.ts';
+import { matcherToMessage, msg, type Text } from '../../../core/plugin/internal.ts';
 import { hexId } from '../../../core/plugin/zookeeper.ts';
 
 export const SESSION_HELD = 'zookeeper/session-held';
 
 /** Describes how the node's owner differs from the expected one. Undefined if it matches. */
-export function wrongOwner(wanted: Holder, owner: bigint, world: CheckWorld): Text | undefined {
+export function describeOwnerMismatch(
+  wanted: Holder,
+  owner: bigint,
+  world: CheckWorld,
+): Text | undefined {
   const shown = hexId(owner);
   if (wanted.kind === 'id') {
     if (world.test(wanted.matcher, shown)) return undefined;
-    return msg`[owner-expected] owner is ${shown} (expected ${matcherText(wanted.matcher)})`;
+    return msg`[owner-expected] owner is ${shown} (expected ${matcherToMessage(wanted.matcher)})`;
   }
   const held = heldBy(wanted, world);
   if (held.some(({ data }) => data.session === owner)) return undefined;

@@ -12,10 +12,16 @@ import {
   t,
   textOf,
 } from '../../../core/plugin/index.ts';
-import { joinTexts, matcherText, msg, render, type Text } from '../../../core/plugin/internal.ts';
+import {
+  joinTexts,
+  matcherToMessage,
+  msg,
+  render,
+  type Text,
+} from '../../../core/plugin/internal.ts';
 import { serverHosts } from '../zoo-cfg.ts';
 
-import { chooseHolders, SESSION_HELD, wrongOwner } from './owner.ts';
+import { chooseHolders, describeOwnerMismatch, SESSION_HELD } from './owner.ts';
 
 const NUMBERS = ['dataVersion', 'cversion', 'aclVersion', 'numChildren', 'dataLength'] as const;
 
@@ -114,10 +120,12 @@ function differences(wanted: Wanted, view: ZnodeView, world: CheckWorld): Text[]
   const wrong: Text[] = [];
   const compare = (name: string, matcher: Matcher | undefined, seen: TraceValue) => {
     if (!matcher || world.test(matcher, seen)) return;
-    wrong.push(msg`[is-expected] ${name} is ${textOf(seen)} (expected ${matcherText(matcher)})`);
+    wrong.push(
+      msg`[is-expected] ${name} is ${textOf(seen)} (expected ${matcherToMessage(matcher)})`,
+    );
   };
   compare('data', wanted.is, view.data);
-  const owner = wanted.owner && wrongOwner(wanted.owner, view.ephemeralOwner, world);
+  const owner = wanted.owner && describeOwnerMismatch(wanted.owner, view.ephemeralOwner, world);
   if (owner !== undefined) wrong.push(owner);
   const numbers = { ...view, dataVersion: view.version, aclVersion: view.aversion };
   for (const name of NUMBERS) compare(name, wanted[name] as Matcher | undefined, numbers[name]);

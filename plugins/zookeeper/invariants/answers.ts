@@ -2,10 +2,10 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
-import type { Answered, Asked } from '../workloads/wire/operations.ts';
+import type { TracedReply, TracedRequest } from '../workloads/wire/operations.ts';
 import { isWrite, messageKeyOf, parseReply } from './client-events.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
-import { ADMIN, allows, OPEN, READ, visibleAcl } from './reference/acl.ts';
+import { ADMIN, aclAllows, OPEN, READ, visibleAcl } from './reference/acl.ts';
 import { withQuotaCounts } from './reference/quotas.ts';
 import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
 import type { Node, ReferenceTree } from './reference/tree.ts';
@@ -22,11 +22,11 @@ const READS: ReadonlyMap<string, number> = new Map([
 
 interface Answers {
   readonly reference: ReferenceModel;
-  readonly waiting: Map<string, Asked>;
+  readonly waiting: Map<string, TracedRequest>;
 }
 
 /** @returns how a reply about one node differs from that node, or undefined */
-function mismatch(answer: Answered, node: Node | undefined): Text | undefined {
+function mismatch(answer: TracedReply, node: Node | undefined): Text | undefined {
   if (node === undefined) return msg`[missing-znode] it is not there`;
   const { stat, data, children } = answer;
   if (stat !== undefined) {
@@ -42,7 +42,12 @@ function mismatch(answer: Answered, node: Node | undefined): Text | undefined {
   return children.join(' ') === names ? undefined : msg`[children] its children are ${names}`;
 }
 
-function checkRead(state: Answers, { op, path = '' }: Asked, answer: Reply, fail: Fail): void {
+function checkRead(
+  state: Answers,
+  { op, path = '' }: TracedRequest,
+  answer: Reply,
+  fail: Fail,
+): void {
   const { tree } = state.reference;
   const { zxid, err, body, identities } = answer;
   const at = msg`[at-zxid] ${path} at ${hex(zxid)}`;
@@ -53,7 +58,7 @@ function checkRead(state: Answers, { op, path = '' }: Asked, answer: Reply, fail
   }
   if (err !== 0 && err !== NO_AUTH) return;
   const needed = READS.get(op) ?? 0;
-  const isAllowed = node === undefined || allows(node.acl, needed, identities);
+  const isAllowed = node === undefined || aclAllows(node.acl, needed, identities);
   if (err === NO_AUTH) {
     if (isAllowed)
       fail(msg`[refused-who-may] ${at} is refused to [${identities}], who may read it`);
@@ -70,7 +75,7 @@ function checkRead(state: Answers, { op, path = '' }: Asked, answer: Reply, fail
 }
 
 function aclMismatch(
-  { acl = OPEN }: Answered,
+  { acl = OPEN }: TracedReply,
   node: Node | undefined,
   identities: readonly string[],
 ): Text | undefined {
@@ -83,12 +88,17 @@ function aclMismatch(
 interface Reply {
   readonly zxid: number;
   readonly err: number;
-  readonly body: Answered;
+  readonly body: TracedReply;
   readonly identities: readonly string[];
 }
 
 /** In a multi, each Stat shows the node right after its own operation. */
-function checkWrite(tree: ReferenceTree, asked: Asked, { zxid, body }: Reply, fail: Fail): void {
+function checkWrite(
+  tree: ReferenceTree,
+  asked: TracedRequest,
+  { zxid, body }: Reply,
+  fail: Fail,
+): void {
   const results = asked.ops === undefined ? [body] : (body.results ?? []);
   for (const [i, result] of results.entries()) {
     if (typeof result === 'number') continue;

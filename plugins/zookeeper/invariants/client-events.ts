@@ -2,20 +2,20 @@
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { hex } from '../platform.ts';
-import type { Answered, Asked } from '../workloads/wire/operations.ts';
+import type { TracedReply, TracedRequest } from '../workloads/wire/operations.ts';
 
 const WRITES: ReadonlySet<string> = new Set([
   ...['create', 'create2', 'createContainer', 'createTTL'],
   ...['delete', 'setData', 'setACL', 'multi', 'closeSession'],
 ]);
 
-export const isWrite = ({ op }: Asked): boolean => WRITES.has(op);
+export const isWrite = ({ op }: TracedRequest): boolean => WRITES.has(op);
 
-export const parseRequest = (event: TraceEvent): Asked =>
-  JSON.parse(event.data.operation as string) as Asked;
+export const parseRequest = (event: TraceEvent): TracedRequest =>
+  JSON.parse(event.data.operation as string) as TracedRequest;
 
-export const parseReply = (event: TraceEvent): Answered =>
-  JSON.parse(event.data.answer as string) as Answered;
+export const parseReply = (event: TraceEvent): TracedReply =>
+  JSON.parse(event.data.answer as string) as TracedReply;
 
 export const connectionOf = (event: TraceEvent): string =>
   `${event.hostIndex}:${event.pid}:${event.data.connection}`;

@@ -4,10 +4,10 @@ import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
 import { defineWithLedger, type Ledger, type LedgerFactory } from './ledger.ts';
-import { Survival } from './survival.ts';
+import { SurvivalCheck } from './survival.ts';
 
 interface Committed {
-  readonly survival: Survival;
+  readonly survival: SurvivalCheck;
   readonly digests: Ledger<string>;
 }
 
@@ -27,7 +27,7 @@ function checkSameContents({ digests }: Committed, event: TraceEvent, fail: Fail
 
 export const durability = defineWithLedger({
   summary: 'a committed transaction is never lost, and its zxid is never reused',
-  start: (open: LedgerFactory): Committed => ({ survival: new Survival(), digests: open() }),
+  start: (open: LedgerFactory): Committed => ({ survival: new SurvivalCheck(), digests: open() }),
   on: {
     established: ({ survival }, event, fail) => survival.established(event, fail),
     committed: (state, event, fail) => {

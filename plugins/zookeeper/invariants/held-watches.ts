@@ -4,7 +4,7 @@
  * descendants but get no child events.
  */
 
-import { allows, READ } from './reference/acl.ts';
+import { aclAllows, READ } from './reference/acl.ts';
 import {
   parentOf,
   type ReferenceTree,
@@ -59,7 +59,8 @@ export class HeldWatches {
     const inData = type !== 'children' && this.fires('data', path, type);
     const inChildren =
       (type === 'children' || type === 'deleted') && this.fires('children', path, type);
-    if ((inData || inChildren) && allows(acl, READ, identities)) this.due.push(`${type} ${path}`);
+    if ((inData || inChildren) && aclAllows(acl, READ, identities))
+      this.due.push(`${type} ${path}`);
   }
 
   private fires(name: Table, path: string, type: WatchEventType): boolean {

@@ -22,7 +22,7 @@ export const counterOf = (zxid: number): number => zxid % EPOCH;
 export const hex = (zxid: number): string => `0x${zxid.toString(16)}`;
 
 /** Identifies a server process. After a restart, its first event is `recovered`. */
-export const serverOf = (event: TraceEvent): number => event.hostIndex * EPOCH + event.pid;
+export const processKey = (event: TraceEvent): number => event.hostIndex * EPOCH + event.pid;
 
 /** Identifies servers across restarts. A host may have several. */
 export class ServerIds {
@@ -31,11 +31,11 @@ export class ServerIds {
 
   /** Stores the server id of a process, from `recovered` or `membership`. */
   recordId(event: TraceEvent): void {
-    this.ids.set(serverOf(event), event.data.server as number);
+    this.ids.set(processKey(event), event.data.server as number);
   }
 
   idOf(event: TraceEvent): number {
-    return this.ids.get(serverOf(event)) ?? 0;
+    return this.ids.get(processKey(event)) ?? 0;
   }
 
   /** A unique key of the server, the same after each restart. */
@@ -98,18 +98,18 @@ export class Servers {
   private readonly alone = new Set<number>();
 
   isAlone(event: TraceEvent): boolean {
-    return this.alone.has(serverOf(event));
+    return this.alone.has(processKey(event));
   }
 
   /** Moves the end of the server's history to the event's zxid. @returns the previous end, if known */
   moveEnd(event: TraceEvent): number | undefined {
-    const end = this.ends.get(serverOf(event));
-    this.ends.set(serverOf(event), zxidOf(event));
+    const end = this.ends.get(processKey(event));
+    this.ends.set(processKey(event), zxidOf(event));
     return end === undefined ? undefined : this.histories.last(end);
   }
 
   recordMode(event: TraceEvent): void {
-    if (event.data.mode === 'standalone') this.alone.add(serverOf(event));
+    if (event.data.mode === 'standalone') this.alone.add(processKey(event));
   }
 }
 

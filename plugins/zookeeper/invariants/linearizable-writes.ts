@@ -6,13 +6,13 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import type { Asked } from '../workloads/wire/operations.ts';
+import type { TracedRequest } from '../workloads/wire/operations.ts';
 import { isWrite, messageKeyOf, requestKey, requestKeyOf } from './client-events.ts';
 import { epochOf, type Fail, hex, zxidOf } from './history.ts';
 import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
 
 interface Waiting {
-  readonly asked: Asked;
+  readonly asked: TracedRequest;
   /** The newest write that was acknowledged before this request. */
   readonly after: number;
 }

@@ -7,11 +7,11 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, hex, serverOf, zxidOf } from './history.ts';
-import { Memberships } from './memberships.ts';
+import { type Fail, hex, processKey, zxidOf } from './history.ts';
+import { MembershipHistory } from './memberships.ts';
 
 interface State {
-  readonly memberships: Memberships;
+  readonly memberships: MembershipHistory;
   /** Versions of all memberships that have ever been in force. */
   readonly inForce: Set<number>;
   /** By epoch: the servers that promised not to follow an earlier one. */
@@ -34,7 +34,7 @@ function checkNewest({ inForce }: State, version: number, host: string, fail: Fa
 export const membership = defineInvariant({
   summary: 'a membership takes effect only after it is committed, and only its voters can lead',
   start: (): State => ({
-    memberships: new Memberships(),
+    memberships: new MembershipHistory(),
     inForce: new Set([0]),
     promised: new Map(),
     started: new Set(),
@@ -45,8 +45,8 @@ export const membership = defineInvariant({
     membership: ({ memberships, inForce, started }, event) => {
       memberships.recordMembership(event);
       // The membership in a server's own files at its start has been in force.
-      if (!started.has(serverOf(event))) inForce.add(Number(event.data.version as bigint));
-      started.add(serverOf(event));
+      if (!started.has(processKey(event))) inForce.add(Number(event.data.version as bigint));
+      started.add(processKey(event));
     },
     recovered: ({ memberships }, event) => memberships.recovered(event),
     'epoch-accepted': ({ memberships, promised }, event) => {
@@ -81,15 +81,15 @@ export const membership = defineInvariant({
       if (memberships.createsMembership(zxid)) inForce.add(zxid);
     },
     synced: ({ joining }, event) => {
-      joining.add(serverOf(event));
+      joining.add(processKey(event));
     },
     serving: ({ joining }, event) => {
-      joining.delete(serverOf(event));
+      joining.delete(processKey(event));
     },
     reconfigured: ({ memberships, inForce, joining, early }, event, fail) => {
       const version = Number(event.data.version as bigint);
       if (inForce.has(version) || early.has(version)) return;
-      if (joining.has(serverOf(event)) && memberships.createsMembership(version)) {
+      if (joining.has(processKey(event)) && memberships.createsMembership(version)) {
         early.add(version);
         return;
       }

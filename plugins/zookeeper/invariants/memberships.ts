@@ -50,7 +50,7 @@ interface EpochMemberships {
   readonly proposed: number[];
 }
 
-export class Memberships {
+export class MembershipHistory {
   readonly servers = new ServerIds();
   private readonly known = new Map<number, Members>();
   /** By server: the versions of the memberships that it has reported in its current role. */

@@ -5,8 +5,8 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, type Fail, hex, serverOf, zxidOf } from './history.ts';
-import { Memberships } from './memberships.ts';
+import { epochOf, type Fail, hex, processKey, zxidOf } from './history.ts';
+import { MembershipHistory } from './memberships.ts';
 
 /** The durable part of a server's log. */
 interface Log {
@@ -15,7 +15,7 @@ interface Log {
 }
 
 interface Logs {
-  readonly memberships: Memberships;
+  readonly memberships: MembershipHistory;
   /** By epoch: the end of each voter's log. */
   readonly logged: Map<number, Map<number, Log>>;
   /** By epoch: the number of voters in a quorum. */
@@ -56,20 +56,20 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
 export const quorum = defineInvariant({
   summary: 'a transaction is committed only after a quorum has it on disk',
   start: (): Logs => ({
-    memberships: new Memberships(),
+    memberships: new MembershipHistory(),
     logged: new Map(),
     quorums: new Map(),
     observers: new Set(),
   }),
   on: {
     observing: ({ observers }, event) => {
-      observers.add(serverOf(event));
+      observers.add(processKey(event));
     },
     following: ({ observers }, event) => {
-      observers.delete(serverOf(event));
+      observers.delete(processKey(event));
     },
     leading: ({ observers }, event) => {
-      observers.delete(serverOf(event));
+      observers.delete(processKey(event));
     },
     membership: ({ memberships }, event) => memberships.recordMembership(event),
     recovered: ({ memberships }, event) => memberships.recovered(event),
@@ -78,7 +78,7 @@ export const quorum = defineInvariant({
       memberships.established(event);
     },
     logged: ({ memberships: { servers }, logged, observers }, event: TraceEvent) => {
-      if (observers.has(serverOf(event))) return;
+      if (observers.has(processKey(event))) return;
       const zxid = zxidOf(event);
       const voters = logged.get(epochOf(zxid)) ?? new Map<number, Log>();
       const log = { server: servers.idOf(event), end: zxid };

@@ -7,7 +7,7 @@
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 import { sessionOf } from './client-events.ts';
-import { type Fail, hex, serverOf } from './history.ts';
+import { type Fail, hex, processKey } from './history.ts';
 import { ReferenceModel, type TracedTransaction } from './reference/reference.ts';
 
 class SessionEnds {
@@ -30,8 +30,8 @@ class SessionEnds {
     const session = sessionOf(event);
     if (!this.opened.has(session)) return;
     this.due.add(session);
-    this.expiring.set(serverOf(event), session);
-    const mode = this.modes.get(serverOf(event));
+    this.expiring.set(processKey(event), session);
+    const mode = this.modes.get(processKey(event));
     if (mode === 'follower' || mode === 'observer') {
       fail(msg`[expired] ${event.host} expired 0x${session}, and is a ${mode}`);
     }
@@ -39,8 +39,8 @@ class SessionEnds {
 
   recordContents(event: TraceEvent, fail: Fail): void {
     this.reference.recordContents(event);
-    const session = this.expiring.get(serverOf(event));
-    this.expiring.delete(serverOf(event));
+    const session = this.expiring.get(processKey(event));
+    this.expiring.delete(processKey(event));
     const isEnd = (event.data.changes as string).startsWith('[{"closeSession"');
     if (session === undefined || (isEnd && session === sessionOf(event))) return;
     fail(msg`[expired-does-not] ${event.host} expired 0x${session}, and does not end it`);
@@ -106,7 +106,7 @@ export const sessionEnds = defineInvariant({
       ends.report(fail);
     },
     serving: ({ modes }, event) => {
-      modes.set(serverOf(event), event.data.mode as string);
+      modes.set(processKey(event), event.data.mode as string);
     },
     'client-connected': ({ held }, event) => {
       held.add(sessionOf(event));

@@ -3,7 +3,7 @@
  * changed since the client's last zxid. Unchanged nodes stay watched.
  */
 
-import type { Asked } from '../workloads/wire/operations.ts';
+import type { TracedRequest } from '../workloads/wire/operations.ts';
 import type { ReferenceTree } from './reference/tree.ts';
 
 interface RestoredWatches {
@@ -14,9 +14,9 @@ interface RestoredWatches {
 }
 
 /** The expected events of `setWatches` at this zxid. */
-export function expectedOfSetWatches(
+export function expectedRestoredWatches(
   tree: ReferenceTree,
-  asked: Asked,
+  asked: TracedRequest,
   zxid: number,
 ): RestoredWatches {
   const { relative = 0, dataWatches = [], existWatches = [], childWatches = [] } = asked;

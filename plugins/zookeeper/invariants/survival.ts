@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { EpochHistories, epochOf, type Fail, hex } from './history.ts';
 
-export class Survival {
+export class SurvivalCheck {
   private readonly histories = new EpochHistories();
   /** By epoch: the last transaction that must survive. */
   private readonly required = new Map<number, number>();

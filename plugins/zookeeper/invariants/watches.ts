@@ -6,12 +6,12 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import type { Asked } from '../workloads/wire/operations.ts';
+import type { TracedRequest } from '../workloads/wire/operations.ts';
 import { connectionOf, messageKeyOf } from './client-events.ts';
 import { HeldWatches } from './held-watches.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
 import { ReferenceModel, TRACK_REFERENCE } from './reference/reference.ts';
-import { expectedOfSetWatches } from './set-watches.ts';
+import { expectedRestoredWatches } from './set-watches.ts';
 
 /** Event types of the protocol. */
 const EVENT_TYPES: Readonly<Record<number, string>> = {
@@ -34,11 +34,11 @@ interface Connection {
 interface WatchState {
   readonly reference: ReferenceModel;
   readonly connections: Map<string, Connection>;
-  readonly waiting: Map<string, Asked>;
+  readonly waiting: Map<string, TracedRequest>;
 }
 
 /** Updates the watches that the server holds after this reply. */
-function register({ held }: Connection, asked: Asked, err: number, fail: Fail): void {
+function register({ held }: Connection, asked: TracedRequest, err: number, fail: Fail): void {
   const { op, path = '', watch, type } = asked;
   if (op === 'addWatch' && err === 0)
     addPersistent(held, path, type === 0 ? 'persistent' : 'recursive');
@@ -53,7 +53,12 @@ function addPersistent(held: HeldWatches, path: string, mode: 'persistent' | 're
   held.watch('children', path, mode);
 }
 
-function remove(held: HeldWatches, { path = '', type }: Asked, err: number, fail: Fail): void {
+function remove(
+  held: HeldWatches,
+  { path = '', type }: TracedRequest,
+  err: number,
+  fail: Fail,
+): void {
   const isThere = held.unwatch(REMOVED[type as keyof typeof REMOVED], path);
   if (isThere && err === NO_WATCHER)
     fail(msg`[no-watch-found] no watch of ${path} is found, where there is one`);
@@ -64,14 +69,14 @@ function remove(held: HeldWatches, { path = '', type }: Asked, err: number, fail
 function checkSetWatches(
   state: WatchState,
   connection: Connection,
-  asked: Asked,
+  asked: TracedRequest,
   zxid: number,
   fail: Fail,
 ): void {
   const { held } = connection;
   const received = connection.catchingUp ?? [];
   connection.catchingUp = undefined;
-  const expected = expectedOfSetWatches(state.reference.tree, asked, zxid);
+  const expected = expectedRestoredWatches(state.reference.tree, asked, zxid);
   if (received.join() !== expected.events.join()) {
     fail(
       msg`[setwatches-told-where] setWatches at ${hex(zxid)} told [${received}] where [${expected.events}] was due`,

@@ -14,7 +14,7 @@ export function parseCounter(text: string): CounterValue {
   return { total: Number(total), shares: new Map(shares) };
 }
 
-export function incremented({ total, shares }: CounterValue, client: string): CounterValue {
+export function withIncrement({ total, shares }: CounterValue, client: string): CounterValue {
   const share = shares.get(client) ?? 0;
   return { total: total + 1, shares: new Map([...shares, [client, share + 1]]) };
 }
@@ -24,6 +24,6 @@ export function formatCounter({ total, shares }: CounterValue): string {
   return [total, ...parts].join(' ');
 }
 
-export function addsUp({ total, shares }: CounterValue): boolean {
+export function sharesMatchTotal({ total, shares }: CounterValue): boolean {
   return [...shares.values()].reduce((sum, share) => sum + share, 0) === total;
 }

@@ -8,8 +8,8 @@ import { msg } from '../../../core/plugin/internal.ts';
 import { type Client, connect, is } from '../../../core/plugin/zookeeper.ts';
 import type { NodeData } from '../platform.ts';
 import { clientAddresses, clientCount, connectionOptions, isOutage } from './clients.ts';
-import { addsUp, formatCounter, incremented, parseCounter } from './counter-value.ts';
-import { type Findings, Increments } from './increments.ts';
+import { formatCounter, parseCounter, sharesMatchTotal, withIncrement } from './counter-value.ts';
+import { type IncrementCounts, Increments } from './increments.ts';
 
 export const counters = defineWorkload({
   summary: 'Clients increment counters by compare-and-set; no acknowledged increment may be lost',
@@ -36,7 +36,7 @@ export const counters = defineWorkload({
     const paths = Array.from({ length: options.counters }, (_, at) => `${options.path}/${at + 1}`);
     const first = new Session(open);
     for (const path of paths) await first.persistently((zk) => prepare(zk, path));
-    const findings: Findings = { lost: 0, tookPlace: 0, unexplained: 0 };
+    const findings: IncrementCounts = { lost: 0, tookPlace: 0, unexplained: 0 };
     const clients = Array.from(
       { length: options.clients },
       (_, at) => new CountingClient(`${sys.host.name}/${at + 1}`, new Session(open), findings),
@@ -83,7 +83,7 @@ class CountingClient {
   constructor(
     private readonly name: string,
     private readonly session: Session,
-    private readonly findings: Findings,
+    private readonly findings: IncrementCounts,
   ) {}
 
   async run(sys: System, operations: Operations, paths: readonly string[], everyMs: number) {
@@ -110,7 +110,7 @@ class CountingClient {
       }
       const value = parseCounter(read.text);
       try {
-        const next = formatCounter(incremented(value, this.name));
+        const next = formatCounter(withIncrement(value, this.name));
         await zk.setData(path, next, read.stat.version);
       } catch (error) {
         if (is(error, 'badVersion')) continue;
@@ -136,7 +136,7 @@ class CountingClient {
         return zk.getData(path);
       });
       own.settle(this.shareOf(text));
-      if (!addsUp(parseCounter(text))) this.findings.unexplained++;
+      if (!sharesMatchTotal(parseCounter(text))) this.findings.unexplained++;
     }
   }
 

@@ -5,7 +5,7 @@
 
 import type { Operation } from '../../../core/plugin/index.ts';
 
-export interface Findings {
+export interface IncrementCounts {
   /** Acknowledged, but missing. */
   lost: number;
   /** Without a reply, but took place. */
@@ -22,7 +22,7 @@ export class Increments {
   /** Acknowledged increments, by the share before them. */
   private readonly operations: (Operation | undefined)[] = [];
 
-  constructor(private readonly findings: Findings) {}
+  constructor(private readonly findings: IncrementCounts) {}
 
   /** An increment was acknowledged. `share` is the client's share as read before it. */
   acknowledged(share: number, operation?: Operation): void {

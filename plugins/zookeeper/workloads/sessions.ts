@@ -13,7 +13,7 @@ import {
 import { type Client, connect, KeeperException } from '../../../core/plugin/zookeeper.ts';
 import { clientAddresses, clientCount, connectionOptions, isOutage } from './clients.ts';
 import { randomOperation } from './random-operations.ts';
-import { tapped } from './wire/tap.ts';
+import { withTracedConnections } from './wire/tap.ts';
 
 export const sessions = defineWorkload({
   summary: 'Sessions read, write and watch at random; invariants check every answer',
@@ -32,7 +32,7 @@ export const sessions = defineWorkload({
   async main(sys, options, operations) {
     const { path, timeout } = options;
     const quorum = (options.servers ?? []).join(',');
-    const wire = tapped(sys);
+    const wire = withTracedConnections(sys);
     const all = Array.from({ length: options.sessions }, (_, at) => {
       const session = new RandomSession(wire, { quorum, timeout, path, label: `${at + 1}` });
       return session.run(operations, options.every);

@@ -9,7 +9,7 @@ import { checkedPatch } from '../../../core/assess/checked-patch.ts';
 import { formatDiff } from '../../../core/assess/diff.ts';
 import { writeHadoopXml } from '../../../core/formats/hadoop-xml.ts';
 import type { ConfEdit } from '../../../core/import/index.ts';
-import { readTarget } from '../../../core/trials/target.ts';
+import { readUserCluster } from '../../../core/trials/target.ts';
 import { MARKER } from './planted.ts';
 import { PLAIN_HDFS, project, zooCfg } from './project.ts';
 
@@ -21,7 +21,7 @@ const property = (value: string, more = '') =>
 const bytes = (text: string) => Buffer.from(text, 'latin1');
 
 async function patchOf(path: string, ...edits: ConfEdit[]) {
-  const target = await readTarget(path);
+  const target = await readUserCluster(path);
   if ('problems' in target) throw new Error(JSON.stringify(target.problems));
   return checkedPatch(target, edits);
 }
@@ -178,7 +178,7 @@ test('a file in a ConfigMap includes its neighbours, and is patched', async () =
   };
   const manifest = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'conf' }, data };
   const { folder } = project({ 'all.yaml': stringify(manifest) });
-  expect(await readTarget(folder)).toHaveProperty(
+  expect(await readUserCluster(folder)).toHaveProperty(
     ['cluster', 'model', 'hosts', 0, 'conf', 'hdfs-site.xml', 'keys', 'dfs.replication'],
     '7',
   );

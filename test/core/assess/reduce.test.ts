@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Input } from '../../../core/import/input.ts';
+import { ImportInput } from '../../../core/import/input.ts';
 import { ScriptReducer } from '../../../core/reduce/script.ts';
 import { Secrets } from '../../../core/reduce/secrets.ts';
 import { shellTokens } from '../../../core/reduce/shell-words.ts';
@@ -96,5 +96,5 @@ test('`init --conf` names the files that it copied values to, and does not impor
   });
   const { stdout } = await here.run('init', '--conf', '.');
   expect(stdout).toMatch(/may be secrets.*`imported\/core-site.xml` \(`fs.s3a.secret.key`\)/);
-  expect(new Input(here.folder).paths.filter((path) => path.endsWith('.xml'))).toEqual([]);
+  expect(new ImportInput(here.folder).paths.filter((path) => path.endsWith('.xml'))).toEqual([]);
 });

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readHadoopXml } from '../../../core/formats/hadoop-xml.ts';
-import { ReducedFiles } from '../../../core/reduce/reduced-files.ts';
+import { ConfFileReducer } from '../../../core/reduce/reduced-files.ts';
 import { Secrets } from '../../../core/reduce/secrets.ts';
 import { clusterFiles } from '../../../core/trials/cluster-files.ts';
-import { readTarget } from '../../../core/trials/target.ts';
+import { readUserCluster } from '../../../core/trials/target.ts';
 import { embeddedIn } from '../../support/web-page.ts';
 import { MARKER, markedValue, plantedIn, SOURCES } from './planted.ts';
 import { PLAIN_HDFS, project } from './project.ts';
@@ -21,7 +21,7 @@ describe.each(Object.keys(SOURCES))('%s', (source) => {
   test('gives a cluster without the markers, whatever signs they have', async () => {
     const holds = async (planted: string[]) => {
       const { files, path } = plantedIn(source, planted);
-      const target = await readTarget(join(project(files).folder, path));
+      const target = await readUserCluster(join(project(files).folder, path));
       if ('problems' in target) throw new Error(JSON.stringify(target.problems));
       const { cluster: original, assumptions } = target;
       const draft = { original, hosts: original.model.hosts, secrets: new Secrets(), edits: [] };
@@ -76,9 +76,9 @@ test('keys keep their values if they are read, referred to, or say nothing', asy
     'etc/core-site.xml': { ...kept, ...lost },
     'etc/hadoop-env.sh': 'export SITE_DATA=/data SITE_NOTE=a\n',
   });
-  const target = await readTarget(join(here.folder, 'etc'));
+  const target = await readUserCluster(join(here.folder, 'etc'));
   if ('problems' in target) throw new Error(JSON.stringify(target.problems));
-  const files = new ReducedFiles([target.cluster], new Secrets(), '');
+  const files = new ConfFileReducer([target.cluster], new Secrets(), '');
   const textOf = (name: string) =>
     files.reducePlan(name, target.cluster.model.hosts[0]!.conf[name]);
   expect(readHadoopXml(textOf('core-site.xml'))).toMatchObject({

@@ -8,7 +8,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, test } from 'vitest';
 import { quorate, start } from '../../support/cli.ts';
 import { ask } from '../../support/http.ts';
-import { CLUSTER, said } from '../../support/serve.ts';
+import { CLUSTER, waitForStdout } from '../../support/serve.ts';
 
 const PASSES = 'test/fixtures/scenarios/passes.yaml';
 const FAILS = 'test/fixtures/scenarios/fails.yaml';
@@ -37,7 +37,7 @@ async function type(control: string): Promise<void> {
 
 test('`serve` keeps running if stdout is closed', async () => {
   const serving = start(['serve', CLUSTER]);
-  const opening = await said(serving, /http:.*\n/);
+  const opening = await waitForStdout(serving, /http:.*\n/);
   serving.child.stdout!.destroy();
   const [control = ''] = /http:[\w.:/]+/.exec(opening) ?? [];
   await type(control);
@@ -82,7 +82,7 @@ describe.skipIf(process.platform !== 'linux')('a full disk', () => {
 
   test('for the recording of a served cluster', async () => {
     const serving = start(['serve', CLUSTER, '--json', '--record', full]);
-    const { control } = JSON.parse(await said(serving, /\n/));
+    const { control } = JSON.parse(await waitForStdout(serving, /\n/));
     await type(control);
     serving.child.kill('SIGTERM');
     expect(await serving.ended).toMatchObject({ code: 2, stderr: error });

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { Input } from '../../../core/import/input.ts';
+import { ImportInput } from '../../../core/import/input.ts';
 import { readSource } from '../../../core/import/read-source.ts';
 import { PluginCatalog } from '../../../core/import/systems.ts';
 import { folderWith, site, type Texts } from './support.ts';
@@ -31,7 +31,7 @@ function realConfig(cwd: string): { text: string; error: string } {
 
 /** The hosts with their names, daemons, variables and files. */
 function ourReading(path: string) {
-  const input = new Input(path);
+  const input = new ImportInput(path);
   const { machines = [], copies = [], addresses = [] } = readSource(input, systems) ?? {};
   const hosts = machines.map(({ name, aliases = [], address, roles, start }) => ({
     name,

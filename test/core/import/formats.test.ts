@@ -4,8 +4,8 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { Input } from '../../../core/import/input.ts';
-import { withoutPlaceholders } from '../../../core/import/placeholders.ts';
+import { ImportInput } from '../../../core/import/input.ts';
+import { fillInPlaceholders } from '../../../core/import/placeholders.ts';
 import { readSource } from '../../../core/import/read-source.ts';
 import { PluginCatalog } from '../../../core/import/systems.ts';
 import { folderWith, imported, site, type Texts } from './support.ts';
@@ -18,13 +18,13 @@ const copies = (count: number | string) => site({ [KEY]: `${count}` });
 
 /** What the source says, before any plugin completes it. */
 function read(texts: Texts, path = '.') {
-  const input = new Input(join(folderWith(texts), path));
+  const input = new ImportInput(join(folderWith(texts), path));
   const written = readSource(input, systems);
   const {
     machines = [],
     copies = [],
     assumptions = [],
-  } = (written && withoutPlaceholders(input, systems, written)) ?? {};
+  } = (written && fillInPlaceholders(input, systems, written)) ?? {};
   return {
     problems: input.problems.map(({ code }) => code),
     hosts: machines.map(({ name }) => name),

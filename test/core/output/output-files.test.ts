@@ -17,7 +17,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Input } from '../../../core/import/input.ts';
+import { ImportInput } from '../../../core/import/input.ts';
 import { checkOutputFolder, writeOutputFolder } from '../../../core/output/folder.ts';
 import { commitOutputs, discardOutputs, openOutput } from '../../../core/output/outputs.ts';
 import { quorate } from '../../support/cli.ts';
@@ -71,7 +71,7 @@ describe('an output', () => {
     expect(await run(...flags)).toMatchObject({ code: 0, stderr: '' });
     expect(read('out/c')).toBe(trace);
     expect(readdirSync(at('out'))).toEqual(['a', 'b', 'c', 'd']);
-    expect(new Input(at('out')).paths).toEqual([]);
+    expect(new ImportInput(at('out')).paths).toEqual([]);
   });
 
   test('cannot share its file with another', async () => {
@@ -123,7 +123,7 @@ describe('an output folder', () => {
     put('rows/notes.txt', 'mine');
     write({ 'a.yaml': '2' });
     expect(readdirSync(at('rows')).sort()).toEqual(['.quorate-output', 'a.yaml', 'notes.txt']);
-    expect(new Input(folder).paths).toEqual([at('lab.yaml')]);
+    expect(new ImportInput(folder).paths).toEqual([at('lab.yaml')]);
   });
 
   test('never deletes files outside it, whatever its manifest lists', () => {
@@ -135,7 +135,7 @@ describe('an output folder', () => {
   test('is recognised even if an older release wrote it without a manifest', () => {
     put('rows/cluster.yaml', '# The cluster that `quorate assess` played.\n');
     put('rows/changed/conf/zoo.cfg', 'syncLimit=2');
-    expect(new Input(folder).paths).toEqual([at('lab.yaml')]);
+    expect(new ImportInput(folder).paths).toEqual([at('lab.yaml')]);
     write({ 'cluster.yaml': 'name: new' });
     expect(existsSync(at('rows/changed'))).toBe(false);
   });

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importPlugin, resolveSpecifier } from '../../../core/plugin/loader.ts';
 import { STEP_KEYS } from '../../../core/plugin/reserved.ts';
-import { modifiersOf, VERB_NAMES } from '../../../core/scenario/verbs/index.ts';
+import { VERB_NAMES, verbModifiers } from '../../../core/scenario/verbs/index.ts';
 
 let folder = '';
 
@@ -61,6 +61,6 @@ test.each([
 });
 
 test('an option of a fault cannot have the name of a step key', () => {
-  const words = [...VERB_NAMES, ...Object.keys(modifiersOf('fault'))];
+  const words = [...VERB_NAMES, ...Object.keys(verbModifiers('fault'))];
   expect([...STEP_KEYS].sort()).toEqual([...new Set(words)].sort());
 });

@@ -9,7 +9,7 @@ import { junitReporter } from '../../../core/report/junit.ts';
 import type { RunSummary } from '../../../core/report/reporter.ts';
 import { tapReporter } from '../../../core/report/tap.ts';
 import { element, xmlDocument } from '../../../core/report/xml.ts';
-import { command, failure, scenario, step, told } from '../../support/results.ts';
+import { command, failure, reporterOutput, scenario, step } from '../../support/results.ts';
 import { parseTap } from '../../support/tap.ts';
 import { parseXml, type XmlNode } from '../../support/xml.ts';
 
@@ -75,7 +75,7 @@ function all(node: XmlNode, name: string): XmlNode[] {
 
 describe('junit', () => {
   test('a suite per file, a case per scenario and seed, and consistent totals', async () => {
-    const root = parseXml(await told(junitReporter, ALL, {}, summary));
+    const root = parseXml(await reporterOutput(junitReporter, ALL, {}, summary));
     expect(root.name).toBe('testsuites');
     const suites = all(root, 'testsuite');
     expect(suites.map(({ attributes }) => attributes.name)).toEqual([
@@ -98,7 +98,7 @@ describe('junit', () => {
   });
 
   test('a failure contains the text report, without characters that XML forbids', async () => {
-    const root = parseXml(await told(junitReporter, ALL, {}, summary));
+    const root = parseXml(await reporterOutput(junitReporter, ALL, {}, summary));
     const [failed] = all(root, 'failure');
     expect(failed!.attributes).toEqual({ message: CLEAN, type: 'expectation' });
     expect(failed!.text).toContain(`last saw  ${CLEAN}`);
@@ -114,7 +114,7 @@ describe('junit', () => {
       interrupted: 'SIGINT',
       notRun: [{ name: 'b', file: 'b.yaml', seed: 1 }],
     } as const;
-    const root = parseXml(await told(junitReporter, [stopped], {}, more));
+    const root = parseXml(await reporterOutput(junitReporter, [stopped], {}, more));
     expect(all(root, 'error')[0]!.attributes.type).toBe('interrupted');
     expect(all(root, 'skipped')[0]!.attributes.message).toBe('not run: SIGINT');
   });
@@ -129,7 +129,7 @@ describe('junit', () => {
 
 describe('tap', () => {
   test('a test point per scenario, a YAML block per failure, and the plan last', async () => {
-    const text = await told(tapReporter, ALL, {}, summary);
+    const text = await reporterOutput(tapReporter, ALL, {}, summary);
     const { points, plan, comments } = parseTap(text);
     expect(text.trimEnd().split('\n').at(-1)).toBe('1..6');
     expect(plan).toBe(6);
@@ -160,7 +160,7 @@ describe('tap', () => {
   test('after an interruption it bails out', async () => {
     const stopped = scenario({ passed: false, interrupted: true });
     const { bailOut, points } = parseTap(
-      await told(tapReporter, [stopped], {}, { interrupted: 'SIGINT' }),
+      await reporterOutput(tapReporter, [stopped], {}, { interrupted: 'SIGINT' }),
     );
     expect(bailOut).toBe('SIGINT');
     expect(points[0]).toMatchObject({ ok: false, diagnostic: { message: 'interrupted' } });
@@ -187,7 +187,12 @@ describe('github-actions', () => {
   }
 
   test('failures and problems are annotations at their lines, escaped', async () => {
-    const text = await told((options) => githubAnnotations(options, {}), ALL, {}, summary);
+    const text = await reporterOutput(
+      (options) => githubAnnotations(options, {}),
+      ALL,
+      {},
+      summary,
+    );
     const found = commands(text);
     expect(found.map(({ word }) => word)).toEqual(['error', 'error', 'notice', 'error']);
     expect(found[0]!.properties).toMatchObject({ file: 'lab.yaml', line: '1', col: '1' });
@@ -213,7 +218,7 @@ describe('github-actions', () => {
     const said = '::error::mine\nand ##[error]mine\n';
     const output = [{ stream: 'stdout' as const, text: said }];
     const steps = [step({ path: '1', title: 'run', commands: [command({ text: 'x', output })] })];
-    const text = await told(githubActionsReporter, [scenario({ steps, name: 'talks' })]);
+    const text = await reporterOutput(githubActionsReporter, [scenario({ steps, name: 'talks' })]);
     const found = commands(text).map(({ word }) => word);
     expect(found).toEqual(['group', 'endgroup']);
     // The runner obeys these wherever they stand in a line.
@@ -225,7 +230,7 @@ describe('github-actions', () => {
     const environment = { GITHUB_WORKSPACE: join(process.cwd(), '..') };
     const make = (options: Parameters<typeof githubAnnotations>[0]) =>
       githubAnnotations(options, environment);
-    const [first] = commands(await told(make, [nastyFailure]));
+    const [first] = commands(await reporterOutput(make, [nastyFailure]));
     expect(first!.properties.file).toMatch(/^[^/]+\/lab\.yaml$/);
   });
 
@@ -236,7 +241,7 @@ describe('github-actions', () => {
       const make = (options: Parameters<typeof githubAnnotations>[0]) =>
         githubAnnotations(options, { GITHUB_STEP_SUMMARY: page });
       const tame = scenario({ ...nastyFailure, name: 'a|b <c>', failure: failure({}) });
-      await told(make, [scenario({}), tame], {}, summary);
+      await reporterOutput(make, [scenario({}), tame], {}, summary);
       await expect(readFileSync(page, 'utf8')).toMatchFileSnapshot(
         '../../golden/report/github-summary.md',
       );

@@ -10,7 +10,7 @@ import { prettyReporter } from '../../../core/report/pretty.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { prepareWidths, wrap } from '../../../core/report/width.ts';
 import { steady } from '../../support/cli.ts';
-import { told } from '../../support/results.ts';
+import { reporterOutput } from '../../support/results.ts';
 
 const CHINESE = 'test/fixtures/scenarios/chinese.yaml';
 
@@ -19,7 +19,7 @@ async function drawn(make: typeof dotReporter, columns: number, colour = false):
   const { result } = await play(CHINESE);
   const readFile = (file: string) => readFileSync(file, 'utf8');
   // As long on every machine.
-  return told(make, [{ ...result, wallTimeMs: 100 }], { columns, colour, readFile });
+  return reporterOutput(make, [{ ...result, wallTimeMs: 100 }], { columns, colour, readFile });
 }
 
 describe.each([40, 80])('on %i columns', (columns) => {

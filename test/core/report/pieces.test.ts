@@ -5,7 +5,7 @@ import { wantsColour } from '../../../core/report/style.ts';
 import { compareStepPaths } from '../../../core/report/transcript.ts';
 import { humanDuration } from '../../../core/report/units.ts';
 import { displayWidth, padEnd, prepareWidths, truncate, wrap } from '../../../core/report/width.ts';
-import { failure, scenario, step, told } from '../../support/results.ts';
+import { failure, reporterOutput, scenario, step } from '../../support/results.ts';
 
 describe('colours', () => {
   test('a flag beats NO_COLOR, which beats FORCE_COLOR, which beats the terminal', () => {
@@ -72,7 +72,7 @@ test('a diff keeps the longest common subsequence and all lines of both sides', 
 test('the JSON report is one object with all fields of every scenario', async () => {
   const passing = scenario({ steps: [step({ path: '1', title: 'run: x' })] });
   const failing = scenario({ name: 'b', failure: failure({ attempts: 3 }) });
-  const report = JSON.parse(await told(jsonReporter, [passing, failing]));
+  const report = JSON.parse(await reporterOutput(jsonReporter, [passing, failing]));
   expect(report).toMatchObject({ schemaVersion: 2, passed: false, seed: 1, problems: [] });
   expect(report.scenarios).toHaveLength(2);
   expect(report.scenarios[0]).toEqual(JSON.parse(JSON.stringify(passing)));

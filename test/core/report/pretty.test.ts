@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { prettyReporter } from '../../../core/report/pretty.ts';
 import { displayWidth } from '../../../core/report/width.ts';
-import { command, failure, scenario, step, told } from '../../support/results.ts';
+import { command, failure, reporterOutput, scenario, step } from '../../support/results.ts';
 
 const LAB = `name: the lab
 cluster: ./cluster.yaml
@@ -57,7 +57,7 @@ const SESSION = [
 ];
 
 test('a passing scenario reads like a terminal session', async () => {
-  const text = await told(prettyReporter, [scenario({ steps: SESSION })]);
+  const text = await reporterOutput(prettyReporter, [scenario({ steps: SESSION })]);
   await expect(text).toMatchFileSnapshot('../../golden/report/session.txt');
 });
 
@@ -75,9 +75,9 @@ test('a long session shows only its last section, and the takeovers', async () =
   ]);
   const takeover = { of: 'leader', before: 'm1', after: 'm2', fromMs: 1_200, toMs: 3_200 };
   const long = scenario({ steps: parts, takeovers: [takeover] });
-  const text = await told(prettyReporter, [long]);
+  const text = await reporterOutput(prettyReporter, [long]);
   await expect(text).toMatchFileSnapshot('../../golden/report/brief.txt');
-  const verbose = await told(prettyReporter, [long], { verbose: true });
+  const verbose = await reporterOutput(prettyReporter, [long], { verbose: true });
   expect(verbose.match(/a line/g)).toHaveLength(140);
 });
 
@@ -94,7 +94,9 @@ test('on a narrow terminal, all lines fit and none is lost', async () => {
       ],
     }),
   ];
-  const text = await told(prettyReporter, [scenario({ steps, name: 'n' })], { columns: 50 });
+  const text = await reporterOutput(prettyReporter, [scenario({ steps, name: 'n' })], {
+    columns: 50,
+  });
   const session = text.split('\n').filter((line) => line.includes('│'));
   expect(Math.max(...session.map(displayWidth))).toBeLessThanOrEqual(50);
   expect(session.join('').match(/[配置中心]/g)).toHaveLength(80);
@@ -102,11 +104,18 @@ test('on a narrow terminal, all lines fit and none is lost', async () => {
 
 test('with several scenarios, only failed ones show their session', async () => {
   const failed = scenario({ name: 'b', steps: SESSION, failure: failure({}) });
-  const text = await told(prettyReporter, [scenario({ name: 'a', steps: SESSION }), failed]);
+  const text = await reporterOutput(prettyReporter, [
+    scenario({ name: 'a', steps: SESSION }),
+    failed,
+  ]);
   expect(text.match(/cat a b/g)).toHaveLength(1);
-  const verbose = await told(prettyReporter, [scenario({ name: 'a', steps: SESSION }), failed], {
-    verbose: true,
-  });
+  const verbose = await reporterOutput(
+    prettyReporter,
+    [scenario({ name: 'a', steps: SESSION }), failed],
+    {
+      verbose: true,
+    },
+  );
   expect(verbose.match(/cat a b/g)).toHaveLength(2);
 });
 
@@ -146,7 +155,7 @@ test('a failure shows the location, expected and actual values, causes, state an
       cure: 'Wait longer.',
     }),
   });
-  const text = await told(prettyReporter, [failed], { readFile });
+  const text = await reporterOutput(prettyReporter, [failed], { readFile });
   await expect(text).toMatchFileSnapshot('../../golden/report/failure.txt');
 });
 
@@ -159,7 +168,7 @@ test('multi-line texts are shown as a diff', async () => {
       at: { file: '?', line: 1, column: 1, length: 1 },
     }),
   });
-  const text = await told(prettyReporter, [failed]);
+  const text = await reporterOutput(prettyReporter, [failed]);
   const lines = text.split('\n').map((line) => line.trim());
   expect(lines).toEqual(expect.arrayContaining(['- b', '+ x', '+ d']));
   expect(lines).not.toContain('- a');
@@ -177,7 +186,7 @@ test('an exception shows its stack and the last events of the host', async () =>
       detail: 'TypeError: x\n    at main (bad.js:3:9)',
     }),
   });
-  const text = await told(prettyReporter, [failed]);
+  const text = await reporterOutput(prettyReporter, [failed]);
   expect(text).toContain('at main (bad.js:3:9)');
   expect(text).toContain('starts bad');
   expect(text).toContain('no trace');
@@ -186,14 +195,14 @@ test('an exception shows its stack and the last events of the host', async () =>
 test('control characters in program output cannot move the cursor', async () => {
   const output = [{ stream: 'stdout' as const, text: 'a\u001b[2Jb\rc\td\n' }];
   const steps = [step({ path: '1', title: 'run', commands: [command({ text: 'x', output })] })];
-  const text = await told(prettyReporter, [scenario({ steps })]);
+  const text = await reporterOutput(prettyReporter, [scenario({ steps })]);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   expect(text).not.toMatch(/[\u001b\r\t]/);
 });
 
 test('an interruption lists the scenarios that did not run', async () => {
   const stopped = scenario({ passed: false, interrupted: true });
-  const text = await told(
+  const text = await reporterOutput(
     prettyReporter,
     [stopped],
     {},

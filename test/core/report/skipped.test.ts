@@ -5,7 +5,7 @@ import { dotReporter } from '../../../core/report/dot.ts';
 import { junitReporter } from '../../../core/report/junit.ts';
 import { prettyReporter } from '../../../core/report/pretty.ts';
 import { tapReporter } from '../../../core/report/tap.ts';
-import { scenario, step, told } from '../../support/results.ts';
+import { reporterOutput, scenario, step } from '../../support/results.ts';
 import { parseTap } from '../../support/tap.ts';
 import { parseXml } from '../../support/xml.ts';
 
@@ -14,7 +14,7 @@ const SKIPPED = scenario({ name: 'later', skipped: WHY, traceHash: '', steps: []
 const BOTH = [scenario({}), SKIPPED];
 
 test('junit: a skipped case, counted as skipped', async () => {
-  const root = parseXml(await told(junitReporter, BOTH));
+  const root = parseXml(await reporterOutput(junitReporter, BOTH));
   expect(root.attributes).toMatchObject({ tests: '2', failures: '0', errors: '0', skipped: '1' });
   const [suite] = root.children;
   const later = suite!.children.find(({ attributes }) => attributes.name === 'later');
@@ -24,25 +24,25 @@ test('junit: a skipped case, counted as skipped', async () => {
 });
 
 test('tap: a point with the directive SKIP', async () => {
-  const { points, plan } = parseTap(await told(tapReporter, BOTH));
+  const { points, plan } = parseTap(await reporterOutput(tapReporter, BOTH));
   expect(plan).toBe(2);
   expect(points.map(({ skip }) => skip)).toEqual([undefined, WHY]);
 });
 
 test('dot: its own character', async () => {
-  expect((await told(dotReporter, BOTH)).split('\n')[0]).toBe('·-');
+  expect((await reporterOutput(dotReporter, BOTH)).split('\n')[0]).toBe('·-');
 });
 
 test('pretty: one line with the reason, and totals that add up', async () => {
-  const text = await told(prettyReporter, BOTH);
+  const text = await reporterOutput(prettyReporter, BOTH);
   expect(text).toContain(` SKIP  later   ${WHY}\n`);
   expect(text).toContain(' scenarios  1 passed, 1 skipped\n');
 });
 
 test('pretty: a skipped step appears in the session with its reason', async () => {
   const steps = [step({ path: '1', title: 'run: jps', skipped: 'not yet' })];
-  const text = await told(prettyReporter, [scenario({ steps })]);
+  const text = await reporterOutput(prettyReporter, [scenario({ steps })]);
   expect(text).toContain('-  0.000    │ run: jps   (skipped: not yet)\n');
-  const several = await told(prettyReporter, [scenario({ steps }), scenario({})]);
+  const several = await reporterOutput(prettyReporter, [scenario({ steps }), scenario({})]);
   expect(several).toContain('     steps  1, 1 skipped\n');
 });

@@ -45,7 +45,7 @@ async function explained({
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},
-    visitor:
+    client:
       why === undefined
         ? undefined
         : {

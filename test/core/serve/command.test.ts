@@ -8,7 +8,7 @@ import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { quorate, start } from '../../support/cli.ts';
 import { openSession } from '../../support/handshake.ts';
 import { ask } from '../../support/http.ts';
-import { CLUSTER, said, served, serveFor } from '../../support/serve.ts';
+import { CLUSTER, served, serveFor, waitForStdout } from '../../support/serve.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-serve-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -77,7 +77,7 @@ test('forwards further ports of a host, and gives a neighbour a name', async () 
 test('a user sees the addresses and the steps, and stops it with Ctrl-C', async () => {
   const file = timeline('kill.yaml', '{ fault: kill, process: leader of zookeeper }');
   const serving = shown([CLUSTER, '--timeline', file, '--token', 'x']);
-  const opening = await said(serving, /keeps running/);
+  const opening = await waitForStdout(serving, /keeps running/);
   expect(
     opening
       .replace(/127\.0\.0\.1:\d+/g, '<address>')
@@ -103,10 +103,10 @@ test('a user sees the addresses and the steps, and stops it with Ctrl-C', async 
 
 test('steps sent to the control endpoint are printed too', async () => {
   const serving = shown([CLUSTER]);
-  const [, control = ''] = /control +(\S+)/.exec(await said(serving, /Ctrl-C/)) ?? [];
+  const [, control = ''] = /control +(\S+)/.exec(await waitForStdout(serving, /Ctrl-C/)) ?? [];
   const headers = { 'content-type': 'application/yaml' };
   await ask(`${control}/step`, { headers, body: '{ host: m2, run: hostname }' });
-  expect(await said(serving, /│ m2/)).toContain('m2 │ root@m2:~# hostname\n');
+  expect(await waitForStdout(serving, /│ m2/)).toContain('m2 │ root@m2:~# hostname\n');
   serving.child.kill('SIGTERM');
   expect((await serving.ended).code).toBe(0);
 });

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { type ConnectionOptions, connect } from 'node:tls';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { type ServedCluster, serve } from '../../../core/play/index.ts';
-import { removeGeneratedFiles, servedTls } from '../../../core/serve/tls/served-tls.ts';
+import { planTlsPorts, removeGeneratedFiles } from '../../../core/serve/tls/served-tls.ts';
 import { readKeyStore, readTrustStore } from '../../../core/serve/tls/user-store.ts';
 import zookeeper from '../../../plugins/zookeeper/index.ts';
 import { quorate } from '../../support/cli.ts';
@@ -113,7 +113,7 @@ test('a PEM file of the cluster is the certificate of its server', () => {
   const zooCfg = { name: 'zoo.cfg', path: '/zoo.cfg', text: '', keys };
   const conf = { 'zoo.cfg': zooCfg, [store.path]: store };
   const host = { name: 'z1', address: '10.0.0.1', index: 1, roles: ['QuorumPeerMain'], conf };
-  const tls = servedTls([host], zookeeper.roles!.QuorumPeerMain, {})!;
+  const tls = planTlsPorts([host], zookeeper.roles!.QuorumPeerMain, {})!;
   onTestFinished(() => removeGeneratedFiles(tls));
   expect(tls).toMatchObject({
     ports: [{ port: 2281, identity: { key: text } }],

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
-import { LinkRewriter, localAuthority } from '../../../core/serve/web-links.ts';
+import { createAuthorityMapper, LinkRewriter } from '../../../core/serve/web-links.ts';
 
 const HOSTS: readonly HostPlan[] = [
   { name: 'm1', address: '192.168.0.2', index: 1, conf: {}, roles: [] },
@@ -16,7 +16,7 @@ const ENDPOINTS = [
   { host: 'm2.example.org', port: 80, address: '127.0.0.1:40004' },
 ];
 
-const links = () => new LinkRewriter(localAuthority('m1', ENDPOINTS, HOSTS));
+const links = () => new LinkRewriter(createAuthorityMapper('m1', ENDPOINTS, HOSTS));
 
 /** What a client receives for requests and answers in turn. `cuts` split the answers. */
 function received(turns: readonly (readonly string[])[], cuts: readonly number[] = []): string {

@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { serve } from '../../../core/play/index.ts';
 import { quorate, start } from '../../support/cli.ts';
 import { ask } from '../../support/http.ts';
-import { said, served, CLUSTER as ZOOKEEPER } from '../../support/serve.ts';
+import { served, waitForStdout, CLUSTER as ZOOKEEPER } from '../../support/serve.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-web-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -104,7 +104,7 @@ test('a cluster without ZooKeeper has web ports, too', async () => {
 
 test('the command prints the URLs, and --forward chooses a port', async () => {
   const serving = start(['serve', ZOOKEEPER, '--web', '--forward', 'm2:8080=0']);
-  const text = await said(serving, /Ctrl-C/);
+  const text = await waitForStdout(serving, /Ctrl-C/);
   const [, door] = /m2:8080 +(\S+)/.exec(text) ?? [];
   expect(text).toMatch(/^ {2}QuorumPeerMain m1 {2}http:\/\/127\.0\.0\.1:\d+$/m);
   expect(text).toContain(`  QuorumPeerMain m2  http://${door}\n`);

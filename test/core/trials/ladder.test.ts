@@ -2,11 +2,15 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { lastPassing } from '../../../core/trials/ladder.ts';
+import { findLastPassingIndex } from '../../../core/trials/ladder.ts';
 
 async function search(count: number, first: number, last: number) {
   const tested: number[] = [];
-  const found = await lastPassing(count, first, async (at) => tested.push(at) > 0 && at <= last);
+  const found = await findLastPassingIndex(
+    count,
+    first,
+    async (at) => tested.push(at) > 0 && at <= last,
+  );
   return { found, tested };
 }
 

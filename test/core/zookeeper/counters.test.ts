@@ -11,8 +11,8 @@ import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { invariants } from '../../../plugins/zookeeper/invariants/index.ts';
 import {
   formatCounter,
-  incremented,
   parseCounter,
+  withIncrement,
 } from '../../../plugins/zookeeper/workloads/counter-value.ts';
 import { Increments } from '../../../plugins/zookeeper/workloads/increments.ts';
 import { TEST_PLUGIN } from '../../support/random-faults.ts';
@@ -101,7 +101,7 @@ describe('the check of counter increments', () => {
 });
 
 test('a counter records the increments of each client', () => {
-  const value = incremented(incremented(parseCounter('0'), 'c1/2'), 'c1/1');
-  expect(formatCounter(incremented(value, 'c1/2'))).toBe('3 c1/1=1 c1/2=2');
+  const value = withIncrement(withIncrement(parseCounter('0'), 'c1/2'), 'c1/1');
+  expect(formatCounter(withIncrement(value, 'c1/2'))).toBe('3 c1/1=1 c1/2=2');
   expect(parseCounter('3 c1/1=1 c1/2=2').shares.get('c1/2')).toBe(2);
 });

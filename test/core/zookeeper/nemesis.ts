@@ -9,7 +9,7 @@ import type { TraceRecord } from '../../../core/kernel/trace.ts';
 import type { DiskFault } from '../../../core/machine/disk/device.ts';
 import type { System } from '../../../core/machine/system.ts';
 import { RandomSession } from '../../../plugins/zookeeper/workloads/sessions.ts';
-import { tapped } from '../../../plugins/zookeeper/workloads/wire/tap.ts';
+import { withTracedConnections } from '../../../plugins/zookeeper/workloads/wire/tap.ts';
 import type { Ensemble } from './ensemble.ts';
 
 /** A small generator of its own: tests must not depend on the stream of any host. */
@@ -77,7 +77,7 @@ export function sessions(e: Ensemble, count: number, written: Written, pace = PA
         path: '/w',
         label: `${at}`,
       };
-      await new RandomSession(tapped(sys), options).run(reports, pace.everyMs);
+      await new RandomSession(withTracedConnections(sys), options).run(reports, pace.everyMs);
       written.running--;
     });
   }

@@ -13,7 +13,7 @@ import {
   type ServerChange,
 } from '../../../core/zookeeper/client/index.ts';
 import { digestId } from '../../../core/zookeeper/tree/acl.ts';
-import { Memberships } from '../../../plugins/zookeeper/invariants/memberships.ts';
+import { MembershipHistory } from '../../../plugins/zookeeper/invariants/memberships.ts';
 import { type Ensemble, eventOf } from './ensemble.ts';
 import { Dice, type Written } from './nemesis.ts';
 
@@ -157,7 +157,7 @@ interface Ruling {
 
 /** The newest that was committed, or that an established leader began with. */
 function newest(e: Ensemble): Ruling {
-  const memberships = new Memberships();
+  const memberships = new MembershipHistory();
   let version = 0;
   for (const record of e.stage.seen) {
     const event = eventOf(record);

@@ -10,7 +10,7 @@ import {
   type PrepareRecoveryResponse,
   segmentMark,
 } from '../../../plugins/journalnode/api.ts';
-import { bestCopy } from '../../../plugins/journalnode/client/segment-recovery.ts';
+import { chooseRecoverySource } from '../../../plugins/journalnode/client/segment-recovery.ts';
 import {
   decodePaxosRecord,
   encodePaxosRecord,
@@ -49,19 +49,19 @@ describe('the better of two answers', () => {
       log(3, 1, { acceptedInEpoch: 2 }),
     ],
   ])('is %s', (_, better, worse) => {
-    expect(bestCopy([better, worse])).toBe(better);
-    expect(bestCopy([worse, better])).toBe(better);
+    expect(chooseRecoverySource([better, worse])).toBe(better);
+    expect(chooseRecoverySource([worse, better])).toBe(better);
   });
 
   test('does not matter when neither has a segment, or both have the same finalized one', () => {
-    expect(bestCopy([NONE, NONE])).toBeUndefined();
+    expect(chooseRecoverySource([NONE, NONE])).toBeUndefined();
     const finalized = log(3, 1, { finalized: true });
-    expect(bestCopy([finalized, { ...finalized }])).toBe(finalized);
+    expect(chooseRecoverySource([finalized, { ...finalized }])).toBe(finalized);
   });
 
   test('is undefined for finalized segments that end at different transactions', () => {
     const compare = () =>
-      bestCopy([log(3, 1, { finalized: true }), log(4, 1, { finalized: true })]);
+      chooseRecoverySource([log(3, 1, { finalized: true }), log(4, 1, { finalized: true })]);
     expect(compare).toThrow(/^finalized segs with different lengths/);
   });
 });

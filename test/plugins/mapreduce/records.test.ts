@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { rangesOf } from '../../../plugins/mapreduce/io/file-input.ts';
+import { splitRanges } from '../../../plugins/mapreduce/io/file-input.ts';
 import { decodePairs, encodePairs } from '../../../plugins/mapreduce/io/i-file.ts';
 import { readSplitInfo, writeSplits } from '../../../plugins/mapreduce/io/split.ts';
 import { readLines } from '../../../plugins/mapreduce/io/text-lines.ts';
@@ -103,7 +103,7 @@ test.each([
   [111, [100, 11]],
   [310, [100, 100, 110]],
 ])('a file of %i bytes has splits of %j', (length, sizes) => {
-  expect(rangesOf(length, 100)).toEqual(
+  expect(splitRanges(length, 100)).toEqual(
     sizes.map((size, at) => ({ start: at * 100, length: size })),
   );
 });

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { play, serve } from '../../../core/play/index.ts';
-import { engineScript } from '../../../core/report/web/engine.ts';
+import { buildEngineScript } from '../../../core/report/web/engine.ts';
 import { PLUGINS } from '../../../ui/engine/plugins.ts';
 import { install } from '../../package/install.ts';
 import { expectSameAsNode, FIXTURES, printed, project, runScript, scenarioOf } from './support.ts';
@@ -69,7 +69,7 @@ test('a program runs beside a user plugin, which has stricter determinism guards
 });
 
 test('a page does not carry the plugin, and says why it cannot run it', async () => {
-  expect(await engineScript(['linux', 'node'])).toBe(await engineScript(['linux']));
+  expect(await buildEngineScript(['linux', 'node'])).toBe(await buildEngineScript(['linux']));
   expect(() => PLUGINS.resolve('node', '/')).toThrow('cannot run in a browser');
 });
 

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { dirname, resolvePath } from '../../../plugins/linux/api.ts';
-import { aclText, parseAcl } from '../../../plugins/zookeeper/cli/acl-text.ts';
-import { cliError } from '../../../plugins/zookeeper/cli/cli-error.ts';
+import { formatAcl, parseAcl } from '../../../plugins/zookeeper/cli/acl-text.ts';
+import { toCliError } from '../../../plugins/zookeeper/cli/cli-error.ts';
 import { helpText } from '../../../plugins/zookeeper/cli/commands.ts';
-import { wordsOf } from '../../../plugins/zookeeper/cli/words.ts';
+import { splitCliLine } from '../../../plugins/zookeeper/cli/words.ts';
 import {
   Code,
   hex,
@@ -23,17 +23,17 @@ function collector() {
 
 describe('the words of a line', () => {
   it('are split at blanks, and quotes around a whole word are removed', () => {
-    expect(wordsOf('create  /a "two words" \'and more\' ')).toEqual([
+    expect(splitCliLine('create  /a "two words" \'and more\' ')).toEqual([
       'create',
       '/a',
       'two words',
       'and more',
     ]);
-    expect(wordsOf('set /a x"y')).toEqual(['set', '/a', 'x"y']);
-    expect(wordsOf('set /a ""')).toEqual(['set', '/a', '']);
+    expect(splitCliLine('set /a x"y')).toEqual(['set', '/a', 'x"y']);
+    expect(splitCliLine('set /a ""')).toEqual(['set', '/a', '']);
     // As in Java: a line of blanks is one blank word, a lone quote is none.
-    expect(wordsOf('   ')).toEqual([' ']);
-    expect(wordsOf('"')).toEqual([]);
+    expect(splitCliLine('   ')).toEqual([' ']);
+    expect(splitCliLine('"')).toEqual([]);
   });
 });
 
@@ -54,8 +54,8 @@ describe('an access control list', () => {
   });
 
   it('is printed as Java prints it', () => {
-    expect(aclText({ perms: 31, scheme: 'world', id: 'anyone' })).toBe("'world,'anyone\n: cdrwa");
-    expect(aclText({ perms: 1, scheme: 'world', id: 'anyone' })).toBe("'world,'anyone\n: r");
+    expect(formatAcl({ perms: 31, scheme: 'world', id: 'anyone' })).toBe("'world,'anyone\n: cdrwa");
+    expect(formatAcl({ perms: 1, scheme: 'world', id: 'anyone' })).toBe("'world,'anyone\n: r");
   });
 });
 
@@ -108,7 +108,7 @@ describe('the help', () => {
 describe('the errors of the server', () => {
   it('are printed with the messages of the real client', () => {
     const text = (code: number, path?: string) =>
-      (cliError(new KeeperException(code, path)) as Error).message;
+      (toCliError(new KeeperException(code, path)) as Error).message;
     expect(text(Code.noNode, '/missing')).toBe('Node does not exist: /missing');
     expect(text(Code.invalidAcl)).toBe('Acl is not valid : null');
     expect(text(Code.badVersion, '/cli')).toBe('version No is not valid : /cli');

@@ -6,7 +6,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Change } from '../../../core/zookeeper/server/contents.ts';
 import { CLIENT_INVARIANTS } from '../../../plugins/zookeeper/invariants/index.ts';
-import type { Answered, Asked } from '../../../plugins/zookeeper/workloads/wire/operations.ts';
+import type {
+  TracedReply,
+  TracedRequest,
+} from '../../../plugins/zookeeper/workloads/wire/operations.ts';
 import { broken, type Happening } from '../../core/zookeeper/broken.ts';
 
 const EPOCH = 2 ** 32;
@@ -38,12 +41,12 @@ const connected = (connection = 1): Happening => [
   'client-connected',
   { ...WIRE, connection },
 ];
-const asked = (cxid: number, operation: Asked, more = {}): Happening => [
+const asked = (cxid: number, operation: TracedRequest, more = {}): Happening => [
   'c1',
   'client-asked',
   { ...WIRE, cxid, operation: JSON.stringify(operation), ...more },
 ];
-const answered = (cxid: number, at: number, answer: Answered = {}, more = {}): Happening => [
+const answered = (cxid: number, at: number, answer: TracedReply = {}, more = {}): Happening => [
   'c1',
   'client-answered',
   { ...WIRE, cxid, zxid: BigInt(at), err: 0, answer: JSON.stringify(answer), ...more },
@@ -54,7 +57,7 @@ const notified = (event: number, path: string): Happening => [
   { ...WIRE, event, path },
 ];
 
-const MAKE_A: Asked = { op: 'create2', path: '/a', data: 'd', length: 1, mode: 0 };
+const MAKE_A: TracedRequest = { op: 'create2', path: '/a', data: 'd', length: 1, mode: 0 };
 const MADE_A: Change = { create: '/a', data: 'd', length: 1, mode: 'persistent' };
 const STAT = {
   ...{ czxid: zxid(1), mzxid: zxid(1), pzxid: zxid(1), ctime: 1_000, mtime: 1_000 },
@@ -62,8 +65,8 @@ const STAT = {
 };
 const made: Happening[] = [...begin, connected(), asked(1, MAKE_A), ...txn(1, 1, [MADE_A])];
 const madeAndTold: Happening[] = [...made, answered(1, zxid(1), { path: '/a', stat: STAT })];
-const READ_A: Asked = { op: 'getData', path: '/a', watch: false };
-const WATCH_A: Asked = { ...READ_A, watch: true };
+const READ_A: TracedRequest = { op: 'getData', path: '/a', watch: false };
+const WATCH_A: TracedRequest = { ...READ_A, watch: true };
 const watching: Happening[] = [
   ...madeAndTold,
   asked(2, WATCH_A),

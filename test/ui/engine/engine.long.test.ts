@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import { globSync } from 'tinyglobby';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { english } from '../../../core/errors/message.ts';
-import { userPluginsOf } from '../../../core/report/web/own-plugins.ts';
+import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { Engine, LabEvent } from '../../../ui/engine/protocol.ts';
 import { play } from '../../support/ways.ts';
@@ -43,7 +43,7 @@ beforeAll(async () => {
   if (NO_BROWSER) return;
   browser = await startBrowser();
   const { registries } = await loadScenarios(['clusters/custom-role', 'examples/clients']);
-  page = await openWithEngine(browser, userPluginsOf(registries.keys(), '.'));
+  page = await openWithEngine(browser, collectUserPlugins(registries.keys(), '.'));
 });
 afterAll(() => browser?.close());
 

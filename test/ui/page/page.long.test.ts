@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
-import { webPage } from '../../../core/report/web/page.ts';
+import { buildWebPage } from '../../../core/report/web/page.ts';
 import { collectReferencedFiles, packScenario } from '../../../ui/page/scenario-link.ts';
 import { type Browser, NO_BROWSER, startBrowser } from '../browser.ts';
 
@@ -61,7 +61,7 @@ function open(place?: ScenarioPlace): Promise<Page> {
     runs: [],
     open: place,
   } as const;
-  return webPage({ embedded, still: [] }).then((html) => browser.open(html));
+  return buildWebPage({ embedded, still: [] }).then((html) => browser.open(html));
 }
 
 function terminal(page: Page, host: string) {
@@ -209,7 +209,7 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     const ownPlugins = new Map([['shop.ts', resolve('test/fixtures/plugins/shop.ts')]]);
     const embedded = { mode: 'site', title: 'Shop', files, runs: [] } as const;
     const page = await browser.open(
-      await webPage({ embedded, ownPlugins, plugins: ['linux'], still: [] }),
+      await buildWebPage({ embedded, ownPlugins, plugins: ['linux'], still: [] }),
     );
     await page.getByRole('link', { name: 'shop' }).click();
     await page.getByRole('button', { name: 's1 Shop: open, has the lock /till' }).waitFor();

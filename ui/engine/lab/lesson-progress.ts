@@ -4,7 +4,7 @@
  */
 
 import {
-  bindingsOf,
+  collectBindings,
   type LineSource,
   plainStepToLine,
   type ShellLine,
@@ -81,7 +81,7 @@ export class LessonProgress {
   private *follow({ steps }: LessonSection, isDone: boolean): TaskEvaluation {
     let isReached = true;
     for (const step of steps) {
-      const bindings = bindingsOf(step);
+      const bindings = collectBindings(step);
       if (bindings.length > 0 && (isReached || isDone) && !this.bound.has(step)) {
         const [isBound] = yield { kind: 'bind', bindings };
         if (isBound) this.bound.add(step);

@@ -3,7 +3,7 @@
 import { english, msg, TranslatableError } from '../../../core/errors/message.ts';
 import { QuorateError } from '../../../core/errors/quorate-error.ts';
 import { collectSolutions, type Solutions } from '../../../core/interactive/exercise/solutions.ts';
-import { languageOf } from '../../../core/interactive/exercise/texts.ts';
+import { languageForLocale } from '../../../core/interactive/exercise/texts.ts';
 import { Tutor } from '../../../core/interactive/exercise/tutor.ts';
 import type { LineSource } from '../../../core/interactive/lesson/lines.ts';
 import { formatStepFailure } from '../../../core/interactive/shell/format.ts';
@@ -57,7 +57,7 @@ export class LocalLab implements Lab {
   ) {
     const { scenario, registry, stops, seed } = base;
     const style = styleFor(true);
-    const language = languageOf(locale);
+    const language = languageForLocale(locale);
     const run = createGradingRunner(base, () => this.isClosed);
     this.tutor = base.isExercise
       ? new Tutor({ scenario, registry, seed, language, style, run })
@@ -121,24 +121,24 @@ export class LocalLab implements Lab {
     const { scenario, seed, sections } = this.base;
     this.steps = [];
     if (sections.length > 0) this.progress = new LessonProgress(sections, () => this.lineSource);
-    const visitor = new TaskEvaluator(this.live, {
+    const client = new TaskEvaluator(this.live, {
       review: (typed) => this.review(typed),
       onPlace: (place) => {
         this.io.place = place;
         this.startMs ??= place.timeMs;
       },
-      onPast: (read) => {
+      onReader: (read) => {
         this.read = read;
       },
     });
-    const { result, past } = await runInline(scenario, {
+    const { result, reader } = await runInline(scenario, {
       seed,
-      visitor,
+      client,
       ofSweep: true,
       interrupted: () => signal.aborted || this.isClosed,
       onStep: (step) => this.onStep(step),
     });
-    this.read = () => past;
+    this.read = () => reader;
     return { result, lines: [] };
   }
 

@@ -1,7 +1,7 @@
 /** The shell's input and output in the page. Each host has a terminal, and one terminal sends input at a time. */
 
 import type { Text } from '../../../core/errors/message.ts';
-import { currentLocation, promptOf } from '../../../core/interactive/shell/location.ts';
+import { currentLocation, currentPrompt } from '../../../core/interactive/shell/location.ts';
 import type { LoginStack } from '../../../core/interactive/shell/login-stack.ts';
 import {
   joinPrompt,
@@ -165,7 +165,7 @@ export class PageShellIO extends ShellIO {
     if (!place) return {};
     const own = (host: string) => {
       const seat = currentLocation(this.options.positions.get(host)!.seat, place);
-      return place.dark.includes(seat.host) ? undefined : promptOf(seat, place);
+      return place.dark.includes(seat.host) ? undefined : currentPrompt(seat, place);
     };
     const isQuestion = asked !== own(this.at) && !place.dark.includes(this.at);
     const promptAt = (host: string) => {

@@ -1,15 +1,15 @@
 /** Prepares a lab (an interactive session): its scenario, pauses, tasks, and how it is saved. */
 
 import { isSeq, parseDocument } from 'yaml';
-import { exerciseStops as learnerStops } from '../../../core/interactive/exercise/rules.ts';
-import { type LineSource, lineSource } from '../../../core/interactive/lesson/lines.ts';
-import { baseScenarioText } from '../../../core/interactive/shell/base.ts';
+import { exerciseBreakpoints as learnerStops } from '../../../core/interactive/exercise/rules.ts';
+import { createLineSource, type LineSource } from '../../../core/interactive/lesson/lines.ts';
+import { formatBaseScenario } from '../../../core/interactive/shell/base.ts';
 import { AFTER_LAST_STEP, FileSteps } from '../../../core/interactive/shell/file-steps.ts';
 import type { TypedStep } from '../../../core/interactive/shell/plain-step.ts';
 import { formatSession } from '../../../core/interactive/shell/session-text.ts';
 import { uniqueBy } from '../../../core/plugin/lists.ts';
 import type { Registry } from '../../../core/plugin/registry.ts';
-import { type LessonSection, sectionsOf } from '../../../core/scenario/lesson.ts';
+import { type LessonSection, lessonSections } from '../../../core/scenario/lesson.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Breakpoints } from '../../../core/scenario/run/live/interactive-client.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
@@ -39,7 +39,7 @@ export async function prepareLab(
   const { exercise } = model;
   const source = files.loaded.sources.get(model.file) ?? '';
   const stops = stopsOf(model, request.at);
-  const sections = sectionsOf(model.timeline);
+  const sections = lessonSections(model.timeline);
   const start = sections[0]?.path;
   const isLesson = start !== undefined && start === stops.path;
   return {
@@ -49,7 +49,7 @@ export async function prepareLab(
     stops,
     tasks: isLesson ? [] : tasksOf(model, stops.path),
     sections: isLesson ? sections : [],
-    lines: lineSource(model, files.loaded),
+    lines: createLineSource(model, files.loaded),
     isExercise: exercise !== undefined,
     toScenarioText: (_, steps) => {
       if (isLesson) return lessonText(source, start, steps);
@@ -69,7 +69,7 @@ async function prepareClusterLab(
   const folder = file.slice(0, file.lastIndexOf('/') + 1);
   const choices = { start: undefined, seed };
   const unsaved = `${folder}(typed).yaml`;
-  const loaded = await loadExtraFile(files, unsaved, baseScenarioText(file, source, choices));
+  const loaded = await loadExtraFile(files, unsaved, formatBaseScenario(file, source, choices));
   const scenario = loaded.scenarios[0]!;
   return {
     scenario,
@@ -78,7 +78,7 @@ async function prepareClusterLab(
     stops: { end: true },
     tasks: [],
     sections: [],
-    lines: lineSource(scenario, loaded),
+    lines: createLineSource(scenario, loaded),
     isExercise: false,
     toScenarioText: (name, steps) => formatSession(folder + name, steps, { file, source, choices }),
   };

@@ -19,7 +19,7 @@ export interface TaskEvaluatorHooks {
   /** `typed`: the index of the step that the user has just typed, if any. */
   readonly review: (typed: number | undefined) => TaskEvaluation;
   readonly onPlace: (place: PauseState) => void;
-  readonly onPast: (past: () => TraceReader) => void;
+  readonly onReader: (reader: () => TraceReader) => void;
 }
 
 export class TaskEvaluator implements InteractiveClient {
@@ -52,7 +52,7 @@ export class TaskEvaluator implements InteractiveClient {
     else this.client.notify(news);
   }
 
-  attachTrace(past: () => TraceReader): void {
-    this.hooks.onPast(past);
+  attachTrace(reader: () => TraceReader): void {
+    this.hooks.onReader(reader);
   }
 }

@@ -20,7 +20,7 @@ import {
   type StepBar,
   type TimeMarker,
 } from './scene.ts';
-import { themeOf } from './theme.ts';
+import { readTheme } from './theme.ts';
 import { TimeScale } from './time-scale.ts';
 import { useChartView } from './view-state.ts';
 
@@ -83,7 +83,7 @@ export function Chart(props: ChartProps) {
     current,
   };
 
-  const theme = useMemo(() => frame.current && themeOf(frame.current), [isDark, width > 0]);
+  const theme = useMemo(() => frame.current && readTheme(frame.current), [isDark, width > 0]);
   useLayoutEffect(() => {
     const element = canvas.current;
     const context = element?.getContext('2d');

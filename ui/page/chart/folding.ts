@@ -10,7 +10,7 @@ export interface TimeFolding {
   readonly folds: readonly number[];
 }
 
-export function noFolding(endMs: number): TimeFolding {
+export function identityTimeFolding(endMs: number): TimeFolding {
   return { times: [0, endMs], shown: [0, endMs], folds: [] };
 }
 

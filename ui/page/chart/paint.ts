@@ -12,7 +12,7 @@ import type { Row } from './rows.ts';
 import {
   AXIS_HEIGHT,
   type ChartScene,
-  faultsOf,
+  faultsOnHost,
   HEADER_HEIGHT,
   RIGHT_MARGIN,
   STEPS_HEIGHT,
@@ -62,7 +62,7 @@ function paintName(pen: CanvasPen, row: Row, { gutter, scale, current }: ChartSc
 
 function paintFaults(pen: CanvasPen, { host, y, height }: Row, { chart, scale }: ChartScene): void {
   const { theme } = pen;
-  const faults = faultsOf(chart, host.name);
+  const faults = faultsOnHost(chart, host.name);
   for (const [at, fault] of faults.entries()) {
     const [x0, x1] = [scale.x(fault.fromMs), scale.x(fault.toMs)];
     // The title may extend past a short fault, such as a kill, up to the next one.

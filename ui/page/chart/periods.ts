@@ -4,7 +4,7 @@ import type { Period } from '../../../core/scenario/chart.ts';
 import { binarySearch } from './search.ts';
 
 /** Periods exclude their end, except at the end of the chart. */
-export function covers({ fromMs, toMs }: Period, timeMs: number, endMs: number): boolean {
+export function periodContains({ fromMs, toMs }: Period, timeMs: number, endMs: number): boolean {
   return fromMs <= timeMs && (timeMs < toMs || toMs >= endMs);
 }
 
@@ -15,5 +15,5 @@ export function periodAt<T extends Period>(
   endMs: number,
 ): T | undefined {
   const last = periods[binarySearch(periods.length, (at) => periods[at]!.fromMs > timeMs) - 1];
-  return last && covers(last, timeMs, endMs) ? last : undefined;
+  return last && periodContains(last, timeMs, endMs) ? last : undefined;
 }

@@ -8,7 +8,7 @@ import { t, translate, translateField } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
 import { periodAt } from './periods.ts';
 import type { Row } from './rows.ts';
-import { type ChartScene, faultsOf } from './scene.ts';
+import { type ChartScene, faultsOnHost } from './scene.ts';
 import { binarySearch } from './search.ts';
 
 type ChartData = Pick<ChartScene, 'chart' | 'events'>;
@@ -39,7 +39,7 @@ export function eventAt(
   if (nearest) {
     return { host: host.name, process: nearest.role, timeMs: nearest.timeMs, event: nearest.event };
   }
-  const periods = band ? band.spans : faultsOf(chart, host.name);
+  const periods = band ? band.spans : faultsOnHost(chart, host.name);
   const last = periods.findLast(({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs);
   if (!last) return undefined;
   const where = band ? { host: host.name, process: band.role } : { host: '', process: '' };
@@ -53,7 +53,7 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
     t('{what} since {time} s', { what, time: formatTimestamp(fromMs) });
   const dark = periodAt(host.dark, timeMs, chart.endMs);
   if (!band) {
-    const faults = faultsOf(chart, host.name).filter(
+    const faults = faultsOnHost(chart, host.name).filter(
       ({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs,
     );
     const all = faults.map((fault) => since(`${translateField(fault, 'title')},`, fault));
@@ -81,7 +81,7 @@ export function adjacentEventTime(
   direction: 1 | -1,
 ): number | undefined {
   const { host, band } = row;
-  const periods: readonly Period[] = band ? band.spans : faultsOf(chart, host.name);
+  const periods: readonly Period[] = band ? band.spans : faultsOnHost(chart, host.name);
   // A row can have a million periods, so examine only the periods near this time.
   const at = binarySearch(periods.length, (index) => periods[index]!.toMs >= timeMs);
   const times = [

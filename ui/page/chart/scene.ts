@@ -48,6 +48,6 @@ export const STEPS_HEIGHT = 20;
 /** Axis and steps stay in place when the rows scroll. */
 export const HEADER_HEIGHT = AXIS_HEIGHT + STEPS_HEIGHT + 2;
 
-export function faultsOf(chart: RunChart, host: string): readonly FaultBar[] {
+export function faultsOnHost(chart: RunChart, host: string): readonly FaultBar[] {
   return chart.faults.filter(({ hosts }) => hosts.length === 0 || hosts.includes(host));
 }

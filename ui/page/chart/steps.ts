@@ -1,7 +1,7 @@
 /** Converts the steps of a run to bars that do not overlap. */
 
 import type { StepResult } from '../../../core/scenario/result.ts';
-import { titleOf } from '../../../core/scenario/step-parts.ts';
+import { translatableTitle } from '../../../core/scenario/step-parts.ts';
 import type { StepBar } from './scene.ts';
 
 /** Returns a bar for each leaf step. Groups of steps get no bar. */
@@ -12,7 +12,7 @@ export function stepBars(steps: readonly StepResult[]): StepBar[] {
     .toSorted((a, b) => a.startMs - b.startMs);
   return leaves.map((step, at) => ({
     path: step.path,
-    title: step.verb === 'run' ? step.title.replace(/^run: /, '') : titleOf(step),
+    title: step.verb === 'run' ? step.title.replace(/^run: /, '') : translatableTitle(step),
     isFault: step.verb === 'fault',
     passed: step.passed,
     fromMs: step.startMs,

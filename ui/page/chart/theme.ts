@@ -16,7 +16,7 @@ const NAMES = {
 
 export type Theme = Readonly<Record<keyof typeof NAMES, string>> & { readonly font: string };
 
-export function themeOf(element: Element): Theme {
+export function readTheme(element: Element): Theme {
   const style = getComputedStyle(element);
   const colours = Object.entries(NAMES).map(([name, property]) => [
     name,

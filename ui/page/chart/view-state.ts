@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import type { Period, RunChart } from '../../../core/scenario/chart.ts';
-import { foldIdleTime, interpolate, noFolding, type TimeFolding } from './folding.ts';
+import { foldIdleTime, identityTimeFolding, interpolate, type TimeFolding } from './folding.ts';
 import type { StepBar } from './scene.ts';
 import { panView, type VisibleRange, zoomView } from './time-scale.ts';
 
@@ -38,7 +38,7 @@ export function useChartView(
     () =>
       isFolded
         ? foldIdleTime(eventTimes(chart, steps), chart.endMs, chart.endMs * QUIET_SHARE)
-        : noFolding(chart.endMs),
+        : identityTimeFolding(chart.endMs),
     [chart, steps, isFolded],
   );
   const { times, shown } = folding;

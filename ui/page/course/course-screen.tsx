@@ -13,7 +13,7 @@ import { Icon } from '../parts/icon.tsx';
 import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { useDocumentTitle } from '../parts/title.tsx';
 import type { Workspace } from '../workspace.ts';
-import { type Lesson, lessonLink, lessonStatus, lessonsOf } from './lessons.ts';
+import { type Lesson, lessonLink, lessonStatus, listLessons } from './lessons.ts';
 
 const isDone = (lesson: Lesson) => lessonStatus(lesson) === 'done';
 
@@ -22,7 +22,7 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
   const unread = useStore(workspace.readErrors);
   const { title, about } = course[language.value];
   useDocumentTitle(title);
-  const all = lessonsOf(course);
+  const all = listLessons(course);
   const found = all.filter((lesson) => matches(lesson, course, search));
   const next =
     all.find((lesson) => lessonStatus(lesson) === 'begun') ?? all.find((lesson) => !isDone(lesson));

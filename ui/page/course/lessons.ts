@@ -14,7 +14,7 @@ export interface Lesson extends CourseLesson {
 
 export type LessonStatus = 'new' | 'begun' | 'done';
 
-export function lessonsOf(course: Course | undefined): Lesson[] {
+export function listLessons(course: Course | undefined): Lesson[] {
   return (course?.chapters ?? []).flatMap(({ lessons }, chapter) =>
     lessons.map((lesson, at) => ({ ...lesson, chapter: chapter + 1, number: at + 1 })),
   );
@@ -27,11 +27,11 @@ export function displayName({ name, exercise }: ScenarioInfo, lesson: Lesson | u
 }
 
 export function findLessonByFile(course: Course | undefined, file: string): Lesson | undefined {
-  return lessonsOf(course).find((lesson) => lesson.file === file);
+  return listLessons(course).find((lesson) => lesson.file === file);
 }
 
 export function lessonAfter(course: Course | undefined, file: string): Lesson | undefined {
-  const all = lessonsOf(course);
+  const all = listLessons(course);
   const at = all.findIndex((lesson) => lesson.file === file);
   return at < 0 ? undefined : all[at + 1];
 }

@@ -5,7 +5,7 @@ import { english, term } from '../../../core/errors/message.ts';
 import type { InspectRequest, Lab } from '../../engine/protocol.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';
-import { Busy } from '../parts/progress.tsx';
+import { BusyIndicator } from '../parts/progress.tsx';
 import { Tree } from './tree.tsx';
 import { formatZnodeStat } from './znode-facts.ts';
 
@@ -69,7 +69,7 @@ export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
       <section class="inspected" aria-live="polite" aria-label={path}>
         <h3>{path}</h3>
         {error && <p class="empty">{translateField(error, 'message')}</p>}
-        {!error && !shown && <Busy title={t('Replaying the run up to this time …')} />}
+        {!error && !shown && <BusyIndicator title={t('Replaying the run up to this time …')} />}
         {shown?.text !== undefined && <pre>{shown.text === '' ? t('(empty)') : shown.text}</pre>}
         {facts && (
           <dl class="facts">

@@ -7,7 +7,7 @@ import { ErrorScreen } from '../parts/error-screen.tsx';
 import { Progress } from '../parts/progress.tsx';
 import type { Workspace } from '../workspace.ts';
 import { LabView } from './lab-view.tsx';
-import { loadWork, NO_WORK, saveWork } from './saved-work.ts';
+import { EMPTY_SAVED_WORK, loadWork, saveWork } from './saved-work.ts';
 import { LabSession } from './session.ts';
 
 interface LabScreenProps {
@@ -21,7 +21,7 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
   const [round, setRound] = useState(0);
   const [session, setSession] = useState<LabSession>();
   const [error, setError] = useState<Error>();
-  const work = () => (graded ? { ...NO_WORK, steps: graded.steps } : loadWork(address));
+  const work = () => (graded ? { ...EMPTY_SAVED_WORK, steps: graded.steps } : loadWork(address));
 
   // The terminals of an exercise print its task in the page's language, so switching restarts the session.
   const labLanguage = session?.options.info.exercise && session.options.request.locale;
@@ -69,7 +69,7 @@ export function LabScreen({ workspace, address }: LabScreenProps) {
 
   const again = () => {
     session?.close().catch(() => {});
-    saveWork(address, NO_WORK);
+    saveWork(address, EMPTY_SAVED_WORK);
     setSession(undefined);
     setRound(round + 1);
   };

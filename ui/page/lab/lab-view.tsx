@@ -10,7 +10,7 @@ import { ReplayProvider } from '../inspect/replay-provider.tsx';
 import { t } from '../language/language.ts';
 import { Divider } from '../parts/divider.tsx';
 import { useNarrowLayout, useStore, useVisibleHeight } from '../parts/hooks.ts';
-import { Busy } from '../parts/progress.tsx';
+import { BusyIndicator } from '../parts/progress.tsx';
 import { type Tab, Tabs } from '../parts/tabs.tsx';
 import { ClusterPanel, VIEWS } from '../picture/cluster-panel.tsx';
 import { playbackEvents } from '../picture/playback.ts';
@@ -28,7 +28,7 @@ import { LiveTerminal } from './live-terminal.tsx';
 import { Notices } from './notices.tsx';
 import type { LabSession } from './session.ts';
 import { Tasks, useScore } from './tasks.tsx';
-import { Tools } from './tools.tsx';
+import { LabToolbar } from './tools.tsx';
 
 interface LabViewProps {
   readonly session: LabSession;
@@ -87,7 +87,7 @@ export function LabView({ session, answer, onAgain }: LabViewProps) {
   const inspected = { hosts: info.hosts, at: momentMs };
   const last = steps.at(-1);
   const starting = (
-    <Busy
+    <BusyIndicator
       title={t('Starting the cluster …')}
       timeMs={last?.endMs}
       step={last?.setup ? last.title : undefined}
@@ -172,7 +172,7 @@ export function LabView({ session, answer, onAgain }: LabViewProps) {
         ),
     },
   ];
-  const tools = chart && <Tools {...{ session, chart, target }} onTarget={setTarget} />;
+  const tools = chart && <LabToolbar {...{ session, chart, target }} onTarget={setTarget} />;
   // Lessons and explanations need a wider panel than tasks do.
   const needsWidePanel = session.isLesson || verdict?.solved;
   const narrowTabs: Tab[] = [

@@ -26,7 +26,7 @@ export interface EditorDraft {
   readonly text: string;
 }
 
-export const NO_WORK: SavedWork = {
+export const EMPTY_SAVED_WORK: SavedWork = {
   steps: [],
   desk: undefined,
   hints: 0,
@@ -42,7 +42,7 @@ function storageKey(lab: Address): string {
 export function loadWork(lab: Address): SavedWork {
   const work = (readStored(storageKey(lab)) ?? {}) as Partial<SavedWork>;
   const { steps, desk } = work;
-  if (!Array.isArray(steps) || !steps.every(isObject)) return NO_WORK;
+  if (!Array.isArray(steps) || !steps.every(isObject)) return EMPTY_SAVED_WORK;
   const texts = [work.draft?.host, work.draft?.line, work.draft?.before, work.draft?.text];
   const draft = texts.every((text) => typeof text === 'string') ? work.draft : undefined;
   return {

@@ -19,7 +19,7 @@ interface ToolsProps {
   onTarget(target: FaultTarget): void;
 }
 
-export function Tools({ session, chart, target, onTarget }: ToolsProps) {
+export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
   const { exercise } = session.options.info;
   const isReady = useStore(session.isReady);
   const steps = useStore(session.steps);

@@ -1,6 +1,6 @@
 /** Builds the rows of the overview: one for each scenario, with its runs of all seeds. */
 
-import { groupBy } from '../../../core/plugin/group-by.ts';
+import { groupBy } from '../../../core/plugin/lists.ts';
 import type { Course, ScenarioPlace } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';

@@ -13,13 +13,13 @@ export function Progress({ workspace }: { workspace: Workspace }) {
   if (trouble !== undefined) {
     return <p class="problem">{t('The engine has failed: {why}', { why: trouble })}</p>;
   }
-  if (!progress) return <Busy title={t('Starting the engine …')} />;
+  if (!progress) return <BusyIndicator title={t('Starting the engine …')} />;
   return (
-    <Busy title={t('Running …')} {...progress}>
+    <BusyIndicator title={t('Running …')} {...progress}>
       <button type="button" onClick={() => workspace.stop()}>
         {t('Stop')}
       </button>
-    </Busy>
+    </BusyIndicator>
   );
 }
 
@@ -31,7 +31,7 @@ interface BusyProps {
   readonly children?: ComponentChildren;
 }
 
-export function Busy({ title, timeMs, step, share, children }: BusyProps) {
+export function BusyIndicator({ title, timeMs, step, share, children }: BusyProps) {
   return (
     <div class="progress">
       <p role="status">{title}</p>

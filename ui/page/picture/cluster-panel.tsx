@@ -3,7 +3,7 @@
 import { Chart, type ChartProps } from '../chart/chart.tsx';
 import { t } from '../language/language.ts';
 import { Tabs } from '../parts/tabs.tsx';
-import { Picture } from './picture.tsx';
+import { ClusterDiagram } from './picture.tsx';
 import { Player, type PlayerProps } from './player.tsx';
 
 export const VIEWS = { picture: 0, chart: 1 } as const;
@@ -14,7 +14,7 @@ interface ClusterPanelProps extends ChartProps, PlayerProps {
 
 export function ClusterPanel(props: ClusterPanelProps) {
   const tabs = [
-    { title: t('Hosts'), content: () => <Picture {...props} /> },
+    { title: t('Hosts'), content: () => <ClusterDiagram {...props} /> },
     { title: t('Timeline'), content: () => <Chart {...props} /> },
   ];
   return (

@@ -9,14 +9,14 @@ import { useSize } from '../parts/hooks.ts';
 import { Icon } from '../parts/icon.tsx';
 import { NetworkLinks } from './network-links.tsx';
 import { basename, describeState } from './playback.ts';
-import { type HostScene, hostsAt, linksAt, messagesAt, type RoleScene } from './scene.ts';
+import { brokenLinksAt, type HostScene, hostsAt, messagesAt, type RoleScene } from './scene.ts';
 
 interface PictureProps extends Pick<ChartProps, 'onPick' | 'onRow'> {
   readonly chart: RunChart;
   readonly momentMs: number;
 }
 
-export function Picture({ chart, momentMs, ...on }: PictureProps) {
+export function ClusterDiagram({ chart, momentMs, ...on }: PictureProps) {
   const sky = useRef<HTMLDivElement>(null);
   const size = useSize(sky);
   const hosts = hostsAt(chart, momentMs);
@@ -27,7 +27,7 @@ export function Picture({ chart, momentMs, ...on }: PictureProps) {
           <NetworkLinks
             {...size}
             hosts={hosts.map(({ name }) => name)}
-            links={linksAt(chart, momentMs)}
+            links={brokenLinksAt(chart, momentMs)}
             flights={messagesAt(chart, momentMs)}
           />
         </div>

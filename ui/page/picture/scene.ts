@@ -2,7 +2,7 @@
 
 import { messageAt, type Text } from '../../../core/errors/message.ts';
 import type { Flight, Hold, RunChart, StateSpan } from '../../../core/scenario/chart.ts';
-import { covers, periodAt } from '../chart/periods.ts';
+import { periodAt, periodContains } from '../chart/periods.ts';
 import { binarySearch } from '../chart/search.ts';
 
 export interface HostScene {
@@ -42,8 +42,10 @@ export interface MessageInTransit extends Flight {
 
 export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
   const { endMs, holds = [] } = chart;
-  const held = holds.filter((hold) => covers(hold, timeMs, endMs));
-  const faults = chart.faults.filter((fault) => !fault.links && covers(fault, timeMs, endMs));
+  const held = holds.filter((hold) => periodContains(hold, timeMs, endMs));
+  const faults = chart.faults.filter(
+    (fault) => !fault.links && periodContains(fault, timeMs, endMs),
+  );
   return chart.hosts.map(({ name, dark, bands }) => {
     const isPoweredOff = periodAt(dark, timeMs, endMs) !== undefined;
     const own = held.filter(({ host }) => host === name);
@@ -64,7 +66,7 @@ export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
   });
 }
 
-export function linksAt(chart: RunChart, timeMs: number): BrokenLink[] {
+export function brokenLinksAt(chart: RunChart, timeMs: number): BrokenLink[] {
   const changes = changesAt(chart, timeMs);
   if (changes.length === 0) return [];
   const names = chart.hosts.map(({ name }) => name);
@@ -110,7 +112,9 @@ function isLost(chart: RunChart, { from, to, fromMs }: Flight): boolean {
 }
 
 function changesAt({ faults, endMs }: RunChart, timeMs: number) {
-  return faults.flatMap((fault) => (covers(fault, timeMs, endMs) ? (fault.links ?? []) : []));
+  return faults.flatMap((fault) =>
+    periodContains(fault, timeMs, endMs) ? (fault.links ?? []) : [],
+  );
 }
 
 function joins(link: Record<'from' | 'to', readonly string[]>, from: string, to: string): boolean {

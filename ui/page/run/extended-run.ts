@@ -29,7 +29,7 @@ export async function runExtended(workspace: Workspace, run: Run): Promise<Exten
 }
 
 /** The last state change before a time, taken as the event that made the check pass. */
-export function lastChange(chart: RunChart, timeMs: number): SelectedEvent | undefined {
+export function lastStateChange(chart: RunChart, timeMs: number): SelectedEvent | undefined {
   let last: SelectedEvent | undefined;
   for (const { name, bands } of chart.hosts) {
     for (const { role, spans } of bands) {

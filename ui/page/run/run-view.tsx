@@ -17,7 +17,7 @@ import { playbackEvents } from '../picture/playback.ts';
 import { RecentEvents } from '../picture/recent-events.tsx';
 import type { ChartedRun, Workspace } from '../workspace.ts';
 import { SelectedCauses } from './cause-list.tsx';
-import { type ExtendedRun, lastChange, mayPassLater, runExtended } from './extended-run.ts';
+import { type ExtendedRun, lastStateChange, mayPassLater, runExtended } from './extended-run.ts';
 import { ExtendedRunNote } from './extended-run-note.tsx';
 import { FailurePanel } from './failure-panel.tsx';
 import { MomentTabs } from './moment-tabs.tsx';
@@ -83,7 +83,8 @@ export function RunView({ workspace, run }: RunViewProps) {
     const deadlineMs = failure?.atMs ?? 0;
     if (isShown) goTo(passedAtMs, deadlineMs);
     else goTo(deadlineMs);
-    const change = isShown && extended?.run.chart && lastChange(extended.run.chart, passedAtMs);
+    const change =
+      isShown && extended?.run.chart && lastStateChange(extended.run.chart, passedAtMs);
     if (change) workspace.causes(extended.run, change.event).then(setChosen, showError);
   };
 

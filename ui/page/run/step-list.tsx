@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { humanDuration } from '../../../core/report/units.ts';
 import type { StepResult } from '../../../core/scenario/result.ts';
-import { titleOf } from '../../../core/scenario/step-parts.ts';
+import { translatableTitle } from '../../../core/scenario/step-parts.ts';
 import type { ShellLine } from '../../engine/protocol.ts';
 import { LineText } from '../lab/line-text.tsx';
 import { t, translate } from '../language/language.ts';
@@ -110,7 +110,7 @@ function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
             (commands.length === 0 && (
               <>
                 {step.hosts && <code class="at-host">{step.hosts.join(' ')}</code>}{' '}
-                {translate(titleOf(step))}
+                {translate(translatableTitle(step))}
               </>
             ))}
           {commands.map((line, at) => (

@@ -1,6 +1,6 @@
 /** Reconstructs the contents of a run's terminals at a given time. */
 
-import { groupBy } from '../../../core/plugin/group-by.ts';
+import { groupBy } from '../../../core/plugin/lists.ts';
 import type { TimedScreen } from '../../../core/scenario/chart.ts';
 import type { ScreenPart } from '../../../core/scenario/result.ts';
 import { binarySearch } from '../chart/search.ts';

@@ -6,7 +6,7 @@ import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { Replay, WebSite } from '../../engine/protocol.ts';
 import { t, translateField } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';
-import { Busy } from '../parts/progress.tsx';
+import { BusyIndicator } from '../parts/progress.tsx';
 import { hostsAt } from '../picture/scene.ts';
 import { WebFrame } from './web-frame.tsx';
 
@@ -64,7 +64,7 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
         </p>
       )}
       {!page && !error && wanted !== '' && (
-        <Busy title={t('Replaying the run up to this time …')} />
+        <BusyIndicator title={t('Replaying the run up to this time …')} />
       )}
     </div>
   );

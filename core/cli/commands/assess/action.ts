@@ -9,8 +9,8 @@ import { checkOutputFolder, writeOutputFolder } from '../../../output/folder.ts'
 import { openOutput } from '../../../output/outputs.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
-import { type StartTimes, startTimesOf } from '../../../trials/start-times.ts';
-import { readTarget } from '../../../trials/target.ts';
+import { resolveStartTimes, type StartTimes } from '../../../trials/start-times.ts';
+import { readUserCluster } from '../../../trials/target.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
@@ -44,10 +44,10 @@ export async function assessCommand(
   flags: AssessFlags,
   command: Command,
 ): Promise<number> {
-  const target = await readTarget(path, flags.software);
+  const target = await readUserCluster(path, flags.software);
   if ('problems' in target)
     return new CommandOutput(flags.color).rejectFiles(target, { hidesValues: true });
-  const startTimes = startTimesOf(target.cluster.model, flags.startup ?? {});
+  const startTimes = resolveStartTimes(target.cluster.model, flags.startup ?? {});
   const defaultWaitMs = DEFAULT_WAIT_MS + Math.max(0, ...Object.values(startTimes));
   if (flags.out !== undefined) checkOutputFolder(flags.out);
   const root = resolve(flags.out ?? 'assessment');

@@ -4,9 +4,12 @@ import { checkedPatch } from '../../../assess/checked-patch.ts';
 import { formatDiff } from '../../../assess/diff.ts';
 import type { ConfEdit } from '../../../import/index.ts';
 import { followLinks } from '../../../output/write-file.ts';
-import type { Target } from '../../../trials/target.ts';
+import type { UserCluster } from '../../../trials/target.ts';
 
-export async function buildPatchFile(target: Target, edits: readonly ConfEdit[]): Promise<Buffer> {
+export async function buildPatchFile(
+  target: UserCluster,
+  edits: readonly ConfEdit[],
+): Promise<Buffer> {
   const { files, rejected, mayQuote } = await checkedPatch(target, edits);
   const { folder, bytes, lacksContext } = formatDiff(files, process.cwd(), mayQuote);
   const notes = rejected.map(

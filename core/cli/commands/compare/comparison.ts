@@ -3,7 +3,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { IMPORT_SOURCE } from '../../../plugin/loader.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
-import { differencesOf, isExplainedBySlowMachine } from '../../../real/compare/compare.ts';
+import { findDifferences, isExplainedBySlowMachine } from '../../../real/compare/compare.ts';
 import type { Difference } from '../../../real/compare/outcome.ts';
 import { type Outcome, outcomeOf, STAGE_PATH } from '../../../real/compare/outcome.ts';
 import {
@@ -18,7 +18,7 @@ import { withSlack } from '../../../real/slack.ts';
 import type { UnsupportedFeature } from '../../../real/unsupported.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
-import { registryOf } from '../../../scenario/run/machines.ts';
+import { loadClusterRegistry } from '../../../scenario/run/machines.ts';
 
 /** The output of `--json` is an array of these. */
 export interface Comparison {
@@ -133,10 +133,10 @@ async function compareOutcomes(
   const { outcome, slackMs } = real;
   const effective = first.passed
     ? scenario
-    : withSlack(scenario, slackMs, await registryOf(scenario, IMPORT_SOURCE));
+    : withSlack(scenario, slackMs, await loadClusterRegistry(scenario, IMPORT_SOURCE));
   const simulated = outcomeOf(first.passed ? first : await runOnce(effective, pool, scenario.seed));
   const rerun = async (seed: number) => outcomeOf(await runOnce(effective, pool, seed));
-  const differences = await differencesOf(scenario, { simulated, real: outcome, slackMs, rerun });
+  const differences = await findDifferences(scenario, { simulated, real: outcome, slackMs, rerun });
   const verdict = differences.length === 0 ? ('same' as const) : ('differs' as const);
   return { verdict, differences, simulated, needsSlack: simulated.passed && !first.passed };
 }

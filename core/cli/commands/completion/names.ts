@@ -1,7 +1,6 @@
 /** Completes names from the files on a command line, which are read on first use. */
 
-import { groupBy } from '../../../plugin/group-by.ts';
-import { uniqueBy } from '../../../plugin/lists.ts';
+import { groupBy, uniqueBy } from '../../../plugin/lists.ts';
 import { pluralize } from '../../../report/units.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import { allSteps } from '../../../scenario/model.ts';

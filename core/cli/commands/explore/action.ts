@@ -5,7 +5,7 @@ import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../errors/quorate-error.ts';
-import { pathFrom } from '../../../explore/copy-scenario.ts';
+import { portablePath } from '../../../explore/copy-scenario.ts';
 import type { Finding } from '../../../explore/exploration.ts';
 import { explore, MAX_STORMS_IN_FLIGHT } from '../../../explore/explore.ts';
 import { explorationDocument } from '../../../explore/report/document.ts';
@@ -120,7 +120,7 @@ async function scenariosOf(
   if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
     throw new QuorateError('explore/not-one-file', { path });
   const text =
-    cluster && JSON.stringify({ cluster: pathFrom(runner.folder, cluster.file), timeline: [] });
+    cluster && JSON.stringify({ cluster: portablePath(runner.folder, cluster.file), timeline: [] });
   const all = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
   return all.loaded.flatMap((item) =>
     'cluster' in item ? [{ ...item, model: { ...item.model, file: path } }] : [],

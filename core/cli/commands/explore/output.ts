@@ -2,13 +2,13 @@
 
 import { existsSync, rmSync } from 'node:fs';
 import { QuorateError } from '../../../errors/quorate-error.ts';
-import { FINDING_MARK } from '../../../explore/finding/file.ts';
+import { FINDING_FILE_PREFIX } from '../../../explore/finding/file.ts';
 import { writeOutput } from '../../../output/outputs.ts';
 import { tryRead } from '../../output/outputs.ts';
 
 /** Deletes the file if `text` is undefined. @throws QuorateError explore/file-in-use, command-line/unwritable */
 export function saveFinding(path: string, text: string | undefined): void {
-  if (existsSync(path) && !tryRead(path)?.startsWith(FINDING_MARK))
+  if (existsSync(path) && !tryRead(path)?.startsWith(FINDING_FILE_PREFIX))
     throw new QuorateError('explore/file-in-use', { path });
   if (text === undefined) rmSync(path, { force: true });
   else writeOutput(path, text);

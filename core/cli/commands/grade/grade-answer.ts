@@ -1,7 +1,7 @@
 /** Reads and grades one answer. Errors do not throw, but become the answer's note. */
 
 import { lstatSync, readFileSync } from 'node:fs';
-import { fileReason } from '../../../errors/file-reason.ts';
+import { describeFileError } from '../../../errors/file-reason.ts';
 import { SIZE_LIMITS } from '../../../errors/limits.ts';
 import {
   concat,
@@ -15,7 +15,7 @@ import {
 import { exerciseName, throwBadAnswer } from '../../../interactive/exercise/answer.ts';
 import { CpuLimit } from '../../../interactive/exercise/cpu-limit.ts';
 import { type ExerciseModel, GoalChecker } from '../../../interactive/exercise/grade.ts';
-import { exerciseStops } from '../../../interactive/exercise/rules.ts';
+import { exerciseBreakpoints } from '../../../interactive/exercise/rules.ts';
 import { ScriptedIO } from '../../../interactive/exercise/scripted-io.ts';
 import { parseSubmission, type Submission } from '../../../interactive/exercise/submission.ts';
 import { goalNames } from '../../../interactive/exercise/tutor.ts';
@@ -34,7 +34,7 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../../scenario/run/live/interactive-client.ts';
-import { type LoadedExercise, poolRunner } from '../../exercises/open-exercise.ts';
+import { createPoolRunner, type LoadedExercise } from '../../exercises/open-exercise.ts';
 import { matchExercise } from './assign.ts';
 
 const MAX_QUOTE_LENGTH = 60;
@@ -109,7 +109,7 @@ function readAnswerFile(path: Buffer): Uint8Array {
         ? msg`[folder-empty] the folder is empty`
         : msg`[link-device] it is a link or a device`;
   } catch (error) {
-    why = fileReason(error);
+    why = describeFileError(error);
   }
   throwBadAnswer(why);
 }
@@ -129,12 +129,14 @@ async function runSubmission(
     registry,
     io,
     style: styleFor(false),
-    stops: exerciseStops(scenario),
+    stops: exerciseBreakpoints(scenario),
     greeting: silent,
     save: silent,
     exercise: { task: silent, hint: silent, check: async () => [] },
   });
-  const run = poolRunner(pool, scenario, seed, { timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs });
+  const run = createPoolRunner(pool, scenario, seed, {
+    timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs,
+  });
   let client!: GradingClient;
   const { result } = await live.run(() => {
     client = new GradingClient(live, new GoalChecker(grading, []));

@@ -3,12 +3,12 @@
 import { english, msg, render } from '../../../errors/message.ts';
 import { exerciseName } from '../../../interactive/exercise/answer.ts';
 import { goalNames, sum } from '../../../interactive/exercise/tutor.ts';
-import { groupBy } from '../../../plugin/group-by.ts';
+import { groupBy } from '../../../plugin/lists.ts';
 import { pluginNames } from '../../../plugin/registry.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
 import type { GradedAnswer, Grades } from '../../../report/web/embedded.ts';
-import { userPluginsOf } from '../../../report/web/own-plugins.ts';
-import { webPage } from '../../../report/web/page.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
+import { buildWebPage } from '../../../report/web/page.ts';
 import { element } from '../../../report/xml.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ExerciseSet } from '../../exercises/open-exercise.ts';
@@ -109,7 +109,7 @@ export function gradesPage(graded: ExerciseSet, answers: readonly GradedAnswer[]
   const folder = process.cwd();
   const tables = [table, ...(grades.totals ? [grades.totals] : [])].map(tableElement);
   const { files, isChanged: isReduced } = reduceSources(loaded);
-  return webPage({
+  return buildWebPage({
     embedded: {
       mode: 'site',
       ...render({ title }),
@@ -119,7 +119,7 @@ export function gradesPage(graded: ExerciseSet, answers: readonly GradedAnswer[]
       grades,
     },
     plugins: pluginNames(loaded.registries.values()),
-    ownPlugins: userPluginsOf(loaded.registries.keys(), folder),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), folder),
     folder,
     still: [element('h1', {}, english(title)), ...tables],
   });

@@ -2,9 +2,9 @@
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileReason } from '../../../errors/file-reason.ts';
+import { describeFileError } from '../../../errors/file-reason.ts';
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
-import { type Exploration, SCHEMA } from '../../../explore/exploration.ts';
+import { EXPLORATION_SCHEMA, type Exploration } from '../../../explore/exploration.ts';
 import { registerInputFile } from '../../../output/inputs.ts';
 import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/json.ts';
 
@@ -23,7 +23,7 @@ export function readReports(paths: readonly string[]): readonly ReportFile[] {
     try {
       read();
     } catch (error) {
-      const why = error instanceof InvalidReport ? error.message : fileReason(error);
+      const why = error instanceof InvalidReport ? error.message : describeFileError(error);
       errors.push(new QuorateError('command-line/bad-report', { file, why }));
     }
   };
@@ -57,7 +57,11 @@ function readReport(file: string): ReportFile {
     throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
   }
   const explored = report as Partial<ExplorationReportFile & { schema: string }> | null;
-  if (explored?.schema === SCHEMA && Array.isArray(explored.findings) && explored.coverage)
+  if (
+    explored?.schema === EXPLORATION_SCHEMA &&
+    Array.isArray(explored.findings) &&
+    explored.coverage
+  )
     return { ...(explored as ExplorationReportFile), file };
   const { schemaVersion, mode, scenarios } = report ?? {};
   if (mode !== 'run' || !Array.isArray(scenarios))

@@ -2,11 +2,11 @@
 
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { ANSWER_LIMIT_MS, CpuLimit } from '../../../interactive/exercise/cpu-limit.ts';
-import { exerciseStops } from '../../../interactive/exercise/rules.ts';
+import { exerciseBreakpoints } from '../../../interactive/exercise/rules.ts';
 import { collectSolutions } from '../../../interactive/exercise/solutions.ts';
-import { type Language, languageOf } from '../../../interactive/exercise/texts.ts';
+import { type Language, languageForLocale } from '../../../interactive/exercise/texts.ts';
 import { Tutor } from '../../../interactive/exercise/tutor.ts';
-import { lineSource } from '../../../interactive/lesson/lines.ts';
+import { createLineSource } from '../../../interactive/lesson/lines.ts';
 import { LiveSession } from '../../../interactive/shell/live-session.ts';
 import type { PlainStep } from '../../../interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../interactive/shell/save.ts';
@@ -15,7 +15,7 @@ import { RunPool } from '../../../pool/run-pool.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { humanDuration } from '../../../report/units.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
-import { openExercises, poolRunner } from '../../exercises/open-exercise.ts';
+import { createPoolRunner, openExercises } from '../../exercises/open-exercise.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { TerminalIO } from '../../terminal/terminal-io.ts';
 import type { SharedFlags } from '../command.ts';
@@ -38,11 +38,11 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const { scenario } = exercise;
   const { style } = page;
   const { LC_ALL, LC_MESSAGES, LANG } = process.env;
-  const language = flags.lang ?? languageOf(LC_ALL || LC_MESSAGES || LANG);
+  const language = flags.lang ?? languageForLocale(LC_ALL || LC_MESSAGES || LANG);
   const seed = flags.seed ?? scenario.seed;
   // One thread runs the student's cluster, and the other grades in the background.
   const pool = new RunPool(2);
-  const run = poolRunner(pool, scenario, seed);
+  const run = createPoolRunner(pool, scenario, seed);
   const tutor = new Tutor({ ...exercise, seed, language, style, run });
   const { texts } = tutor;
   const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
@@ -61,7 +61,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     if (isExplained) return [];
     isExplained = true;
     const { values = {} } = live.context().place;
-    const source = { ...lineSource(scenario, exercise.loaded), values };
+    const source = { ...createLineSource(scenario, exercise.loaded), values };
     return tutor.explain(collectSolutions(scenario, live.plainSteps, source));
   };
   const watch = new SolvedWatch(tutor, () =>
@@ -71,7 +71,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     ...exercise,
     io,
     style,
-    stops: exerciseStops(scenario),
+    stops: exerciseBreakpoints(scenario),
     exercise: tutor,
     greeting: () => {
       startedAt = performance.now();
@@ -84,7 +84,9 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     ...(io.isTerminal && { onSteps: (steps) => watch.follow(steps) }),
   });
   try {
-    const runLive = poolRunner(pool, scenario, seed, { onStep: (step) => tutor.onStep(step) });
+    const runLive = createPoolRunner(pool, scenario, seed, {
+      onStep: (step) => tutor.onStep(step),
+    });
     const { result } = await live.run((client, signal) =>
       runLive(client, AbortSignal.any([signal, limit.signal])),
     );

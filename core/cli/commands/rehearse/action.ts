@@ -5,23 +5,27 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { checkOutputFolder, writeOutputFolder } from '../../../output/folder.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
-import { generateRolloutPlan, type Progress, rehearse } from '../../../rehearse/rehearse.ts';
+import {
+  generateRolloutPlan,
+  type RehearseProgress,
+  rehearse,
+} from '../../../rehearse/rehearse.ts';
 import { rehearsalDocument, runbookDocument } from '../../../rehearse/report/document.ts';
 import {
   describeFaultEffect,
   describeFaultTiming,
   describeLostHostOrDaemon,
-  isRisk,
+  isUnsurvivedFault,
 } from '../../../rehearse/report/risks.ts';
-import { Roles } from '../../../rehearse/roles.ts';
+import { RoleCatalog } from '../../../rehearse/roles.ts';
 import { loadRolloutClusters } from '../../../rehearse/subject.ts';
 import { readUserPlan } from '../../../rehearse/user-plan.ts';
 import { sanitizeLine } from '../../../report/clean.ts';
 import { renderMarkdown } from '../../../report/document/markdown.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { pluralize } from '../../../report/units.ts';
-import { startTimesOf } from '../../../trials/start-times.ts';
-import { readTarget } from '../../../trials/target.ts';
+import { resolveStartTimes } from '../../../trials/start-times.ts';
+import { readUserCluster } from '../../../trials/target.ts';
 import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { openDocument } from '../../output/documents.ts';
@@ -36,11 +40,11 @@ export interface RehearseFlags
 
 const print = (line: string) => void process.stderr.write(`${sanitizeLine(line)}\n`);
 
-const progress: Progress = {
+const progress: RehearseProgress = {
   onPlan: (steps) => print(` runs ${pluralize(steps, 'step')} under load`),
   onFault(fault, number, total) {
     const what = `${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)} ${describeFaultEffect(fault)}`;
-    print(`${`${number}/${total}`.padStart(8)} ${isRisk(fault) ? '✗' : '✓'} ${what}`);
+    print(`${`${number}/${total}`.padStart(8)} ${isUnsurvivedFault(fault) ? '✗' : '✓'} ${what}`);
   },
 };
 
@@ -51,15 +55,15 @@ export async function rehearseCommand(
   command: Command,
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
-  const old = await readTarget(oldPath, flags.software);
-  const next = newPath === undefined ? undefined : await readTarget(newPath, flags.software);
+  const old = await readUserCluster(oldPath, flags.software);
+  const next = newPath === undefined ? undefined : await readUserCluster(newPath, flags.software);
   if ('problems' in old || (next && 'problems' in next)) {
     const invalid = [old, next].flatMap((side) => (side && 'problems' in side ? side : []));
     const sources = new Map(invalid.flatMap((side) => [...side.sources]));
     const problems = invalid.flatMap((side) => side.problems);
     return page.rejectFiles({ problems, sources }, { hidesValues: true });
   }
-  const startTimes = startTimesOf(old.cluster.model, flags.startup ?? {});
+  const startTimes = resolveStartTimes(old.cluster.model, flags.startup ?? {});
   if (flags.out !== undefined) checkOutputFolder(flags.out);
   const root = resolve(flags.out ?? 'rehearsal');
   const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
@@ -68,7 +72,7 @@ export async function rehearseCommand(
   try {
     const allHosts = flags.allHosts || flags.plan !== undefined;
     const subject = await loadRolloutClusters(old, next, { pool, root }, { startTimes, allHosts });
-    const roles = new Roles(subject.cluster);
+    const roles = new RoleCatalog(subject.cluster);
     const limitMs = flags.limit === undefined ? DEFAULT_OUTAGE_LIMIT_MS : flags.limit / 1_000;
     const bench = { subject, roles, limitMs, seed: flags.seed ?? 1 };
     const plan =

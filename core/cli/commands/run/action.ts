@@ -7,7 +7,7 @@ import { pluginNames } from '../../../plugin/registry.ts';
 import { scenarioRef } from '../../../pool/planned-run.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
 import type { RunInfo } from '../../../report/reporter.ts';
-import { userPluginsOf } from '../../../report/web/own-plugins.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import { packageVersion } from '../../../scenario/version.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -82,7 +82,7 @@ export async function runCommand(
     sources: loaded.sources,
     software: flags.software,
     plugins: pluginNames(loaded.registries.values()),
-    ownPlugins: userPluginsOf(loaded.registries.keys(), process.cwd()),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
   };
   const isValid = problems.length === 0 && errors.length === 0;
   const interactiveRun = isValid

@@ -19,7 +19,7 @@ import type { TraceLine } from '../../../report/trace-lines.ts';
 import { blankFailure } from '../../../scenario/blank.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
-import { registryOf } from '../../../scenario/run/machines.ts';
+import { loadClusterRegistry } from '../../../scenario/run/machines.ts';
 import { createRunSpecification } from '../../../scenario/run/specification.ts';
 
 type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows'>;
@@ -151,7 +151,7 @@ function originOfEvent(
 
 /** Program -> the plugin that provides it. */
 async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string, string>> {
-  const { roles, commands } = await registryOf({ cluster }, IMPORT_SOURCE);
+  const { roles, commands } = await loadClusterRegistry({ cluster }, IMPORT_SOURCE);
   const owners = [...roles, ...commands].map(([name, { plugin }]) => [name, plugin] as const);
   return new Map(owners);
 }

@@ -1,9 +1,9 @@
 /** `quorate run -u`: updates the output in transcripts. All other bytes stay the same. */
 
 import { readFileSync } from 'node:fs';
-import { fileReason } from '../../../errors/file-reason.ts';
+import { describeFileError } from '../../../errors/file-reason.ts';
 import { replaceFile } from '../../../output/write-file.ts';
-import { groupBy } from '../../../plugin/group-by.ts';
+import { groupBy } from '../../../plugin/lists.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import { readYaml } from '../../../scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../scenario/load-files.ts';
@@ -51,7 +51,7 @@ function rewriteFile(
     if (readYaml(file, fresh).problems.length > 0) return 'the result would not be valid YAML';
     replaceFile(file, fresh);
   } catch (error) {
-    return fileReason(error);
+    return describeFileError(error);
   }
   return [...places.keys()].sort((a, b) => a - b);
 }

@@ -10,7 +10,7 @@ import { formatList } from '../../../plugin/problem.ts';
 import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../../../plugin/registry.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { loadScenarios } from '../../../scenario/load-scenarios.ts';
-import { SCHEMA_KINDS, type SchemaKind, schemaOf } from '../../../scenario/schema/index.ts';
+import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../scenario/schema/index.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { findUpwards } from '../../settings/find.ts';
 import type { SharedFlags } from '../command.ts';
@@ -46,7 +46,7 @@ export async function schemaCommand(
 }
 
 function text(kind: SchemaKind, registry: Registry): string {
-  return `${JSON.stringify(schemaOf(kind, registry), undefined, 2)}\n`;
+  return `${JSON.stringify(buildSchema(kind, registry), undefined, 2)}\n`;
 }
 
 function noKind(word: string | undefined): QuorateError {

@@ -18,11 +18,11 @@ import { warningNotes } from '../../output/warning-notes.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import {
   formatReadyJson,
+  formatServedStep,
   formatServeInfo,
   formatServeResult,
-  stepLines,
+  formatWebRow,
   type TextFormat,
-  webRow,
 } from './format.ts';
 
 interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserStores {
@@ -145,7 +145,9 @@ class Service {
   /** Prints the web ports that have opened since the last call. */
   private printNewWebPorts(): void {
     const { web } = this.served;
-    const rows = web.slice(this.printedWebPorts).map((endpoint) => webRow(endpoint).join('   '));
+    const rows = web
+      .slice(this.printedWebPorts)
+      .map((endpoint) => formatWebRow(endpoint).join('   '));
     if (!this.flags.json) this.page.print(rows);
     this.printedWebPorts = web.length;
   }
@@ -153,7 +155,7 @@ class Service {
   private onStep(step: StepResult): void {
     if (this.flags.json || step.setup) return;
     const { page, format } = this;
-    this.printed = this.printed.then(async () => page.print(await stepLines(step, format)));
+    this.printed = this.printed.then(async () => page.print(await formatServedStep(step, format)));
     if (step.byHand || step.depth > 0 || !step.passed || --this.remainingSteps > 0) return;
     const last = page.style.dim('The timeline has ended; the cluster keeps running.');
     this.printed = this.printed.then(() => page.print([last]));

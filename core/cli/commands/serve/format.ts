@@ -2,7 +2,7 @@
 
 import { drawFailure, prepareReportWidths } from '../../../report/failure.ts';
 import { fitLines } from '../../../report/fit.ts';
-import { runFacts } from '../../../report/outcome.ts';
+import { formatRunFacts } from '../../../report/outcome.ts';
 import type { Style } from '../../../report/style.ts';
 import { transcript } from '../../../report/transcript.ts';
 import { formatTable, prepareWidths } from '../../../report/width.ts';
@@ -61,7 +61,7 @@ export function formatServeInfo(info: ServeInfo, style: Style): string[] {
     ...(certificates?.ca ? [['trust', certificates.ca]] : []),
     ...(certificates?.client ? [['key and certificate', certificates.client]] : []),
     ...Object.entries(addressesByHostPort(endpoints.doors)),
-    ...web.map(webRow),
+    ...web.map(formatWebRow),
     ['control', control === undefined ? style.dim('none') : control + tokenNote],
     ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
   ];
@@ -73,7 +73,7 @@ export function formatServeInfo(info: ServeInfo, style: Style): string[] {
 }
 
 /** Formats a row such as `NameNode m1   http://127.0.0.1:40123`. */
-export function webRow({ daemon, host, address }: WebEndpoint): readonly [string, string] {
+export function formatWebRow({ daemon, host, address }: WebEndpoint): readonly [string, string] {
   return [`${daemon} ${host}`, `http://${address}`];
 }
 
@@ -82,7 +82,7 @@ export interface TextFormat {
   readonly columns: number | undefined;
 }
 
-export async function stepLines(step: StepResult, format: TextFormat): Promise<string[]> {
+export async function formatServedStep(step: StepResult, format: TextFormat): Promise<string[]> {
   await prepareWidths(JSON.stringify(step));
   return fitLines(transcript({ start: '', steps: [step] }, format), format.columns);
 }
@@ -93,5 +93,5 @@ export async function formatServeResult(
 ): Promise<string[]> {
   await prepareReportWidths(result, format.readFile);
   const drawn = result.failure ? ['', ...drawFailure(result, format), ''] : [];
-  return fitLines([...drawn, format.style.dim(runFacts(result).join('   '))], format.columns);
+  return fitLines([...drawn, format.style.dim(formatRunFacts(result).join('   '))], format.columns);
 }

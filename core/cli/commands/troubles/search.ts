@@ -1,6 +1,6 @@
 /** Searches the known troubles for an error message, whether pasted from a log or paraphrased. */
 
-import { hasLogger } from '../../../interactive/troubles/log-entries.ts';
+import { startsLogEntry } from '../../../interactive/troubles/log-entries.ts';
 import { TroubleMatcher } from '../../../interactive/troubles/match.ts';
 import type { Trouble } from '../../../scenario/exercise.ts';
 import { allTroubles } from './log-lines.ts';
@@ -28,7 +28,7 @@ export interface TroubleResult extends Trouble {
 export function searchTroubles(text: string, troubles = allTroubles()): readonly TroubleResult[] {
   const matches = new TroubleMatcher(troubles).inText(text);
   const answers = new Map(matches.map(({ trouble, isCandidate }) => [trouble, isCandidate]));
-  if (answers.size > 0 || text.split('\n').some(hasLogger))
+  if (answers.size > 0 || text.split('\n').some(startsLogEntry))
     return [...answers].map(([trouble, isCandidate]) => ({ ...trouble, isCandidate }));
   // Exclude troubles whose message matches but whose context (port or logger) does not.
   const isRuledOut = ({ context, ...trouble }: Trouble) =>

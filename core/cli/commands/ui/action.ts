@@ -7,10 +7,10 @@ import { writeOutput } from '../../../output/outputs.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
 import { formatNote } from '../../../report/style.ts';
 import { pluralize } from '../../../report/units.ts';
-import { webPage } from '../../../report/web/page.ts';
+import { buildWebPage } from '../../../report/web/page.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { WatchedFiles } from '../run/watch/files.ts';
-import { homeworkTexts } from './homework.ts';
+import { removeSolutions } from './homework.ts';
 import { openBrowser } from './open-browser.ts';
 import { type PageFiles, PageFolder } from './page-files.ts';
 import { PageServer } from './page-server.ts';
@@ -54,13 +54,13 @@ async function exportSite(
   const reduced = reduceSources(original.loaded, { cwd: folder.folder });
   const texts = new Map(reduced.files);
   if (homework)
-    for (const [name, text] of homeworkTexts({ ...original.loaded, sources: texts }))
+    for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
       texts.set(name, text);
   const found = homework ? await folder.read(texts) : original;
   if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
   const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
-  writeOutput(file, await webPage(buildPlaygroundPage({ ...found, files }, options)));
+  writeOutput(file, await buildWebPage(buildPlaygroundPage({ ...found, files }, options)));
   const { scenarios } = found.loaded;
   page.print([...notes(found, page), `wrote ${file}: ${pluralize(scenarios.length, 'scenario')}`]);
   return 0;
@@ -74,7 +74,7 @@ async function serve(
 ): Promise<number> {
   let found = first;
   const server = new PageServer((changes) =>
-    webPage(buildPlaygroundPage(found, { mode: 'ui', live: { changes } })),
+    buildWebPage(buildPlaygroundPage(found, { mode: 'ui', live: { changes } })),
   );
   const link = await server.open(port);
   let reading = Promise.resolve();

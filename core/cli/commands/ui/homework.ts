@@ -3,12 +3,12 @@
 import { isMap, isSeq, parseDocument, visit } from 'yaml';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { allowsFaults, finalWait } from '../../../interactive/exercise/rules.ts';
-import { FIX_HANDLE, WITHHELD_NOTE } from '../../../scenario/exercise.ts';
+import { FIX_HANDLE, HIDDEN_SOLUTION_NOTE } from '../../../scenario/exercise.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 
 /** File -> its text without the solution. @throws QuorateError exercise/no-homework */
-export function homeworkTexts({ scenarios, sources }: LoadedFiles): ReadonlyMap<string, string> {
+export function removeSolutions({ scenarios, sources }: LoadedFiles): ReadonlyMap<string, string> {
   const exercises = scenarios.filter(({ exercise }) => exercise !== undefined);
   return new Map(
     exercises.map((model) => [model.file, withoutSolution(model, sources.get(model.file)!)]),
@@ -26,7 +26,7 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   }
   // This placeholder never runs. It marks where students take over, and whether they may use faults.
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
-  const mark = { as: FIX_HANDLE, ...verb, note: WITHHELD_NOTE };
+  const mark = { as: FIX_HANDLE, ...verb, note: HIDDEN_SOLUTION_NOTE };
   const wait = finalWait(scenario);
   const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until.duration : undefined;
   const waits = last === undefined ? [] : [{ wait: `${last}us` }];

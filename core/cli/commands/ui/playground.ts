@@ -2,10 +2,10 @@
 
 import { pluginNames } from '../../../plugin/registry.ts';
 import type { PageData } from '../../../report/web/embedded.ts';
-import { userPluginsOf } from '../../../report/web/own-plugins.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import type { WebPage } from '../../../report/web/page.ts';
 import { element } from '../../../report/xml.ts';
-import { sectionsOf } from '../../../scenario/lesson.ts';
+import { lessonSections } from '../../../scenario/lesson.ts';
 import { builtInTroubles } from '../../exercises/find-exercises.ts';
 import type { PageFiles } from './page-files.ts';
 
@@ -23,7 +23,7 @@ export function buildPlaygroundPage(
   const only = opened === undefined && clusters.length !== 1 ? undefined : clusters[0];
   const subject = opened === undefined ? only : (scenarios[0] ?? only);
   const heading = title ?? course?.en.title ?? subject?.name ?? targetName;
-  const lessonStart = sectionsOf(scenarios[0]?.timeline ?? [])[0]?.path;
+  const lessonStart = lessonSections(scenarios[0]?.timeline ?? [])[0]?.path;
   // Exercises are listed by task, since their names would reveal the answer.
   const items = scenarios.map(({ name, file, exercise }) =>
     element('li', {}, exercise ? exercise.task : `${name} (${file})`),
@@ -40,7 +40,7 @@ export function buildPlaygroundPage(
     },
     // The local page needs all plugins, since the user may edit the cluster.
     plugins: more.live ? undefined : pluginNames(registries.values()),
-    ownPlugins: userPluginsOf(registries.keys(), folder),
+    ownPlugins: collectUserPlugins(registries.keys(), folder),
     folder,
     still: [
       element('h1', {}, heading),

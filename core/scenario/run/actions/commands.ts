@@ -125,7 +125,7 @@ export class Commands {
 const SETTLING_KINDS: ReadonlySet<string> = new Set([EVENT_KIND.lineEnded, EVENT_KIND.waits]);
 
 /** Resolves when a command has ended, or waits for keyboard input. */
-export function untilSettled(timeline: TimelineHost, command: TypedCommand): Promise<unknown> {
+export function untilExitOrPrompt(timeline: TimelineHost, command: TypedCommand): Promise<unknown> {
   const settled = () => (command.exit !== undefined || command.waits ? true : undefined);
   return timeline.until(settled, Number.POSITIVE_INFINITY, SETTLING_KINDS);
 }

@@ -3,7 +3,7 @@
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { TimelineHost } from '../timeline.ts';
 
-export class Edits {
+export class FileEdits {
   private readonly results = new Map<number, string>();
   private readonly queues = new Map<string, Promise<void>>();
   private last = 0;

@@ -7,7 +7,7 @@ import { sortByDependencies, startCommand } from '../../check/start-roles.ts';
 import type { Systemd } from '../../cluster-model.ts';
 import type { RunContext } from '../run-context.ts';
 import { hasUnit } from '../systemd-units.ts';
-import { type Commands, untilSettled } from './commands.ts';
+import { type Commands, untilExitOrPrompt } from './commands.ts';
 
 const TERMINAL = 'init';
 /** The kind of event that `systemctl` emits. */
@@ -135,7 +135,7 @@ export class Supervisor {
         for (const _ of host.roles.filter((candidate) => candidate === role)) {
           if (!view.isPowered(host.name) || !isMissing(role)) break;
           const text = startCommand(role, definition);
-          await untilSettled(timeline, commands.type(host.name, text, TERMINAL));
+          await untilExitOrPrompt(timeline, commands.type(host.name, text, TERMINAL));
           await timeline.sleepUntil(timeline.now + START_DELAY_US);
         }
       }

@@ -10,12 +10,12 @@ import type {
   Options,
   Verdict,
 } from '../../../plugin/define.ts';
-import { eventsOf, type Registry } from '../../../plugin/registry.ts';
+import { eventKindsOfPlugin, type Registry } from '../../../plugin/registry.ts';
 import type { Values } from '../../../plugin/types.ts';
 import {
-  allOf,
   bindMatchers,
   collectEvidence,
+  combineVerdicts,
   joinObservations,
   missingSubjects,
 } from '../../../plugin/verdict.ts';
@@ -92,7 +92,7 @@ export class CheckRun {
     const verdicts = this.checks.map((check) => this.evaluateOne(check));
     const { last } = this;
     if (last?.verdicts.every((verdict, at) => verdict === verdicts[at])) return last.all;
-    this.last = { verdicts, all: allOf(verdicts) };
+    this.last = { verdicts, all: combineVerdicts(verdicts) };
     return this.last.all;
   }
 
@@ -114,7 +114,7 @@ export class CheckRun {
   private evaluateOne(check: Check): Verdict {
     if (check.kind === 'check') return this.evaluateLeaf(check);
     const verdicts = check.checks.map((inner) => this.evaluateOne(inner));
-    if (check.kind === 'all') return allOf(verdicts);
+    if (check.kind === 'all') return combineVerdicts(verdicts);
     const saw = joinObservations(verdicts, '; ');
     const absent = missingSubjects(verdicts);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
@@ -135,14 +135,17 @@ export class CheckRun {
   }
 }
 
-export function evidenceOf({ evidence = [] }: Verdict): EventRef[] {
+export function evidenceEvents({ evidence = [] }: Verdict): EventRef[] {
   return evidence.map(({ hostIndex, sequence }) => ({ lane: hostIndex, sequence }));
 }
 
-export function eventKindsOf(registry: Registry, checks: readonly Check[]): ReadonlySet<string> {
+export function eventKindsReadByChecks(
+  registry: Registry,
+  checks: readonly Check[],
+): ReadonlySet<string> {
   const kinds = leaves(checks).flatMap(({ expectation, options }) => {
     const { definition, plugin } = registry.expectations.get(expectation)!;
-    return definition.kinds?.(options as Values<Options>) ?? eventsOf(registry, plugin);
+    return definition.kinds?.(options as Values<Options>) ?? eventKindsOfPlugin(registry, plugin);
   });
   return new Set(kinds);
 }
@@ -151,12 +154,16 @@ export function eventKindsAffectingChecks(
   registry: Registry,
   checks: readonly Check[],
 ): ReadonlySet<string> {
-  return new Set([...PROCESS_KINDS, EVENT_KIND.answered, ...eventKindsOf(registry, checks)]);
+  return new Set([
+    ...PROCESS_KINDS,
+    EVENT_KIND.answered,
+    ...eventKindsReadByChecks(registry, checks),
+  ]);
 }
 
 export function eventKindsForFaults(registry: Registry): readonly string[] {
   return [...registry.faults.values()].flatMap(({ plugin, definition }) => {
-    const own = definition.tookEffect ? eventsOf(registry, plugin) : [];
+    const own = definition.tookEffect ? eventKindsOfPlugin(registry, plugin) : [];
     return definition.kinds ?? own;
   });
 }

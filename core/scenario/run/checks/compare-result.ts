@@ -3,7 +3,7 @@
 import { concat, msg, type Text, term } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
 import { NOT_MODELLED } from '../../../machine/caveat.ts';
-import { matcherText, matchValue } from '../../../plugin/match.ts';
+import { matcherToMessage, matchValue } from '../../../plugin/match.ts';
 import type { Matcher } from '../../../plugin/matcher.ts';
 import type { Span } from '../../../plugin/source.ts';
 import { NOT_MODELLED_FAILURE } from '../../fails.ts';
@@ -44,7 +44,7 @@ export function compareResult(
       return {
         at: result.at,
         message: msg`[not-expected] ${what} is not as expected`,
-        expected: matcherText(matcher),
+        expected: matcherToMessage(matcher),
         actual: what === 'took' ? formatSeconds(took) : String(seen).trimEnd(),
       };
     }

@@ -8,7 +8,7 @@ import { type FailureDraft, StepFailure } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 
 /** Fails the run if an armed fault was never triggered. */
-export function requireTriggered(context: StepContext): void {
+export function failOnUntriggeredFault(context: StepContext): void {
   for (const { step, path } of context.armed.values()) {
     const { when, subject, nth } = step.armed!;
     const what =

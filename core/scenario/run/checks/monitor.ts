@@ -7,7 +7,7 @@ import type { Sighting, VacuousCheck } from '../../result.ts';
 import type { Check } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { BoundNames } from '../view/names.ts';
-import { CheckRun, eventKindsAffectingChecks, evidenceOf } from './check-run.ts';
+import { CheckRun, eventKindsAffectingChecks, evidenceEvents } from './check-run.ts';
 
 const WORDS = ['always', 'never', 'sometimes'] as const;
 
@@ -90,7 +90,7 @@ export class Monitor {
       at: check.at,
       expected: concat`${term(word)} ${check.title}`,
       actual: saw,
-      evidence: evidenceOf(verdict).slice(-2),
+      evidence: evidenceEvents(verdict).slice(-2),
       about,
     });
   }

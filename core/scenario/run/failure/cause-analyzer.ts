@@ -10,7 +10,7 @@ import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
 import { type BlockedAttempt, blockedAttempts, retriedAttempt } from './blocked-attempts.ts';
 import { isFault } from './disturbances.ts';
-import { type ChainPart, describeUnfinished, lostFilesOf } from './explainer.ts';
+import { type ChainPart, describeUnfinished, filesLostInPowerLoss } from './explainer.ts';
 import { findInjectedFaults, type InjectedFault } from './injected-faults.ts';
 import { STEP_KIND } from './origins.ts';
 import { type DaemonStatus, isReachable, RoleHealth } from './role-health.ts';
@@ -246,7 +246,7 @@ export class CauseAnalyzer {
     const all = this.faults.filter((candidate) => concerned.some(candidate.hits));
     const later = all.filter(({ from }) => from >= (ended?.time ?? 0));
     const loses = ({ effects }: InjectedFault) =>
-      effects.some((effect) => lostFilesOf(effect).length > 0);
+      effects.some((effect) => filesLostInPowerLoss(effect).length > 0);
     const ends = ({ effects }: InjectedFault) =>
       effects.some(({ kind }) => kind === EVENT_KIND.exited);
     const fault = later.find(loses) ?? later.find(ends) ?? all.findLast(ends) ?? all.at(-1);
@@ -330,8 +330,10 @@ export class CauseAnalyzer {
       (record) => record.kind === EVENT_KIND.poweredOff && isHere(record),
     );
     const effect =
-      losses.find((loss) => loss.lane === actors[0]?.lane && lostFilesOf(loss).length > 0) ??
-      losses.find((loss) => lostFilesOf(loss).length > 0) ??
+      losses.find(
+        (loss) => loss.lane === actors[0]?.lane && filesLostInPowerLoss(loss).length > 0,
+      ) ??
+      losses.find((loss) => filesLostInPowerLoss(loss).length > 0) ??
       losses[0] ??
       effects.find((record) => actors.some((actor) => this.history.isEventOf(record, actor)));
     return effect ? this.reactionChain(effect) : { events: [step] };

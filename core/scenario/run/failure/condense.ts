@@ -19,7 +19,7 @@ export interface RankedLink<L extends CauseLink = CauseLink>
  * Shortens a long chain. Drops events of low importance, then keeps, by priority: both ends and
  * important loops, events from user code, other important events, and the events nearest to the failure.
  */
-export function condense<L extends CauseLink>(
+export function condenseCauseChain<L extends CauseLink>(
   chain: readonly RankedLink<L>[],
   maxLength = MAX_CAUSES,
 ): L[] {

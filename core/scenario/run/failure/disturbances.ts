@@ -37,7 +37,7 @@ const SLACK_US = 2_000_000;
 
 const MAX_ROUND_TRIPS = 10;
 
-export class Disturbances {
+export class TimeoutCauseFinder {
   private readonly all: Disturbance[] = [];
   private readonly open = new Map<string, Disturbance>();
   /** A resource, such as a session -> the event at which it was last acquired. */

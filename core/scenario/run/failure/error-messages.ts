@@ -28,7 +28,7 @@ export interface KeySources {
 }
 
 /** Finds a configuration key in a message, and formats it with the host's value: `a.b.policy = DEFAULT`. */
-export function keyNamedIn(
+export function confKeyInMessage(
   message: string,
   record: TraceRecord,
   sources: KeySources,

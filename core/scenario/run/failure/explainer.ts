@@ -20,13 +20,13 @@ import { areBuiltIn } from '../../../plugin/reserved.ts';
 import type { ChainLink, ChartEvent, EventQuery } from '../../chart.ts';
 import type { Step } from '../../model.ts';
 import type { CauseLink } from '../../result.ts';
-import { titleOf } from '../../step-parts.ts';
+import { translatableTitle } from '../../step-parts.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
-import { condense } from './condense.ts';
+import { condenseCauseChain } from './condense.ts';
 import {
+  confKeyInMessage,
   findConfKey,
   type KeySources,
-  keyNamedIn,
   messageSignature,
   shortenMessage,
 } from './error-messages.ts';
@@ -89,7 +89,7 @@ export class Explainer {
     const records = all.filter(
       (record, at) => this.isWorthShowing(record, allProcesses) && !isEarlierOperation(record, at),
     );
-    return condense(records.map((record, at) => this.rankedLink(record, at === 0)));
+    return condenseCauseChain(records.map((record, at) => this.rankedLink(record, at === 0)));
   }
 
   /** Joins parts into one chain. `endMs`: the time of the failure. */
@@ -104,7 +104,10 @@ export class Explainer {
         const { event: _, ...plain } = link;
         return { link: plain, ...ranking };
       });
-      const links = condense<CauseLink>(ranked, long.length > 1 ? MAX_PART_LENGTH : undefined);
+      const links = condenseCauseChain<CauseLink>(
+        ranked,
+        long.length > 1 ? MAX_PART_LENGTH : undefined,
+      );
       return links.map((link, at) =>
         at === 0 && index > 0 ? { ...link, isInferred: true } : link,
       );
@@ -200,7 +203,7 @@ export class Explainer {
         record.data.workload === data.workload &&
         messageSignature(String(record.data.why)) === like,
     );
-    return { times: same.length, key: keyNamedIn(String(data.why), record, this.sources) };
+    return { times: same.length, key: confKeyInMessage(String(data.why), record, this.sources) };
   }
 
   private repeats(record: TraceRecord): Pick<CauseLink, 'times'> {
@@ -266,7 +269,7 @@ export class Explainer {
     }
     if (kind === 'timeline/step') {
       const step = this.sources.stepAt(String(data.path));
-      const title = step ? titleOf(step) : String(data.title);
+      const title = step ? translatableTitle(step) : String(data.title);
       return String(data.path).startsWith('0') ? msg`[start] start: ${title}` : title;
     }
     if (kind === 'timeline/healed') return msg`[fault-ends] the fault \`${data.fault}\` ends`;
@@ -285,7 +288,7 @@ function factsOf(data: TraceRecord['data']): Record<string, Fact> {
 }
 
 /** The files that lost data in a power loss, the most recently changed first. */
-export function lostFilesOf({ awaits }: TraceRecord): string[] {
+export function filesLostInPowerLoss({ awaits }: TraceRecord): string[] {
   const names = awaits.filter(
     (candidate) => candidate.startsWith(UNSYNCED_PREFIX) && !LOG_FILE.test(candidate),
   );
@@ -293,7 +296,7 @@ export function lostFilesOf({ awaits }: TraceRecord): string[] {
 }
 
 function describeLostFiles(record: TraceRecord): Text {
-  const files = lostFilesOf(record);
+  const files = filesLostInPowerLoss(record);
   if (files.length === 0) return '';
   const more =
     files.length > MAX_FILES ? msg`[more-files]  and ${files.length - MAX_FILES} more` : '';

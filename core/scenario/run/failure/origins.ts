@@ -4,7 +4,7 @@ import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
-import type { Disturbances } from './disturbances.ts';
+import type { TimeoutCauseFinder } from './disturbances.ts';
 
 export const STEP_KIND = 'timeline/step';
 
@@ -31,7 +31,7 @@ interface Node {
   readonly isBroken: boolean;
 }
 
-export class Origins {
+export class EventOrigins {
   /** By lane and sequence. */
   private readonly nodes: Map<number, Node>[] = [];
   /** By path. */
@@ -39,7 +39,7 @@ export class Origins {
 
   constructor(
     trace: readonly TraceRecord[],
-    private readonly disturbances: Disturbances,
+    private readonly disturbances: TimeoutCauseFinder,
     private readonly alterations: FaultState,
     failed: (record: TraceRecord) => boolean,
   ) {

@@ -4,7 +4,7 @@ import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { leadingStates } from '../../../plugin/service.ts';
 import { sortByDependencies } from '../../check/start-roles.ts';
-import { masterRolesOf } from '../../single-points.ts';
+import { masterRoleQuorums } from '../../single-points.ts';
 import type { InjectedFault } from './injected-faults.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
@@ -25,7 +25,7 @@ export class RoleHealth {
     private readonly history: TraceIndex,
     private readonly faults: readonly InjectedFault[],
   ) {
-    this.masters = masterRolesOf(history.sources.registry.plugins);
+    this.masters = masterRoleQuorums(history.sources.registry.plugins);
   }
 
   members(program: string): DaemonStatus[] {

@@ -9,7 +9,7 @@ import type { WorkloadModel } from '../../model.ts';
 import type { OutageResult, TimeSpent } from '../../result.ts';
 import type { TraceReader } from '../trace-reader.ts';
 import { outageEvidence } from '../workloads/operation-log.ts';
-import { lengthOf, type Outage } from '../workloads/subject.ts';
+import { type Outage, periodLength } from '../workloads/subject.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 /** A time-out, as the period in which it ran. */
@@ -160,5 +160,5 @@ function subtract({ from, to }: Period, taken: Period): Period[] {
     { from, to: Math.min(to, taken.from) },
     { from: Math.max(from, taken.to), to },
   ];
-  return parts.filter((part) => lengthOf(part) > 0);
+  return parts.filter((part) => periodLength(part) > 0);
 }

@@ -3,9 +3,9 @@
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { isDaemonRole } from '../../../plugin/registry.ts';
-import { COUNTED_PREFIX, WORKLOAD_KIND } from '../workloads/operations.ts';
-import { type DisturbanceSources, Disturbances } from './disturbances.ts';
-import { Origins } from './origins.ts';
+import { COUNTED_OPERATION_PREFIX, WORKLOAD_KIND } from '../workloads/operations.ts';
+import { type DisturbanceSources, TimeoutCauseFinder } from './disturbances.ts';
+import { EventOrigins } from './origins.ts';
 
 const CHANGES = new Set<string>([
   EVENT_KIND.state,
@@ -27,8 +27,8 @@ export interface HostProgram {
 }
 
 export class TraceIndex {
-  readonly disturbances: Disturbances;
-  readonly origins: Origins;
+  readonly disturbances: TimeoutCauseFinder;
+  readonly origins: EventOrigins;
   /** Events that changed the state of a daemon. Repeated reports of the same state are omitted. */
   readonly changes: ReadonlySet<TraceRecord>;
   private readonly programs = new Map<string, string>();
@@ -41,11 +41,11 @@ export class TraceIndex {
       if (kind === EVENT_KIND.started) this.programs.set(`${lane}/${pid}`, String(data.program));
       else if (kind === WORKLOAD_KIND.begun) this.begins.set(`${lane}/${pid}/${data.id}`, record);
     }
-    this.disturbances = new Disturbances({
+    this.disturbances = new TimeoutCauseFinder({
       ...sources,
       programOf: (record) => this.programOf(record),
     });
-    this.origins = new Origins(trace, this.disturbances, alterations, (record) =>
+    this.origins = new EventOrigins(trace, this.disturbances, alterations, (record) =>
       this.failed(record),
     );
     const states = new Map<string, unknown>();
@@ -98,8 +98,8 @@ export class TraceIndex {
 
   /** Given an event that reports a measure, returns the end event of the first operation that it counts. */
   countedBy({ lane, pid, awaits: [note] }: TraceRecord): TraceRecord | undefined {
-    if (!note?.startsWith(COUNTED_PREFIX)) return undefined;
-    const id = Number(note.slice(COUNTED_PREFIX.length));
+    if (!note?.startsWith(COUNTED_OPERATION_PREFIX)) return undefined;
+    const id = Number(note.slice(COUNTED_OPERATION_PREFIX.length));
     const isEnd = (record: TraceRecord) =>
       record.kind === WORKLOAD_KIND.ended && record.data.id === id;
     return this.sources.trace.find(

@@ -7,7 +7,7 @@ import type { Pacer } from '../../../kernel/coordinator.ts';
 import type { Message } from '../../../kernel/message.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
-import type { OutsideGate } from '../../../machine/outside.ts';
+import type { OutsideGateway } from '../../../machine/outside.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 import type { Step } from '../../model.ts';
 import type { StepResult } from '../../result.ts';
@@ -29,7 +29,7 @@ export interface ExternalPeers {
 
 export interface LiveConnection {
   readonly pace: Pacer;
-  gateOf(lane: number): OutsideGate;
+  gateOf(lane: number): OutsideGateway;
   onStart(api: ServedRunApi): void;
   /** Called when the start stage is reached. The run is in real time from `at` (microseconds). */
   onReady(at: number): void;
@@ -65,7 +65,7 @@ export interface StepAnswer {
   readonly why: string | undefined;
 }
 
-export class Serving {
+export class ServedRunController {
   readonly programs = new Map<string, string>();
   /** The run was stopped before the timeline ended. */
   wasStoppedEarly = false;

@@ -3,7 +3,7 @@
 import { messageAt, msg, type Text } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
 import { Attempts } from '../checks/attempts.ts';
-import { CheckRun, evidenceOf } from '../checks/check-run.ts';
+import { CheckRun, evidenceEvents } from '../checks/check-run.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunningStep } from './step-context.ts';
 import { timeLimitStart } from './within.ts';
@@ -67,7 +67,7 @@ function assertHolds(
     expected: titles(running),
     actual: messageAt(verdict, 'saw'),
     looks: attempts?.summary,
-    evidence: evidenceOf(verdict),
+    evidence: evidenceEvents(verdict),
     violations: verdict.violations,
   });
 }

@@ -7,7 +7,7 @@ import type { CommandResult } from '../../result.ts';
 import {
   commandResult,
   type TypedCommand,
-  untilSettled,
+  untilExitOrPrompt,
   visibleOutput,
 } from '../actions/commands.ts';
 import { Attempts } from '../checks/attempts.ts';
@@ -79,7 +79,7 @@ async function typeOnce(running: RunningStep<'run'>, host: string): Promise<Type
   const { context, scope } = running;
   const { text, options } = fillCommand(running);
   const command = context.commands.type(host, text, scope.terminal, options);
-  await untilSettled(context.timeline, command);
+  await untilExitOrPrompt(context.timeline, command);
   return command;
 }
 

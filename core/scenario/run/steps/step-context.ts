@@ -4,7 +4,7 @@ import type { Step } from '../../model.ts';
 import type { StepResult } from '../../result.ts';
 import type { Binding } from '../../step-parts.ts';
 import type { Commands } from '../actions/commands.ts';
-import type { Edits } from '../actions/edits.ts';
+import type { FileEdits } from '../actions/edits.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
 import type { FaultEffectChecker } from '../checks/effects.ts';
 import type { Monitor } from '../checks/monitor.ts';
@@ -29,7 +29,7 @@ export interface ArmedStep {
 
 export interface StepContext extends RunContext {
   readonly commands: Commands;
-  readonly edits: Edits;
+  readonly edits: FileEdits;
   readonly supervisor: Supervisor;
   readonly alterations: FaultState;
   readonly effects: FaultEffectChecker;

@@ -5,7 +5,7 @@ import { expandPlaceholders } from '../../../plugin/placeholders.ts';
 import type { Step } from '../../model.ts';
 import type { CommandResult } from '../../result.ts';
 import type { TimeLimit } from '../../step-parts.ts';
-import { commandResult, type TypedCommand, untilSettled } from '../actions/commands.ts';
+import { commandResult, type TypedCommand, untilExitOrPrompt } from '../actions/commands.ts';
 import type { NamedTerminal } from '../actions/terminals.ts';
 import {
   commandHandle,
@@ -84,7 +84,7 @@ async function typeAndCompare(
   const before = terminal.since;
   for (let attempts = 1; ; attempts++) {
     const command = type();
-    await untilSettled(timeline, command);
+    await untilExitOrPrompt(timeline, command);
     // A command that has ended can be repeated; a waiting program may print more output.
     const next = nextAttempt(step, command, timeline.now);
     const check = () =>

@@ -4,7 +4,7 @@
  */
 
 import { msg } from '../../../errors/message.ts';
-import { contentLines, matchText } from '../../../plugin/pattern.ts';
+import { matchText, trimmedLines } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
 import { firstDifference, rewriteScreen } from '../../../plugin/screen-text.ts';
 import type { CommandResult } from '../../result.ts';
@@ -13,7 +13,7 @@ import {
   commandResult,
   MAIN_TERMINAL,
   type TypedCommand,
-  untilSettled,
+  untilExitOrPrompt,
   visibleOutput,
 } from '../actions/commands.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
@@ -66,7 +66,7 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
 }
 
 async function settled(command: TypedCommand, { context, commands }: TranscriptRun): Promise<void> {
-  await untilSettled(context.timeline, command);
+  await untilExitOrPrompt(context.timeline, command);
   commands.push(commandResult(command, 0));
 }
 
@@ -81,7 +81,7 @@ function compare(
   const captures = matchText(expected.join('\n'), seen, scope.names.text);
   if (captures) return scope.names.bindCaptures(captures);
   if (context.commands.rewrites && step.rewritable) {
-    const blank = expected.length - contentLines(expected.join('\n')).length;
+    const blank = expected.length - trimmedLines(expected.join('\n')).length;
     const fresh = rewriteScreen(expected, seen, scope.names.text);
     // Keeps the author's empty lines before the next prompt.
     const after = [...fresh, ...Array<string>(blank).fill('')];

@@ -1,6 +1,6 @@
 /** The names that `let`, `as` and captures have bound in a run. Each branch of `parallel` gets a copy. */
 
-import { contentLines } from '../../../plugin/pattern.ts';
+import { trimmedLines } from '../../../plugin/pattern.ts';
 import type { BoundKind } from '../../../plugin/types.ts';
 import type { NameValues } from '../../step-parts.ts';
 
@@ -134,7 +134,7 @@ export class BoundNames {
     if (!command) return '';
     if (field === 'exit') return String(command.exit);
     const printed = field === 'stderr' || field === 'output' ? command[field] : command.stdout;
-    return contentLines(printed).join('\n');
+    return trimmedLines(printed).join('\n');
   };
 }
 

@@ -12,7 +12,7 @@ export class SelectionError extends TranslatableError {
 
 type RoleSelector = Extract<Selector, { kind: 'role' }>;
 
-export interface Selectable {
+export interface SelectorContext {
   readonly hostNames: readonly string[];
   processes(): readonly ProcessView[];
   readonly names: BoundNames;
@@ -23,7 +23,7 @@ export interface Selectable {
 /** Returns host names in file order. `others`: the hosts that `rest` excludes. */
 export function resolveHosts(
   selector: Selector,
-  world: Selectable,
+  world: SelectorContext,
   others: readonly string[] = [],
 ): readonly string[] {
   switch (selector.kind) {
@@ -52,7 +52,7 @@ export function resolveHosts(
 
 export function resolveProcesses(
   selector: RoleSelector,
-  world: Selectable,
+  world: SelectorContext,
   hosts?: readonly string[],
 ): readonly ProcessView[] {
   const found = matchingProcesses(selector, world.processes(), hosts);
@@ -96,7 +96,7 @@ function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSel
   );
 }
 
-function noMatchError(words: Text, role: string, world: Selectable): SelectionError {
+function noMatchError(words: Text, role: string, world: SelectorContext): SelectionError {
   const all = world.processes().filter(({ program }) => program === role);
   const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
   return new SelectionError(

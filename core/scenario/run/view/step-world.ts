@@ -21,7 +21,7 @@ import type { Measurement } from '../../../plugin/measurement.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
 import { eventKind } from '../../../plugin/reserved.ts';
 import { describeSelector, type Selector } from '../../../plugin/selector.ts';
-import { allOf } from '../../../plugin/verdict.ts';
+import { combineVerdicts } from '../../../plugin/verdict.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { FaultState } from './fault-state.ts';
 import type { BoundNames } from './names.ts';
@@ -29,8 +29,8 @@ import {
   matchingProcesses,
   resolveHosts,
   resolveProcesses,
-  type Selectable,
   SelectionError,
+  type SelectorContext,
 } from './selection.ts';
 import type { WorldView } from './world-view.ts';
 
@@ -57,7 +57,7 @@ type Which = (event: TraceEvent) => boolean;
 
 const EVERY: Which = () => true;
 
-export class StepWorld implements CheckWorld, Selectable {
+export class StepWorld implements CheckWorld, SelectorContext {
   private readonly caller = { plugin: '', from: 0 };
   readonly captured: Record<string, string> = {};
   /** Whether checks are evaluated continuously. If so, a measure need not wait for an interval to end. */
@@ -154,7 +154,7 @@ export class StepWorld implements CheckWorld, Selectable {
   }
 
   both(...verdicts: readonly Verdict[]): Verdict {
-    return allOf(verdicts);
+    return combineVerdicts(verdicts);
   }
 
   private named(kind: string): readonly TraceEvent[] {

@@ -2,7 +2,7 @@
 
 import { msg, render } from '../../../errors/message.ts';
 import type { Measurement } from '../../../plugin/measurement.ts';
-import { measurementOf } from '../../../plugin/measurement.ts';
+import { toMeasurement } from '../../../plugin/measurement.ts';
 import { eventKind } from '../../../plugin/reserved.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import type { MeasureResult, TakeoverResult } from '../../result.ts';
@@ -45,10 +45,10 @@ export class Measures {
     }
     const value = own.value(this.states.get(name), periods, now);
     const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
-    if (within.soFar) return { ...measurementOf(value ?? 0, own.unit), isOpen: false, evidence };
+    if (within.soFar) return { ...toMeasurement(value ?? 0, own.unit), isOpen: false, evidence };
     if (value === undefined)
       return render({ missing: msg`[nothing-measured] nothing was measured` });
-    return { ...measurementOf(value, own.unit), evidence };
+    return { ...toMeasurement(value, own.unit), evidence };
   }
 
   get results(): Readonly<Record<string, MeasureResult>> {

@@ -3,13 +3,12 @@
 import { type Message, msg, type Text } from '../../../errors/message.ts';
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
 import { getOrCreate } from '../../../machine/threads.ts';
-import { groupBy } from '../../../plugin/group-by.ts';
-import { maxBy } from '../../../plugin/lists.ts';
+import { groupBy, maxBy } from '../../../plugin/lists.ts';
 import type { MeasureValue } from '../../../plugin/measurement.ts';
 import type { Period } from '../../../plugin/workload.ts';
 import { STANDARD_MEASURES } from '../../../plugin/workload.ts';
 import { messageSignature } from '../failure/error-messages.ts';
-import { type LoggedOperation, lengthOf, OperationSubject, type Outage } from './subject.ts';
+import { type LoggedOperation, OperationSubject, type Outage, periodLength } from './subject.ts';
 
 /** The periods of a run over which a measure is computed. */
 export interface MeasureExtent {
@@ -78,7 +77,7 @@ export class OperationLog {
       const outage = this.longestOutage(extent);
       if (!outage) return msg`[no-operation-started] no operation was started`;
       const isOpen = !outage.endedBy && outage.to >= (outage.subject.goneAt ?? extent.now);
-      return isOpen ? { atLeast: lengthOf(outage) } : lengthOf(outage);
+      return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
     }
     if (!(name in STANDARD_MEASURES)) return this.ownValue(name);
     const { periods } = extent;
@@ -93,9 +92,9 @@ export class OperationLog {
       case 'unknown':
         return operations.filter(({ end }) => end === name).length;
       case 'longest-gap':
-        return lengthOf(longestGap(acknowledged, periods));
+        return periodLength(longestGap(acknowledged, periods));
       case 'rate': {
-        const micros = sum(periods.map(lengthOf));
+        const micros = sum(periods.map(periodLength));
         return micros === 0 ? 0 : (acknowledged.length * 1_000_000) / micros;
       }
       default:
@@ -112,7 +111,7 @@ export class OperationLog {
     const isWhole = extent.counted === 'all';
     const all = subjects.flatMap((subject) => subject.outages(extent.now, isWhole));
     const parts = isWhole ? all : extent.periods.flatMap((period) => clipOutages(all, period));
-    return maxBy(parts, lengthOf);
+    return maxBy(parts, periodLength);
   }
 
   /**
@@ -229,7 +228,7 @@ function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly 
     const moments = [from, ...ends.sort((a, b) => a - b), to];
     return moments.slice(1).map((moment, at) => ({ from: moments[at]!, to: moment }));
   });
-  return maxBy([{ from: 0, to: 0 }, ...gaps], lengthOf)!;
+  return maxBy([{ from: 0, to: 0 }, ...gaps], periodLength)!;
 }
 
 /** Uses the nearest-rank method. */

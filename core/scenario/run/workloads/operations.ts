@@ -26,7 +26,7 @@ export const WORKLOAD_KIND = {
 export const SUBJECT_PREFIX = 'for ';
 
 /** The prefix of a note with the id of an operation that a measure counts. */
-export const COUNTED_PREFIX = 'operation ';
+export const COUNTED_OPERATION_PREFIX = 'operation ';
 
 const STARTUP = { minMs: 1, maxMs: 3 };
 
@@ -133,7 +133,7 @@ class ProcessOperations implements Operations {
 
   private firstCountedNote(measure: string): string[] {
     const id = this.counted.get(measure);
-    return id === undefined ? [] : [`${COUNTED_PREFIX}${id}`];
+    return id === undefined ? [] : [`${COUNTED_OPERATION_PREFIX}${id}`];
   }
 
   private stop(): void {

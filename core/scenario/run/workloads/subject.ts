@@ -63,7 +63,7 @@ export class OperationSubject {
     const outage = { subject: this, from: this.waitsSince!, to: time, endedBy: operation };
     this.waitsSince = undefined;
     this.ended.push(outage);
-    if (!this.longest || lengthOf(outage) > lengthOf(this.longest)) this.longest = outage;
+    if (!this.longest || periodLength(outage) > periodLength(this.longest)) this.longest = outage;
   }
 
   /** Ends all open operations with an unknown result. */
@@ -81,6 +81,6 @@ export class OperationSubject {
   }
 }
 
-export function lengthOf({ from, to }: Period): number {
+export function periodLength({ from, to }: Period): number {
   return to - from;
 }

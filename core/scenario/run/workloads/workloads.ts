@@ -14,7 +14,7 @@ import type { ProcessView } from '../../../plugin/define.ts';
 import {
   formatValueOrLowerBound,
   type Measurement,
-  measurementOf,
+  toMeasurement,
 } from '../../../plugin/measurement.ts';
 import type { NameResolver } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
@@ -28,7 +28,7 @@ import type { RunContext } from '../run-context.ts';
 import type { StepHandle } from '../view/names.ts';
 import { type MeasureExtent, OperationLog } from './operation-log.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX, WORKLOAD_KIND } from './operations.ts';
-import { lengthOf, type Outage } from './subject.ts';
+import { type Outage, periodLength } from './subject.ts';
 
 /** Maximum time in microseconds for a workload to end after the request to stop. */
 const STOP_TIMEOUT_US = 300_000_000;
@@ -188,7 +188,7 @@ export class Workloads {
     const evidence = () =>
       log.evidence(name, extent).map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
     const specs: Record<string, MeasureSpec> = { ...this.ownMeasures(model), ...STANDARD_MEASURES };
-    return { ...measurementOf(value, specs[name]?.unit ?? 'count'), evidence };
+    return { ...toMeasurement(value, specs[name]?.unit ?? 'count'), evidence };
   }
 
   get results(): WorkloadResult[] {
@@ -221,13 +221,13 @@ export class Workloads {
       const outage = running.log.longestOutage(this.extentOf(running));
       return outage ? [{ model: running.model, outage }] : [];
     });
-    return outages.sort((a, b) => lengthOf(b.outage) - lengthOf(a.outage));
+    return outages.sort((a, b) => periodLength(b.outage) - periodLength(a.outage));
   }
 
   get outageBars(): OutageBar[] {
     return [...this.running].flatMap(([workload, running]) => {
       const outage = running.log.longestOutage(this.extentOf(running));
-      if (!outage || lengthOf(outage) < MIN_CHARTED_OUTAGE) return [];
+      if (!outage || periodLength(outage) < MIN_CHARTED_OUTAGE) return [];
       const { subject, from, to } = outage;
       const { host } = running.workers.find((worker) => sourceOf(worker) === subject.source)!;
       const name = subject.name || 'a client';
@@ -238,7 +238,7 @@ export class Workloads {
   private outagesOf({ log }: RunningWorkload): NonNullable<WorkloadResult['outages']> {
     return log
       .outages(this.context.timeline.now)
-      .filter((outage) => lengthOf(outage) >= MIN_CHARTED_OUTAGE)
+      .filter((outage) => periodLength(outage) >= MIN_CHARTED_OUTAGE)
       .map(({ from, to, endedBy }) => ({
         fromMs: from / 1_000,
         toMs: to / 1_000,
@@ -250,7 +250,7 @@ export class Workloads {
     if (!running.isGapChecked || running.isOutageChecked) return undefined;
     const outage = running.log.longestOutage(this.extentOf(running));
     const gap = measures['longest-gap']?.value ?? 0;
-    if (!outage || lengthOf(outage) < Math.max(2 * gap, gap + HIDDEN_OUTAGE_MARGIN_US))
+    if (!outage || periodLength(outage) < Math.max(2 * gap, gap + HIDDEN_OUTAGE_MARGIN_US))
       return undefined;
     return msg`[waited] ${outage.subject.name || 'a client'} waited ${measures['longest-outage']?.text}`;
   }

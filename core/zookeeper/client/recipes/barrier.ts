@@ -1,7 +1,13 @@
 /** The barrier and double barrier recipes. */
 import { EventType } from '../../protocol/opcodes.ts';
 import type { Client } from '../client.ts';
-import { Deadline, deleteIfExists, deleteOwnEphemeral, retrying, WatchPromise } from '../loss.ts';
+import {
+  AwaitableWatcher,
+  Deadline,
+  deleteIfExists,
+  deleteOwnEphemeral,
+  retrying,
+} from '../loss.ts';
 import type { Data } from '../operations.ts';
 import type { Held } from './held.ts';
 import {
@@ -83,7 +89,7 @@ export class DoubleBarrier {
 
   async #waitUntilReady(own: ProtectedNode, deadline: Deadline): Promise<'open' | 'late' | 'gone'> {
     for (;;) {
-      const ready = new WatchPromise(this.#zk.sys);
+      const ready = new AwaitableWatcher(this.#zk.sys);
       if (await retrying(this.#zk, () => this.#zk.exists(this.#ready, ready.watcher)))
         return 'open';
       const inside = await listNodes(this.#zk, this.#path);
@@ -121,7 +127,7 @@ export class DoubleBarrier {
   }
 
   async #wait({ name }: SequentialNode, deadline: Deadline): Promise<void> {
-    const gone = new WatchPromise(this.#zk.sys);
+    const gone = new AwaitableWatcher(this.#zk.sys);
     const path = `${this.#path}/${name}`;
     if (await retrying(this.#zk, () => this.#zk.exists(path, gone.watcher)))
       await deadline.wait(gone);

@@ -5,7 +5,7 @@
  */
 import type { Client } from '../client.ts';
 import { is } from '../keeper-exception.ts';
-import { retrying, WatchPromise } from '../loss.ts';
+import { AwaitableWatcher, retrying } from '../loss.ts';
 import type { NodeData } from '../operations.ts';
 
 /** Calls `onChange` now and after each change, with undefined while the znode does not exist. */
@@ -15,7 +15,7 @@ export async function followData(
   onChange: (node: NodeData | undefined) => Promise<void> | void,
 ): Promise<never> {
   for (;;) {
-    const changed = new WatchPromise(zk.sys);
+    const changed = new AwaitableWatcher(zk.sys);
     await onChange(
       await retrying(zk, async () => {
         const stat = await zk.exists(path, changed.watcher);
@@ -33,7 +33,7 @@ export async function followChildren(
   onChange: (names: readonly string[]) => Promise<void> | void,
 ): Promise<never> {
   for (;;) {
-    const changed = new WatchPromise(zk.sys);
+    const changed = new AwaitableWatcher(zk.sys);
     await onChange(await retrying(zk, () => childrenOf(zk, path, changed)));
     await changed.fired;
   }
@@ -42,7 +42,7 @@ export async function followChildren(
 async function childrenOf(
   zk: Client,
   path: string,
-  changed: WatchPromise,
+  changed: AwaitableWatcher,
 ): Promise<readonly string[]> {
   for (;;) {
     try {

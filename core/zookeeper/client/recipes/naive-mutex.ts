@@ -1,6 +1,6 @@
 /** The simplest ZooKeeper lock, which has the herd effect. For comparison with {@link Mutex}. */
 import type { Client } from '../client.ts';
-import { retrying, WatchPromise } from '../loss.ts';
+import { AwaitableWatcher, retrying } from '../loss.ts';
 import type { Data } from '../operations.ts';
 import { Held } from './held.ts';
 
@@ -29,7 +29,7 @@ export class NaiveMutex {
         const node = { path, czxid: own.czxid, session: own.ephemeralOwner };
         return new Held(zk, node, zk.lost(path));
       }
-      const changed = new WatchPromise(zk.sys);
+      const changed = new AwaitableWatcher(zk.sys);
       const { children } = await retrying(zk, () => zk.getChildren(this.#path, changed.watcher));
       if (children.length > 0) await changed.fired;
     }

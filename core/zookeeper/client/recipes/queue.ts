@@ -2,12 +2,12 @@
 import type { Client } from '../client.ts';
 import { is } from '../keeper-exception.ts';
 import {
+  AwaitableWatcher,
   Deadline,
   deleteOwnEphemeral,
   isOutcomeUnknown,
   retrying,
   statAfterSync,
-  WatchPromise,
 } from '../loss.ts';
 import type { Lost } from '../lost.ts';
 import type { Data, NodeData } from '../operations.ts';
@@ -49,7 +49,7 @@ export class Queue {
     await this.#zk.ensure(this.#claims);
     const deadline = new Deadline(this.#zk.sys, waitMs);
     for (;;) {
-      const changed = new WatchPromise(this.#zk.sys);
+      const changed = new AwaitableWatcher(this.#zk.sys);
       for (const name of await this.#unclaimedItems(changed)) {
         const taken = await this.#claim(name);
         if (taken) return taken;
@@ -69,7 +69,7 @@ export class Queue {
     }
   }
 
-  async #unclaimedItems(changed: WatchPromise): Promise<readonly string[]> {
+  async #unclaimedItems(changed: AwaitableWatcher): Promise<readonly string[]> {
     const [items, claims] = await retrying(
       this.#zk,
       async () =>

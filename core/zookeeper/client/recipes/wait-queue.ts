@@ -3,7 +3,7 @@
  * (no herd effect). A session that expires while waiting goes to the end.
  */
 import type { Client } from '../client.ts';
-import { Deadline, deleteOwnEphemeral, retrying, WatchPromise } from '../loss.ts';
+import { AwaitableWatcher, Deadline, deleteOwnEphemeral, retrying } from '../loss.ts';
 import type { Data, NodeData } from '../operations.ts';
 import { Held } from './held.ts';
 import {
@@ -63,7 +63,7 @@ export class WaitQueue {
       const ahead = line.slice(0, at).findLast(({ kind }) => this.blocks(kind));
       if (!ahead) return 'come';
       if (deadline.isOver) return 'late';
-      const changed = new WatchPromise(this.zk.sys);
+      const changed = new AwaitableWatcher(this.zk.sys);
       const path = `${this.path}/${ahead.name}`;
       const stat = await retrying(this.zk, () => this.zk.exists(path, changed.watcher));
       if (stat) await deadline.wait(changed);

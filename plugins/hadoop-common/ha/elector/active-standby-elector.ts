@@ -21,7 +21,7 @@ import { withLock } from '../../async-helpers.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';
 import { type Crumb, inheritBreadcrumb, removeBreadcrumb } from './breadcrumb.ts';
-import { codeName, isException, isUncertain, javaOf } from './keeper-errors.ts';
+import { codeName, isException, isUncertain, toJavaException } from './keeper-errors.ts';
 import { ParentZnode } from './parent-znode.ts';
 import { ELECTOR_LOG, type ElectorSettings, openSession, type Session } from './session.ts';
 
@@ -276,7 +276,11 @@ export class ActiveStandbyElector {
       this.notified = 'lead';
     } catch (error) {
       if (!isException(error)) throw error;
-      context.log.warn(ELECTOR_LOG, 'Exception handling the winning of election', javaOf(error));
+      context.log.warn(
+        ELECTOR_LOG,
+        'Exception handling the winning of election',
+        toJavaException(error),
+      );
     }
     return this.notified === 'lead';
   }
@@ -302,7 +306,7 @@ export class ActiveStandbyElector {
         await this.connect();
       } catch (error) {
         if (!(error instanceof KeeperException)) throw error;
-        this.context.log.warn(ELECTOR_LOG, javaOf(error).text);
+        this.context.log.warn(ELECTOR_LOG, toJavaException(error).text);
         await this.context.sys.sleep(BETWEEN_CONNECTS_MS);
       }
     }

@@ -8,7 +8,7 @@ import { type Acl, is } from '../../../../core/plugin/zookeeper.ts';
 import { hex } from '../../bytes-text.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';
-import { isException, javaOf } from './keeper-errors.ts';
+import { isException, toJavaException } from './keeper-errors.ts';
 import { ELECTOR_LOG, type Session } from './session.ts';
 
 const NOTHING = new Uint8Array(0);
@@ -73,7 +73,7 @@ export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promis
     );
   } catch (error) {
     if (!isException(error)) throw error;
-    problem = javaOf(error);
+    problem = toJavaException(error);
   }
   const text = `Unable to delete our own bread-crumb of being active at ${path}.. Expecting to be fenced by the next active.`;
   log.warn(ELECTOR_LOG, text, problem);

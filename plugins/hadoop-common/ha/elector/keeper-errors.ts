@@ -13,7 +13,7 @@ export function codeName(code: number): string {
 }
 
 /** `org.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /a` */
-export function javaOf(error: KeeperException | JavaException): JavaException {
+export function toJavaException(error: KeeperException | JavaException): JavaException {
   if (error instanceof JavaException) return error;
   const name = NAMES.get(error.code) ?? 'systemError';
   const javaClass = `org.apache.zookeeper.KeeperException$${name.charAt(0).toUpperCase()}${name.slice(1)}Exception`;

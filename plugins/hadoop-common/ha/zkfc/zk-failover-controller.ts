@@ -9,7 +9,7 @@ import { exceptionOf } from '../../async-helpers.ts';
 import { RpcServer } from '../../ipc/rpc-server.ts';
 import type { RpcCall } from '../../ipc/types.ts';
 import { confirmPrompt } from '../../tool/confirm-prompt.ts';
-import { javaOf } from '../elector/keeper-errors.ts';
+import { toJavaException } from '../elector/keeper-errors.ts';
 import type { ParentZnode } from '../elector/parent-znode.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ZKFC_PROTOCOL, type ZKFCProtocol } from '../ha-service-protocol.ts';
@@ -59,7 +59,7 @@ export async function runController(
   } catch (error) {
     if (!(error instanceof KeeperException)) throw error;
     const text = `Unable to start failover controller. Unable to connect to ZooKeeper quorum at ${settings.quorum}. Please check the configured value for ha.zookeeper.quorum and ensure that ZooKeeper is running.`;
-    return end(EXIT.noZooKeeper, text, javaOf(error));
+    return end(EXIT.noZooKeeper, text, toJavaException(error));
   }
   if (args.length > 0) {
     checkFormatLine(context, args);

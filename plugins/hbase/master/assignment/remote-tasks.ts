@@ -20,13 +20,13 @@ export type Task =
   | ({ readonly kind: 'split' } & SplitWal);
 
 /** `CRASHED`: the server died. For a task on a region, its logs have been split, too. */
-export type Ended =
+export type TaskResult =
   | RegionTransition
   | { readonly code: 'DONE' | 'CRASHED' | 'ERROR'; readonly error?: RemoteError };
 
 interface PendingTask {
   readonly kind: Task['kind'];
-  readonly end: (how: Ended) => void;
+  readonly end: (how: TaskResult) => void;
 }
 
 export class RemoteTasks {
@@ -38,7 +38,7 @@ export class RemoteTasks {
     private readonly servers: ServerManager,
   ) {}
 
-  run(server: ServerName, task: Task): Promise<Ended> {
+  run(server: ServerName, task: Task): Promise<TaskResult> {
     const { sys } = this.server;
     // No report would ever come from a server that is already dead.
     const hasEnded =
@@ -57,7 +57,7 @@ export class RemoteTasks {
   }
 
   /** Completes a task. @returns false if no task waits for this report, as after an earlier attempt */
-  end(procId: number, server: ServerName, how: Ended): boolean {
+  end(procId: number, server: ServerName, how: TaskResult): boolean {
     const waiting = this.waiting.get(server)?.get(procId);
     if (!waiting) return false;
     this.waiting.get(server)?.delete(procId);

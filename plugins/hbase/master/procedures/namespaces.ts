@@ -6,7 +6,7 @@ import { META_REGION, META_TABLE, SYSTEM_NAMESPACE } from '../../protocols/names
 import type { NamespaceDescriptor } from '../../protocols/tables.ts';
 import { procedureType } from '../procedure.ts';
 import { META_DESCRIPTOR } from '../system-tables.ts';
-import { transit } from './transit-region.ts';
+import { regionTransition } from './transit-region.ts';
 
 interface Namespace {
   readonly descriptor: NamespaceDescriptor;
@@ -86,7 +86,7 @@ export const initMeta = procedureType<object>({
     },
     INIT_META_ASSIGN_META({ assignment, server }) {
       server.log.info('procedure.InitMetaProcedure', 'Going to assign meta');
-      return { children: [transit(assignment.metaRegion, 'ASSIGN')] };
+      return { children: [regionTransition(assignment.metaRegion, 'ASSIGN')] };
     },
   },
 });

@@ -4,15 +4,15 @@
  */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
-import { SPLITTING } from '../../fs/layout.ts';
-import { isOld } from '../../history/bugs.ts';
+import { SPLITTING_SUFFIX } from '../../fs/layout.ts';
+import { hasHBaseBug } from '../../history/bugs.ts';
 import type { ServerName } from '../../protocols/regions.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType } from '../procedure.ts';
 import type { NewProcedure } from '../procedure-record.ts';
 import { archiveWal } from '../split-log-manager.ts';
-import { transit } from './transit-region.ts';
+import { regionTransition } from './transit-region.ts';
 
 const LOG = 'procedure.ServerCrashProcedure';
 
@@ -42,7 +42,7 @@ export const serverCrash = procedureType<Crash>({
         return;
       }
       if (metaRegion.server !== server) return;
-      return { children: [transit(metaRegion, 'ASSIGN')] };
+      return { children: [regionTransition(metaRegion, 'ASSIGN')] };
     },
     async SERVER_CRASH_GET_REGIONS(master, { server }) {
       await master.metaLoaded;
@@ -69,7 +69,7 @@ export const serverCrash = procedureType<Crash>({
       // Regions in transition already have a procedure, which this call notifies of the crash.
       tasks.serverDied(server, ['open', 'close']);
       const free = regions.filter((node) => mustAssign(master, node));
-      return { children: free.map((node) => transit(node, 'ASSIGN')) };
+      return { children: free.map((node) => regionTransition(node, 'ASSIGN')) };
     },
     SERVER_CRASH_CLAIM_REPLICATION_QUEUES: (master, { server }) => master.peers.claimQueues(server),
     SERVER_CRASH_FINISH(master, { server }) {
@@ -81,7 +81,7 @@ export const serverCrash = procedureType<Crash>({
 
 /** HBASE-28659: without the fix, a master has no entry for a server that died before it became active. */
 function setServerState({ server, servers }: MasterContext, name: ServerName): void {
-  if (!isOld(server.sys, 'HBASE-28659') || !servers.inherited.has(name)) return;
+  if (!hasHBaseBug(server.sys, 'HBASE-28659') || !servers.inherited.has(name)) return;
   throw new JavaException('java.lang.NullPointerException', 'null');
 }
 
@@ -99,10 +99,10 @@ async function splitLogs(
   const { fs, sys, log } = master.server;
   const folder = fs.layout.walFolder(server);
   const isFencing = !sys.hook('mutant:skip-fence');
-  if (isFencing && (await fs.move(folder, folder + SPLITTING))) {
+  if (isFencing && (await fs.move(folder, folder + SPLITTING_SUFFIX))) {
     sys.observe('server-fenced', { server });
   }
-  const splitting = isFencing ? folder + SPLITTING : folder;
+  const splitting = isFencing ? folder + SPLITTING_SUFFIX : folder;
   const names = await fs.names(splitting);
   const wals = names.filter((name) => name.endsWith('.meta') === isMeta);
   log.info('master.SplitWALManager', `${server} WAL count=${wals.length}, meta=${isMeta}`);

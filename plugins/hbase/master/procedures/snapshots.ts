@@ -6,7 +6,7 @@ import type { TableName } from '../../protocols/regions.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType } from '../procedure.ts';
-import { regionsFor, restoreRegions } from '../snapshots/restore-regions.ts';
+import { restoredRegions, restoreRegions } from '../snapshots/restore-regions.ts';
 import { addToMeta, beginEnabling, requireDisabled, tableLock } from './tables.ts';
 
 interface TableLock {
@@ -49,7 +49,7 @@ export const cloneSnapshot = procedureType<RestoreData>({
     },
     async CLONE_SNAPSHOT_ADD_TO_META(master, data) {
       const { manifest } = await read(master, data);
-      await addToMeta(master, regionsFor(data.table, manifest));
+      await addToMeta(master, restoredRegions(data.table, manifest));
     },
     CLONE_SNAPSHOT_ASSIGN_REGIONS: beginEnabling,
     CLONE_SNAPSHOT_UPDATE_DESC_CACHE: (master, { table }) =>
@@ -74,7 +74,7 @@ export const restoreSnapshot = procedureType<RestoreData>({
     async RESTORE_SNAPSHOT_UPDATE_META(master, data) {
       const { assignment, server } = master;
       const { manifest } = await read(master, data);
-      const wanted = regionsFor(data.table, manifest);
+      const wanted = restoredRegions(data.table, manifest);
       const names = new Set(wanted.map(({ encodedName }) => encodedName));
       const present = assignment.states.all().filter(({ info }) => info.tableName === data.table);
       for (const node of present) {

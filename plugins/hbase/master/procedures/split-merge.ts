@@ -9,9 +9,9 @@ import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import { writeReferences } from '../../regionserver/reference.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
-import { type Outcome, procedureType } from '../procedure.ts';
+import { procedureType, type StepOutcome } from '../procedure.ts';
 import { tableLock } from './tables.ts';
-import { transit } from './transit-region.ts';
+import { regionTransition } from './transit-region.ts';
 
 interface Split {
   readonly table: TableName;
@@ -41,7 +41,7 @@ export const splitRegion = procedureType<Split>({
     },
     SPLIT_TABLE_REGION_PRE_OPERATION: () => {},
     SPLIT_TABLE_REGION_CLOSE_PARENT_REGION: ({ assignment }, { region }) => ({
-      children: [transit(assignment.states.get(region), 'UNASSIGN')],
+      children: [regionTransition(assignment.states.get(region), 'UNASSIGN')],
     }),
     SPLIT_TABLE_REGIONS_CHECK_CLOSED_REGIONS: () => {},
     SPLIT_TABLE_REGION_CREATE_DAUGHTER_REGIONS: (master, { region, daughters = [] }) =>
@@ -97,7 +97,9 @@ export const mergeRegions = procedureType<Merge>({
     },
     MERGE_TABLE_REGIONS_PRE_MERGE_OPERATION: () => {},
     MERGE_TABLE_REGIONS_CLOSE_REGIONS: ({ assignment }, { regions }) => ({
-      children: regions.map((region) => transit(assignment.states.get(region), 'UNASSIGN')),
+      children: regions.map((region) =>
+        regionTransition(assignment.states.get(region), 'UNASSIGN'),
+      ),
     }),
     MERGE_TABLE_REGIONS_CHECK_CLOSED_REGIONS: () => {},
     MERGE_TABLE_REGIONS_CREATE_MERGED_REGION: (master, { regions, merged }) =>
@@ -126,9 +128,12 @@ export const mergeRegions = procedureType<Merge>({
   },
 });
 
-function assign({ assignment }: MasterContext, regions: readonly RegionInfo[]): Outcome<object> {
+function assign(
+  { assignment }: MasterContext,
+  regions: readonly RegionInfo[],
+): StepOutcome<object> {
   const nodes = regions.flatMap(({ encodedName }) => assignment.states.find(encodedName) ?? []);
-  return { children: nodes.map((node) => transit(node, 'ASSIGN')) };
+  return { children: nodes.map((node) => regionTransition(node, 'ASSIGN')) };
 }
 
 function infosOf(master: MasterContext, regions: readonly string[]): readonly RegionInfo[] {

@@ -10,8 +10,8 @@ import type { TableDescriptor } from '../../protocols/tables.ts';
 import { inParallel } from '../../server/workers.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
-import { type Outcome, procedureType } from '../procedure.ts';
-import { transit } from './transit-region.ts';
+import { procedureType, type StepOutcome } from '../procedure.ts';
+import { regionTransition } from './transit-region.ts';
 
 /** `hbase.hregion.open.and.init.threads.max`: threads that create or archive the files of regions. */
 const THREADS = 16;
@@ -129,7 +129,7 @@ export const disableTable = procedureType<Table>({
       master.tables.setState(table, 'DISABLING'),
     DISABLE_TABLE_MARK_REGIONS_OFFLINE(master, { table }) {
       const regions = master.assignment.states.ofTable(table);
-      return { children: regions.map((node) => transit(node, 'UNASSIGN')) };
+      return { children: regions.map((node) => regionTransition(node, 'UNASSIGN')) };
     },
     DISABLE_TABLE_ADD_REPLICATION_BARRIER: () => {},
     DISABLE_TABLE_SET_DISABLED_TABLE_STATE: (master, { table }) =>
@@ -176,7 +176,7 @@ export const reopenRegions = procedureType<Table>({
     REOPEN_TABLE_REGIONS_GET_REGIONS: () => {},
     REOPEN_TABLE_REGIONS_REOPEN_REGIONS(master, { table }) {
       const regions = master.assignment.states.ofTable(table);
-      return { children: regions.map((node) => transit(node, 'REOPEN')) };
+      return { children: regions.map((node) => regionTransition(node, 'REOPEN')) };
     },
     REOPEN_TABLE_REGIONS_CONFIRM_REOPENED: () => {},
   },
@@ -227,14 +227,14 @@ export async function addToMeta(
 export async function beginEnabling(
   master: MasterContext,
   { table }: Table,
-): Promise<Outcome<object>> {
+): Promise<StepOutcome<object>> {
   await master.tables.setState(table, 'ENABLING');
   return assignAll(master, table);
 }
 
-function assignAll({ assignment }: MasterContext, table: TableName): Outcome<object> {
+function assignAll({ assignment }: MasterContext, table: TableName): StepOutcome<object> {
   const closed = assignment.states.ofTable(table).filter(({ state }) => state !== 'OPEN');
-  return { children: closed.map((node) => transit(node, 'ASSIGN')) };
+  return { children: closed.map((node) => regionTransition(node, 'ASSIGN')) };
 }
 
 async function removeRegions(master: MasterContext, table: TableName): Promise<void> {

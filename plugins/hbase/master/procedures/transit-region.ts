@@ -3,7 +3,7 @@
  * HBase's OpenRegionProcedure and CloseRegionProcedure.
  */
 
-import { isOld } from '../../history/bugs.ts';
+import { hasHBaseBug } from '../../history/bugs.ts';
 import { META_REGION } from '../../protocols/names.ts';
 import type { ServerName, TableName } from '../../protocols/regions.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
@@ -25,7 +25,7 @@ interface Transit {
   readonly mustReopen?: boolean;
 }
 
-export function transit(
+export function regionTransition(
   node: RegionNode,
   kind: Transit['kind'],
   target?: ServerName,
@@ -124,7 +124,7 @@ function findRegion(
 ): RegionNode | undefined {
   const node = assignment.states.find(region);
   const isOff = tables.states.get(table) === 'DISABLED' && kind !== 'UNASSIGN' && !mustReopen;
-  const isReplaced = node?.info.split && !isOld(server.sys, 'HBASE-23187');
+  const isReplaced = node?.info.split && !hasHBaseBug(server.sys, 'HBASE-23187');
   return isOff || isReplaced ? undefined : node;
 }
 

@@ -14,7 +14,10 @@ import type { MasterContext } from '../context.ts';
 const LOG = 'snapshot.RestoreSnapshotHelper';
 
 /** Returns the regions of a snapshot as regions of `table`, with the same keys and ids. */
-export function regionsFor(table: TableName, { regions }: SnapshotManifest): readonly RegionInfo[] {
+export function restoredRegions(
+  table: TableName,
+  { regions }: SnapshotManifest,
+): readonly RegionInfo[] {
   return regions.map(({ region: { startKey, endKey, regionId } }) =>
     regionInfo({ tableName: table, startKey, endKey, regionId }),
   );
@@ -33,7 +36,7 @@ export async function restoreRegions(
   const present = new Set(
     master.assignment.states.ofTable(table).map(({ info }) => info.encodedName),
   );
-  const targets = regionsFor(table, manifest);
+  const targets = restoredRegions(table, manifest);
   for (const [at, source] of manifest.regions.entries()) {
     const target = targets[at]!;
     const isPresent = present.has(target.encodedName);

@@ -3,7 +3,7 @@
 import { isTrue } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup } from '../command.ts';
 import { printAnswer } from '../results.ts';
-import { textOf, type Value } from '../ruby/values.ts';
+import { rubyToString, type Value } from '../ruby/values.ts';
 
 export const cleaners: CommandGroup = {
   cleaner_chore_run: {
@@ -30,7 +30,7 @@ export const cleaners: CommandGroup = {
     examples: ['clear_deadservers', "clear_deadservers 'm3,16020,1700000000000'"],
     async run(shell, ...given) {
       const { deadServers } = await shell.clusterStatus();
-      const named = (given.flat() as Value[]).map(textOf);
+      const named = (given.flat() as Value[]).map(rubyToString);
       const serverNames = named.length > 0 ? named : deadServers;
       const left = await shell.ask((master) => master.clearDeadServers({ serverNames }));
       if (left.length === 0) shell.console.row('true');

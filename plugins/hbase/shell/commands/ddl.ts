@@ -7,7 +7,7 @@ import type { TableState } from '../../protocols/tables.ts';
 import { argumentError, fromStringBinary, tableName } from '../arguments.ts';
 import { regionText } from '../cell-text.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { javaObject, matching } from '../results.ts';
+import { javaObject, patternMatcher } from '../results.ts';
 import type { Value } from '../ruby/values.ts';
 import { tableReference } from '../table-reference.ts';
 import { listRegions } from './list-regions.ts';
@@ -138,7 +138,7 @@ async function existing(shell: Shell, table: string): Promise<TableState> {
 
 async function userTables(shell: Shell, pattern?: Value): Promise<readonly string[]> {
   const tables = await (await shell.admin()).descriptors();
-  const matches = matching(pattern);
+  const matches = patternMatcher(pattern);
   return tables
     .map(({ tableName: name }) => name)
     .filter((name) => matches(name) || (!name.includes(':') && matches(`default:${name}`)));

@@ -2,7 +2,14 @@
 
 import { argumentError, isTrue } from '../arguments.ts';
 import type { CommandGroup } from '../command.ts';
-import { classOf, inspect, isList, textOf, toBytes, type Value } from '../ruby/values.ts';
+import {
+  inspect,
+  isList,
+  rubyClassName,
+  rubyToString,
+  toBytes,
+  type Value,
+} from '../ruby/values.ts';
 import { serversNamed } from './server-names.ts';
 
 export const decommission: CommandGroup = {
@@ -19,7 +26,7 @@ export const decommission: CommandGroup = {
       const names = isList(given) ? given : [given];
       const serverNames = await serversNamed(shell, names);
       if (serverNames.length === 0) {
-        const which = names.map(textOf).join(',');
+        const which = names.map(rubyToString).join(',');
         throw argumentError(`Could not find any server(s) with specified name(s): ${which}`);
       }
       const params = { serverNames, offload: isTrue(offload) };
@@ -38,7 +45,7 @@ export const decommission: CommandGroup = {
       if (regions !== undefined && !isList(regions)) throw wrongType(regions, 'Array');
       const [serverName] = await serversNamed(shell, [server]);
       if (serverName === undefined) {
-        throw argumentError(`Could not find server with name ${textOf(server)}`);
+        throw argumentError(`Could not find server with name ${rubyToString(server)}`);
       }
       const names = isList(regions) ? regions.map(toBytes) : [];
       await shell.ask((master) => master.recommissionRegionServer({ serverName, regions: names }));
@@ -57,5 +64,5 @@ export const decommission: CommandGroup = {
 };
 
 function wrongType(value: Value, wanted: string): Error {
-  return argumentError(`${classOf(value)} of ${inspect(value)} is not of ${wanted} type`);
+  return argumentError(`${rubyClassName(value)} of ${inspect(value)} is not of ${wanted} type`);
 }

@@ -5,19 +5,19 @@ import { type Bytes, bytesOfLong, longOfBytes, toStringBinary } from '../../prot
 import type { Cell, CellType, Mutation, MutationCell, Result } from '../../protocols/cells.ts';
 import {
   argumentError,
+  bytesArgument,
   cellColumn,
-  columnOf,
-  columnsOf,
+  columnArgument,
+  columnsOption,
   integer,
   long,
-  optionsOf,
-  refuse,
-  rowOf,
+  optionsArgument,
+  refuseOptions,
   tableName,
 } from '../arguments.ts';
 import { cellText, columnText } from '../cell-text.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { getOf, scanOf } from '../query-options.ts';
+import { getFromOptions, scanFromOptions } from '../query-options.ts';
 import { type Hash, isHash, type Value } from '../ruby/values.ts';
 
 const WRITE_OPTIONS = ['ATTRIBUTES', 'VISIBILITY', 'TTL'];
@@ -30,8 +30,8 @@ export const dml: CommandGroup = {
     about: 'Write a cell: table, row, column, value, and perhaps a timestamp.',
     examples: ["put 't1', 'r1', 'c1', 'value'"],
     async run(shell, table, row, column, value, timestamp?: Value, options?: Value) {
-      refuse(optionsOf(isHash(timestamp) ? timestamp : options), WRITE_OPTIONS);
-      const put = putCell(rowOf(row), cellColumn(column), rowOf(value));
+      refuseOptions(optionsArgument(isHash(timestamp) ? timestamp : options), WRITE_OPTIONS);
+      const put = putCell(bytesArgument(row), cellColumn(column), bytesArgument(value));
       const cells = put.cells.map((cell) => ({ ...cell, ...stamp(timestamp) }));
       await shell.connection.table(tableName(table)).mutate({ ...put, cells });
     },
@@ -51,7 +51,9 @@ export const dml: CommandGroup = {
       const options: Hash = isHash(wanted[0])
         ? wanted[0]
         : new Map(wanted.length > 0 ? [['COLUMNS', wanted.flat()]] : []);
-      const result = await shell.connection.table(name).get(getOf(rowOf(row), options));
+      const result = await shell.connection
+        .table(name)
+        .get(getFromOptions(bytesArgument(row), options));
       for (const cell of result.cells)
         shell.console.row(columnText(cell), shownCell(cell, name, options));
       shell.console.footer(result.cells.length > 0 ? 1 : 0);
@@ -70,7 +72,7 @@ export const dml: CommandGroup = {
     ],
     async run(shell, table, given?: Value) {
       shell.console.header('ROW', 'COLUMN+CELL');
-      const options = optionsOf(given);
+      const options = optionsArgument(given);
       const name = tableName(table);
       const rows = await eachRow(shell, name, options, (row) => {
         for (const cell of row.cells) {
@@ -86,7 +88,8 @@ export const dml: CommandGroup = {
     about: 'Count rows, with a line of progress after each INTERVAL.',
     examples: ["count 't1'", "count 't1', INTERVAL => 100000"],
     async run(shell, table, given?: Value) {
-      const options = typeof given === 'bigint' ? new Map([['INTERVAL', given]]) : optionsOf(given);
+      const options =
+        typeof given === 'bigint' ? new Map([['INTERVAL', given]]) : optionsArgument(given);
       const interval = integer(options.get('INTERVAL') ?? 1_000n, 'INTERVAL');
       let counted = 0;
       const rows = await eachRow(shell, tableName(table), options, ({ row }) => {
@@ -117,7 +120,7 @@ export const dml: CommandGroup = {
     about: 'Add 1, or another number, to a counter.',
     examples: ["incr 't1', 'r1', 'cf:n'", "incr 't1', 'r1', 'cf:n', 10"],
     async run(shell, table, row, column, amount?: Value, options?: Value) {
-      refuse(optionsOf(isHash(amount) ? amount : options), WRITE_OPTIONS);
+      refuseOptions(optionsArgument(isHash(amount) ? amount : options), WRITE_OPTIONS);
       const by = isHash(amount) || amount === undefined ? 1n : long(amount ?? 1n, 'The value');
       const value = bytesOfLong(by);
       const result = await update(shell, 'INCREMENT', table, row, column, value);
@@ -130,7 +133,9 @@ export const dml: CommandGroup = {
     examples: ["get_counter 't1', 'r1', 'cf:n'"],
     async run(shell, table, row, column) {
       const options: Hash = new Map([['COLUMNS', column]]);
-      const result = await shell.connection.table(tableName(table)).get(getOf(rowOf(row), options));
+      const result = await shell.connection
+        .table(tableName(table))
+        .get(getFromOptions(bytesArgument(row), options));
       const value = counterIn(result);
       shell.console.line(
         value === undefined
@@ -144,8 +149,8 @@ export const dml: CommandGroup = {
     about: 'Add bytes to the end of a cell.',
     examples: ["append 't1', 'r1', 'cf:a', 'value'"],
     async run(shell, table, row, column, value, options?: Value) {
-      refuse(optionsOf(options), WRITE_OPTIONS);
-      const result = await update(shell, 'APPEND', table, row, column, rowOf(value));
+      refuseOptions(optionsArgument(options), WRITE_OPTIONS);
+      const result = await update(shell, 'APPEND', table, row, column, bytesArgument(value));
       shell.console.line(`CURRENT VALUE = ${toStringBinary(result.cells[0]?.value ?? '')}`);
     },
   },
@@ -168,7 +173,7 @@ function stamp(timestamp: Value | undefined): { readonly timestamp?: number } {
 }
 
 function shownCell(cell: Cell, table: string, options: Hash): string {
-  const text = cellText(cell, table, columnsOf(options));
+  const text = cellText(cell, table, columnsOption(options));
   return text.slice(0, integer(options.get('MAXLENGTH') ?? BigInt(NO_MAX_LENGTH), 'MAXLENGTH'));
 }
 
@@ -181,7 +186,7 @@ async function eachRow(
 ): Promise<number> {
   const limit = options.has('LIMIT') ? integer(options.get('LIMIT'), 'LIMIT') : -1;
   const target = shell.connection.table(table);
-  const scanner = target.scan(scanOf(options), limit > 0 ? limit : undefined);
+  const scanner = target.scan(scanFromOptions(options), limit > 0 ? limit : undefined);
   let count = 0;
   for (let rows = await scanner.next(); rows.length > 0; rows = await scanner.next()) {
     rows.forEach(visit);
@@ -199,7 +204,7 @@ function update(
   value: Bytes,
 ): Promise<Result> {
   const cell: MutationCell = { ...cellColumn(column), type: 'Put', value };
-  const mutation: Mutation = { kind, row: rowOf(row), cells: [cell] };
+  const mutation: Mutation = { kind, row: bytesArgument(row), cells: [cell] };
   return shell.connection.table(tableName(table)).mutate(mutation);
 }
 
@@ -221,16 +226,16 @@ async function deleteCells(
   const target = shell.connection.table(tableName(table));
   const deletion = (at: Bytes): Mutation => {
     if (!column) return { kind: 'DELETE', row: at, cells: [] };
-    const { family, qualifier } = columnOf(column);
+    const { family, qualifier } = columnArgument(column);
     const type = qualifier === undefined ? ofFamily : ofColumn;
     const cell = { family, qualifier: qualifier ?? '', type, value: '', ...stamp(timestamp) };
     return { kind: 'DELETE', row: at, cells: [cell] };
   };
   if (!isHash(row)) {
-    await target.mutate(deletion(rowOf(row)));
+    await target.mutate(deletion(bytesArgument(row)));
     return;
   }
   if (!row.has('ROWPREFIXFILTER')) throw argumentError('ROWPREFIXFILTER is missing');
-  const rows = await target.scan(scanOf(row)).all();
+  const rows = await target.scan(scanFromOptions(row)).all();
   for (const found of rows) await target.mutate(deletion(found.row));
 }

@@ -9,7 +9,7 @@ import type { ServerName } from '../../protocols/regions.ts';
 import { VERSION_INFO } from '../../zookeeper/znode-contents.ts';
 import type { CommandGroup } from '../command.ts';
 import { javaObject } from '../results.ts';
-import { textOf, type Value } from '../ruby/values.ts';
+import { rubyToString, type Value } from '../ruby/values.ts';
 import { replicationText } from './replication-status.ts';
 
 /** In the order of a real shell. */
@@ -32,7 +32,7 @@ export const general: CommandGroup = {
     about: "Show the servers and their load: 'summary', 'simple', 'detailed' or 'replication'.",
     examples: ['status', "status 'simple'", "status 'summary'", "status 'detailed'"],
     async run(shell, format?: Value) {
-      const wanted = textOf(format ?? 'summary');
+      const wanted = rubyToString(format ?? 'summary');
       const status = await shell.clusterStatus();
       if (wanted === 'simple') shell.console.line(simpleText(status));
       else if (wanted === 'replication') {

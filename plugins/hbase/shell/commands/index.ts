@@ -20,7 +20,7 @@ import { switchedOff } from './switched-off.ts';
 import { tableReplication } from './table-replication.ts';
 import { tools } from './tools.ts';
 
-export const modelled: CommandGroup = {
+export const modelledCommands: CommandGroup = {
   ...general,
   ...ddl,
   desc: ddl.describe as ShellCommand,
@@ -60,4 +60,4 @@ const refusals = Object.entries(GROUPS).flatMap(([group, names]) =>
   }),
 );
 
-export const allCommands: CommandGroup = { ...Object.fromEntries(refusals), ...modelled };
+export const allCommands: CommandGroup = { ...Object.fromEntries(refusals), ...modelledCommands };

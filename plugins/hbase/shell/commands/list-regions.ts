@@ -4,7 +4,7 @@ import { doubleText } from '../../../../core/java/index.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
 import { argumentError, tableName } from '../arguments.ts';
 import type { ShellCommand } from '../command.ts';
-import { isHash, isList, textOf, type Value } from '../ruby/values.ts';
+import { isHash, isList, rubyToString, type Value } from '../ruby/values.ts';
 
 /** Column -> its smallest width. */
 const COLUMNS: Readonly<Record<string, number>> = {
@@ -33,7 +33,7 @@ export const listRegions: ShellCommand = {
     if ((await admin.tableState(name)) !== 'ENABLED') {
       throw argumentError(`Table ${name} must be enabled.`);
     }
-    const server = textOf((isHash(options) ? options.get('SERVER_NAME') : options) ?? null);
+    const server = rubyToString((isHash(options) ? options.get('SERVER_NAME') : options) ?? null);
     const threshold = isHash(options) ? Number(options.get('LOCALITY_THRESHOLD') ?? 1) : 1;
     const { liveServers } = await admin.clusterStatus();
     const loads = new Map(
@@ -73,8 +73,10 @@ export const listRegions: ShellCommand = {
 };
 
 function columnNamed(value: Value): string {
-  const name = textOf(value).toUpperCase();
+  const name = rubyToString(value).toUpperCase();
   if (name in COLUMNS) return name;
   const possible = Object.keys(COLUMNS).join(', ');
-  throw argumentError(`${textOf(value)} is not a valid column. Possible values are ${possible}.`);
+  throw argumentError(
+    `${rubyToString(value)} is not a valid column. Possible values are ${possible}.`,
+  );
 }

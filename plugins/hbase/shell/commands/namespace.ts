@@ -2,10 +2,10 @@
 
 import { tableParts } from '../../protocols/names.ts';
 import type { NamespaceDescriptor } from '../../protocols/tables.ts';
-import { argumentError, optionsOf } from '../arguments.ts';
+import { argumentError, optionsArgument } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { matching } from '../results.ts';
-import { inspect, textOf, type Value } from '../ruby/values.ts';
+import { patternMatcher } from '../results.ts';
+import { inspect, rubyToString, type Value } from '../ruby/values.ts';
 import { printQuotasOf } from './quotas.ts';
 
 export const namespace: CommandGroup = {
@@ -60,7 +60,7 @@ export const namespace: CommandGroup = {
     async run(shell, pattern?: Value) {
       shell.console.header('NAMESPACE');
       shell.console.list(
-        (await allNamespaces(shell)).map(({ name }) => name).filter(matching(pattern)),
+        (await allNamespaces(shell)).map(({ name }) => name).filter(patternMatcher(pattern)),
       );
     },
   },
@@ -80,7 +80,7 @@ export const namespace: CommandGroup = {
 };
 
 function namespaceName(value: Value): string {
-  const name = textOf(value);
+  const name = rubyToString(value);
   if (typeof value !== 'string') throw argumentError('Namespace name must be of type String');
   if (/^[\p{Alphabetic}\p{Nd}_]+$/u.test(name)) return name;
   const rule = "Namespaces may only contain 'alphanumeric characters' from any language and digits";
@@ -88,7 +88,9 @@ function namespaceName(value: Value): string {
 }
 
 function textsOf(options: Value | undefined): Readonly<Record<string, string>> {
-  return Object.fromEntries([...optionsOf(options)].map(([key, value]) => [key, textOf(value)]));
+  return Object.fromEntries(
+    [...optionsArgument(options)].map(([key, value]) => [key, rubyToString(value)]),
+  );
 }
 
 async function allNamespaces(shell: Shell): Promise<readonly NamespaceDescriptor[]> {

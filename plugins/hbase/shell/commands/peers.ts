@@ -3,11 +3,18 @@
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { TableName } from '../../protocols/regions.ts';
 import type { ReplicationPeer } from '../../protocols/replication.ts';
-import { argumentError, integer, isTrue, optionsOf, refuse, tableName } from '../arguments.ts';
+import {
+  argumentError,
+  integer,
+  isTrue,
+  optionsArgument,
+  refuseOptions,
+  tableName,
+} from '../arguments.ts';
 import type { CommandGroup, Shell, ShellCommand } from '../command.ts';
 import { javaObject } from '../results.ts';
 import { RubyError } from '../ruby/errors.ts';
-import { isHash, isList, textOf, type Value } from '../ruby/values.ts';
+import { isHash, isList, rubyToString, type Value } from '../ruby/values.ts';
 
 const REFUSED = ['ENDPOINT_CLASSNAME', 'CONFIG', 'DATA', 'SERIAL'];
 const COLUMNS = [
@@ -32,16 +39,16 @@ export const peers: CommandGroup = {
       `add_peer '2', CLUSTER_KEY => "zk1,zk2:2181:/hbase", TABLE_CFS => { "t1" => [], "ns:t2" => ["cf1"] }`,
     ],
     async run(shell, id, given?: Value) {
-      const options = optionsOf(given);
-      refuse(options, REFUSED);
+      const options = optionsArgument(given);
+      refuseOptions(options, REFUSED);
       if (!options.has('CLUSTER_KEY')) {
         throw argumentError('Either ENDPOINT_CLASSNAME or CLUSTER_KEY must be specified.');
       }
       const isChosen = options.has('TABLE_CFS') || options.has('NAMESPACES');
       const peer: ReplicationPeer = {
-        id: textOf(id),
-        clusterKey: textOf(options.get('CLUSTER_KEY') ?? null),
-        isEnabled: textOf(options.get('STATE') ?? null) !== 'DISABLED',
+        id: rubyToString(id),
+        clusterKey: rubyToString(options.get('CLUSTER_KEY') ?? null),
+        isEnabled: rubyToString(options.get('STATE') ?? null) !== 'DISABLED',
         replicateAll: !isChosen,
         tableFamilies: familiesOf(options.get('TABLE_CFS')),
         namespaces: textsOf(options.get('NAMESPACES')),
@@ -55,7 +62,7 @@ export const peers: CommandGroup = {
     about: 'Stop replicating to a peer, and forget what it has not got yet.',
     examples: ["remove_peer '1'"],
     run: (shell, id) =>
-      changePeers(shell, (master) => master.removeReplicationPeer({ id: textOf(id) })),
+      changePeers(shell, (master) => master.removeReplicationPeer({ id: rubyToString(id) })),
   },
   enable_peer: change('Send edits to a peer again, with all that it has missed.', 1, () => ({
     isEnabled: true,
@@ -101,7 +108,7 @@ export const peers: CommandGroup = {
     about: 'Show the address of a peer.',
     examples: ["get_peer_config '1'"],
     async run(shell, id) {
-      const peer = await shell.ask((master) => master.getReplicationPeer({ id: textOf(id) }));
+      const peer = await shell.ask((master) => master.getReplicationPeer({ id: rubyToString(id) }));
       shell.console.row('Cluster Key', peer.clusterKey);
       return javaObject(shell, 'OrgApacheHadoopHbaseReplication::ReplicationPeerConfig');
     },
@@ -111,7 +118,7 @@ export const peers: CommandGroup = {
     about: 'Show the tables and families that were chosen for a peer.',
     examples: ["show_peer_tableCFs '1'"],
     async run(shell, id) {
-      const peer = await shell.ask((master) => master.getReplicationPeer({ id: textOf(id) }));
+      const peer = await shell.ask((master) => master.getReplicationPeer({ id: rubyToString(id) }));
       shell.console.line(tablesText(peer));
       return tablesText(peer);
     },
@@ -127,7 +134,7 @@ function change(
     takes: [1, count],
     about,
     async run(shell: Shell, id: Value, value: Value = null) {
-      const params = { id: textOf(id), change: read(value) };
+      const params = { id: rubyToString(id), change: read(value) };
       await changePeers(shell, (master) => master.updateReplicationPeer(params));
     },
   };
@@ -154,7 +161,7 @@ function familiesOf(value: Value | undefined): Readonly<Record<TableName, readon
 
 function textsOf(value: Value | undefined): readonly string[] {
   if (value === undefined || value === null) return [];
-  return isList(value) ? value.map(textOf) : [textOf(value)];
+  return isList(value) ? value.map(rubyToString) : [rubyToString(value)];
 }
 
 /** `default.t1:f1,f2;ns.t2` */

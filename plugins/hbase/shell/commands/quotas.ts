@@ -5,17 +5,17 @@ import {
   QUOTA_TABLE,
   type QuotaOwner,
   type QuotaUnit,
-  quotasIn,
+  readQuotas,
   type StoredQuota,
   THROTTLE_TYPES,
   type Throttle,
   type ThrottleType,
 } from '../../protocols/quotas.ts';
-import { argumentError, integer, optionsOf, refuse, tableName } from '../arguments.ts';
+import { argumentError, integer, optionsArgument, refuseOptions, tableName } from '../arguments.ts';
 import type { CommandGroup, Shell, ShellCommand } from '../command.ts';
-import { matching } from '../results.ts';
+import { patternMatcher } from '../results.ts';
 import { notModelled, RubyError } from '../ruby/errors.ts';
-import { type Hash, textOf, type Value } from '../ruby/values.ts';
+import { type Hash, rubyToString, type Value } from '../ruby/values.ts';
 
 const SIZES = 'BKMGTP';
 
@@ -30,22 +30,22 @@ export const quotas: CommandGroup = {
       "set_quota TYPE => THROTTLE, TABLE => 't1', LIMIT => NONE",
     ],
     async run(shell, given?: Value) {
-      const options = optionsOf(given);
-      refuse(options, ['GLOBAL_BYPASS']);
+      const options = optionsArgument(given);
+      refuseOptions(options, ['GLOBAL_BYPASS']);
       const type = options.get('TYPE');
       if (type === undefined) throw new RubyError('RuntimeError', 'Expected TYPE argument');
-      if (textOf(type) === 'SPACE') throw notModelled('Quotas for space are');
-      if (textOf(type) !== 'THROTTLE') {
-        throw new RubyError('RuntimeError', `Invalid TYPE argument. got ${textOf(type)}`);
+      if (rubyToString(type) === 'SPACE') throw notModelled('Quotas for space are');
+      if (rubyToString(type) !== 'THROTTLE') {
+        throw new RubyError('RuntimeError', `Invalid TYPE argument. got ${rubyToString(type)}`);
       }
       const owner = ownerOf(options);
       const kind = options.get('THROTTLE_TYPE');
-      const limit = textOf(options.get('LIMIT') ?? null);
+      const limit = rubyToString(options.get('LIMIT') ?? null);
       if (limit === 'NONE') {
-        const only = kind === undefined ? {} : { type: throttleType(textOf(kind)) };
+        const only = kind === undefined ? {} : { type: throttleType(rubyToString(kind)) };
         return shell.ask((master) => master.removeQuota({ owner, ...only }));
       }
-      const throttle = throttleOf(limit, textOf(kind ?? 'REQUEST'), options);
+      const throttle = throttleOf(limit, rubyToString(kind ?? 'REQUEST'), options);
       await shell.ask((master) => master.setQuota({ owner, throttle }));
     },
   },
@@ -54,11 +54,11 @@ export const quotas: CommandGroup = {
     about: 'List the quotas, all or those of a USER, TABLE or NAMESPACE.',
     examples: ['list_quotas', "list_quotas TABLE => 't1'", 'list_quotas LIMIT => 10'],
     async run(shell, given?: Value) {
-      const options = optionsOf(given);
+      const options = optionsArgument(given);
       shell.console.header('OWNER', 'QUOTAS');
-      const isUser = matching(options.get('USER'));
-      const isTable = matching(options.get('TABLE'));
-      const isNamespace = matching(options.get('NAMESPACE'));
+      const isUser = patternMatcher(options.get('USER'));
+      const isTable = patternMatcher(options.get('TABLE'));
+      const isNamespace = patternMatcher(options.get('NAMESPACE'));
       const found = (await allQuotas(shell)).filter(
         ({ owner }) =>
           isUser(owner.user ?? '') &&
@@ -92,7 +92,7 @@ function throttleSwitch(enabled: boolean): ShellCommand {
 async function allQuotas(shell: Shell): Promise<readonly StoredQuota[]> {
   const admin = await shell.admin();
   if (!(await admin.tableState(QUOTA_TABLE))) return [];
-  return (await shell.connection.table(QUOTA_TABLE).scan(scanRows()).all()).flatMap(quotasIn);
+  return (await shell.connection.table(QUOTA_TABLE).scan(scanRows()).all()).flatMap(readQuotas);
 }
 
 /** Prints the last part of `describe` and `describe_namespace`. */
@@ -110,7 +110,7 @@ export async function printQuotasOf(shell: Shell, owner: QuotaOwner): Promise<vo
 
 function ownerOf(options: Hash): QuotaOwner {
   const textIn = (name: string): string | undefined =>
-    options.has(name) ? textOf(options.get(name) ?? null) : undefined;
+    options.has(name) ? rubyToString(options.get(name) ?? null) : undefined;
   const [user, namespace] = [textIn('USER'), textIn('NAMESPACE')];
   const table = options.has('TABLE') ? tableName(options.get('TABLE')) : undefined;
   if (user !== undefined) return { user, ...(table ? { table } : namespace ? { namespace } : {}) };
@@ -136,7 +136,7 @@ function throttleOf(text: string, kind: string, options: Hash): Throttle {
   const power = what === 'req' ? 0 : SIZES.indexOf(what.toUpperCase());
   const limit = Number(digits) * 1024 ** power;
   if (limit <= 0) throw argumentError('Invalid throttle limit, must be greater than 0');
-  const scope = textOf(options.get('SCOPE') ?? 'MACHINE').toUpperCase();
+  const scope = rubyToString(options.get('SCOPE') ?? 'MACHINE').toUpperCase();
   if (scope !== 'MACHINE') throw notModelled(`The scope ${scope} is`);
   const type = throttleType(`${kind}_${what === 'req' ? 'NUMBER' : 'SIZE'}`);
   return { type, limit, unit: unit as QuotaUnit, scope };

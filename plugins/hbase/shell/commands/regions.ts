@@ -5,9 +5,9 @@ import type { RegionLocation } from '../../client/region-locations.ts';
 import type { AdminService } from '../../protocols/admin-service.ts';
 import type { Bytes } from '../../protocols/bytes.ts';
 import { containsRow } from '../../protocols/names.ts';
-import { argumentError, rowOf, tableName } from '../arguments.ts';
+import { argumentError, bytesArgument, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { inspect, textOf, toBytes, type Value } from '../ruby/values.ts';
+import { inspect, rubyToString, toBytes, type Value } from '../ruby/values.ts';
 
 export const regions: CommandGroup = {
   flush: {
@@ -15,7 +15,7 @@ export const regions: CommandGroup = {
     about: 'Write what a table or region has in memory to store files.',
     examples: ["flush 'TABLENAME'", "flush 'TABLENAME','FAMILYNAME'", "flush 'REGIONNAME'"],
     async run(shell, name, family?: Value) {
-      const only = family ? { family: textOf(family) } : {};
+      const only = family ? { family: rubyToString(family) } : {};
       // Real HBase flushes a table through the master and ZooKeeper; this calls the servers directly.
       await onRegions(shell, name, (server, regionName) =>
         server.flushRegion({ regionName, ...only }),
@@ -39,7 +39,7 @@ export const regions: CommandGroup = {
     about: 'Split a region, or each region of a table, in the middle or at a row.',
     examples: ["split 'TABLENAME'", "split 'REGIONNAME'", "split 'ENCODED_REGIONNAME'"],
     async run(shell, name, key?: Value) {
-      const splitRow = key ? rowOf(key) : undefined;
+      const splitRow = key ? bytesArgument(key) : undefined;
       const admin = await shell.admin();
       const location = await regionNamed(shell, name);
       const candidates = location ? [location] : await regionsOfTable(shell, name);
@@ -73,7 +73,7 @@ export const regions: CommandGroup = {
     about: 'Move a region, by its encoded name, to a server; without one, to any.',
     examples: ["move 'ENCODED_REGIONNAME'", "move 'ENCODED_REGIONNAME', 'SERVER_NAME'"],
     async run(shell, region, server?: Value) {
-      const destination = server ? { destServerName: textOf(server) } : {};
+      const destination = server ? { destServerName: rubyToString(server) } : {};
       return shell.ask((master) => master.moveRegion({ region: toBytes(region), ...destination }));
     },
   },
@@ -126,7 +126,7 @@ function compact(
   family: Value | undefined,
   major: boolean,
 ): Promise<void> {
-  const options = { major, ...(family && { family: textOf(family) }) };
+  const options = { major, ...(family && { family: rubyToString(family) }) };
   return onRegions(shell, name, (server, regionName) =>
     server.compactRegion({ regionName, ...options }),
   );

@@ -5,8 +5,20 @@ import { hbaseException } from '../../protocols/exceptions.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from '../../protocols/tables.ts';
 import { argumentError, isTrue, tableName } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { classOf, type Hash, inspect, isHash, textOf, type Value } from '../ruby/values.ts';
-import { familyOf, SPLIT_OPTIONS, splitKeys, tableAttributes } from '../schema-arguments.ts';
+import {
+  type Hash,
+  inspect,
+  isHash,
+  rubyClassName,
+  rubyToString,
+  type Value,
+} from '../ruby/values.ts';
+import {
+  familyFromOptions,
+  SPLIT_OPTIONS,
+  splitKeys,
+  tableAttributes,
+} from '../schema-arguments.ts';
 import { tableReference } from '../table-reference.ts';
 
 export const schema: CommandGroup = {
@@ -119,8 +131,8 @@ function changed(shell: Shell, before: TableDescriptor, options: Hash): TableDes
   const deleted = options.get('delete');
   const method = deleted
     ? 'delete'
-    : options.get('METHOD') && textOf(options.get('METHOD') ?? null);
-  const name = textOf(deleted ?? options.get('NAME') ?? null);
+    : options.get('METHOD') && rubyToString(options.get('METHOD') ?? null);
+  const name = rubyToString(deleted ?? options.get('NAME') ?? null);
   if (method === undefined && options.has('NAME')) {
     const known = before.families.find((family) => family.name === name);
     return { ...before, families: withFamily(before.families, readFamily(shell, options, known)) };
@@ -163,12 +175,12 @@ async function alterStatus(shell: Shell, table: string): Promise<void> {
 function optionsIn(argument: Value): Hash {
   if (typeof argument === 'string') return new Map([['NAME', argument]]);
   if (isHash(argument)) return argument;
-  const what = `${classOf(argument)} of ${inspect(argument)}`;
+  const what = `${rubyClassName(argument)} of ${inspect(argument)}`;
   throw argumentError(`${what} is not of Hash or String type`);
 }
 
 function readFamily(shell: Shell, options: Hash, known?: ColumnFamilyDescriptor) {
-  const { family, unknown } = familyOf(options, known);
+  const { family, unknown } = familyFromOptions(options, known);
   for (const key of unknown) {
     shell.console.line(`Unknown argument ignored for column family ${family.name}: ${key}`);
   }

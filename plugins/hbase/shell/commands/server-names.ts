@@ -2,7 +2,7 @@
 
 import type { ServerName } from '../../protocols/regions.ts';
 import type { Shell } from '../command.ts';
-import { textOf, type Value } from '../ruby/values.ts';
+import { rubyToString, type Value } from '../ruby/values.ts';
 
 const FULL = /^[^,]+,\d+,\d+$/;
 
@@ -13,7 +13,7 @@ export async function serversNamed(
 ): Promise<readonly ServerName[]> {
   const { liveServers } = await shell.clusterStatus();
   return given.flat().flatMap((value) => {
-    const text = textOf(value as Value);
+    const text = rubyToString(value as Value);
     if (FULL.test(text)) return [text];
     const names = liveServers.map(({ serverName }) => serverName);
     return names.filter((name) => `${name},`.startsWith(`${text},`));

@@ -6,9 +6,9 @@ import type { SnapshotDescription } from '../../protocols/snapshots.ts';
 import { argumentError, integer, isTrue, tableName } from '../arguments.ts';
 import { timeText } from '../cell-text.ts';
 import { ANY_NUMBER, type CommandGroup, type Shell } from '../command.ts';
-import { matching, printAnswer } from '../results.ts';
+import { patternMatcher, printAnswer } from '../results.ts';
 import { RubyError } from '../ruby/errors.ts';
-import { isHash, textOf, type Value } from '../ruby/values.ts';
+import { isHash, rubyToString, type Value } from '../ruby/values.ts';
 
 type SnapshotList = readonly SnapshotDescription[];
 
@@ -26,7 +26,7 @@ export const snapshots: CommandGroup = {
       const { snapshots } = await shell.admin();
       const options = given.find(isHash);
       const ttl = options?.get('TTL');
-      await snapshots.take(textOf(name), tableName(table), {
+      await snapshots.take(rubyToString(name), tableName(table), {
         isFlushed: !isTrue(options?.get('SKIP_FLUSH')),
         ...(ttl !== undefined && { ttlSeconds: integer(ttl, 'TTL') }),
       });
@@ -45,7 +45,7 @@ export const snapshots: CommandGroup = {
       requireHash(options);
       const { snapshots } = await shell.admin();
       try {
-        await snapshots.clone(textOf(name), tableName(table));
+        await snapshots.clone(rubyToString(name), tableName(table));
       } catch (error) {
         if (!isJava(error, HBASE_EXCEPTION.namespaceNotFound)) throw error;
         throw new RubyError('RuntimeError', `Unknown namespace: ${error.message}!`);
@@ -63,7 +63,7 @@ export const snapshots: CommandGroup = {
     async run(shell, name, options?: Value) {
       requireHash(options);
       const { snapshots } = await shell.admin();
-      await snapshots.restore(textOf(name));
+      await snapshots.restore(rubyToString(name));
     },
   },
   list_snapshots: {
@@ -90,7 +90,7 @@ export const snapshots: CommandGroup = {
     examples: ["delete_snapshot 'snapshotName'"],
     async run(shell, name) {
       const { snapshots } = await shell.admin();
-      await snapshots.delete(textOf(name));
+      await snapshots.delete(rubyToString(name));
     },
   },
   delete_all_snapshot: {
@@ -101,7 +101,7 @@ export const snapshots: CommandGroup = {
       const list = await snapshotsNamed(shell, pattern);
       const agreed = await confirmDeletion(shell, list);
       if (list.length === 0) {
-        shell.console.line(`No snapshots matched the regex ${textOf(pattern)}`);
+        shell.console.line(`No snapshots matched the regex ${rubyToString(pattern)}`);
       }
       if (!agreed) return;
       const { snapshots } = await shell.admin();
@@ -118,8 +118,8 @@ export const snapshots: CommandGroup = {
       const list = await snapshotsOfTables(shell, tables, pattern);
       const agreed = await confirmDeletion(shell, list);
       if (list.length === 0) {
-        const names = `the snapshot name regular expression ${textOf(pattern ?? '.*')}`;
-        const expressions = `the table name regular expression ${textOf(tables)} and ${names}`;
+        const names = `the snapshot name regular expression ${rubyToString(pattern ?? '.*')}`;
+        const expressions = `the table name regular expression ${rubyToString(tables)} and ${names}`;
         shell.console.line(`No snapshots matched ${expressions}`);
       }
       if (!agreed) return;
@@ -159,7 +159,7 @@ function requireHash(options: Value | undefined): void {
 }
 
 async function snapshotsNamed(shell: Shell, pattern?: Value): Promise<SnapshotList> {
-  const matches = matching(pattern);
+  const matches = patternMatcher(pattern);
   const { snapshots } = await shell.admin();
   return (await snapshots.list()).filter(({ name }) => matches(name));
 }
@@ -170,7 +170,7 @@ async function snapshotsOfTables(
   tables: Value,
   pattern?: Value,
 ): Promise<SnapshotList> {
-  const matches = matching(tables);
+  const matches = patternMatcher(tables);
   const found = await (await shell.admin()).descriptors();
   const names = new Set(found.map(({ tableName }) => tableName).filter(matches));
   return (await snapshotsNamed(shell, pattern)).filter(({ table }) => names.has(table));

@@ -7,7 +7,7 @@ import { isForPeer, type ReplicationPeer } from '../../protocols/replication.ts'
 import type { TableDescriptor } from '../../protocols/tables.ts';
 import { argumentError, tableName } from '../arguments.ts';
 import type { CommandGroup, Shell } from '../command.ts';
-import { matching } from '../results.ts';
+import { patternMatcher } from '../results.ts';
 import type { Value } from '../ruby/values.ts';
 
 const SCOPE = 'REPLICATION_SCOPE';
@@ -48,7 +48,7 @@ export const tableReplication: CommandGroup = {
     async run(shell, pattern?: Value) {
       shell.console.header('TABLE:COLUMNFAMILY', 'ReplicationType');
       const tables = await (await shell.admin()).descriptors();
-      const matches = matching(pattern);
+      const matches = patternMatcher(pattern);
       for (const { tableName: name, families } of tables.filter(({ tableName }) =>
         matches(tableName),
       )) {

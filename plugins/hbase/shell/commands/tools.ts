@@ -5,7 +5,7 @@ import type { ServerName } from '../../protocols/regions.ts';
 import { argumentError, isTrue } from '../arguments.ts';
 import type { CommandGroup, ShellCommand } from '../command.ts';
 import { type MasterQuery, printAnswer } from '../results.ts';
-import { textOf, type Value } from '../ruby/values.ts';
+import { rubyToString, type Value } from '../ruby/values.ts';
 import { zkDump } from './zk-dump.ts';
 
 export const tools: CommandGroup = {
@@ -14,9 +14,9 @@ export const tools: CommandGroup = {
     about: 'Spread the regions evenly now. Returns whether the balancer ran.',
     examples: ['balancer', 'balancer "force"'],
     async run(shell, force?: Value) {
-      const isForced = force !== undefined && textOf(force) === 'force';
+      const isForced = force !== undefined && rubyToString(force) === 'force';
       if (force !== undefined && !isForced)
-        throw argumentError(`Invalid argument ${textOf(force)}.`);
+        throw argumentError(`Invalid argument ${rubyToString(force)}.`);
       const { balancerRan } = await shell.ask((master) => master.balance({ force: isForced }));
       shell.console.row(String(balancerRan));
       return balancerRan;
@@ -92,14 +92,14 @@ export const tools: CommandGroup = {
     takes: [1, 1],
     about: 'Let a RegionServer begin a new write-ahead log.',
     examples: ["wal_roll 'm1,16020,1700000000000'"],
-    run: (shell, server) => shell.connection.servers.admin(textOf(server)).rollWALWriter({}),
+    run: (shell, server) => shell.connection.servers.admin(rubyToString(server)).rollWALWriter({}),
   },
   stop_regionserver: {
     takes: [1, 1],
     about: 'End a RegionServer, by its name or by host and port.',
     examples: ["stop_regionserver 'm1,16020'"],
     async run(shell, server) {
-      const wanted = textOf(server).replace(':', ',');
+      const wanted = rubyToString(server).replace(':', ',');
       const { liveServers } = await shell.clusterStatus();
       const found = liveServers.find(({ serverName }) => `${serverName},`.startsWith(`${wanted},`));
       if (!found) throw argumentError(`There is no live regionserver ${wanted}`);
@@ -133,7 +133,7 @@ function servers(
 }
 
 function switchType(value: Value): 'SPLIT' | 'MERGE' {
-  const type = textOf(value);
+  const type = rubyToString(value);
   if (type === 'SPLIT' || type === 'MERGE') return type;
   throw argumentError('only SPLIT or MERGE accepted for type!');
 }

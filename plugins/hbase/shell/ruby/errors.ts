@@ -27,7 +27,7 @@ export function notModelled(what: string): RubyError {
 }
 
 /** Thrown if the source ends in the middle of a statement, so that the shell asks for another line. */
-export class Unfinished extends Error {
+export class UnfinishedStatement extends Error {
   constructor(
     /** An open string, a comma or operator at the end, or an open bracket or block. */
     readonly within: '"' | "'" | 'expression' | 'bracket',

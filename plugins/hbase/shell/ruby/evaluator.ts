@@ -3,9 +3,18 @@
 import { SIZE_LIMITS } from '../../../../core/plugin/index.ts';
 import { notModelled, RubyError } from './errors.ts';
 import type { Block, Call, Node } from './syntax.ts';
-import { classOf, type Hash, inspect, isHash, isList, Sym, toBytes, type Value } from './values.ts';
+import {
+  type Hash,
+  inspect,
+  isHash,
+  isList,
+  rubyClassName,
+  Sym,
+  toBytes,
+  type Value,
+} from './values.ts';
 
-export interface Names {
+export interface NameResolver {
   constant(name: string): Value;
   /** @throws RubyError NameError or NoMethodError, for an unknown name */
   call(name: string, args: readonly Value[]): Promise<Value>;
@@ -14,7 +23,7 @@ export interface Names {
 export class Evaluator {
   private readonly variables = new Map<string, Value>();
 
-  constructor(private readonly names: Names) {}
+  constructor(private readonly names: NameResolver) {}
 
   get variableNames(): Iterable<string> {
     return this.variables.keys();
@@ -93,7 +102,7 @@ export class Evaluator {
     if (/^(?:length|size|count)$/.test(name) && (isList(target) || typeof target === 'string')) {
       return BigInt(target.length);
     }
-    throw notModelled(`The method ${classOf(target)}#${name} is`);
+    throw notModelled(`The method ${rubyClassName(target)}#${name} is`);
   }
 
   private async repeat({ parameters, body }: Block, values: readonly Value[]): Promise<void> {
@@ -113,7 +122,7 @@ function valuesFor(name: string, target: Value, args: readonly Value[]): readonl
   if (name === 'times' && typeof target === 'bigint') return rangeOf(0n, target, true);
   const [last = null] = args;
   if (name === 'upto') return rangeOf(target, last, false);
-  throw notModelled(`The method ${classOf(target)}#${name} with a block is`);
+  throw notModelled(`The method ${rubyClassName(target)}#${name} with a block is`);
 }
 
 function rangeOf(from: Value, to: Value, isOpen: boolean): readonly Value[] {
@@ -157,7 +166,7 @@ function hashKey(key: Value): string {
 function elementOf(target: Value, at: Value): Value {
   if (isHash(target)) return target.get(hashKey(at)) ?? null;
   if (isList(target) && typeof at === 'bigint') return target.at(Number(at)) ?? null;
-  throw notModelled(`The method ${classOf(target)}#[] with ${inspect(at)} is`);
+  throw notModelled(`The method ${rubyClassName(target)}#[] with ${inspect(at)} is`);
 }
 
 function operate(operator: string, left: Value, right: Value): Value {
@@ -165,7 +174,7 @@ function operate(operator: string, left: Value, right: Value): Value {
   if (operator === '!=') return inspect(left) !== inspect(right);
   if (typeof left === 'string' && operator === '+') {
     if (typeof right === 'string') return left + right;
-    const type = right === null ? 'nil' : classOf(right);
+    const type = right === null ? 'nil' : rubyClassName(right);
     throw new RubyError('TypeError', `no implicit conversion of ${type} into String`);
   }
   if (typeof left === 'bigint' && typeof right === 'bigint') {
@@ -177,7 +186,7 @@ function operate(operator: string, left: Value, right: Value): Value {
     if (operator === '/') return floored(left, right);
     if (operator === '%') return left - floored(left, right) * right;
   }
-  throw notModelled(`The method ${classOf(left)}#${operator} with ${inspect(right)} is`);
+  throw notModelled(`The method ${rubyClassName(left)}#${operator} with ${inspect(right)} is`);
 }
 
 /** Ruby's integer division, which rounds towards negative infinity. */

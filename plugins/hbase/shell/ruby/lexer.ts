@@ -1,7 +1,7 @@
 /** Cuts Ruby source into tokens. */
 
 import { type Bytes, bytesOfText } from '../../protocols/bytes.ts';
-import { notModelled, RubyError, Unfinished } from './errors.ts';
+import { notModelled, RubyError, UnfinishedStatement } from './errors.ts';
 
 export interface Token {
   readonly kind:
@@ -39,7 +39,7 @@ const CLOSING = ')]}';
 /** Signs after which an expression continues on the next line. */
 const CONTINUING = /^(?:[-+*/%=<>!.,&?([{]|=>|==|!=|<=|>=|&&|\|\||<<|\.\.\.?|::|\*\*)$/;
 
-export function tokensOf(source: string, firstLine: number): readonly Token[] {
+export function tokenize(source: string, firstLine: number): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   let line = firstLine;
@@ -84,8 +84,8 @@ export function tokensOf(source: string, firstLine: number): readonly Token[] {
     if (text === '\n' && isContinued(tokens.at(-1))) continue;
     add(kind, text, afterSpace);
   }
-  if (isContinued(tokens.at(-1))) throw new Unfinished('expression', depth);
-  if (depth > 0) throw new Unfinished('bracket', depth);
+  if (isContinued(tokens.at(-1))) throw new UnfinishedStatement('expression', depth);
+  if (depth > 0) throw new UnfinishedStatement('bracket', depth);
   add('end', 'end-of-input', true);
   return tokens;
 }
@@ -161,17 +161,17 @@ function readText(
   let at = start + 1;
   for (;;) {
     const [character] = source.slice(at, at + 2);
-    if (character === undefined) throw new Unfinished(quote, depth);
+    if (character === undefined) throw new UnfinishedStatement(quote, depth);
     if (character === quote) break;
     if (character === '\\') {
       const [written, escaped] =
         quote === '"' ? readEscape(source, at) : readPlainEscape(source, at);
-      if (written === 0) throw new Unfinished(quote, depth);
+      if (written === 0) throw new UnfinishedStatement(quote, depth);
       bytes += escaped;
       at += written;
     } else if (quote === '"' && source.startsWith('#{', at)) {
       const end = source.indexOf('}', at);
-      if (end < 0) throw new Unfinished(quote, depth);
+      if (end < 0) throw new UnfinishedStatement(quote, depth);
       parts.push(bytes, { source: source.slice(at + 2, end) });
       bytes = '';
       at = end + 1;

@@ -1,7 +1,7 @@
 /** Parses the subset of Ruby that users type into the shell, and refuses the rest by name. */
 
-import { notModelled, RubyError, Unfinished } from './errors.ts';
-import { type Token, tokensOf } from './lexer.ts';
+import { notModelled, RubyError, UnfinishedStatement } from './errors.ts';
+import { type Token, tokenize } from './lexer.ts';
 import type { Block, Node } from './syntax.ts';
 import { Sym } from './values.ts';
 
@@ -39,7 +39,7 @@ const PRECEDENCE: readonly (readonly string[])[] = [
  * @param line the number of the first line
  */
 export function parse(source: string, variables: Iterable<string>, line = 1): readonly Node[] {
-  const parser = new Parser(tokensOf(source, line), new Set(variables));
+  const parser = new Parser(tokenize(source, line), new Set(variables));
   return parser.statements((token) => token.kind === 'end');
 }
 
@@ -58,7 +58,7 @@ class Parser {
       while (this.take('\n') || this.take(';'));
       if (isEnd(this.token)) return nodes;
       if (this.token.kind === 'end' && this.openBlocks > 0) {
-        throw new Unfinished('bracket', this.openBlocks);
+        throw new UnfinishedStatement('bracket', this.openBlocks);
       }
       nodes.push(this.statement());
       if (this.isSign('\n') || this.isSign(';') || isEnd(this.token)) continue;
@@ -252,7 +252,7 @@ class Parser {
     if (this.take('|')) {
       while (!this.take('|')) {
         const { kind, text } = this.advance();
-        if (kind === 'end') throw new Unfinished('bracket', this.openBlocks + 1);
+        if (kind === 'end') throw new UnfinishedStatement('bracket', this.openBlocks + 1);
         if (kind === 'name') parameters.push(text);
         else if (text !== ',') throw this.unexpected(this.at - 1);
       }

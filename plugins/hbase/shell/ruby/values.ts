@@ -12,7 +12,7 @@ export type Value =
   | Sym
   | readonly Value[]
   | Hash
-  | Thing;
+  | RubyObject;
 
 /** Keys are texts; the key of a symbol starts with a colon. */
 export type Hash = Map<string, Value>;
@@ -22,7 +22,7 @@ export class Sym {
 }
 
 /** An object of the shell, such as a table. */
-export interface Thing {
+export interface RubyObject {
   readonly inspected: string;
   /** Runs a method, such as `t.put`. */
   call?(method: string, args: readonly Value[]): Promise<Value>;
@@ -52,7 +52,7 @@ export function inspect(value: Value): string {
 }
 
 /** `Object#to_s`, for `puts`, `"#{…}"` and arguments that are taken as texts. */
-export function textOf(value: Value): string {
+export function rubyToString(value: Value): string {
   return textOfBytes(toBytes(value));
 }
 
@@ -63,7 +63,7 @@ export function toBytes(value: Value): Bytes {
 }
 
 /** The Ruby class of a value. */
-export function classOf(value: Value): string {
+export function rubyClassName(value: Value): string {
   if (value === null) return 'NilClass';
   if (typeof value === 'boolean') return value ? 'TrueClass' : 'FalseClass';
   if (typeof value === 'bigint') return 'Integer';

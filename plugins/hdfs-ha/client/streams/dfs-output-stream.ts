@@ -11,7 +11,7 @@ import { hdfsKeys } from '../../keys/index.ts';
 import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus } from '../../protocols/client-protocol.ts';
 import type { CreateModes } from '../../protocols/create-modes.ts';
-import { PACKETS_AS_ONE } from '../../protocols/data-transfer.ts';
+import { PACKETS_PER_BATCH } from '../../protocols/data-transfer.ts';
 import type { DFSClient } from '../dfs-client.ts';
 import { DataStreamer } from './data-streamer.ts';
 import { DFSStripedOutputStream } from './dfs-striped-output-stream.ts';
@@ -148,7 +148,7 @@ export class DFSOutputStream implements FileOutput {
 
   /** How many real packets the next simulated packet combines. */
   private get packets(): number {
-    return this.pendingBytes >= PACKETS_AS_ONE * this.packetSize ? PACKETS_AS_ONE : 1;
+    return this.pendingBytes >= PACKETS_PER_BATCH * this.packetSize ? PACKETS_PER_BATCH : 1;
   }
 
   private room(): number {

@@ -3,7 +3,7 @@
 import { ioError } from '../../../../core/java/index.ts';
 import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import { HDFS } from '../../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../../namenode/namesystem/exceptions.ts';
 import { extendedName } from '../../protocols/block-names.ts';
 import type { ExtendedBlock, LocatedBlock } from '../../protocols/blocks.ts';
 import type { DFSClient } from '../dfs-client.ts';
@@ -40,7 +40,7 @@ export async function allocateBlock(
   for (const { retriesLeft, pauseMs } of retries(client)) {
     const answer = await resultOrException(ask);
     if (!(answer instanceof JavaException)) return answer;
-    if (answer.javaClass !== HDFS.notReplicatedYet) throw answer;
+    if (answer.javaClass !== HDFS_EXCEPTION.notReplicatedYet) throw answer;
     log.info(LOG, 'Exception while adding a block', answer);
     const elapsedMs = sys.clock.monotonic() - beganMs;
     if (elapsedMs > QUIET_MS) {

@@ -31,7 +31,7 @@ interface Pipeline {
 }
 
 /** Returns the DataNodes of the repaired pipeline. @throws JavaException if they are too few */
-export async function replenish(pipeline: Pipeline): Promise<readonly DatanodeInfo[]> {
+export async function replaceLostDataNode(pipeline: Pipeline): Promise<readonly DatanodeInfo[]> {
   const { client, file, nodes, isAppend, isHflushed } = pipeline;
   const { conf, log } = client;
   const policy =

@@ -20,14 +20,14 @@ import type { DatanodeInfo, ExtendedBlock, LocatedBlock } from '../../protocols/
 import {
   type BlockConstructionStage,
   type BlockOpResponse,
-  targetsOf,
+  pipelineFields,
   type WriteBlock,
 } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
 import { checkStatus } from '../../transfer/check-status.ts';
 import type { DFSClient } from '../dfs-client.ts';
 import { allocateBlock } from './namenode-retries.ts';
-import { replenish } from './pipeline-replacement.ts';
+import { replaceLostDataNode } from './pipeline-replacement.ts';
 import { readTimeout, STREAMER_LOG, type WrittenFile } from './stream-client.ts';
 
 type Stage =
@@ -134,7 +134,7 @@ export class Pipeline {
       this.onLost?.(bad.address, bad.uuid);
       this.suspect = undefined;
     }
-    this.nodes = await replenish(this);
+    this.nodes = await replaceLostDataNode(this);
     const { stamp } = (await namenode.updateBlockForPipeline({ block: oldBlock, clientName }))
       .block;
     const stage = suspect === undefined ? this.stage : RECOVERY[this.stage];
@@ -177,7 +177,7 @@ export class Pipeline {
       op: 'WRITE_BLOCK',
       block: { ...this.block!, bytes: file.blockSize },
       clientName: client.clientName,
-      ...targetsOf(nodes),
+      ...pipelineFields(nodes),
       stage,
       minBytesRcvd: this.block!.bytes,
       maxBytesRcvd: this.bytesSent,

@@ -2,7 +2,7 @@
 
 import type { Configuration, HadoopKey } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import type { Patience } from '../../transfer/channel.ts';
+import type { KeyedTimeout } from '../../transfer/channel.ts';
 
 /** The file that a pipeline writes. */
 export interface WrittenFile {
@@ -43,7 +43,7 @@ const EXTENSION_MS = 5_000;
 
 /** The time-out for a pipeline grows with its number of DataNodes. */
 function pipelineTimeout(key: HadoopKey<number>) {
-  return ({ conf }: { readonly conf: Configuration }, nodes: number): Patience => ({
+  return ({ conf }: { readonly conf: Configuration }, nodes: number): KeyedTimeout => ({
     ms: conf.read(key) + EXTENSION_MS * nodes,
     key: key.name,
   });

@@ -6,7 +6,7 @@ import {
   type BlockOpResponse,
   type PacketHeader,
   type PipelineAck,
-  targetsOf,
+  pipelineFields,
   type WriteBlock,
 } from '../../protocols/data-transfer.ts';
 import { DataChannel } from '../../transfer/channel.ts';
@@ -60,7 +60,7 @@ export class UnitWriter {
       op: 'WRITE_BLOCK',
       block,
       clientName: client.clientName,
-      ...targetsOf([node]),
+      ...pipelineFields([node]),
       stage: 'PIPELINE_SETUP_CREATE',
       minBytesRcvd: 0,
       maxBytesRcvd: 0,

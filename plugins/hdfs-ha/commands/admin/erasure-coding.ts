@@ -3,9 +3,9 @@
 import { refuse } from '../../../../core/plugin/internal.ts';
 import { helpTable, isJava, JavaException } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
-import { policyText, REPLICATION } from '../../erasure/policies.ts';
+import { describeEcPolicy, REPLICATION } from '../../erasure/policies.ts';
 import { type TopologyResult, verifyTopology } from '../../erasure/topology.ts';
-import { HDFS } from '../../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../../namenode/namesystem/exceptions.ts';
 import type { NameNode } from '../fs/namenode.ts';
 import { takeOption } from '../hdfs-tool.ts';
 import { type AdminCall, adminTool } from './admin-tool.ts';
@@ -28,7 +28,7 @@ async function checkCluster(namenode: NameNode, names: readonly string[]): Promi
   for (const name of names) {
     if (known.some((policy) => policy.name === name)) continue;
     const text = `The given erasure coding policy ${name} does not exist.`;
-    throw new JavaException(HDFS.illegalArgument, text);
+    throw new JavaException(HDFS_EXCEPTION.illegalArgument, text);
   }
   const nodes = await namenode.getDatanodeReport({ type: 'ALL' });
   const isMeant = ({ name, isEnabled }: (typeof known)[number]) =>
@@ -66,7 +66,7 @@ export const erasureCoding = adminTool({
         call.sys.print('Erasure Coding Policies:');
         for (const policy of policies) {
           const state = policy.isEnabled ? 'ENABLED' : 'DISABLED';
-          call.sys.print(`${policyText(policy)}, State=${state}`);
+          call.sys.print(`${describeEcPolicy(policy)}, State=${state}`);
         }
       });
     },
@@ -158,7 +158,7 @@ function unsetPolicy(call: AdminCall): Promise<number> {
     try {
       await namenode.unsetErasureCodingPolicy({ src });
     } catch (error) {
-      if (!isJava(error, HDFS.noEcPolicySet)) throw error;
+      if (!isJava(error, HDFS_EXCEPTION.noEcPolicySet)) throw error;
       return call.sys.fail(2, `NoECPolicySetException: ${error.message}\n${REPLICATE_HINT}`);
     }
     call.sys.print(`Unset erasure coding policy from ${path}`);

@@ -1,7 +1,7 @@
 /** `StoragePolicyAdmin` (`hdfs storagepolicies`): on which types of storage files are kept. */
 
 import { helpTable } from '../../../hadoop-common/api.ts';
-import { policyById, policyText } from '../../protocols/storage-policy.ts';
+import { describeStoragePolicy, policyById } from '../../protocols/storage-policy.ts';
 import { adminTool } from './admin-tool.ts';
 
 const PATH_TO_SET = 'Please specify the path for setting the storage policy.';
@@ -23,7 +23,7 @@ export const storagePolicies = adminTool({
       call.onNameNode('/', async (namenode) => {
         const policies = await namenode.getStoragePolicies({});
         call.sys.print('Block Storage Policies:');
-        for (const policy of policies) call.sys.print(`\t${policyText(policy)}`);
+        for (const policy of policies) call.sys.print(`\t${describeStoragePolicy(policy)}`);
       }),
 
     '-setStoragePolicy'(call) {
@@ -41,7 +41,7 @@ export const storagePolicies = adminTool({
         const status = await namenode.getFileInfo({ src });
         if (!status) return call.sys.fail(2, `File/Directory does not exist: ${path}`);
         const policy = policyById(status.storagePolicy ?? 0);
-        const text = policy ? `:\n${policyText(policy)}` : ' is unspecified';
+        const text = policy ? `:\n${describeStoragePolicy(policy)}` : ' is unspecified';
         call.sys.print(`The storage policy of ${path}${text}`);
       });
     },

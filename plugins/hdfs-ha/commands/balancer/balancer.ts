@@ -5,7 +5,7 @@ import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { BALANCER_LOG, dateColumn, elapsedText } from './format.ts';
-import { type BalancerRun, EXIT, exceptionText, isIo, iterate } from './iteration.ts';
+import { type BalancerRun, EXIT, exceptionText, isIoException, iterate } from './iteration.ts';
 import { pauseMs, withConnectors } from './lifetime.ts';
 import { parseParameters, USAGE } from './parameters.ts';
 
@@ -27,7 +27,7 @@ async function run({ sys, conf, log }: HadoopProcess, args: readonly string[]): 
     return exit;
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
-    if (!isIo(error)) {
+    if (!isIoException(error)) {
       sys.print(tookText());
       log.error(BALANCER_LOG, 'Exiting balancer due an exception', error);
       return FAILED;

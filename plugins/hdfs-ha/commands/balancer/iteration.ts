@@ -7,7 +7,7 @@ import {
   JavaException,
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import { HDFS } from '../../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../../namenode/namesystem/exceptions.ts';
 import { xferAddress } from '../../protocols/block-names.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { BALANCER_LOG, byteDesc, dateColumn } from './format.ts';
@@ -59,7 +59,7 @@ export async function iterate(
   const { sys } = run;
   checkLimits(run);
   const { exit, bytesLeftToMove, bytesBeingMoved } = await move(run, connector).catch((error) => {
-    if (!isIo(error)) throw error;
+    if (!isIoException(error)) throw error;
     sys.print(`${exceptionText(error)}.  Exiting ...`);
     return { exit: EXIT.ioException, bytesLeftToMove: -1, bytesBeingMoved: -1 };
   });
@@ -81,7 +81,8 @@ function checkLimits({ conf, log }: BalancerRun): void {
     const key = hdfsKeys[name];
     const value = conf.read(key);
     log.info(BALANCER_LOG, `${name} = ${value} (default=${key.parse(key.default ?? '')})`);
-    if (value <= 0) throw new JavaException(HDFS.illegalArgument, `${name} = ${value} <= 0`);
+    if (value <= 0)
+      throw new JavaException(HDFS_EXCEPTION.illegalArgument, `${name} = ${value} <= 0`);
   }
 }
 
@@ -123,7 +124,7 @@ async function planFor(run: BalancerRun, { client }: NameNodeConnector): Promise
 }
 
 /** Whether Java treats the error as an `IOException`. Every remote exception is one. */
-export function isIo(error: unknown): error is JavaException {
+export function isIoException(error: unknown): error is JavaException {
   if (!(error instanceof JavaException)) return false;
   return (
     error.remote ||
@@ -133,6 +134,6 @@ export function isIo(error: unknown): error is JavaException {
 
 export function exceptionText(error: JavaException): string {
   // In Hadoop a stack trace follows here, which starts on a new line.
-  const text = error.javaClass === HDFS.safeMode ? error.text : describeException(error);
+  const text = error.javaClass === HDFS_EXCEPTION.safeMode ? error.text : describeException(error);
   return error.remote ? `${text}\n` : text;
 }

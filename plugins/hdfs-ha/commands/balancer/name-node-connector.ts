@@ -16,7 +16,7 @@ import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { createProxy } from '../../client/namenode-proxies.ts';
 import type { FileOutput } from '../../client/streams/stream-client.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import { HDFS } from '../../namenode/namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../../namenode/namesystem/exceptions.ts';
 import { NAMENODE_PROTOCOL, type NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 
 const LOGGER = 'balancer.NameNodeConnector';
@@ -109,7 +109,7 @@ async function markRunning(fs: DistributedFileSystem, tool: ToolName): Promise<F
     await file.hflush();
     return file;
   } catch (error) {
-    if (!isJava(error, HDFS.alreadyBeingCreated)) throw error;
+    if (!isJava(error, HDFS_EXCEPTION.alreadyBeingCreated)) throw error;
     throw ioError(`Another ${tool} is running.`);
   }
 }

@@ -6,8 +6,8 @@ import { resolvePath } from '../../../zookeeper/api.ts';
 import {
   BYTES_PER_CHECKSUM,
   crc32c,
+  encodeChecksums,
   META_HEADER_BYTES,
-  metaOf,
   verifiedLength,
 } from '../../transfer/crc32c.ts';
 import { takeOption } from '../hdfs-tool.ts';
@@ -61,7 +61,7 @@ export const computeMeta: DebugCommand = {
     if (out === undefined) return sys.fail(4, 'You must specify a output file with -out');
     const target = resolvePath(sys.cwd, out);
     if (sys.disk.exists(target)) return sys.fail(5, 'output file already exists!');
-    await withJavaIo(() => sys.disk.write(target, metaOf(sys.disk.read(block))));
+    await withJavaIo(() => sys.disk.write(target, encodeChecksums(sys.disk.read(block))));
     const saved = `saved metadata to meta file ${out}`;
     sys.print(`Checksum calculation succeeded on block file ${blockFile} ${saved}`);
     return 0;

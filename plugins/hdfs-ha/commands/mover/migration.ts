@@ -11,7 +11,7 @@ import {
   policyById,
   STORAGE_TYPES,
   type StorageType,
-  typesFor,
+  storageTypesFor,
 } from '../../protocols/storage-policy.ts';
 import { MoveExecutor } from '../balancer/move-executor.ts';
 import type { NameNodeConnector } from '../balancer/name-node-connector.ts';
@@ -61,7 +61,7 @@ export class Migration {
     const blocks = located?.blocks.filter(({ striped }) => !striped) ?? [];
     for (const block of located?.lastBlockComplete === false ? blocks.slice(0, -1) : blocks) {
       const types = block.locations.map(({ storageType = 'DISK' }) => storageType);
-      const expected = typesFor(policy, status.replication);
+      const expected = storageTypesFor(policy, status.replication);
       const wrong = difference(types, expected);
       const wanted = difference(expected, types);
       if (wrong.length === 0 || wanted.length === 0) continue;

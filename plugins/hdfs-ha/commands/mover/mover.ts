@@ -4,7 +4,7 @@ import { type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts
 import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
 import { dateColumn } from '../balancer/format.ts';
-import { EXIT, exceptionText, isIo } from '../balancer/iteration.ts';
+import { EXIT, exceptionText, isIoException } from '../balancer/iteration.ts';
 import { pauseMs, withConnectors } from '../balancer/lifetime.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { MOVER_LOG } from './files-below.ts';
@@ -33,7 +33,7 @@ async function run(process: HadoopProcess, args: readonly string[]): Promise<num
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     sys.print(`${exceptionText(error)}.  Exiting ...`);
-    return isIo(error) ? EXIT.ioException : EXIT.illegalArguments;
+    return isIoException(error) ? EXIT.ioException : EXIT.illegalArguments;
   } finally {
     const took = timeText(sys.clock.monotonic() - beganMs);
     sys.print(`${dateColumn(sys.clock.wall())} Mover took ${took}`);

@@ -2,7 +2,7 @@
 
 import { MASTER_KEY_ID, type TokenIdentifier } from '../../../hadoop-common/api.ts';
 import type { EditOp, EditOpName, EditOpOf, PermissionStatus } from '../../namenode/ops/edit-op.ts';
-import { type AclEntry, actionText, wholeAcl } from '../../protocols/acl.ts';
+import { type AclEntry, formatRwx, fullAclEntries } from '../../protocols/acl.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { XAttr } from '../../protocols/xattr.ts';
@@ -29,7 +29,7 @@ const aclEntry = ({ isDefault, type, name, permission }: AclEntry): Elements => 
   SCOPE: isDefault ? 'DEFAULT' : 'ACCESS',
   TYPE: type.toUpperCase(),
   NAME: name || undefined,
-  PERM: actionText(permission),
+  PERM: formatRwx(permission),
 });
 
 const xattr = ({ name, value }: XAttr): Elements => ({
@@ -39,7 +39,7 @@ const xattr = ({ name, value }: XAttr): Elements => ({
 });
 
 const aclOf = (permissions: PermissionStatus): Elements[] =>
-  permissions.acl ? wholeAcl(permissions).map(aclEntry) : [];
+  permissions.acl ? fullAclEntries(permissions).map(aclEntry) : [];
 
 /** `AddCloseOp` */
 const file = (

@@ -8,7 +8,7 @@ import {
 } from '../../erasure/policies.ts';
 import { ROOT_INODE_ID } from '../../namenode/namesystem/fs-directory.ts';
 import type { ImageContent, ImageInode } from '../../namenode/namesystem/image-content.ts';
-import { fromRedundancy } from '../../namenode/namesystem/inode.ts';
+import { decodeReplication } from '../../namenode/namesystem/inode.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import { textOfHex, type XAttr } from '../../protocols/xattr.ts';
 import { type Elements, inline } from './xml-record.ts';
@@ -136,7 +136,7 @@ function inodeXml(inode: ShownInode): string {
     return `<inode>${start}${xattrsXml(inode)}${inline({ nsquota, dsquota })}</inode>\n`;
   }
   const { atime, blocks, blockSize: preferredBlockSize, writer } = file;
-  const { replication, ecPolicy } = fromRedundancy(file.replication);
+  const { replication, ecPolicy } = decodeReplication(file.replication);
   const start = inline({
     id,
     type: 'FILE',

@@ -2,13 +2,18 @@
 
 import { isJava } from '../../../../core/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
-import { type AclEntry, aclParts, wholeAcl } from '../../protocols/acl.ts';
+import { type AclEntry, fullAclEntries, toModeAndAcl } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { permissionsOf } from '../namesystem/inode.ts';
 import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess, checkOwner } from '../namesystem/permission-checker.ts';
-import { merged, reduced, refused, replaced } from './acl-transformation.ts';
+import {
+  invalidAcl,
+  mergeAclEntries,
+  removeAclEntries,
+  replaceAclEntries,
+} from './acl-transformation.ts';
 
 type Change = (old: readonly AclEntry[]) => readonly AclEntry[];
 
@@ -19,10 +24,10 @@ export function serveAcls(ns: Namesystem) {
       const inode = ns.dir.existing(src, `Directory/File does not exist ${src}`);
       checkOwner(ns, call, src);
       const entries = withPath(src, () => {
-        const changed = after(wholeAcl(inode));
+        const changed = after(fullAclEntries(inode));
         if (inode.kind === 'directory' || !changed.some(({ isDefault }) => isDefault))
           return changed;
-        throw refused(`only directories may have a default ACL. Path: ${src}`);
+        throw invalidAcl(`only directories may have a default ACL. Path: ${src}`);
       });
       setAcl(inode, entries);
       ns.logEdit({ op: 'OP_SET_ACL', path: src, entries });
@@ -38,11 +43,11 @@ export function serveAcls(ns: Namesystem) {
       });
     },
     modifyAclEntries: ({ src, entries }, call) =>
-      change('modifyAclEntries', src, call, (old) => merged(old, entries)),
+      change('modifyAclEntries', src, call, (old) => mergeAclEntries(old, entries)),
     removeAclEntries: ({ src, entries }, call) =>
-      change('removeAclEntries', src, call, (old) => reduced(old, entries)),
+      change('removeAclEntries', src, call, (old) => removeAclEntries(old, entries)),
     setAcl: ({ src, entries }, call) =>
-      change('setAcl', src, call, (old) => replaced(old, entries)),
+      change('setAcl', src, call, (old) => replaceAclEntries(old, entries)),
     removeDefaultAcl: ({ src }, call) =>
       change('removeDefaultAcl', src, call, (old) => old.filter(({ isDefault }) => !isDefault)),
     removeAcl: ({ src }, call) => change('removeAcl', src, call, () => []),
@@ -51,10 +56,10 @@ export function serveAcls(ns: Namesystem) {
 
 /** @param entries none: only the permission bits remain */
 export function setAcl(inode: INode, entries: readonly AclEntry[]): void {
-  const base = wholeAcl(inode).filter(
+  const base = fullAclEntries(inode).filter(
     ({ isDefault, type, name }) => !isDefault && type !== 'mask' && name === '',
   );
-  Object.assign(inode, aclParts(entries.length > 0 ? entries : base, inode.mode));
+  Object.assign(inode, toModeAndAcl(entries.length > 0 ? entries : base, inode.mode));
 }
 
 /** Adds the path to the message of an `AclException`. */
@@ -62,8 +67,8 @@ function withPath<T>(src: string, body: () => T): T {
   try {
     return body();
   } catch (error) {
-    if (!isJava(error, HDFS.acl)) throw error;
-    throw new JavaException(HDFS.acl, `${error.message} Path: ${src}`);
+    if (!isJava(error, HDFS_EXCEPTION.acl)) throw error;
+    throw new JavaException(HDFS_EXCEPTION.acl, `${error.message} Path: ${src}`);
   }
 }
 
@@ -71,5 +76,5 @@ function checkEnabled(ns: Namesystem): void {
   if (ns.settings.aclsEnabled) return;
   const advice =
     'Support for ACLs has been disabled by setting dfs.namenode.acls.enabled to false.';
-  throw new JavaException(HDFS.acl, `The ACL operation has been rejected.  ${advice}`);
+  throw new JavaException(HDFS_EXCEPTION.acl, `The ACL operation has been rejected.  ${advice}`);
 }

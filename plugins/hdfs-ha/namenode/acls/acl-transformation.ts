@@ -4,28 +4,28 @@ import { JavaException } from '../../../hadoop-common/api.ts';
 import {
   type AclEntry,
   accessEntries,
-  byPlace,
+  compareAclEntries,
   defaultEntries,
-  entryText,
+  formatAclEntry,
   isSameEntry,
 } from '../../protocols/acl.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 
 type Acl = readonly AclEntry[];
 
 const MAX_ENTRIES = 32;
 
-export function merged(old: Acl, spec: Acl): Acl {
+export function mergeAclEntries(old: Acl, spec: Acl): Acl {
   return completeAcl([...without(old, spec), ...spec], spec);
 }
 
-export function reduced(old: Acl, spec: Acl): Acl {
+export function removeAclEntries(old: Acl, spec: Acl): Acl {
   const removed = spec.filter((entry) => old.some((had) => isSameEntry(had, entry)));
   return completeAcl(without(old, spec), removed);
 }
 
 /** Replaces the access ACL, the default ACL or both, depending on the entries in `spec`. */
-export function replaced(old: Acl, spec: Acl): Acl {
+export function replaceAclEntries(old: Acl, spec: Acl): Acl {
   const others = old.filter((had) => spec.every(({ isDefault }) => isDefault !== had.isDefault));
   return completeAcl([...spec, ...others], spec);
 }
@@ -41,7 +41,7 @@ function completeAcl(entries: Acl, given: Acl): Acl {
     ...withMask(access, accessEntries(given)),
     ...withMask(withBase(defaultEntries(entries), access), defaultEntries(given)),
   ];
-  return checked(all.sort(byPlace));
+  return checked(all.sort(compareAclEntries));
 }
 
 /** A default ACL gets the entries for owner, group and others that it lacks from the access ACL. */
@@ -57,7 +57,7 @@ function withMask(entries: Acl, given: Acl): Acl {
   const mask = entries.find(isMask);
   const isNeeded = entries.some(({ name }) => name !== '');
   const isMaskGiven = given.some(isMask);
-  if (!mask && isNeeded && isMaskGiven) throw refused('mask is required and cannot be deleted.');
+  if (!mask && isNeeded && isMaskGiven) throw invalidAcl('mask is required and cannot be deleted.');
   const isKept = mask ? given.length === 0 || isMaskGiven : !isNeeded;
   if (isKept) return entries;
   const rest = entries.filter((entry) => !isMask(entry));
@@ -74,10 +74,10 @@ function isMask({ type }: AclEntry): boolean {
 function checked(sorted: Acl): Acl {
   for (const [at, entry] of sorted.entries()) {
     if (at > 0 && isSameEntry(entry, sorted[at - 1]!)) {
-      throw refused('multiple entries with same scope, type and name.');
+      throw invalidAcl('multiple entries with same scope, type and name.');
     }
     if (entry.name !== '' && (entry.type === 'mask' || entry.type === 'other')) {
-      throw refused(`this entry type must not have a name: ${entryText(entry)}.`);
+      throw invalidAcl(`this entry type must not have a name: ${formatAclEntry(entry)}.`);
     }
   }
   for (const isDefault of [false, true]) {
@@ -85,16 +85,16 @@ function checked(sorted: Acl): Acl {
     const kind = isDefault ? 'default' : 'access';
     if (scope.length > MAX_ENTRIES) {
       const text = `ACL has ${scope.length} ${kind} entries, which exceeds maximum of ${MAX_ENTRIES}.`;
-      throw refused(text);
+      throw invalidAcl(text);
     }
     const base = scope.filter(({ type, name }) => name === '' && type !== 'mask');
     if (base.length < 3 && !(isDefault && scope.length === 0)) {
-      throw refused('the user, group and other entries are required.');
+      throw invalidAcl('the user, group and other entries are required.');
     }
   }
   return sorted;
 }
 
-export function refused(why: string): JavaException {
-  return new JavaException(HDFS.acl, `Invalid ACL: ${why}`);
+export function invalidAcl(why: string): JavaException {
+  return new JavaException(HDFS_EXCEPTION.acl, `Invalid ACL: ${why}`);
 }

@@ -1,6 +1,6 @@
 /** The ACL that a new file or directory inherits from the default ACL of its parent. */
 
-import { type AclEntry, type AclParts, aclParts } from '../../protocols/acl.ts';
+import { type AclEntry, type ModeAndAcl, toModeAndAcl } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';
 
 /** @param mode the requested mode, which limits the entries for owner, mask and others */
@@ -8,7 +8,7 @@ export function inheritedAcl(
   defaults: readonly AclEntry[],
   mode: number,
   kind: INode['kind'],
-): AclParts {
+): ModeAndAcl {
   const hasMask = defaults.some(({ type }) => type === 'mask');
   const limitFor = ({ type, name }: AclEntry): number => {
     if (name !== '') return 7;
@@ -21,5 +21,5 @@ export function inheritedAcl(
     isDefault: false,
     permission: entry.permission & limitFor(entry),
   }));
-  return aclParts(kind === 'directory' ? [...access, ...defaults] : access, mode);
+  return toModeAndAcl(kind === 'directory' ? [...access, ...defaults] : access, mode);
 }

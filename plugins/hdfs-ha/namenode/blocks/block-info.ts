@@ -80,7 +80,7 @@ export interface ExpectedReplica {
 }
 
 /** The internal blocks of a group. */
-export interface Units {
+export interface InternalBlocks {
   readonly policy: ErasureCodingPolicy;
   /** By unit index. */
   readonly blocks: ReadonlyMap<number, BlockInfo>;
@@ -102,7 +102,7 @@ export interface BlockInfo {
   /** New length for a truncate recovery, otherwise null. */
   truncateTo: number | null;
   /** The internal blocks of a group. The group itself has no replicas. */
-  units?: Units;
+  units?: InternalBlocks;
   /** The group of an internal block. */
   readonly group?: BlockInfo;
 }

@@ -19,7 +19,7 @@ export interface BlockManagerHost {
   inSafeMode(): boolean;
 }
 
-export interface Blocks extends BlocksMap {
+export interface BlockManagerContext extends BlocksMap {
   readonly host: BlockManagerHost;
   readonly datanodes: DatanodeManager;
   readonly corrupt: ReplicaSet;

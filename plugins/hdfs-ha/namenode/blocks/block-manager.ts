@@ -6,7 +6,7 @@ import type { Block, StorageReport } from '../../protocols/blocks.ts';
 import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 import { type BlockInfo, isComplete, isCompleteOrCommitted } from './block-info.ts';
-import type { BlockManagerHost, Blocks } from './block-manager-context.ts';
+import type { BlockManagerContext, BlockManagerHost } from './block-manager-context.ts';
 import { BlockReports } from './block-reports.ts';
 import { BlocksMap } from './blocks-map.ts';
 import { DatanodeManager } from './datanode-manager.ts';
@@ -16,14 +16,14 @@ import { RedundancyMonitor } from './redundancy-monitor.ts';
 import type { ReplicaCount } from './redundancy-queues.ts';
 import { ReplicaSet } from './replica-sets.ts';
 import {
-  countUnits,
+  countInternalBlocks,
   expectedReplicas,
-  minUnits,
-  unitsInUse,
-  updateUnits,
+  minInternalBlocks,
+  updateInternalBlocks,
+  usedInternalBlocks,
 } from './striped-blocks.ts';
 
-export class BlockManager extends BlocksMap implements Blocks {
+export class BlockManager extends BlocksMap implements BlockManagerContext {
   readonly datanodes: DatanodeManager;
   readonly reports: BlockReports;
   readonly monitor: RedundancyMonitor;
@@ -75,7 +75,8 @@ export class BlockManager extends BlocksMap implements Blocks {
 
   /** Counts the replicas by state. Of a group, each internal block counts once. */
   count(block: BlockInfo): ReplicaCount {
-    if (block.units) return countUnits(unitsInUse(block).map((unit) => this.count(unit)));
+    if (block.units)
+      return countInternalBlocks(usedInternalBlocks(block).map((unit) => this.count(unit)));
     const count = { live: 0, decommissioning: 0, corrupt: 0, excess: 0, stale: 0 };
     for (const storage of block.storages) {
       const { node } = storage;
@@ -95,7 +96,7 @@ export class BlockManager extends BlocksMap implements Blocks {
   }
 
   private minReplicas(block: BlockInfo): number {
-    return block.units ? minUnits(block) : this.host.settings.minReplication;
+    return block.units ? minInternalBlocks(block) : this.host.settings.minReplication;
   }
 
   // --- the life of a block ---------------------------------------------------------------------
@@ -143,7 +144,7 @@ export class BlockManager extends BlocksMap implements Blocks {
     block.bytes = committed.bytes;
     block.state = 'COMMITTED';
     if (block.units) {
-      updateUnits(block, committed);
+      updateInternalBlocks(block, committed);
       for (const unit of block.units.blocks.values()) this.commit(unit, unit);
       return;
     }

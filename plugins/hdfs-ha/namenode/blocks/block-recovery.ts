@@ -50,7 +50,7 @@ export function startBlockRecovery(
 }
 
 /** `handleHeartbeat`: takes the commands for a DataNode from its queues. */
-export function commandsFor(
+export function takeCommands(
   blocks: BlockManager,
   node: DatanodeDescriptor,
   poolId: string,

@@ -9,7 +9,7 @@ import type {
   StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
 import type { BlockInfo, BlockState, DatanodeDescriptor, StorageInfo } from './block-info.ts';
-import type { Blocks } from './block-manager-context.ts';
+import type { BlockManagerContext } from './block-manager-context.ts';
 import { PendingDatanodeMessages, type ReportedReplica } from './pending-messages.ts';
 import type { Redundancy } from './redundancy.ts';
 
@@ -18,7 +18,7 @@ export class BlockReports {
   postponing = true;
   private readonly queued: PendingDatanodeMessages;
 
-  constructor(private readonly blocks: Blocks & { readonly redundancy: Redundancy }) {
+  constructor(private readonly blocks: BlockManagerContext & { readonly redundancy: Redundancy }) {
     this.queued = new PendingDatanodeMessages(blocks.host.sys);
   }
 

@@ -7,10 +7,10 @@ import type { DatanodeId } from '../../protocols/blocks.ts';
 import type { DatanodeReportType } from '../../protocols/client-protocol.ts';
 import type { DatanodeRegistration } from '../../protocols/datanode-protocol.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 import { DatanodeDescriptor, type StorageInfo } from './block-info.ts';
-import { HostLists, hasName } from './host-lists.ts';
+import { HostLists, hasHostName } from './host-lists.ts';
 import { checkRack } from './rack-placement.ts';
 import { BlockReportLeaseManager } from './report-leases.ts';
 
@@ -33,9 +33,9 @@ const UNSEEN = {
   storage: { layoutVersion: 0, namespaceId: 0, clusterId: '', cTime: 0 },
 };
 
-export function disallowed(why: string, registration: DatanodeRegistration): JavaException {
+export function disallowedDatanode(why: string, registration: DatanodeRegistration): JavaException {
   const text = `Datanode denied communication with namenode because ${why}: ${describeRegistration(registration)}`;
-  return new JavaException(HDFS.disallowed, text);
+  return new JavaException(HDFS_EXCEPTION.disallowed, text);
 }
 
 export class DatanodeManager {
@@ -74,7 +74,7 @@ export class DatanodeManager {
     const node = this.nodes.get(registration.uuid);
     if (node && node.name !== xferAddress(registration)) {
       throw new JavaException(
-        HDFS.unregistered,
+        HDFS_EXCEPTION.unregistered,
         `Data node ${describeRegistration(registration)} is attempting to report storage ID ${registration.uuid}. Node ${node.name} is expected to serve this storage.`,
       );
     }
@@ -135,12 +135,12 @@ export class DatanodeManager {
     readonly isFirstOfSecondRack: boolean;
   } {
     const { address } = registration;
-    if (this.settings.needsHostNames && !hasName(this.sys, address)) {
+    if (this.settings.needsHostNames && !hasHostName(this.sys, address)) {
       const why = `hostname cannot be resolved (ip=${address}, hostname=${address})`;
       this.log.warn('blockmanagement.DatanodeManager', `Unresolved datanode registration: ${why}`);
-      throw disallowed(why, registration);
+      throw disallowedDatanode(why, registration);
     }
-    if (!this.hosts.allows(registration)) throw disallowed(NOT_INCLUDED, registration);
+    if (!this.hosts.allows(registration)) throw disallowedDatanode(NOT_INCLUDED, registration);
     this.log.info(
       'hdfs.StateChange',
       `BLOCK* registerDatanode: from ${describeRegistration(registration)} storage ${registration.uuid}`,

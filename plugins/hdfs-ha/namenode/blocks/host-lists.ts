@@ -59,7 +59,7 @@ export class HostLists {
   private read(kind: string, file: string): Entry[] {
     const { log, sys } = this;
     const entries = new Map<string, Entry>();
-    for (const word of file === '' ? [] : hostsIn(sys, file)) {
+    for (const word of file === '' ? [] : readHostsFile(sys, file)) {
       const adding = `Adding a node "${word}" to the list of ${kind} hosts from ${file}`;
       log.info('util.HostsFileReader', adding);
       const [hostName = '', port] = word.split(':');
@@ -80,12 +80,12 @@ function matches({ address, xferPort }: Entry, node: DatanodeId): boolean {
 }
 
 /** Whether a reverse look-up of the address succeeds. It always does without `/etc/hosts`. */
-export function hasName(sys: System, address: string): boolean {
-  return !sys.disk.exists(HOSTS) || hostsIn(sys, HOSTS).has(address);
+export function hasHostName(sys: System, address: string): boolean {
+  return !sys.disk.exists(HOSTS) || readHostsFile(sys, HOSTS).has(address);
 }
 
 /** The words of a file; `#` starts a comment. @throws JavaException */
-export function hostsIn(sys: System, file: string): ReadonlySet<string> {
+export function readHostsFile(sys: System, file: string): ReadonlySet<string> {
   try {
     return new Set(sys.disk.readText(file).replace(/#.*/g, '').match(/\S+/g));
   } catch (error) {

@@ -3,7 +3,7 @@
 import { ecPolicyById } from '../../erasure/policies.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { BlockInfo, INodeFile, StorageInfo } from './block-info.ts';
-import { updateUnits } from './striped-blocks.ts';
+import { updateInternalBlocks } from './striped-blocks.ts';
 
 export function newBlock(block: Block, file: INodeFile): BlockInfo {
   const policy = ecPolicyById(file.ecPolicy);
@@ -14,7 +14,7 @@ export function newBlock(block: Block, file: INodeFile): BlockInfo {
     blocks.set(unit, { ...emptyBlock({ ...block, id: block.id + unit }, file), group: added });
   }
   added.units = { policy, blocks };
-  updateUnits(added, block);
+  updateInternalBlocks(added, block);
   return added;
 }
 
@@ -33,10 +33,10 @@ function emptyBlock({ id, bytes, stamp }: Block, file: INodeFile): BlockInfo {
 }
 
 /** `setExpectedLocations`. A group takes one storage for each internal block. */
-export function expectOn(block: BlockInfo, storages: readonly StorageInfo[]): void {
+export function setExpectedLocations(block: BlockInfo, storages: readonly StorageInfo[]): void {
   if (block.units) {
     const units = [...block.units.blocks.values()];
-    for (const [at, storage] of storages.entries()) expectOn(units[at]!, [storage]);
+    for (const [at, storage] of storages.entries()) setExpectedLocations(units[at]!, [storage]);
     return;
   }
   block.expected = storages.map((storage) => ({

@@ -7,7 +7,7 @@ import { illegalArgument } from '../../../../core/java/index.ts';
 import type { Random } from '../../../../core/plugin/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import type { DatanodeDescriptor } from './block-info.ts';
 import type { WantedStorages } from './wanted-storages.ts';
 
@@ -131,7 +131,7 @@ export function checkRack(
     `Error: can't add leaf node ${rack}/${name} at depth ${depth} to topology:Number of racks: ${racks}\nExpected number of leaves:${live.length}\n${leaves}\n`,
   );
   throw new JavaException(
-    HDFS.invalidTopology,
+    HDFS_EXCEPTION.invalidTopology,
     `Failed to add ${rack}/${name}: You cannot have a rack and a non-rack node at the same level of the network topology.`,
   );
 }

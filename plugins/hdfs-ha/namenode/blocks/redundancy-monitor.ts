@@ -4,7 +4,7 @@ import type { Random } from '../../../../core/plugin/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
 import { type BlockInfo, type DatanodeDescriptor, isComplete, plainBlock } from './block-info.ts';
-import type { Blocks } from './block-manager-context.ts';
+import type { BlockManagerContext } from './block-manager-context.ts';
 import { chooseTargets } from './placement.ts';
 import type { Redundancy } from './redundancy.ts';
 import { expectedReplicas, nodesOfSiblings } from './striped-blocks.ts';
@@ -12,7 +12,7 @@ import { expectedReplicas, nodesOfSiblings } from './striped-blocks.ts';
 export class RedundancyMonitor {
   private readonly random: Random;
 
-  constructor(private readonly blocks: Blocks & { readonly redundancy: Redundancy }) {
+  constructor(private readonly blocks: BlockManagerContext & { readonly redundancy: Redundancy }) {
     this.random = blocks.host.sys.random('RedundancyMonitor');
   }
 

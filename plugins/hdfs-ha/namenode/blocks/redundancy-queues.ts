@@ -22,7 +22,7 @@ export interface ReplicaCount {
 export class LowRedundancyBlocks {
   private readonly levels = Array.from({ length: LEVELS }, () => new Set<BlockInfo>());
 
-  /** @param urgency from {@link urgencyOf} */
+  /** @param urgency from {@link replicationPriority} */
   update(block: BlockInfo, needed: boolean, urgency: number): void {
     this.remove(block);
     if (needed) this.levels[urgency]!.add(block);
@@ -61,7 +61,10 @@ export class LowRedundancyBlocks {
 }
 
 /** The priority level of a block in the replication queue; lower is more urgent. */
-export function urgencyOf({ live, decommissioning }: ReplicaCount, expected: number): number {
+export function replicationPriority(
+  { live, decommissioning }: ReplicaCount,
+  expected: number,
+): number {
   if (live >= expected) return BADLY_DISTRIBUTED;
   if (live === 0) return decommissioning > 0 ? HIGHEST : CORRUPT;
   if (live === 1) return HIGHEST;

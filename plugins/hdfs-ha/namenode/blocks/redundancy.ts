@@ -11,15 +11,20 @@ import {
   isCompleteOrCommitted,
   type StorageInfo,
 } from './block-info.ts';
-import type { Blocks } from './block-manager-context.ts';
+import type { BlockManagerContext } from './block-manager-context.ts';
 import { chooseExcess } from './placement.ts';
 import {
   LowRedundancyBlocks,
   PendingReconstructionBlocks,
-  urgencyOf,
+  replicationPriority,
 } from './redundancy-queues.ts';
 import { InvalidateBlocks, ReplicaSet } from './replica-sets.ts';
-import { expectedReplicas, partsOf, unitsInUse, unitUrgency } from './striped-blocks.ts';
+import {
+  expectedReplicas,
+  groupReplicationPriority,
+  storedBlocksOf,
+  usedInternalBlocks,
+} from './striped-blocks.ts';
 
 export class Redundancy {
   readonly needed = new LowRedundancyBlocks();
@@ -30,7 +35,7 @@ export class Redundancy {
   readonly postponed = new Set<BlockInfo>();
   private ready = false;
 
-  constructor(private readonly blocks: Blocks) {}
+  constructor(private readonly blocks: BlockManagerContext) {}
 
   /** Whether the queues are maintained: on an active NameNode, after its first scan. */
   get populating(): boolean {
@@ -42,8 +47,8 @@ export class Redundancy {
     if (!this.populating || !isComplete(block) || !block.file) return;
     const group = block.units ? block : block.group;
     if (!group) return this.updatePart(block);
-    const urgency = unitUrgency(group, this.blocks.count(group));
-    for (const unit of unitsInUse(group)) this.updatePart(unit, urgency);
+    const urgency = groupReplicationPriority(group, this.blocks.count(group));
+    for (const unit of usedInternalBlocks(group)) this.updatePart(unit, urgency);
   }
 
   private updatePart(block: BlockInfo, urgency?: number): void {
@@ -51,7 +56,7 @@ export class Redundancy {
     const expected = expectedReplicas(block);
     const pending = this.pending.count(block);
     const needed = count.live + pending < expected || (pending === 0 && !this.isSpread(block));
-    this.needed.update(block, needed, urgency ?? urgencyOf(count, expected));
+    this.needed.update(block, needed, urgency ?? replicationPriority(count, expected));
   }
 
   /** Whether the good replicas are in two racks, if there are two. */
@@ -94,7 +99,7 @@ export class Redundancy {
 
   review(block: BlockInfo): void {
     this.updateNeeded(block);
-    for (const part of partsOf(block)) this.processExtra(part);
+    for (const part of storedBlocksOf(block)) this.processExtra(part);
   }
 
   /** Deletes a corrupt replica, unless other replicas are on stale storages. */

@@ -14,20 +14,20 @@ import {
   locatedBlock,
   plainBlock,
 } from './block-info.ts';
-import type { Blocks } from './block-manager-context.ts';
+import type { BlockManagerContext } from './block-manager-context.ts';
 import {
   type PendingReconstructionBlocks,
   type ReplicaCount,
-  urgencyOf,
+  replicationPriority,
 } from './redundancy-queues.ts';
 import type { ReplicaSet } from './replica-sets.ts';
 /** Returns the blocks that DataNodes store: the block itself, or the internal blocks of a group. */
-export function partsOf(block: BlockInfo): readonly BlockInfo[] {
+export function storedBlocksOf(block: BlockInfo): readonly BlockInfo[] {
   return block.units ? [...block.units.blocks.values()] : [block];
 }
 
 /** Derives the stamp and length of each internal block from the group's stamp and length. */
-export function updateUnits(group: BlockInfo, { bytes, stamp }: Block): void {
+export function updateInternalBlocks(group: BlockInfo, { bytes, stamp }: Block): void {
   const { policy, blocks } = group.units!;
   for (const [unit, block] of blocks) {
     block.bytes = unitLength(policy, bytes, unit);
@@ -41,13 +41,13 @@ export function expectedReplicas({ file, group }: BlockInfo): number {
 }
 
 /** The fewest internal blocks from which a group can be read. */
-export function minUnits({ bytes, units }: BlockInfo): number {
+export function minInternalBlocks({ bytes, units }: BlockInfo): number {
   const { dataUnits, cellBytes } = units!.policy;
   return bytes === 0 ? dataUnits : Math.min(dataUnits, Math.ceil(bytes / cellBytes));
 }
 
 /** The internal blocks that the group needs. */
-export function unitsInUse({ bytes, units }: BlockInfo): readonly BlockInfo[] {
+export function usedInternalBlocks({ bytes, units }: BlockInfo): readonly BlockInfo[] {
   const all = [...units!.blocks.values()];
   return bytes === 0 ? all : all.filter((unit) => unit.bytes > 0);
 }
@@ -59,7 +59,7 @@ export function locateGroup(
   poolId: string,
   offset: number,
 ): LocatedBlock {
-  const found = unitsInUse(group).flatMap((unit) => {
+  const found = usedInternalBlocks(group).flatMap((unit) => {
     const storages = isComplete(group) ? [...unit.storages] : expectedStorages(unit);
     const storage = storages.find(({ node }) => node.alive && !corrupt.has(unit, node));
     return storage ? [{ unit: unit.id - group.id, storage }] : [];
@@ -74,7 +74,7 @@ export function nodesOfSiblings(
   block: BlockInfo,
   pending: PendingReconstructionBlocks,
 ): readonly DatanodeDescriptor[] {
-  const siblings = block.group ? partsOf(block.group).filter((unit) => unit !== block) : [];
+  const siblings = block.group ? storedBlocksOf(block.group).filter((unit) => unit !== block) : [];
   return siblings.flatMap((unit) => [
     ...[...unit.storages].map(({ node }) => node),
     ...pending.targets(unit),
@@ -82,7 +82,7 @@ export function nodesOfSiblings(
 }
 
 /** How many internal blocks of a group have a live replica, a corrupt one, and so on. */
-export function countUnits(counts: readonly ReplicaCount[]): ReplicaCount {
+export function countInternalBlocks(counts: readonly ReplicaCount[]): ReplicaCount {
   const having = (of: (count: ReplicaCount) => boolean) => counts.filter(of).length;
   return {
     live: having(({ live }) => live > 0),
@@ -94,20 +94,23 @@ export function countUnits(counts: readonly ReplicaCount[]): ReplicaCount {
 }
 
 /** The replication priority of a group, by how many more internal blocks it can lose. */
-export function unitUrgency(group: BlockInfo, count: ReplicaCount): number {
-  const spare = count.live - minUnits(group) + 1;
-  return urgencyOf({ ...count, live: Math.max(0, spare) }, group.units!.policy.parityUnits + 1);
+export function groupReplicationPriority(group: BlockInfo, count: ReplicaCount): number {
+  const spare = count.live - minInternalBlocks(group) + 1;
+  return replicationPriority(
+    { ...count, live: Math.max(0, spare) },
+    group.units!.policy.parityUnits + 1,
+  );
 }
 
 /** `ECBlockGroupStats` */
-export function groupStats(blocks: Blocks): GroupStats {
+export function groupStats(blocks: BlockManagerContext): GroupStats {
   const stats = { lowRedundancy: 0, corrupt: 0, missing: 0, highestPriority: 0 };
   for (const group of blocks.striped.filter(({ state }) => state === 'COMPLETE')) {
     const { live, corrupt } = blocks.count(group);
-    const spare = live - minUnits(group);
+    const spare = live - minInternalBlocks(group);
     if (corrupt > 0) stats.corrupt += 1;
     if (spare < 0) stats.missing += 1;
-    else if (live < unitsInUse(group).length) stats.lowRedundancy += 1;
+    else if (live < usedInternalBlocks(group).length) stats.lowRedundancy += 1;
     if (spare === 0) stats.highestPriority += 1;
   }
   return stats;

@@ -34,7 +34,7 @@ export function sharedJournal(
   }
 }
 
-export function journalsOf(
+export function createJournalSets(
   options: JournalsOptions,
 ): Record<'read' | 'write' | 'local', () => JournalSet> {
   const { sys, log, node, terminate } = options;

@@ -4,16 +4,16 @@ import { blockIdText, extendedName } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
 import type { FileStatus } from '../../protocols/client-protocol.ts';
 import type { BlockManager } from '../blocks/block-manager.ts';
-import { minUnits, unitsInUse } from '../blocks/striped-blocks.ts';
+import { minInternalBlocks, usedInternalBlocks } from '../blocks/striped-blocks.ts';
 import type { FsckResult } from './fsck-result.ts';
-import type { Options } from './replicas.ts';
+import type { FsckOptions } from './replicas.ts';
 
 export class BlockChecks {
   text = '';
 
   constructor(
     private readonly namesystem: { readonly blocks: BlockManager; readonly minReplication: number },
-    private readonly options: Options,
+    private readonly options: FsckOptions,
     private readonly path: string,
     private readonly status: FileStatus,
     private readonly result: FsckResult,
@@ -23,7 +23,7 @@ export class BlockChecks {
   isMissing({ block, corrupt, locations, striped }: LocatedBlock): boolean {
     if (!striped) return locations.length === 0 && !corrupt;
     const group = this.namesystem.blocks.ofFile(block.id);
-    return group !== undefined && locations.length < minUnits(group);
+    return group !== undefined && locations.length < minInternalBlocks(group);
   }
 
   /** Returns whether the block has too few replicas, or is in too few racks. */
@@ -63,7 +63,7 @@ export class BlockChecks {
   /** How many replicas or internal blocks there should be. */
   private targetOf({ block, striped }: LocatedBlock): number {
     const group = striped && this.namesystem.blocks.ofFile(block.id);
-    return group ? unitsInUse(group).length : this.status.replication;
+    return group ? usedInternalBlocks(group).length : this.status.replication;
   }
 
   private checkRacks({ block, locations }: LocatedBlock, isUnder: boolean): boolean {

@@ -10,7 +10,7 @@ const FOLDER = '/lost+found';
 const LOG = 'namenode.NameNode';
 
 /** Writes each sequence of readable blocks to a file of its own: `/lost+found/a/b.txt/0`. */
-export async function saveRemains(
+export async function copyToLostAndFound(
   fs: DistributedFileSystem,
   path: string,
   permission: number,

@@ -19,11 +19,11 @@ import { HOT, policyById } from '../../protocols/storage-policy.ts';
 import type { BlockManager } from '../blocks/block-manager.ts';
 import { BlockChecks } from './block-checks.ts';
 import { ERASURE_CODED, FsckResult, REPLICATED } from './fsck-result.ts';
-import { saveRemains } from './lost-and-found.ts';
+import { copyToLostAndFound } from './lost-and-found.ts';
 import { blockLine, describeBlock } from './replicas.ts';
 import { StoragePolicySummary } from './storage-policy-summary.ts';
 
-export interface CheckedNamesystem {
+export interface FsckContext {
   readonly clientProtocol: Served<ClientProtocol>;
   /** `dfs.namenode.replication.min` */
   readonly minReplication: number;
@@ -34,7 +34,7 @@ export interface CheckedNamesystem {
 
 export async function serveFsck(
   sys: System,
-  namesystem: CheckedNamesystem,
+  namesystem: FsckContext,
   request: HttpRequest,
 ): Promise<HttpResponse> {
   return { status: 200, body: await new NamenodeFsck(sys, namesystem, request).run() };
@@ -55,7 +55,7 @@ class NamenodeFsck {
 
   constructor(
     private readonly sys: System,
-    private readonly namesystem: CheckedNamesystem,
+    private readonly namesystem: FsckContext,
     request: HttpRequest,
   ) {
     this.replicated = new FsckResult(REPLICATED, namesystem.minReplication);
@@ -219,7 +219,8 @@ class NamenodeFsck {
     blocks: readonly LocatedBlock[],
   ): Promise<void> {
     const { namesystem, options, protocol } = this;
-    if (options.has('move')) await saveRemains(namesystem.fileSystem(), path, permission, blocks);
+    if (options.has('move'))
+      await copyToLostAndFound(namesystem.fileSystem(), path, permission, blocks);
     if (options.has('delete')) await protocol.delete({ src: path, recursive: false }, this.call);
   }
 }

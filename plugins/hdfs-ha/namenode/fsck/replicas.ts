@@ -11,16 +11,16 @@ import {
 import type { DatanodeInfo, LocatedBlock } from '../../protocols/blocks.ts';
 import type { BlockInfo, DatanodeDescriptor, StorageInfo } from '../blocks/block-info.ts';
 import type { BlockManager } from '../blocks/block-manager.ts';
-import { partsOf } from '../blocks/striped-blocks.ts';
+import { storedBlocksOf } from '../blocks/striped-blocks.ts';
 import { pathOf } from '../namesystem/inode.ts';
 
 /** The query of the request: `locations`, `racks`, … */
-export type Options = Pick<URLSearchParams, 'has'>;
+export type FsckOptions = Pick<URLSearchParams, 'has'>;
 
 /** The line of a block with `-blocks`. */
 export function blockLine(
   blocks: BlockManager,
-  options: Options,
+  options: FsckOptions,
   { block, locations, striped }: LocatedBlock,
   at: number,
   isUnfinished: boolean,
@@ -42,7 +42,7 @@ export function blockLine(
 }
 
 /** Upgrade domains are set in a JSON file of hosts, which is not modelled. */
-function nameFor(options: Options, node: DatanodeInfo): string {
+function nameFor(options: FsckOptions, node: DatanodeInfo): string {
   const name = options.has('racks')
     ? `${node.rack ?? DEFAULT_RACK}/${xferAddress(node)}`
     : datanodeName(node);
@@ -57,7 +57,7 @@ function internal(id: number): string {
 function replicaDetails(blocks: BlockManager, id: number, withRacks: boolean): string[] {
   const whole = blocks.ofFile(id);
   if (!whole) return [];
-  return partsOf(whole).flatMap((block) =>
+  return storedBlocksOf(whole).flatMap((block) =>
     [...block.storages].map((storage) => {
       const { node } = storage;
       const name = withRacks ? node.path : datanodeName(node.info(storage));

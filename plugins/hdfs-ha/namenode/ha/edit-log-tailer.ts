@@ -21,7 +21,7 @@ import { BUGS } from '../../history/bugs.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { NAMENODE_PROTOCOL, type NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
-import { EDIT_LOG_INPUT, loadEdits } from '../image/edits-loader.ts';
+import { EDIT_LOG_INPUT_EXCEPTION, loadEdits } from '../image/edits-loader.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { describePeer, type RemoteNameNode } from '../startup/node-conf.ts';
 
@@ -104,7 +104,7 @@ export class EditLogTailer {
         return await withLock(namesystem.lock, () => (this.loop.running ? this.read(true) : 0));
       } catch (thrown) {
         const error = ioException(thrown);
-        if (error.javaClass !== EDIT_LOG_INPUT) {
+        if (error.javaClass !== EDIT_LOG_INPUT_EXCEPTION) {
           const text = 'Unknown error encountered while tailing edits. Shutting down standby NN.';
           log.error(LOGGER, text, error);
           await abort(error);

@@ -15,7 +15,7 @@ import {
   withLock,
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
-import { type Canceler, SAVE_CANCELLED } from '../image/fs-image.ts';
+import { type Canceler, SAVE_CANCELLED_EXCEPTION } from '../image/fs-image.ts';
 import { uploadImage } from '../image/transfer-fs-image.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import type { RemoteNameNode } from '../startup/node-conf.ts';
@@ -60,7 +60,7 @@ export class StandbyCheckpointer implements Canceler {
         this.say(
           `Checkpoint finished successfully, the lastCheckpointTime is:${Math.round(doneMs)}.`,
         );
-      } else if (error.javaClass === SAVE_CANCELLED) {
+      } else if (error.javaClass === SAVE_CANCELLED_EXCEPTION) {
         this.say(`Checkpoint was cancelled: ${error.message}`);
       } else log.error(LOGGER, 'Exception in doCheckpoint', error);
     }
@@ -103,7 +103,7 @@ export class StandbyCheckpointer implements Canceler {
     const errors: JavaException[] = [];
     for (const peer of node.others) {
       if (sys.clock.monotonic() < (this.notBeforeMs.get(peer) ?? 0)) continue;
-      if (this.cancelled) throw new JavaException(SAVE_CANCELLED, this.cancelled);
+      if (this.cancelled) throw new JavaException(SAVE_CANCELLED_EXCEPTION, this.cancelled);
       const error = await this.offer(peer, txid, bytes);
       if (error) errors.unshift(error);
     }

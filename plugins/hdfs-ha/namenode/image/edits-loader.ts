@@ -10,7 +10,8 @@ import { decodeOp } from '../ops/edit-op.ts';
 
 const LOGGER = 'namenode.FSImage';
 /** `EditLogInputException`: the stream failed; the transactions before the error are applied. */
-export const EDIT_LOG_INPUT = 'org.apache.hadoop.hdfs.server.namenode.EditLogInputException';
+export const EDIT_LOG_INPUT_EXCEPTION =
+  'org.apache.hadoop.hdfs.server.namenode.EditLogInputException';
 
 /** Number of applied transactions. @throws JavaException `EditLogInputException` or others */
 export async function loadEdits(
@@ -64,6 +65,6 @@ async function recordsOf(stream: EditLogInputStream): ReturnType<EditLogInputStr
   } catch (error) {
     if (!(error instanceof JavaException)) throw error;
     const text = `Error reading edit log stream ${stream.name}: ${error.message}`;
-    throw new JavaException(EDIT_LOG_INPUT, text);
+    throw new JavaException(EDIT_LOG_INPUT_EXCEPTION, text);
   }
 }

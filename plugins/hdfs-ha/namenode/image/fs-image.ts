@@ -23,7 +23,7 @@ const PROTOBUF = 'namenode.FSImageFormatProtobuf';
 const RETENTION = 'namenode.NNStorageRetentionManager';
 
 /** `SaveNamespaceCancelledException` */
-export const SAVE_CANCELLED =
+export const SAVE_CANCELLED_EXCEPTION =
   'org.apache.hadoop.hdfs.server.namenode.SaveNamespaceCancelledException';
 
 /** `Canceler`: checked between the steps of a checkpoint. */
@@ -108,7 +108,7 @@ export class FSImage {
       await this.sys.disk.fsync(path);
       if (canceler?.cancelled !== undefined) {
         this.sys.disk.remove(path);
-        throw new JavaException(SAVE_CANCELLED, canceler.cancelled);
+        throw new JavaException(SAVE_CANCELLED_EXCEPTION, canceler.cancelled);
       }
       const text = `Image file ${path} of size ${image.length} bytes saved in 0 seconds .`;
       this.log.info(PROTOBUF, text);

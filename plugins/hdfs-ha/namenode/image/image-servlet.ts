@@ -15,7 +15,7 @@ import { finalizedName, paddedTxId } from '../../../journalnode/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
-import { colonSeparated } from '../storage/storage-info.ts';
+import { storageInfoParameter } from '../storage/storage-info.ts';
 import type { FSImage } from './fs-image.ts';
 import { md5Of } from './md5-file.ts';
 
@@ -41,7 +41,7 @@ export class ImageServlet {
   ) {}
 
   handle(request: HttpRequest): HttpResponse | Promise<HttpResponse> {
-    const mine = colonSeparated(this.image.storage.namespaceInfo);
+    const mine = storageInfoParameter(this.image.storage.namespaceInfo);
     const theirs = request.query.get('storageInfo');
     if (theirs !== undefined && theirs !== mine) {
       this.log.warn(

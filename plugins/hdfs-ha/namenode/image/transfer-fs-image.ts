@@ -12,7 +12,7 @@ import {
 import type { NamespaceInfo, RemoteEditLog } from '../../../journalnode/api.ts';
 import { checkDownload, paddedTxId, transferOptions } from '../../../journalnode/api.ts';
 import type { NameNodeCore } from '../server/core.ts';
-import { colonSeparated } from '../storage/storage-info.ts';
+import { storageInfoParameter } from '../storage/storage-info.ts';
 
 const LOGGER = 'namenode.TransferFsImage';
 
@@ -42,7 +42,7 @@ export async function downloadImage(
   forStandby: boolean,
 ): Promise<Uint8Array> {
   const { sys, log, node } = core;
-  const url = `${servletUrl(http)}?getimage=1&txid=${txid}&storageInfo=${colonSeparated(info)}&bootstrapstandby=${forStandby}`;
+  const url = `${servletUrl(http)}?getimage=1&txid=${txid}&storageInfo=${storageInfoParameter(info)}&bootstrapstandby=${forStandby}`;
   const { body } = await download(sys, log, node.conf, url);
   log.info(LOGGER, `Downloaded file fsimage.ckpt_${paddedTxId(txid)} size ${body.length} bytes.`);
   return body;
@@ -66,7 +66,7 @@ export async function downloadEdits(
   { http, info }: Peer,
   { startTxId, endTxId }: RemoteEditLog,
 ): Promise<Uint8Array> {
-  const url = `${servletUrl(http)}?getedit=1&startTxId=${startTxId}&endTxId=${endTxId}&storageInfo=${colonSeparated(info)}`;
+  const url = `${servletUrl(http)}?getedit=1&startTxId=${startTxId}&endTxId=${endTxId}&storageInfo=${storageInfoParameter(info)}`;
   const { body } = await download(sys, log, node.conf, url);
   const name = `edits_tmp_${paddedTxId(startTxId)}-${paddedTxId(endTxId)}_${paddedTxId(Math.floor(sys.clock.monotonic()))}`;
   log.info(LOGGER, `Downloaded file ${name} size 0 bytes.`);
@@ -89,7 +89,7 @@ export async function uploadImage(
 ): Promise<TransferResult> {
   const base = `http://${http.host}:${http.port}`;
   const start = sys.clock.monotonic();
-  const url = `${base}/imagetransfer?txid=${txid}&imageFile=IMAGE&File-Length=${image.length}&storageInfo=${colonSeparated(info)}`;
+  const url = `${base}/imagetransfer?txid=${txid}&imageFile=IMAGE&File-Length=${image.length}&storageInfo=${storageInfoParameter(info)}`;
   const options = transferOptions(node.conf, 'dfs.image.transfer.timeout');
   const { status, reason } = await httpPut(sys, url, image, options);
   const result = RESULTS[status as keyof typeof RESULTS];

@@ -5,7 +5,7 @@ import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../../protocols/block-names.ts';
 import type { Block, ExtendedBlock } from '../../protocols/blocks.ts';
 import type { BlockInfo, INodeFile } from '../blocks/block-info.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { describeLease } from './lease-manager.ts';
 import type { Namesystem } from './namesystem.ts';
 
@@ -54,7 +54,7 @@ export function checkPipeline(
 }
 
 function leaseExpired(message: string): JavaException {
-  return new JavaException(HDFS.leaseExpired, message);
+  return new JavaException(HDFS_EXCEPTION.leaseExpired, message);
 }
 
 /** @throws IOException for a block of another block pool */

@@ -4,8 +4,8 @@ import { ioError } from '../../../../core/java/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { DatanodeProtocol } from '../../protocols/datanode-protocol.ts';
 import { isComplete } from '../blocks/block-info.ts';
-import { expectOn } from '../blocks/new-block.ts';
-import { removeLastBlock, renewBlock } from './file-changes.ts';
+import { setExpectedLocations } from '../blocks/new-block.ts';
+import { removeLastBlock, updateBlockStamp } from './file-changes.ts';
 import { finalizeFile, persistBlocks } from './file-writing.ts';
 import { pathOf } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
@@ -37,11 +37,11 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
   if (deleteBlock) {
     removeLastBlock(ns, file);
   } else {
-    renewBlock(ns, stored, { ...stored, bytes: newLength, stamp: newStamp });
+    updateBlockStamp(ns, stored, { ...stored, bytes: newLength, stamp: newStamp });
     stored.state = 'UNDER_CONSTRUCTION';
     stored.truncateTo = null;
     const storages = ns.blocks.datanodes.storagesOf(newTargets, params.newTargetStorages);
-    expectOn(stored, storages);
+    setExpectedLocations(stored, storages);
     if (closeFile) for (const storage of storages) ns.blocks.addStored(stored, storage);
   }
   ns.blocks.recoveries.succeeded(stored);

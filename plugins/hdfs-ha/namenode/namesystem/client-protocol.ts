@@ -16,9 +16,9 @@ import { append, create, truncate } from './file-operations.ts';
 import { serveWriters } from './file-writing.ts';
 import { recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
-import { TOO_LONG, tooLong } from './path.ts';
+import { isPathTooLong, PATH_TOO_LONG_MESSAGE } from './path.ts';
 import { checkAccess, checkNewOwner, checkOwner, checkSuperuser } from './permission-checker.ts';
-import { initialQuota, NONE } from './quotas.ts';
+import { initialQuota, QUOTA_RESET } from './quotas.ts';
 import { serveReaders } from './reads.ts';
 
 export function serveClients(ns: Namesystem): Served<ClientProtocol> {
@@ -88,7 +88,7 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
         const directory = ns.dir.directory(src);
         const old = directory.quota;
         const quota = {
-          names: names === NONE ? initialQuota(directory).names : (names ?? old.names),
+          names: names === QUOTA_RESET ? initialQuota(directory).names : (names ?? old.names),
           space: space ?? old.space,
         };
         if (quota.names === old.names && quota.space === old.space) return;
@@ -132,5 +132,5 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
 }
 
 function checkLength(method: string, path: string): void {
-  if (tooLong(path)) throw ioError(`${method}: ${TOO_LONG}`);
+  if (isPathTooLong(path)) throw ioError(`${method}: ${PATH_TOO_LONG_MESSAGE}`);
 }

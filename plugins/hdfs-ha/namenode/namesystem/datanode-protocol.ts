@@ -15,10 +15,14 @@ import type {
   StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
-import { commandsFor } from '../blocks/block-recovery.ts';
-import { describeRegistration, disallowed, NOT_INCLUDED } from '../blocks/datanode-manager.ts';
+import { takeCommands } from '../blocks/block-recovery.ts';
+import {
+  describeRegistration,
+  disallowedDatanode,
+  NOT_INCLUDED,
+} from '../blocks/datanode-manager.ts';
 import { commitSynchronization } from './block-synchronization.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import type { Namesystem } from './namesystem.ts';
 
 const REGISTER: DatanodeCommand = { action: 'register' };
@@ -49,7 +53,7 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
         const txid = lastTxId(ns);
         if (node?.disallowed) {
           blocks.retire(node);
-          throw disallowed(NOT_INCLUDED, node.registration);
+          throw disallowedDatanode(NOT_INCLUDED, node.registration);
         }
         if (!node?.alive) {
           checkStorage(ns, registration);
@@ -60,7 +64,7 @@ export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
         if (node.failedVolumes > 0) blocks.removeUnreportedStorages(node, reports);
         const working = blocks.active && !ns.inSafeMode;
         return {
-          commands: working ? commandsFor(blocks, node, ns.poolId) : [],
+          commands: working ? takeCommands(blocks, node, ns.poolId) : [],
           state,
           txid,
           fullBlockReportLeaseId: requestFullBlockReportLease
@@ -155,7 +159,7 @@ function checkStorage(ns: Namesystem, registration: DatanodeRegistration): void 
   const text = `Registration IDs mismatched: the DatanodeRegistration ID is ${theirs} but the expected ID is ${own}`;
   ns.log.warn('namenode.NameNode', text);
   throw new JavaException(
-    HDFS.unregistered,
+    HDFS_EXCEPTION.unregistered,
     `Unregistered server: ${describeRegistration(registration)}`,
   );
 }

@@ -8,13 +8,13 @@ import { type CreateModes, unmaskedMode } from '../../protocols/create-modes.ts'
 import { inheritedAcl } from '../acls/inherited-acl.ts';
 import type { INode, INodeDirectory } from '../blocks/block-info.ts';
 import type { PermissionStatus, RpcIds } from '../ops/edit-op.ts';
-import { checkSnapshots } from '../snapshots/snapshot-changes.ts';
-import { HDFS } from './exceptions.ts';
-import { applyTimes, deleteCounted, setReplicationOf } from './file-changes.ts';
+import { checkHasNoSnapshots } from '../snapshots/snapshot-changes.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
+import { applyReplication, applyTimes, deleteAndCount } from './file-changes.ts';
 import type { Namesystem } from './namesystem.ts';
 import { componentsOf, nameOf, parentOf } from './path.ts';
 import { checkAccess } from './permission-checker.ts';
-import { ONE_NAME, usageOf, verifyQuota } from './quotas.ts';
+import { ONE_INODE_USAGE, usageOf, verifyQuota } from './quotas.ts';
 
 /** Call ids stored in edits, so that a retried call is recognized. */
 export function rpcIds(call: RpcCall): RpcIds {
@@ -44,7 +44,7 @@ export function mkdirs(
   checkAccess(ns, call, path);
   const inode = ns.dir.lookup(path);
   if (inode?.kind === 'file')
-    throw new JavaException(HDFS.fileExists, `Path is not a directory: ${path}`);
+    throw new JavaException(HDFS_EXCEPTION.fileExists, `Path is not a directory: ${path}`);
   if (inode) return true;
   checkAccess(ns, call, path, { ancestor: 'WRITE' });
   if (!createParent) ns.dir.parent(path);
@@ -63,16 +63,16 @@ export function createAncestors(
   const above = parentOf(path);
   if (above === path || ns.dir.lookup(above)) return;
   createAncestors(ns, user, above, modes);
-  mkdir(ns, user, above, withBits(modes, 'directory', 0o300));
+  mkdir(ns, user, above, addModeBits(modes, 'directory', 0o300));
 }
 
-export function withBits(modes: CreateModes, kind: INode['kind'], bits: number): CreateModes {
+export function addModeBits(modes: CreateModes, kind: INode['kind'], bits: number): CreateModes {
   return { permission: modes.permission | bits, unmasked: unmaskedMode(modes, kind) | bits };
 }
 
 function mkdir(ns: Namesystem, user: string, path: string, modes: CreateModes): void {
   verifyLimits(ns, path);
-  verifyQuota(ns.dir.parent(path), ONE_NAME);
+  verifyQuota(ns.dir.parent(path), ONE_INODE_USAGE);
   const timestamp = ns.wall;
   const permissions = permissionsFor(ns.dir.parent(path), user, modes, 'directory');
   const inodeId = ns.dir.nextInodeId();
@@ -89,14 +89,14 @@ export function verifyLimits(ns: Namesystem, path: string): void {
   const { length } = encodeUtf8(name);
   if (maxComponentLength !== 0 && length > maxComponentLength) {
     throw new JavaException(
-      HDFS.componentTooLong,
+      HDFS_EXCEPTION.componentTooLong,
       `The maximum path component name limit of ${name} in directory ${parent} is exceeded: limit=${maxComponentLength} length=${length}`,
     );
   }
   const items = ns.dir.parent(path).children.size;
   if (items >= maxDirectoryItems) {
     throw new JavaException(
-      HDFS.directoryFull,
+      HDFS_EXCEPTION.directoryFull,
       `The directory item limit of ${parent} is exceeded: limit=${maxDirectoryItems} items=${items + 1}`,
     );
   }
@@ -106,7 +106,10 @@ export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: b
   checkAccess(ns, call, path, { parent: 'WRITE', below: 'ALL', exceptEmpty: true });
   const inode = ns.dir.lookup(path);
   if (inode?.kind === 'directory' && !recursive && inode.children.size > 0) {
-    throw new JavaException(HDFS.notEmpty, `\`${path} is non empty': Directory is not empty`);
+    throw new JavaException(
+      HDFS_EXCEPTION.notEmpty,
+      `\`${path} is non empty': Directory is not empty`,
+    );
   }
   if (!inode) return false;
   if (inode === ns.dir.root) {
@@ -116,9 +119,9 @@ export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: b
     );
     return false;
   }
-  checkSnapshots(ns, inode);
+  checkHasNoSnapshots(ns, inode);
   const timestamp = ns.wall;
-  deleteCounted(ns, inode, timestamp);
+  deleteAndCount(ns, inode, timestamp);
   ns.logEdit({ op: 'OP_DELETE', path, timestamp, ...rpcIds(call) });
   return true;
 }
@@ -134,7 +137,7 @@ export function rename(ns: Namesystem, call: RpcCall, src: string, target: strin
   checkAccess(ns, call, src, { parent: 'WRITE' });
   checkAccess(ns, call, dst, { ancestor: 'WRITE' });
   if (dst === src) return true;
-  checkSnapshots(ns, inode);
+  checkHasNoSnapshots(ns, inode);
   if (dst.startsWith(`${src}/`)) return false;
   const refuse = (why: string) => {
     ns.log.warn(
@@ -169,7 +172,7 @@ export function setReplication(ns: Namesystem, path: string, replication: number
       : `${before > replication ? 'Decreasing' : 'Increasing'} replication from ${before} to ${replication} for ${path}`;
   const space = (usageOf(inode).space / before) * (replication - before);
   verifyQuota(inode.parent!, { names: 0, space });
-  setReplicationOf(ns, inode, replication);
+  applyReplication(ns, inode, replication);
   ns.log.info('namenode.FSDirectory', change);
   ns.logEdit({ op: 'OP_SET_REPLICATION', path, replication });
   return true;

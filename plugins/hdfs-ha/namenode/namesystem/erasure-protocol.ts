@@ -7,14 +7,14 @@ import {
   ERASURE_CODING_POLICIES,
   type ErasureCodingPolicy,
   ecPolicyById,
-  namesOf,
+  ecPolicyNames,
   REPLICATION,
 } from '../../erasure/policies.ts';
 import { hexOfText } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';
-import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
+import { withoutXAttr, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { rpcIds } from './directory-operations.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { EC_POLICY_XATTR, ecPolicyId } from './inode.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
@@ -45,7 +45,7 @@ export function serveErasureCoding(ns: Namesystem) {
     const isEnabled = verb === 'enable';
     return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
       checkSuperuser(ns, call);
-      const { id } = named(policy);
+      const { id } = ecPolicyByName(policy);
       if (ns.ecPolicies.has(id) === isEnabled) return null;
       if (isEnabled) ns.ecPolicies.add(id);
       else ns.ecPolicies.delete(id);
@@ -85,16 +85,16 @@ export function serveErasureCoding(ns: Namesystem) {
         const xattr = inode.xattrs?.find(({ name }) => name === EC_POLICY_XATTR);
         if (!xattr) {
           const text = `No erasure coding policy explicitly set on ${src}`;
-          throw new JavaException(HDFS.noEcPolicySet, text);
+          throw new JavaException(HDFS_EXCEPTION.noEcPolicySet, text);
         }
-        inode.xattrs = without(inode, EC_POLICY_XATTR);
+        inode.xattrs = withoutXAttr(inode, EC_POLICY_XATTR);
         ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
       });
     },
     async removeErasureCodingPolicy({ policy }, call) {
       return ns.mutate('removeErasureCodingPolicy', `Cannot remove policy ${policy}`, () => {
         checkSuperuser(ns, call);
-        const why = `System erasure coding policy ${named(policy).name} cannot be removed`;
+        const why = `System erasure coding policy ${ecPolicyByName(policy).name} cannot be removed`;
         throw hadoopIllegalArgument(why);
       });
     },
@@ -104,14 +104,14 @@ export function serveErasureCoding(ns: Namesystem) {
 }
 
 /** @throws HadoopIllegalArgumentException */
-export function named(policy: string): ErasureCodingPolicy {
+export function ecPolicyByName(policy: string): ErasureCodingPolicy {
   const found = ERASURE_CODING_POLICIES.find(({ name }) => name === policy);
   if (found) return found;
   throw hadoopIllegalArgument(`The policy name ${policy} does not exist`);
 }
 
 function checkEnabled({ ecPolicies }: Namesystem, policy: string): void {
-  const names = namesOf(ecPolicies);
+  const names = ecPolicyNames(ecPolicies);
   if (names.includes(policy)) return;
   const hint = 'An erasure coding policy can be enabled by enableErasureCodingPolicy API.';
   throw hadoopIllegalArgument(

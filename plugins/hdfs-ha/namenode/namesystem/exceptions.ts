@@ -1,6 +1,6 @@
 /** Fully qualified names of the exceptions that a NameNode sends to clients and DataNodes. */
 
-export const HDFS = {
+export const HDFS_EXCEPTION = {
   fileExists: 'org.apache.hadoop.fs.FileAlreadyExistsException',
   parentNotDirectory: 'org.apache.hadoop.fs.ParentNotDirectoryException',
   notEmpty: 'org.apache.hadoop.fs.PathIsNotEmptyDirectoryException',

@@ -5,8 +5,8 @@ import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeFile } from '../blocks/block-info.ts';
 import { type BlockInfo, isComplete, type UnderConstruction } from '../blocks/block-info.ts';
-import { expectOn, newBlock } from '../blocks/new-block.ts';
-import { partsOf, updateUnits } from '../blocks/striped-blocks.ts';
+import { newBlock, setExpectedLocations } from '../blocks/new-block.ts';
+import { storedBlocksOf, updateInternalBlocks } from '../blocks/striped-blocks.ts';
 import type { EditOpOf } from '../ops/edit-op.ts';
 import { filesOf, pathOf } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
@@ -22,7 +22,7 @@ export function deleteInode(ns: Namesystem, inode: INode, mtime: number): void {
 }
 
 /** Like {@link deleteInode}, and updates the metrics, which replayed edits must not do. */
-export function deleteCounted(ns: Namesystem, inode: INode, mtime: number): void {
+export function deleteAndCount(ns: Namesystem, inode: INode, mtime: number): void {
   const before = ns.dir.size;
   deleteInode(ns, inode, mtime);
   ns.counts.deleted += before - ns.dir.size;
@@ -40,7 +40,7 @@ export function applyTimes(inode: INode, { mtime, atime }: { mtime: number; atim
   if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
 }
 
-export function setReplicationOf(ns: Namesystem, file: INodeFile, replication: number): void {
+export function applyReplication(ns: Namesystem, file: INodeFile, replication: number): void {
   file.replication = replication;
   for (const block of file.blocks) ns.blocks.redundancy.review(block);
 }
@@ -72,7 +72,7 @@ export function removeLastBlock(ns: Namesystem, file: INodeFile): void {
 export function removeBlock(ns: Namesystem, block: BlockInfo): void {
   if (ns.dir.snapshots.takeOver(block)) return;
   const pool = ns.poolId;
-  for (const { id } of partsOf(block)) ns.sys.observe('block-removed', { pool, block: id });
+  for (const { id } of storedBlocksOf(block)) ns.sys.observe('block-removed', { pool, block: id });
   ns.blocks.remove(block);
 }
 
@@ -80,13 +80,13 @@ export function removeBlock(ns: Namesystem, block: BlockInfo): void {
 export function reopenLastBlock(ns: Namesystem, file: INodeFile): BlockInfo | null {
   const last = file.blocks.at(-1);
   if (!last || last.bytes === file.blockSize) return null;
-  reopen(ns, last);
+  reopenBlock(ns, last);
   return last;
 }
 
-export function reopen(ns: Namesystem, block: BlockInfo): void {
+export function reopenBlock(ns: Namesystem, block: BlockInfo): void {
   ns.blocks.reopen(block);
-  expectOn(block, [...block.storages]);
+  setExpectedLocations(block, [...block.storages]);
 }
 
 /** Drops the blocks after `newLength`. `onBoundary` means that no recovery is needed. */
@@ -112,11 +112,11 @@ export function truncateFile(
 function update(block: BlockInfo, { bytes, stamp }: Omit<Block, 'id'>): void {
   block.bytes = bytes;
   block.stamp = stamp;
-  if (block.units) updateUnits(block, block);
+  if (block.units) updateInternalBlocks(block, block);
 }
 
 /** Gives a block a new generation stamp and drops replicas reported with another one. */
-export function renewBlock(ns: Namesystem, block: BlockInfo, { bytes, stamp }: Block): void {
+export function updateBlockStamp(ns: Namesystem, block: BlockInfo, { bytes, stamp }: Block): void {
   const isOld = block.stamp !== stamp;
   update(block, { bytes, stamp });
   if (!isOld) return;
@@ -154,7 +154,7 @@ export function updateBlocks(
     const old = known[at];
     const blockInfo = old ?? addBlockTo(ns, file, block);
     if (!isComplete(blockInfo) && (isClosed || (old && at + 1 < listed.length))) {
-      renewBlock(ns, blockInfo, block);
+      updateBlockStamp(ns, blockInfo, block);
       blockInfo.expected = blockInfo.expected.filter(({ stamp }) => stamp === block.stamp);
       ns.blocks.complete(blockInfo);
     } else if (old?.bytes === block.bytes && old.stamp === block.stamp) return [];
@@ -163,11 +163,11 @@ export function updateBlocks(
     return blockInfo;
   });
   if (listed.length < known.length) removeLastBlock(ns, file);
-  for (const block of touched) blockRead(ns, block);
+  for (const block of touched) onBlockReplayed(ns, block);
 }
 
 /** Called for each block in the edits: processes queued reports about it. */
-export function blockRead(ns: Namesystem, block: BlockInfo): void {
+export function onBlockReplayed(ns: Namesystem, block: BlockInfo): void {
   ns.knownStamp = Math.max(ns.knownStamp, block.stamp);
-  for (const part of partsOf(block)) ns.blocks.reports.blockChanged(part);
+  for (const part of storedBlocksOf(block)) ns.blocks.reports.blockChanged(part);
 }

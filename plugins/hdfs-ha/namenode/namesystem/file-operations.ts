@@ -9,21 +9,27 @@ import { isComplete, plainBlock } from '../blocks/block-info.ts';
 import { startBlockRecovery } from '../blocks/block-recovery.ts';
 import type { EditOpOf } from '../ops/edit-op.ts';
 import {
+  addModeBits,
   createAncestors,
   permissionsFor,
   rpcIds,
   verifyLimits,
   verifyReplication,
-  withBits,
 } from './directory-operations.ts';
-import { HDFS } from './exceptions.ts';
-import { deleteCounted, openFile, reopen, reopenLastBlock, truncateFile } from './file-changes.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
+import {
+  deleteAndCount,
+  openFile,
+  reopenBlock,
+  reopenLastBlock,
+  truncateFile,
+} from './file-changes.ts';
 import { appendedBlock, statusOf } from './file-status.ts';
 import { ecPolicyId, lengthOf } from './inode.ts';
 import { leaseRefusal, recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 import { checkAccess } from './permission-checker.ts';
-import { ONE_NAME, verifyQuota } from './quotas.ts';
+import { ONE_INODE_USAGE, verifyQuota } from './quotas.ts';
 
 type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
@@ -39,20 +45,23 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
   checkAccess(ns, call, src, { ancestor: 'WRITE' });
   const old = ns.dir.lookup(src);
   if (old?.kind === 'directory') {
-    throw new JavaException(HDFS.fileExists, `${src} already exists as a directory`);
+    throw new JavaException(HDFS_EXCEPTION.fileExists, `${src} already exists as a directory`);
   }
   if (overwrite) checkAccess(ns, call, src, { self: 'WRITE' });
   if (!old && !params.createParent) ns.dir.parent(src);
   if (old && !overwrite) {
     recoverLease(ns, 'CREATE_FILE', old, { src, holder: clientName, machine: call.address });
-    throw new JavaException(HDFS.fileExists, `${src} for client ${call.address} already exists`);
+    throw new JavaException(
+      HDFS_EXCEPTION.fileExists,
+      `${src} for client ${call.address} already exists`,
+    );
   }
   const mtime = ns.wall;
-  if (old) deleteCounted(ns, old, mtime);
-  createAncestors(ns, call.user, src, withBits(params, 'file', 0o111));
+  if (old) deleteAndCount(ns, old, mtime);
+  createAncestors(ns, call.user, src, addModeBits(params, 'file', 0o111));
   verifyLimits(ns, src);
   // A file that replaces another needs no additional name.
-  if (!old) verifyQuota(ns.dir.parent(src), ONE_NAME);
+  if (!old) verifyQuota(ns.dir.parent(src), ONE_INODE_USAGE);
   const parent = ns.dir.parent(src);
   const op: EditOpOf<'OP_ADD'> = {
     op: 'OP_ADD',
@@ -87,7 +96,7 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
   );
   if (file.kind === 'directory') {
     throw new JavaException(
-      HDFS.fileExists,
+      HDFS_EXCEPTION.fileExists,
       `Cannot append to directory ${src}; already exists as a directory.`,
     );
   }
@@ -101,7 +110,7 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
   if (last?.state === 'COMMITTED') {
     throw new JavaException(
       JAVA.retriable,
-      `${HDFS.notReplicatedYet}: append: lastBlock=${blockName(last)} of src=${src} is COMMITTED but not yet COMPLETE.`,
+      `${HDFS_EXCEPTION.notReplicatedYet}: append: lastBlock=${blockName(last)} of src=${src} is COMMITTED but not yet COMPLETE.`,
     );
   }
   const enough = Math.min(ns.settings.minReplication, ns.blocks.datanodes.live.length);
@@ -141,7 +150,10 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
   if (last?.truncateTo != null && last.state === 'UNDER_RECOVERY') {
     if (lengthOf(file) - last.bytes + last.truncateTo === newLength) return false;
     const why = `${src} is being truncated.`;
-    throw new JavaException(HDFS.alreadyBeingCreated, leaseRefusal('TRUNCATE_FILE', claim, why));
+    throw new JavaException(
+      HDFS_EXCEPTION.alreadyBeingCreated,
+      leaseRefusal('TRUNCATE_FILE', claim, why),
+    );
   }
   recoverLease(ns, 'TRUNCATE_FILE', file, claim);
   const length = lengthOf(file);
@@ -160,7 +172,7 @@ export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate
   let truncateBlock = null;
   if (cut.last && !cut.onBoundary) {
     openFile(ns, file, writer);
-    reopen(ns, cut.last);
+    reopenBlock(ns, cut.last);
     cut.last.truncateTo = cut.lastLength;
     const stamp = ns.nextStamp();
     truncateBlock = { ...plainBlock(cut.last), stamp };

@@ -15,16 +15,16 @@ import {
   plainBlock,
   type StorageInfo,
 } from '../blocks/block-info.ts';
-import { expectOn } from '../blocks/new-block.ts';
+import { setExpectedLocations } from '../blocks/new-block.ts';
 import { chooseFavoredTargets, chooseTargets } from '../blocks/placement.ts';
-import { partsOf } from '../blocks/striped-blocks.ts';
+import { storedBlocksOf } from '../blocks/striped-blocks.ts';
 import { NO_RPC, type RpcIds } from '../ops/edit-op.ts';
 import { checkLease, checkPipeline, checkPool, sameBlock } from './access.ts';
 import { rpcIds } from './directory-operations.ts';
-import { HDFS } from './exceptions.ts';
-import { addBlockTo, closeFile, removeLastBlock, renewBlock } from './file-changes.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
+import { addBlockTo, closeFile, removeLastBlock, updateBlockStamp } from './file-changes.ts';
 import { pipelineBlock } from './file-status.ts';
-import { lengthOf, pathOf, redundancyOf, storagePolicyOf } from './inode.ts';
+import { encodeReplication, lengthOf, pathOf, storagePolicyOf } from './inode.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { spaceOfBlock, verifyQuota } from './quotas.ts';
 
@@ -115,14 +115,14 @@ function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): Lo
   if (previous && last) ns.blocks.commitOrComplete(last, previous);
   const penultimate = file.blocks.at(-2);
   if (penultimate && !blocksComplete(ns, src, [penultimate])) {
-    throw new JavaException(HDFS.notReplicatedYet, `Not replicated yet: ${src}`);
+    throw new JavaException(HDFS_EXCEPTION.notReplicatedYet, `Not replicated yet: ${src}`);
   }
   const offset = lengthOf(file);
   const id = file.ecPolicy ? ns.nextGroupId() : ns.nextBlockId();
   const allocated = { id, bytes: 0, stamp: ns.nextStamp() };
   verifyQuota(file.parent!, { names: 0, space: spaceOfBlock(file) });
   const block = addBlockTo(ns, file, allocated);
-  expectOn(block, targets);
+  setExpectedLocations(block, targets);
   ns.log.info(
     'hdfs.StateChange',
     `BLOCK* allocate ${blockName(block)}, replicas=${targets.map(({ node }) => node.name).join(', ')} for ${src}`,
@@ -159,9 +159,9 @@ function retriedBlock(
     'hdfs.StateChange',
     `BLOCK* allocateBlock: caught retry for allocation of a new block in ${src}. Returning previously allocated block ${blockName(last)}`,
   );
-  if (partsOf(last).every(({ expected }) => expected.length === 0)) {
+  if (storedBlocksOf(last).every(({ expected }) => expected.length === 0)) {
     // The edit log has no locations: a NameNode that has taken over chooses new ones.
-    expectOn(last, targetsFor(ns, call, file, params));
+    setExpectedLocations(last, targetsFor(ns, call, file, params));
   }
   return pipelineBlock(ns, last, lengthOf(file));
 }
@@ -245,7 +245,7 @@ export function finalizeFile(ns: Namesystem, file: INodeFile): void {
     op: 'OP_CLOSE',
     inodeId: file.id,
     path: pathOf(file),
-    replication: redundancyOf(file),
+    replication: encodeReplication(file),
     mtime,
     atime: file.atime,
     blockSize: file.blockSize,
@@ -272,8 +272,8 @@ function updatePipeline(ns: Namesystem, call: RpcCall, params: Params<'updatePip
       `Update ${blockName(oldBlock)} (size=${stored.bytes}) to a smaller size block ${blockName(newBlock)} (size=${newBlock.bytes})`,
     );
   }
-  renewBlock(ns, stored, newBlock);
-  expectOn(stored, ns.blocks.datanodes.storagesOf(newNodes, storageIds));
+  updateBlockStamp(ns, stored, newBlock);
+  setExpectedLocations(stored, ns.blocks.datanodes.storagesOf(newNodes, storageIds));
   persistBlocks(ns, file, rpcIds(call));
   log(`updatePipeline(${blockName(oldBlock)} => ${blockName(newBlock)}) success`);
 }

@@ -6,9 +6,9 @@ import type { ContentSummary } from '../../protocols/client-protocol.ts';
 import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import type { PermissionStatus } from '../ops/edit-op.ts';
 import { Snapshots } from '../snapshots/snapshots.ts';
-import { HDFS } from './exceptions.ts';
-import { childOf, filesOf, fromRedundancy, lengthOf, pathOf, walk } from './inode.ts';
-import { componentsOf, isName, nameOf, parentOf } from './path.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
+import { childOf, decodeReplication, filesOf, lengthOf, pathOf, walk } from './inode.ts';
+import { componentsOf, isValidName, nameOf, parentOf } from './path.ts';
 import { NO_QUOTA, ROOT_QUOTA } from './quotas.ts';
 
 /** `INodeId.ROOT_INODE_ID`: lower ids are reserved. */
@@ -72,12 +72,15 @@ export class FSDirectory {
     const last = nameOf(path);
     const above = path.slice(0, path.length - last.length);
     const directory = this.known.get(above);
-    if (directory && isName(last)) return childOf(directory, last) ?? null;
+    if (directory && isValidName(last)) return childOf(directory, last) ?? null;
     const components = componentsOf(path);
     let at: INode = this.root;
     for (const [index, name] of components.entries()) {
       if (at.kind === 'file') {
-        throw new JavaException(HDFS.parentNotDirectory, `${pathOf(at)} (is not a directory)`);
+        throw new JavaException(
+          HDFS_EXCEPTION.parentNotDirectory,
+          `${pathOf(at)} (is not a directory)`,
+        );
       }
       if (index === components.length - 1) this.remember(above, at);
       const child: INode | undefined = childOf(at, name);
@@ -117,7 +120,7 @@ export class FSDirectory {
   directory(path: string): INodeDirectory {
     const inode = this.existing(path, `Directory does not exist: ${path}`);
     if (inode.kind === 'file') {
-      throw new JavaException(HDFS.notDirectory, `\`${path}': Is not a directory`);
+      throw new JavaException(HDFS_EXCEPTION.notDirectory, `\`${path}': Is not a directory`);
     }
     return inode;
   }
@@ -127,7 +130,10 @@ export class FSDirectory {
     const above = parentOf(path);
     const inode = this.existing(above, `Parent directory doesn't exist: ${above}`);
     if (inode.kind === 'file') {
-      throw new JavaException(HDFS.parentNotDirectory, `Parent path is not a directory: ${above}`);
+      throw new JavaException(
+        HDFS_EXCEPTION.parentNotDirectory,
+        `Parent path is not a directory: ${above}`,
+      );
     }
     return inode;
   }
@@ -157,7 +163,7 @@ export class FSDirectory {
       atime,
       blockSize,
       writer: null,
-      ...fromRedundancy(file.replication),
+      ...decodeReplication(file.replication),
       blocks: [],
     });
   }

@@ -5,7 +5,7 @@ import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
 import type { INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import { type BlockInfo, plainBlock } from '../blocks/block-info.ts';
 import { DataOutput } from '../ops/data-stream.ts';
-import { readSnapshots, snapshotsIn } from '../snapshots/snapshot-image.ts';
+import { readSnapshots, snapshotRecords } from '../snapshots/snapshot-image.ts';
 import { setStoragePolicy } from '../storage-policies/storage-policy-protocol.ts';
 import { addBlockTo, openFile } from './file-changes.ts';
 import {
@@ -18,7 +18,7 @@ import {
   MAGIC,
   writeTail,
 } from './image-content.ts';
-import { pathOf, permissionsOf, redundancyOf, walk } from './inode.ts';
+import { encodeReplication, pathOf, permissionsOf, walk } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 import { hasOwnQuota } from './quotas.ts';
 
@@ -45,7 +45,7 @@ export function writeImage(
   }
   writeTail(out, {
     quotas: quotasBelow(root),
-    snapshots: snapshotsIn(ns),
+    snapshots: snapshotRecords(ns),
     attributes: attributesIn(ns),
     erasure: erasureIn(ns),
     tokens: ns.tokens.all,
@@ -94,7 +94,7 @@ function restoreBlocks(ns: Namesystem, file: INodeFile, { blocks, writer }: Imag
 
 function fileData(file: INodeFile, durable: boolean): ImageFile {
   const { atime, blockSize, writer } = file;
-  const replication = redundancyOf(file);
+  const replication = encodeReplication(file);
   const last = file.blocks.at(-1);
   const known = (block: BlockInfo) =>
     durable && writer && block === last ? { ...plainBlock(block), bytes: 0 } : plainBlock(block);

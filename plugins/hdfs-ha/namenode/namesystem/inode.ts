@@ -54,12 +54,12 @@ export function ecPolicyId(directory: INode): number {
 }
 
 /** The replication in edits and images. A negative one is the id of an erasure coding policy. */
-export function redundancyOf({ ecPolicy, replication }: INodeFile): number {
+export function encodeReplication({ ecPolicy, replication }: INodeFile): number {
   return ecPolicy ? -ecPolicy : replication;
 }
 
-/** The opposite of {@link redundancyOf}. */
-export function fromRedundancy(value: number): Pick<INodeFile, 'replication' | 'ecPolicy'> {
+/** The opposite of {@link encodeReplication}. */
+export function decodeReplication(value: number): Pick<INodeFile, 'replication' | 'ecPolicy'> {
   return value < 0 ? { replication: 1, ecPolicy: -value } : { replication: value };
 }
 

@@ -8,8 +8,8 @@ import { JavaException } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import { type INodeFile, isComplete } from '../blocks/block-info.ts';
 import { startBlockRecovery } from '../blocks/block-recovery.ts';
-import { expectOn } from '../blocks/new-block.ts';
-import { HDFS } from './exceptions.ts';
+import { setExpectedLocations } from '../blocks/new-block.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { removeLastBlock } from './file-changes.ts';
 import { finalizeFile } from './file-writing.ts';
 import { pathOf } from './inode.ts';
@@ -37,7 +37,7 @@ export function recoverLease(
 ): boolean {
   if (!file.writer) return true;
   const { clientName: owner, clientMachine } = file.writer;
-  const refused = (why: string, javaClass: string = HDFS.alreadyBeingCreated) =>
+  const refused = (why: string, javaClass: string = HDFS_EXCEPTION.alreadyBeingCreated) =>
     new JavaException(javaClass, leaseRefusal(op, claim, why));
   const lease = ns.leases.of(file.id);
   if (lease?.holder !== owner) throw refused('the file is under construction but no leases found.');
@@ -54,12 +54,15 @@ export function recoverLease(
   if (!ns.leases.pastSoftLimit(lease)) {
     const by = `by ${owner} on ${clientMachine}`;
     throw file.blocks.at(-1)?.state === 'UNDER_RECOVERY'
-      ? refused(`another recovery is in progress ${by}`, HDFS.recoveryInProgress)
+      ? refused(`another recovery is in progress ${by}`, HDFS_EXCEPTION.recoveryInProgress)
       : refused(`this file lease is currently owned ${by}`);
   }
   say('startFile: recover', 'client');
   if (releaseLease(ns, file, null)) return true;
-  throw refused('lease recovery is in progress. Try again later.', HDFS.recoveryInProgress);
+  throw refused(
+    'lease recovery is in progress. Try again later.',
+    HDFS_EXCEPTION.recoveryInProgress,
+  );
 }
 
 export function leaseRefusal(
@@ -77,7 +80,7 @@ export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string 
   const open = file.blocks.filter((block) => !isComplete(block));
   const last = file.blocks.at(-1);
   const isLengthKnown = !last || open.length === 0 || last.state === 'COMMITTED';
-  if (!isLengthKnown && last.expected.length === 0) expectOn(last, [...last.storages]);
+  if (!isLengthKnown && last.expected.length === 0) setExpectedLocations(last, [...last.storages]);
 
   if (isLengthKnown || (last.expected.length === 0 && last.bytes === 0)) {
     let how = `Removed empty last block and closed file ${path}`;
@@ -91,7 +94,7 @@ export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string 
     } else {
       const text = `DIR* NameSystem.internalReleaseLease: Failed to release lease for file ${path}. Committed blocks are waiting to be minimally replicated.`;
       warn(text);
-      throw new JavaException(HDFS.alreadyBeingCreated, text);
+      throw new JavaException(HDFS_EXCEPTION.alreadyBeingCreated, text);
     }
     finalizeFile(ns, file);
     warn(`BLOCK* internalReleaseLease: ${how}`);

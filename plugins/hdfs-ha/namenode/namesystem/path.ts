@@ -1,7 +1,7 @@
 /** HDFS paths as checked by `DFSUtil.isValidName` and the limits of the NameNode. */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 
 /** `HdfsServerConstants.MAX_PATH_LENGTH` and `MAX_PATH_DEPTH` */
 const MAX_PATH_LENGTH = 8_000;
@@ -14,14 +14,17 @@ export const DOT_SNAPSHOT = '.snapshot';
 export function componentsOf(path: string): readonly string[] {
   const names = path.split('/').slice(1);
   const plain = path === '/' ? [] : names;
-  if (!path.startsWith('/') || !plain.every(isName)) {
-    throw new JavaException(HDFS.invalidPath, `Invalid path name Invalid file name: ${path}`);
+  if (!path.startsWith('/') || !plain.every(isValidName)) {
+    throw new JavaException(
+      HDFS_EXCEPTION.invalidPath,
+      `Invalid path name Invalid file name: ${path}`,
+    );
   }
   return plain;
 }
 
 /** Whether a component of a path can have this name. */
-export function isName(name: string): boolean {
+export function isValidName(name: string): boolean {
   return name !== '' && name !== '.' && name !== '..' && !name.includes(':');
 }
 
@@ -34,9 +37,9 @@ export function nameOf(path: string): string {
 }
 
 /** Whether a path exceeds the limit of characters or levels. */
-export function tooLong(path: string): boolean {
+export function isPathTooLong(path: string): boolean {
   if (path.length <= MAX_PATH_DEPTH) return false;
   return path.length > MAX_PATH_LENGTH || path.split('/').length - 1 > MAX_PATH_DEPTH;
 }
 
-export const TOO_LONG = `Pathname too long.  Limit ${MAX_PATH_LENGTH} characters, ${MAX_PATH_DEPTH} levels.`;
+export const PATH_TOO_LONG_MESSAGE = `Pathname too long.  Limit ${MAX_PATH_LENGTH} characters, ${MAX_PATH_DEPTH} levels.`;

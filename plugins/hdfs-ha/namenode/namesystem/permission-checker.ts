@@ -5,7 +5,7 @@ import { permissionText } from '../../commands/fs/format.ts';
 import { accessEntries } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { checkNotSnapshot } from '../snapshots/snapshot-changes.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { childOf, pathOf, walk } from './inode.ts';
 import type { Namesystem } from './namesystem.ts';
 import { componentsOf } from './path.ts';
@@ -16,7 +16,7 @@ export type FsAction = keyof typeof BITS;
 export const STICKY = 0o1000;
 
 /** The permissions that an operation needs, besides search permission on all ancestors of the path. */
-export interface Demands {
+export interface RequiredAccess {
   /** On the nearest existing ancestor. */
   readonly ancestor?: FsAction;
   readonly parent?: FsAction;
@@ -37,7 +37,7 @@ export function isSuperuser(ns: Namesystem, { user }: Caller): boolean {
 /** @throws AccessControlException */
 export function checkSuperuser(ns: Namesystem, caller: Caller): void {
   if (isSuperuser(ns, caller)) return;
-  refuse(`Access denied for user ${caller.user}. Superuser privilege is required`);
+  denyAccess(`Access denied for user ${caller.user}. Superuser privilege is required`);
 }
 
 /** @throws AccessControlException, ParentNotDirectoryException */
@@ -45,7 +45,7 @@ export function checkAccess(
   ns: Namesystem,
   caller: Caller,
   path: string,
-  demands: Demands = {},
+  demands: RequiredAccess = {},
 ): void {
   const { ancestor, parent, self } = demands;
   if (ancestor === 'WRITE' || parent === 'WRITE' || self === 'WRITE') checkNotSnapshot(ns, path);
@@ -53,14 +53,17 @@ export function checkAccess(
   const { above, inode } = resolve(ns, path);
   const demand = (access: FsAction | undefined, target: INode | undefined) => {
     if (access && target && !isAllowed(ns, caller.user, access, target)) {
-      refuse(
+      denyAccess(
         `Permission denied: user=${caller.user}, access=${access}, inode=${described(target)}`,
       );
     }
   };
   for (const directory of above) {
     if (directory.kind === 'file') {
-      throw new JavaException(HDFS.parentNotDirectory, `${pathOf(directory)} (is not a directory)`);
+      throw new JavaException(
+        HDFS_EXCEPTION.parentNotDirectory,
+        `${pathOf(directory)} (is not a directory)`,
+      );
     }
     demand('EXECUTE', directory);
   }
@@ -83,7 +86,7 @@ export function checkOwner(ns: Namesystem, caller: Caller, path: string): void {
   checkAccess(ns, caller, path);
   const inode = ns.dir.lookup(path);
   if (!inode || inode.owner === caller.user) return;
-  refuse(`Permission denied. user=${caller.user} is not the owner of inode=${path}`);
+  denyAccess(`Permission denied. user=${caller.user} is not the owner of inode=${path}`);
 }
 
 /** Only a superuser may change the owner, or set a group to which the caller does not belong. @throws AccessControlException */
@@ -96,10 +99,10 @@ export function checkNewOwner(
   const { user } = caller;
   if (isSuperuser(ns, caller)) return;
   if (owner !== null && owner !== user) {
-    refuse(`User ${user} is not a super user (non-super user cannot change owner).`);
+    denyAccess(`User ${user} is not a super user (non-super user cannot change owner).`);
   }
   if (group !== null && !ns.context.groupsOf(user).includes(group)) {
-    refuse(`User ${user} does not belong to ${group}`);
+    denyAccess(`User ${user} does not belong to ${group}`);
   }
 }
 
@@ -140,7 +143,7 @@ function checkSticky({ user }: Caller, inode: INode): void {
   const { parent } = inode;
   if (!parent || (parent.mode & STICKY) === 0) return;
   if (parent.owner === user || inode.owner === user) return;
-  refuse(
+  denyAccess(
     `Permission denied by sticky bit: user=${user}, path=${described(inode)}, parent=${described(parent)}`,
   );
 }
@@ -152,6 +155,6 @@ function described(inode: INode): string {
   return `"${pathOf(inode)}":${owner}:${group}:${type}${permissionText(mode)}`;
 }
 
-export function refuse(message: string): never {
+export function denyAccess(message: string): never {
   throw new JavaException(JAVA.accessControl, message);
 }

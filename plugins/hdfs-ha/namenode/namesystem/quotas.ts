@@ -5,17 +5,17 @@ import { binaryPrefix } from '../../commands/fs/format.ts';
 import { ecPolicyById, storedBytes } from '../../erasure/policies.ts';
 import type { INode, INodeDirectory, INodeFile, TreeSize } from '../blocks/block-info.ts';
 import { isComplete } from '../blocks/block-info.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { pathOf } from './inode.ts';
 
 /** `HdfsConstants.QUOTA_RESET` */
-export const NONE = -1;
+export const QUOTA_RESET = -1;
 /** Replaces `Long.MAX_VALUE`, the root directory's default name quota. */
 const UNREACHABLE = Number.MAX_SAFE_INTEGER;
 
-export const NO_QUOTA: TreeSize = { names: NONE, space: NONE };
-export const ROOT_QUOTA: TreeSize = { names: UNREACHABLE, space: NONE };
-export const ONE_NAME: TreeSize = { names: 1, space: 0 };
+export const NO_QUOTA: TreeSize = { names: QUOTA_RESET, space: QUOTA_RESET };
+export const ROOT_QUOTA: TreeSize = { names: UNREACHABLE, space: QUOTA_RESET };
+export const ONE_INODE_USAGE: TreeSize = { names: 1, space: 0 };
 
 export function hasOwnQuota(directory: INodeDirectory): boolean {
   const { names, space } = initialQuota(directory);
@@ -36,14 +36,14 @@ export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INod
     const names = used.names + more.names;
     if (isExceeded(quota.names, names, more.names)) {
       throw new JavaException(
-        HDFS.namesExceeded,
+        HDFS_EXCEPTION.namesExceeded,
         `The NameSpace quota (directories and files) of directory ${pathOf(at)} is exceeded: quota=${quota.names} file count=${names}`,
       );
     }
     const space = used.space + more.space;
     if (isExceeded(quota.space, space, more.space)) {
       throw new JavaException(
-        HDFS.spaceExceeded,
+        HDFS_EXCEPTION.spaceExceeded,
         `The DiskSpace quota of ${pathOf(at)} is exceeded: quota = ${bytes(quota.space)} but diskspace consumed = ${bytes(space)}`,
       );
     }
@@ -53,7 +53,7 @@ export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INod
 /** `computeQuotaUsage`: the directory itself is one of its names. */
 export function usageOf(inode: INode): TreeSize {
   if (inode.kind === 'file') return { names: 1, space: spaceOf(inode) };
-  let { names, space } = ONE_NAME;
+  let { names, space } = ONE_INODE_USAGE;
   for (const child of inode.children.values()) {
     const below = usageOf(child);
     names += below.names;
@@ -81,7 +81,7 @@ export function initialQuota(directory: INodeDirectory): TreeSize {
 }
 
 function isExceeded(limit: number, used: number, more: number): boolean {
-  return limit !== NONE && more > 0 && used > limit;
+  return limit !== QUOTA_RESET && more > 0 && used > limit;
 }
 
 function contains(directory: INodeDirectory, inode: INode): boolean {

@@ -7,7 +7,7 @@ import type { BlockInfo, INodeFile } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';
 import { checkReadable } from '../xattrs/xattr-protocol.ts';
 import { setTimes } from './directory-operations.ts';
-import { HDFS } from './exceptions.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import { locatedBlocks, statusOf } from './file-status.ts';
 import { childNames } from './inode.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
@@ -88,7 +88,7 @@ function unlessBelowFile<T>(find: () => T): T | null {
   try {
     return find();
   } catch (error) {
-    if (isJava(error, HDFS.parentNotDirectory)) return null;
+    if (isJava(error, HDFS_EXCEPTION.parentNotDirectory)) return null;
     throw error;
   }
 }
@@ -110,7 +110,7 @@ function checkLocated(ns: Namesystem, src: string, { blocks }: LocatedBlocks): v
   if (blocks.every(({ locations }) => locations.length > 0)) return;
   if (ns.inSafeMode) ns.checkSafeMode(`Zero blocklocations for ${src}`);
   if (ns.context.state() === 'observer') {
-    throw new JavaException(HDFS.observerRetry, `Zero blocklocations for ${src}`);
+    throw new JavaException(HDFS_EXCEPTION.observerRetry, `Zero blocklocations for ${src}`);
   }
 }
 

@@ -9,23 +9,23 @@ import { startBlockRecovery } from '../blocks/block-recovery.ts';
 import type { EditOp, EditOpOf } from '../ops/edit-op.ts';
 import { createSnapshot, deleteSnapshot, renameSnapshot } from '../snapshots/snapshot-changes.ts';
 import { setStoragePolicy } from '../storage-policies/storage-policy-protocol.ts';
-import { without, withXAttrs } from '../xattrs/xattr-protocol.ts';
+import { withoutXAttr, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { verifyLimits } from './directory-operations.ts';
-import { named } from './erasure-protocol.ts';
-import { HDFS } from './exceptions.ts';
+import { ecPolicyByName } from './erasure-protocol.ts';
+import { HDFS_EXCEPTION } from './exceptions.ts';
 import {
   addBlockTo,
   applyOwner,
+  applyReplication,
   applyTimes,
-  blockRead,
   closeFile,
   deleteInode,
+  onBlockReplayed,
   openFile,
-  renewBlock,
-  reopen,
+  reopenBlock,
   reopenLastBlock,
-  setReplicationOf,
   truncateFile,
+  updateBlockStamp,
   updateBlocks,
 } from './file-changes.ts';
 import { appendedBlock, statusOf } from './file-status.ts';
@@ -63,7 +63,7 @@ function apply(ns: Namesystem, op: EditOp): unknown {
       ns.dir.rename(ns.dir.existing(op.src), op.dst, op.timestamp);
       return true;
     case 'OP_SET_REPLICATION':
-      return setReplicationOf(ns, ns.dir.file(op.path), op.replication);
+      return applyReplication(ns, ns.dir.file(op.path), op.replication);
     case 'OP_SET_PERMISSIONS':
       ns.dir.existing(op.path).mode = op.mode;
       return;
@@ -76,16 +76,16 @@ function apply(ns: Namesystem, op: EditOp): unknown {
     }
     case 'OP_REMOVE_XATTR': {
       const inode = ns.dir.existing(op.path);
-      for (const { name } of op.xattrs) inode.xattrs = without(inode, name);
+      for (const { name } of op.xattrs) inode.xattrs = withoutXAttr(inode, name);
       return;
     }
     case 'OP_SET_STORAGE_POLICY':
       return setStoragePolicy(ns.dir.existing(op.path), op.policy);
     case 'OP_ENABLE_ERASURE_CODING_POLICY':
-      ns.ecPolicies.add(named(op.policy).id);
+      ns.ecPolicies.add(ecPolicyByName(op.policy).id);
       return;
     case 'OP_DISABLE_ERASURE_CODING_POLICY':
-      ns.ecPolicies.delete(named(op.policy).id);
+      ns.ecPolicies.delete(ecPolicyByName(op.policy).id);
       return;
     case 'OP_SET_OWNER':
       return applyOwner(ns.dir.existing(op.path), op);
@@ -134,7 +134,8 @@ function checkLimits(ns: Namesystem, path: string): void {
     verifyLimits(ns, path);
   } catch (error) {
     if (!(error instanceof JavaException) || ns.context.state() !== 'initializing') throw error;
-    const check = error.javaClass === HDFS.directoryFull ? 'MaxDirItems' : 'MaxComponentLength';
+    const check =
+      error.javaClass === HDFS_EXCEPTION.directoryFull ? 'MaxDirItems' : 'MaxComponentLength';
     ns.log.error('namenode.NameNode', `FSDirectory.verify${check}: ${error.message}`);
   }
 }
@@ -167,13 +168,13 @@ function addBlock(ns: Namesystem, op: EditOpOf<'OP_ADD_BLOCK'>): void {
         `Mismatched block IDs or generation stamps for the old last block of file ${op.path}`,
       );
     }
-    renewBlock(ns, last, op.penultimateBlock);
+    updateBlockStamp(ns, last, op.penultimateBlock);
     if (!isComplete(last)) {
       ns.blocks.complete(last);
-      blockRead(ns, last);
+      onBlockReplayed(ns, last);
     }
   }
-  blockRead(ns, addBlockTo(ns, file, op.lastBlock));
+  onBlockReplayed(ns, addBlockTo(ns, file, op.lastBlock));
 }
 
 function append(ns: Namesystem, op: EditOpOf<'OP_APPEND'>): ReturnType<ClientProtocol['append']> {
@@ -188,7 +189,7 @@ function truncate(ns: Namesystem, op: EditOpOf<'OP_TRUNCATE'>): boolean {
   const { last, onBoundary, lastLength } = truncateFile(ns, file, op.newLength, op.timestamp);
   if (last && op.truncateBlock) {
     openFile(ns, file, op);
-    reopen(ns, last);
+    reopenBlock(ns, last);
     last.truncateTo = lastLength;
     startBlockRecovery(ns.blocks, last, op.truncateBlock.stamp);
   }

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto';
 import type { EditRecord } from '../../../journalnode/api.ts';
-import { ACL_TYPES, type AclEntry, type AclParts } from '../../protocols/acl.ts';
+import { ACL_TYPES, type AclEntry, type ModeAndAcl } from '../../protocols/acl.ts';
 import { DataInput, DataOutput } from './data-stream.ts';
 import {
   type Field,
@@ -28,7 +28,7 @@ const aclField: Field<readonly AclEntry[]> = list(
   struct({ isDefault: flag, type: aclType, name: text, permission: short }),
 );
 
-export interface PermissionStatus extends AclParts {
+export interface PermissionStatus extends ModeAndAcl {
   readonly owner: string;
   readonly group: string;
 }

@@ -4,7 +4,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException, releaseName } from '../../../hadoop-common/api.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import type { StartupSafeMode } from './startup-safe-mode.ts';
 
 const LEAVE = 'Use "hdfs dfsadmin -safemode leave" to turn safe mode off.';
@@ -81,8 +81,8 @@ export class NamesystemSafeMode {
     if (!this.on) return;
     const text = `${refusal}. Name node is in safe mode.\n${this.tip} NamenodeHostName:${this.sys.host.name}`;
     if (isHAActive && this.startup) {
-      throw new JavaException(JAVA.retriable, `${HDFS.safeMode}: ${text}`);
+      throw new JavaException(JAVA.retriable, `${HDFS_EXCEPTION.safeMode}: ${text}`);
     }
-    throw new JavaException(HDFS.safeMode, text);
+    throw new JavaException(HDFS_EXCEPTION.safeMode, text);
   }
 }

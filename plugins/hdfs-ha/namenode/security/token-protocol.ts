@@ -2,7 +2,7 @@
 
 import { ioError } from '../../../../core/java/index.ts';
 import {
-  identifierText,
+  formatTokenIdentifier,
   JAVA,
   JavaException,
   kerberosUserOf,
@@ -54,7 +54,7 @@ export function serveTokens(ns: Namesystem) {
       await ns.mutate('cancelDelegationToken', 'Cannot cancel delegation token', () => {
         const isOwner = call.principal === identifier.owner;
         if (!isOwner && call.user !== identifier.renewer) {
-          const text = `${call.user} is not authorized to cancel the token ${identifierText(identifier)}`;
+          const text = `${call.user} is not authorized to cancel the token ${formatTokenIdentifier(identifier)}`;
           throw new JavaException(JAVA.accessControl, text);
         }
         ns.tokens.check(identifier, 0);
@@ -70,7 +70,7 @@ export function serveTokens(ns: Namesystem) {
 function checkRenewer(identifier: TokenIdentifier, { user }: RpcCall): void {
   const { renewer } = identifier;
   if (renewer !== '' && renewer === user) return;
-  const token = `(${identifierText(identifier)})`;
+  const token = `(${formatTokenIdentifier(identifier)})`;
   const why =
     renewer === ''
       ? `${user} tried to renew a token ${token} without a renewer`

@@ -6,7 +6,7 @@ import { groupNamesOf } from '../../../zookeeper/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { FSEditLog } from '../edit-log/fs-edit-log.ts';
-import { journalsOf } from '../edit-log/journals.ts';
+import { createJournalSets } from '../edit-log/journals.ts';
 import { HAContext } from '../ha/ha-context.ts';
 import { FSImage } from '../image/fs-image.ts';
 import { Namesystem } from '../namesystem/namesystem.ts';
@@ -20,7 +20,7 @@ import type { NameNodeParts } from './parts.ts';
 export const NAMENODE_LOGGER = 'namenode.NameNode';
 
 /** `reads: 'local'` is for tools that must not access the shared edits. */
-export function assemble(
+export function createNameNodeParts(
   daemon: DaemonProcess,
   node: NodeConf,
   options: { readonly reads: 'shared' | 'local' } = { reads: 'shared' },
@@ -43,7 +43,7 @@ export function assemble(
   const onLostJournal = async (why: string): Promise<void> => {
     if (!isMutantOn(sys, 'ignore-lost-journal')) await abort(why);
   };
-  const journals = journalsOf({
+  const journals = createJournalSets({
     sys,
     log,
     rpc,

@@ -7,7 +7,7 @@ import { blocksWithLocations } from '../blocks/blocks-with-locations.ts';
 import type { HAContext } from '../ha/ha-context.ts';
 import { observeFiles } from '../image/list-files.ts';
 import { versionInfo } from '../namesystem/datanode-protocol.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { type OperationCategory, standbyException } from '../namesystem/namesystem.ts';
 import { checkSuperuser } from '../namesystem/permission-checker.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
@@ -38,7 +38,7 @@ export function serveNameNodes(core: NameNodeCore, context: HAContext): Served<N
       checkActive('JOURNAL');
       if (namesystem.inSafeMode) {
         const text = `Log not rolled. Name node is in safe mode.\n${namesystem.safeMode.tip}`;
-        throw new JavaException(HDFS.safeMode, text);
+        throw new JavaException(HDFS_EXCEPTION.safeMode, text);
       }
       log.info('namenode.FSNamesystem', `Roll Edit Log from ${address}`);
       const curSegmentTxId = await context.rollEditLog();

@@ -1,7 +1,7 @@
 /** The keys that `dfsadmin -reconfig namenode` changes without a restart. */
 
 import { hdfsKeys } from '../../keys/index.ts';
-import { type KeyHandler, positive } from '../../reconfiguration.ts';
+import { type KeyHandler, positiveKeyHandler } from '../../reconfiguration.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 
 export function nameNodeKeys(
@@ -9,7 +9,7 @@ export function nameNodeKeys(
   rpcPort: number,
 ): Record<string, KeyHandler> {
   const limit = (name: keyof typeof LIMITS): KeyHandler =>
-    positive(
+    positiveKeyHandler(
       hdfsKeys[name],
       (value) =>
         `${name} = '${value}' is invalid. It should be a positive, non-zero integer value.`,

@@ -3,7 +3,7 @@
 import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INode } from '../blocks/block-info.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { removeBlock } from '../namesystem/file-changes.ts';
 import { pathOf } from '../namesystem/inode.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
@@ -35,12 +35,12 @@ export function renameSnapshot(ns: Namesystem, renamed: Fields<'OP_RENAME_SNAPSH
 }
 
 /** @throws SnapshotException if a deleted or renamed tree has snapshots */
-export function checkSnapshots(ns: Namesystem, inode: INode): void {
+export function checkHasNoSnapshots(ns: Namesystem, inode: INode): void {
   const directory = ns.dir.snapshots.within(inode);
   if (!directory) return;
   const why = `${pathOf(directory)} is snapshottable and already has snapshots`;
   throw new JavaException(
-    HDFS.snapshot,
+    HDFS_EXCEPTION.snapshot,
     `The directory ${pathOf(inode)} cannot be deleted since ${why}`,
   );
 }
@@ -53,7 +53,7 @@ export function checkNotSnapshot(ns: Namesystem, path: string): void {
   if (at < 0) return;
   if (ns.dir.lookup(`/${names.slice(0, at + 1).join('/')}`)) {
     const text = 'Modification on a read-only snapshot is disallowed';
-    throw new JavaException(HDFS.snapshotAccess, text);
+    throw new JavaException(HDFS_EXCEPTION.snapshotAccess, text);
   }
   throw hadoopIllegalArgument(`"${DOT_SNAPSHOT}" is a reserved name.`);
 }

@@ -1,6 +1,6 @@
 /** `SnapshotDiffReport`: what changed between two states of a directory. */
 
-import { entryText } from '../../protocols/acl.ts';
+import { formatAclEntry } from '../../protocols/acl.ts';
 import type { SnapshotDiffEntry } from '../../protocols/client-protocol.ts';
 import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import { childNames, lengthOf, walk } from '../namesystem/inode.ts';
@@ -64,7 +64,7 @@ function pathsById(root: INodeDirectory) {
 
 function attributes({ owner, group, mode, acl = [], xattrs = [] }: INode): string {
   const named = xattrs.map(({ name, value }) => `${name}=${value}`);
-  return `${owner} ${group} ${mode} ${acl.map(entryText)} ${named}`;
+  return `${owner} ${group} ${mode} ${acl.map(formatAclEntry)} ${named}`;
 }
 
 function content(file: INodeFile): string {

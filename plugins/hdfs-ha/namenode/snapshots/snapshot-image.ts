@@ -5,13 +5,19 @@ import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import { type BlockInfo, plainBlock } from '../blocks/block-info.ts';
 import { newBlock } from '../blocks/new-block.ts';
 import { type ImageTail, inodeRecord, type SnapshotEntry } from '../namesystem/image-content.ts';
-import { fromRedundancy, lengthOf, pathOf, redundancyOf, walk } from '../namesystem/inode.ts';
+import {
+  decodeReplication,
+  encodeReplication,
+  lengthOf,
+  pathOf,
+  walk,
+} from '../namesystem/inode.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { NO_QUOTA } from '../namesystem/quotas.ts';
 
 type Snapshots = ImageTail['snapshots'];
 
-export function snapshotsIn(ns: Namesystem): Snapshots {
+export function snapshotRecords(ns: Namesystem): Snapshots {
   return [...ns.dir.snapshots.directories].map((directory) => ({
     path: pathOf(directory),
     snapshots: [...directory.snapshots!.children.values()].map((snapshot) => ({
@@ -27,7 +33,7 @@ function entryOf(inode: INode): SnapshotEntry {
 
 function fileOf(file: INodeFile): SnapshotEntry['file'] {
   const { atime, blockSize } = file;
-  const replication = redundancyOf(file);
+  const replication = encodeReplication(file);
   const blocks = file.blocks.map(plainBlock);
   const last = blocks.pop();
   // The last block can have grown since.
@@ -62,7 +68,7 @@ function addEntry(
         kind: 'file',
         ...fields,
         ...file,
-        ...fromRedundancy(file.replication),
+        ...decodeReplication(file.replication),
         blocks: [],
         writer: null,
         frozenLength: sizeOf(file.blocks),

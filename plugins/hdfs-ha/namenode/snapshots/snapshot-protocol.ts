@@ -5,10 +5,10 @@ import { formatTime } from '../../../../core/plugin/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { pathOf } from '../namesystem/inode.ts';
 import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
-import { DOT_SNAPSHOT, isName } from '../namesystem/path.ts';
+import { DOT_SNAPSHOT, isValidName } from '../namesystem/path.ts';
 import { checkOwner, checkSuperuser } from '../namesystem/permission-checker.ts';
 import { createSnapshot, deleteSnapshot, renameSnapshot } from './snapshot-changes.ts';
 import { snapshotDiff } from './snapshot-diff.ts';
@@ -46,9 +46,9 @@ export function serveSnapshots(ns: Namesystem) {
       return ns.mutateOnce(call, 'createSnapshot', `Cannot create snapshot for ${src}`, () => {
         checkOwner(ns, call, src);
         const chosen = name || formatTime(ns.wall, 's%Y%m%d-%H%M%S.%3N');
-        if (!isName(chosen) || chosen.includes('/')) {
+        if (!isValidName(chosen) || chosen.includes('/')) {
           const text = `Invalid path name Invalid snapshot name: ${chosen}`;
-          throw new JavaException(HDFS.invalidPath, text);
+          throw new JavaException(HDFS_EXCEPTION.invalidPath, text);
         }
         checkName(chosen);
         const directory = snapshottable(ns, src);
@@ -164,5 +164,5 @@ function checkNested(ns: Namesystem, directory: INodeDirectory, path: string): v
 }
 
 function refused(message: string): JavaException {
-  return new JavaException(HDFS.snapshot, message);
+  return new JavaException(HDFS_EXCEPTION.snapshot, message);
 }

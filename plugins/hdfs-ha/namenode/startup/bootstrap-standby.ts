@@ -19,7 +19,7 @@ import { hdfsKeys } from '../../keys/index.ts';
 import { NAMENODE_PROTOCOL, type NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 import { md5Of } from '../image/md5-file.ts';
 import { downloadImage } from '../image/transfer-fs-image.ts';
-import { assemble } from '../server/assemble.ts';
+import { createNameNodeParts } from '../server/assemble.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
 import { observeStorageIds } from '../storage/storage-info.ts';
@@ -55,7 +55,7 @@ export async function bootstrapStandby(
   args: readonly string[],
 ): Promise<number> {
   checkInvocation(daemon.sys, node, args);
-  const { core } = assemble(daemon, node);
+  const { core } = createNameNodeParts(daemon, node);
   const source = await describeSource(core);
   const failure = 'reason' in source ? source : await install(core, source, args);
   if (failure?.logLine) core.log.error(LOGGER, failure.logLine);

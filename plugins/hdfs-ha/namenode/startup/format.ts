@@ -3,7 +3,7 @@
 import { type DaemonProcess, ioException } from '../../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../../journalnode/api.ts';
 import { sharedJournal } from '../edit-log/journals.ts';
-import { assemble, NAMENODE_LOGGER } from '../server/assemble.ts';
+import { createNameNodeParts, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
 import { newClusterId, observeStorageIds } from '../storage/storage-info.ts';
 import type { NodeConf } from './node-conf.ts';
@@ -24,7 +24,7 @@ export async function format(
   node: NodeConf,
   option: StartupOption & { readonly name: 'format' },
 ): Promise<number> {
-  const { core } = assemble(daemon, node);
+  const { core } = createNameNodeParts(daemon, node);
   const { sys, log, rpc, image, namesystem } = core;
   const clusterId = option.clusterId ?? newClusterId(sys);
   log.info(NAMENODE_LOGGER, `Formatting using clusterid: ${clusterId}`);

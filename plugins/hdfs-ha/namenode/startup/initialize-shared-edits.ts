@@ -7,7 +7,7 @@ import {
   LAYOUT_VERSION,
 } from '../../../journalnode/api.ts';
 import { sharedJournal } from '../edit-log/journals.ts';
-import { assemble, NAMENODE_LOGGER } from '../server/assemble.ts';
+import { createNameNodeParts, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
 import type { NodeConf } from './node-conf.ts';
 import type { StartupOption } from './startup-option.ts';
@@ -18,7 +18,7 @@ export async function initializeSharedEdits(
   node: NodeConf,
   option: StartupOption & { readonly name: 'initializeSharedEdits' },
 ): Promise<number> {
-  const { core } = assemble(daemon, node, { reads: 'local' });
+  const { core } = createNameNodeParts(daemon, node, { reads: 'local' });
   const { sys, log, rpc, image, namesystem } = core;
   if (node.sharedEdits === undefined) {
     const name = node.nameserviceId ?? 'null';

@@ -4,25 +4,25 @@ import type { System } from '../../../../core/plugin/index.ts';
 import { type DaemonProcess, GENERIC_USAGE } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION } from '../../../journalnode/api.ts';
 import { checkBlockTokens } from '../../block-tokens.ts';
-import { assemble, NAMENODE_LOGGER } from '../server/assemble.ts';
+import { createNameNodeParts, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { startNameNode } from '../server/name-node.ts';
 import { newClusterId } from '../storage/storage-info.ts';
 import { bootstrapStandby } from './bootstrap-standby.ts';
 import { checkValues } from './check-values.ts';
 import { format } from './format.ts';
 import { initializeSharedEdits } from './initialize-shared-edits.ts';
-import { nodeConfOf } from './node-conf.ts';
+import { readNodeConf } from './node-conf.ts';
 import { NAMENODE_USAGE, parseStartupOption, type StartupOption } from './startup-option.ts';
 
 /** Prints the help if requested. Returns the exit code, or undefined for other arguments. */
-export function answerHelp(sys: System, args: readonly string[]): number | undefined {
+export function printHelpIfRequested(sys: System, args: readonly string[]): number | undefined {
   if (args.length !== 1 || !['-help', '--help', '-h'].includes(args[0]!)) return undefined;
   sys.stdout.write(`${NAMENODE_USAGE}\n${GENERIC_USAGE}`);
   return 0;
 }
 
 /** The exit code of a command, or undefined for a running NameNode. @throws JavaException */
-export async function startup(daemon: DaemonProcess): Promise<number | undefined> {
+export async function runNameNode(daemon: DaemonProcess): Promise<number | undefined> {
   const { args, log, sys } = daemon;
   log.info(NAMENODE_LOGGER, `createNameNode [${args.join(', ')}]`);
   const option = parseStartupOption(log, args);
@@ -40,7 +40,7 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
     log.info(NAMENODE_LOGGER, `Generated new cluster id: ${newClusterId(sys)}`);
     return 0;
   }
-  const node = nodeConfOf(sys, daemon.conf);
+  const node = readNodeConf(sys, daemon.conf);
   if (option.name !== 'bootstrapStandby') checkValues(daemon, node);
   switch (option.name) {
     case 'metadataVersion':
@@ -56,7 +56,10 @@ async function run(daemon: DaemonProcess, option: StartupOption): Promise<number
     default: {
       checkBlockTokens(daemon, 'NameNode');
       const usual = node.haEnabled ? 'standby' : 'active';
-      await startNameNode(assemble(daemon, node), option.name === 'observer' ? 'observer' : usual);
+      await startNameNode(
+        createNameNodeParts(daemon, node),
+        option.name === 'observer' ? 'observer' : usual,
+      );
     }
   }
 }

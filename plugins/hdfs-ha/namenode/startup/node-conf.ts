@@ -52,7 +52,7 @@ export interface NodeConf {
 }
 
 /** @throws JavaException if the configuration is ambiguous */
-export function nodeConfOf(sys: System, conf: Configuration): NodeConf {
+export function readNodeConf(sys: System, conf: Configuration): NodeConf {
   const isLocal = isLocalToHost(sys);
   const nameserviceId = ownNameserviceId(conf, isLocal);
   const haEnabled = isHAEnabled(conf, nameserviceId);

@@ -3,13 +3,13 @@
 import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
+  describeStoragePolicy,
   policyById,
-  policyText,
   STORAGE_POLICIES,
   type StoragePolicy,
 } from '../../protocols/storage-policy.ts';
 import type { INode } from '../blocks/block-info.ts';
-import { HDFS } from '../namesystem/exceptions.ts';
+import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { storagePolicyOf } from '../namesystem/inode.ts';
 import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import { checkAccess } from '../namesystem/permission-checker.ts';
@@ -49,7 +49,7 @@ export function serveStoragePolicies(ns: Namesystem) {
       const why =
         'Cannot request to satisfy storage policy when storage policy satisfier feature has been disabled by admin.';
       const hint = 'Seek for an admin help to enable it or use Mover tool.';
-      throw new JavaException(HDFS.unsupportedAction, `${why} ${hint}`);
+      throw new JavaException(HDFS_EXCEPTION.unsupportedAction, `${why} ${hint}`);
     },
   } satisfies ClientMethods;
 }
@@ -62,7 +62,9 @@ export function setStoragePolicy(inode: INode, policy: number): void {
 /** `LAZY_PERSIST` takes effect only while a file is first written. @throws HadoopIllegalArgumentException */
 function checkChangeable(inode: INode, policy: StoragePolicy): void {
   if (policy.id === LAZY_PERSIST) {
-    throw hadoopIllegalArgument(`Policy ${policyText(policy)} cannot be set after file creation.`);
+    throw hadoopIllegalArgument(
+      `Policy ${describeStoragePolicy(policy)} cannot be set after file creation.`,
+    );
   }
   if (inode.storagePolicy !== LAZY_PERSIST) return;
   throw hadoopIllegalArgument(

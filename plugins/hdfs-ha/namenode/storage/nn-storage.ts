@@ -21,7 +21,7 @@ import {
   writeProperties,
 } from '../../../journalnode/api.ts';
 import type { Formattable } from './confirm-format.ts';
-import { checkLayout, checkUpgraded, conflictOf, parseVersion } from './storage-info.ts';
+import { checkLayout, checkUpgraded, describeIdConflict, parseVersion } from './storage-info.ts';
 
 export interface ImageFile {
   readonly path: string;
@@ -273,7 +273,7 @@ export class NNStorage {
     const info = parseVersion(readProperties(this.sys, path));
     if (!info) throw inconsistentState(dir, 'file VERSION is invalid.');
     checkLayout(dir, info.layoutVersion, LAYOUT_VERSION);
-    const conflict = this.storedInfo && conflictOf(this.storedInfo, info);
+    const conflict = this.storedInfo && describeIdConflict(this.storedInfo, info);
     if (conflict) throw inconsistentState(dir, conflict);
     this.storedInfo = info;
     return true;

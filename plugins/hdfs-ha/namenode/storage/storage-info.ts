@@ -6,7 +6,7 @@ import { JavaException, randomUuid } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION, type NamespaceInfo, type Properties } from '../../../journalnode/api.ts';
 
 /** `StorageInfo.toColonSeparatedString`: identifies a storage in image requests. */
-export function colonSeparated(info: NamespaceInfo): string {
+export function storageInfoParameter(info: NamespaceInfo): string {
   return [info.layoutVersion, info.namespaceId, info.cTime, info.clusterId].join(':');
 }
 
@@ -64,7 +64,7 @@ export function checkUpgraded({ layoutVersion }: NamespaceInfo): void {
 }
 
 /** Returns the message for a directory whose ids differ from the known ids. The misspelling is Hadoop's. */
-export function conflictOf(known: NamespaceInfo, other: NamespaceInfo): string | undefined {
+export function describeIdConflict(known: NamespaceInfo, other: NamespaceInfo): string | undefined {
   if (known.namespaceId !== other.namespaceId) return 'namespaceID is incompatible with others.';
   if (known.clusterId !== other.clusterId) return 'cluster Id is incompatible with others.';
   if (known.blockPoolId === other.blockPoolId) return undefined;

@@ -4,7 +4,7 @@ import { type Bean, metricsBean, rpcActivity } from '../../../hadoop-common/api.
 import type { NameNodeParts } from '../server/parts.ts';
 import { activityBean, journalChannels } from './activity-beans.ts';
 import { nameNodeInfo } from './name-node-info.ts';
-import { groupsState, namesystemMetrics, namesystemState } from './namesystem-beans.ts';
+import { blockGroupsState, namesystemMetrics, namesystemState } from './namesystem-beans.ts';
 
 /** The name of the RPC server in its bean. */
 const RPC_NAME = 'ClientNamenodeProtocol';
@@ -25,7 +25,7 @@ export function nameNodeBeans(parts: NameNodeParts): readonly Bean[] {
     bean('NameNodeStatus', 'org.apache.hadoop.hdfs.server.namenode.NameNode', () => status(parts)),
     bean('NameNodeInfo', FSNAMESYSTEM, () => nameNodeInfo(parts)),
     bean('FSNamesystemState', FSNAMESYSTEM, () => namesystemState(parts)),
-    bean('ECBlockGroupsState', FSNAMESYSTEM, () => groupsState(parts)),
+    bean('ECBlockGroupsState', FSNAMESYSTEM, () => blockGroupsState(parts)),
     activityBean(parts),
     ...parts.rpcServers.map((server) => rpcActivity('NameNode', RPC_NAME, server)),
     ...journalChannels(parts),

@@ -4,7 +4,7 @@
  */
 
 import { javaFloat, json } from '../../../../core/java/index.ts';
-import { namesOf } from '../../erasure/policies.ts';
+import { ecPolicyNames } from '../../erasure/policies.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';
 import { statistics } from '../namesystem/reads.ts';
@@ -27,7 +27,7 @@ export function namesystemMetrics(parts: NameNodeParts) {
   const writers = new Set(leases.openFiles.map((file) => leases.of(file)));
   return {
     'tag.Context': 'dfs',
-    'tag.EnabledEcPolicies': namesOf(namesystem.ecPolicies).join(', '),
+    'tag.EnabledEcPolicies': ecPolicyNames(namesystem.ecPolicies).join(', '),
     'tag.HAState': context.state,
     'tag.TotalSyncTimes': syncTimes(parts),
     'tag.Hostname': core.sys.host.name,
@@ -110,7 +110,7 @@ export function namesystemState(parts: NameNodeParts) {
   };
 }
 
-export function groupsState({ namesystem }: NameNodeParts) {
+export function blockGroupsState({ namesystem }: NameNodeParts) {
   const { blocks, ecPolicies } = namesystem;
   const { corrupt, lowRedundancy, missing } = groupStats(blocks);
   return {
@@ -120,7 +120,7 @@ export function groupsState({ namesystem }: NameNodeParts) {
     BytesInFutureECBlockGroups: 0,
     PendingDeletionECBlocks: 0,
     TotalECBlockGroups: blocks.striped.length,
-    EnabledEcPolicies: namesOf(ecPolicies).join(', '),
+    EnabledEcPolicies: ecPolicyNames(ecPolicies).join(', '),
   };
 }
 

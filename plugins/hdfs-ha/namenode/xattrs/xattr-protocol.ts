@@ -9,8 +9,8 @@ import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
 import {
   checkAccess,
   checkOwner,
+  denyAccess,
   isSuperuser,
-  refuse,
   STICKY,
 } from '../namesystem/permission-checker.ts';
 
@@ -34,11 +34,12 @@ export function serveXAttrs(ns: Namesystem) {
         const xattr = { name, value: '' };
         checkName(ns, call, xattr);
         const inode = changeable(ns, call, src, xattr);
-        if (name === UNREADABLE && inode.xattrs) refuse(`The xattr '${name}' can not be deleted.`);
+        if (name === UNREADABLE && inode.xattrs)
+          denyAccess(`The xattr '${name}' can not be deleted.`);
         if (!inode.xattrs?.some((candidate) => candidate.name === name)) {
           throw ioError('No matching attributes found for remove operation');
         }
-        inode.xattrs = without(inode, name);
+        inode.xattrs = withoutXAttr(inode, name);
         ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
       });
     },
@@ -70,7 +71,7 @@ export function serveXAttrs(ns: Namesystem) {
 export function checkReadable(ns: Namesystem, call: RpcCall, { xattrs = [] }: INode): void {
   if (!xattrs.some(({ name }) => name === UNREADABLE) || !isSuperuser(ns, call)) return;
   const why = 'since the superuser is not allowed to perform this operation.';
-  refuse(`Access is denied for ${call.user} ${why}`);
+  denyAccess(`Access is denied for ${call.user} ${why}`);
 }
 
 /** Returns the inode's attributes with `xattrs` in front, replacing any of the same name. */
@@ -79,7 +80,7 @@ export function withXAttrs(inode: INode, xattrs: readonly XAttr[]): readonly XAt
   return [...xattrs, ...(inode.xattrs ?? []).filter(({ name }) => !names.has(name))];
 }
 
-export function without(inode: INode, name: string): readonly XAttr[] | undefined {
+export function withoutXAttr(inode: INode, name: string): readonly XAttr[] | undefined {
   const left = inode.xattrs?.filter((xattr) => xattr.name !== name) ?? [];
   return left.length > 0 ? left : undefined;
 }
@@ -136,9 +137,9 @@ function changeable(ns: Namesystem, call: RpcCall, src: string, { name }: XAttr)
 
 /** @throws AccessControlException for an attribute in a namespace that the caller may not use */
 function checkName(ns: Namesystem, call: RpcCall, { name, value }: XAttr): void {
-  if (!isVisible(ns, call, name)) refuse(`User doesn't have permission for xattr: ${name}`);
+  if (!isVisible(ns, call, name)) denyAccess(`User doesn't have permission for xattr: ${name}`);
   if (name === UNREADABLE && value !== '') {
-    refuse(`Attempt to set a value for '${name}'. Values are not allowed for this xattr.`);
+    denyAccess(`Attempt to set a value for '${name}'. Values are not allowed for this xattr.`);
   }
 }
 

@@ -1,8 +1,8 @@
 /** Builtins that change the shell: cd, export, unset, shift, source, eval, exit, return, let. */
 
-import { NotModelled, reasonOf } from '../../lib/errors.ts';
+import { NotModelled, strerror } from '../../lib/errors.ts';
 import { realPath } from '../../lib/files.ts';
-import { wholeNumber } from '../../lib/numbers.ts';
+import { parseShellInteger } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { evaluateArithmetic } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
@@ -25,7 +25,7 @@ export const cd: Builtin = ({ shell, args, print, fail }) => {
   try {
     kind = sys.disk.stat(path).kind;
   } catch (error) {
-    return fail(1, `${target}: ${reasonOf(error)}`);
+    return fail(1, `${target}: ${strerror(error)}`);
   }
   if (kind !== 'directory') return fail(1, `${target}: Not a directory`);
   variables.export('OLDPWD', sys.cwd);
@@ -74,7 +74,7 @@ export const unset: Builtin = ({ shell, args }) => {
 };
 
 export const shift: Builtin = ({ shell, args, fail }) => {
-  const count = wholeNumber(args[0] ?? '1');
+  const count = parseShellInteger(args[0] ?? '1');
   if (count === undefined) return fail(1, `${args[0]}: numeric argument required`);
   if (count < 0 || count > shell.positional.length) return 1;
   shell.positional = shell.positional.slice(count);
@@ -95,7 +95,7 @@ export const source: Builtin = async (call) => {
   try {
     text = shell.sys.disk.readText(path);
   } catch (error) {
-    const reason = reasonOf(error);
+    const reason = strerror(error);
     if (reason === 'Is a directory') return fail(1, `${file}: is a directory`);
     shell.complain(call.streams, `${file}: ${reason}`, call.line);
     return 1;
@@ -134,7 +134,7 @@ export const returnFrom: Builtin = (call) => {
 
 function exitCode({ shell, args: [word], fail }: BuiltinCall): number {
   if (word === undefined) return shell.status;
-  const code = wholeNumber(word);
+  const code = parseShellInteger(word);
   return code === undefined ? fail(2, `${word}: numeric argument required`) : code & 255;
 }
 

@@ -1,7 +1,7 @@
 /** The builtins of this shell, by name. The parser rejects the other builtins of bash. */
 
 import { NotModelled } from '../../lib/errors.ts';
-import { wholeNumber } from '../../lib/numbers.ts';
+import { parseShellInteger } from '../../lib/numbers.ts';
 import { LoopJump } from '../jumps.ts';
 import { lookUpCommand } from '../lookup.ts';
 import { runWords } from '../run-text.ts';
@@ -63,7 +63,7 @@ function jump(kind: 'break' | 'continue'): Builtin {
     if (shell.loopDepth === 0) {
       return fail(0, "only meaningful in a `for', `while', or `until' loop");
     }
-    const levels = wholeNumber(args[0] ?? '1');
+    const levels = parseShellInteger(args[0] ?? '1');
     if (levels === undefined || levels < 1) throw new NotModelled(`${kind} ${args[0]}`);
     throw new LoopJump(kind, levels);
   };

@@ -1,8 +1,8 @@
 /** Builtins for output and conditions: echo, printf, test, true, false, pwd, history. */
 
 import { NotModelled } from '../../lib/errors.ts';
-import { wholeNumber } from '../../lib/numbers.ts';
-import { echoText, printfText } from '../../lib/printf.ts';
+import { parseShellInteger } from '../../lib/numbers.ts';
+import { echoText, formatPrintf } from '../../lib/printf.ts';
 import { evaluateTest, TestError } from '../../lib/test-expression.ts';
 import { type Builtin, refuseOptions } from './builtin.ts';
 
@@ -18,7 +18,7 @@ export const printf: Builtin = ({ args, print, fail, usage }) => {
     return 2;
   }
   if (/^-./.test(format)) throw new NotModelled(`option ${format}`);
-  const printed = printfText(format, rest);
+  const printed = formatPrintf(format, rest);
   for (const error of printed.errors) fail(1, error);
   print(printed.text);
   return printed.errors.length > 0 ? 1 : 0;
@@ -54,7 +54,7 @@ export const history: Builtin = ({ shell, args, print, fail }) => {
   }
   refuseOptions(args.slice(0, 1));
   if (rest.length > 0) return fail(1, 'too many arguments');
-  const count = option === undefined ? shell.history.length : wholeNumber(option);
+  const count = option === undefined ? shell.history.length : parseShellInteger(option);
   if (count === undefined) return fail(1, `${option}: numeric argument required`);
   const first = Math.max(0, shell.history.length - count);
   for (const [at, line] of shell.history.slice(first).entries()) {

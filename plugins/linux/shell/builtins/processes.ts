@@ -1,7 +1,7 @@
 /** Builtins about processes: wait, jobs, kill, exec. */
 
 import { failureOf, NotModelled } from '../../lib/errors.ts';
-import { chooseSignal, type SignalChoice, sendSignal, translateSignal } from '../../lib/signals.ts';
+import { type ParsedSignal, parseSignal, sendSignal, translateSignal } from '../../lib/signals.ts';
 import { ExitShell } from '../jumps.ts';
 import { runWords } from '../run-text.ts';
 import { type Builtin, type BuiltinCall, refuseOptions } from './builtin.ts';
@@ -61,7 +61,7 @@ export const kill: Builtin = (call) => {
     targets = args.slice(1);
   }
   if (targets[0] === '--') targets = targets.slice(1);
-  const choice = chooseSignal(signal);
+  const choice = parseSignal(signal);
   if ('unknown' in choice) return fail(1, `${signal}: invalid signal specification`);
   if (targets.length === 0) {
     usage(KILL_USAGE);
@@ -73,7 +73,7 @@ export const kill: Builtin = (call) => {
 };
 
 /** @returns the exit code */
-function send({ shell, fail }: BuiltinCall, target: string, choice: SignalChoice): number {
+function send({ shell, fail }: BuiltinCall, target: string, choice: ParsedSignal): number {
   const isSpec = target.startsWith('%');
   if (!isSpec && !/^-?\d+$/.test(target))
     return fail(1, `${target}: arguments must be process or job IDs`);

@@ -8,7 +8,7 @@ import type { SavedVariable } from '../variables.ts';
 import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
 
 /** Wraps the body of a shell function, so that it runs with its own parameters and local variables. */
-export function functionOf(body: Command): Builtin {
+export function shellFunction(body: Command): Builtin {
   return async ({ shell, args, streams }) => {
     const outer = shell.positional;
     const hidden = new Map<string, SavedVariable>();

@@ -1,7 +1,7 @@
 /** `HumanReadableHistoryViewerPrinter`: the output of `mapred job -history`. */
 
 import { formatTime } from '../../../../core/plugin/index.ts';
-import { groupsOf } from '../../counters.ts';
+import { groupCounters } from '../../counters.ts';
 import type { JobRecord } from '../../history/job-record.ts';
 import type { TaskReport } from '../../protocols/mr-client-protocol.ts';
 
@@ -30,7 +30,7 @@ function spanText(ms: number): string {
 const endText = (end: number, start: number): string =>
   `${timeText(end)} (${spanText(end - start)})`;
 
-export function historyText(job: JobRecord): string {
+export function formatJobHistory(job: JobRecord): string {
   const maps = job.tasks.filter(isMap);
   const reduces = job.tasks.filter((task) => !isMap(task));
   const lines = [
@@ -71,7 +71,7 @@ function counterLines({ counters }: JobRecord): string[] {
     `|${cells.map((cell, at) => cell.padEnd(CELLS[at] ?? 0)).join('|')}`;
   const number = (value = 0) => String(value).replaceAll(/\B(?=(\d{3})+$)/g, ',');
   const head = row(['Group Name', 'Counter name', 'Map Value', 'Reduce Value', 'Total Value']);
-  const rows = groupsOf(counters.total).flatMap((group) =>
+  const rows = groupCounters(counters.total).flatMap((group) =>
     group.counters.map(({ title, value }) => {
       const [map, reduce] = [counters.map[title], counters.reduce[title]];
       return row([group.title, title, number(map), number(reduce), number(value)]);

@@ -6,13 +6,13 @@ import { FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { YarnClient } from '../../../yarn-ha/api.ts';
 import type { JobClient } from '../../client/job-client.ts';
 import { RemoteJob } from '../../client/remote-job.ts';
-import { countersText, groupsOf } from '../../counters.ts';
+import { formatCounters, groupCounters } from '../../counters.ts';
 import type { JobRecord } from '../../history/job-record.ts';
 import { applicationIdOf, parseJobId } from '../../ids.ts';
 import { readFile } from '../../io/files.ts';
-import { pathOf } from '../../io/split.ts';
+import { hdfsUriPath } from '../../io/split.ts';
 import type { JobReport, TaskReport } from '../../protocols/mr-client-protocol.ts';
-import { historyText } from './history-text.ts';
+import { formatJobHistory } from './history-text.ts';
 import { printJobUsage } from './usage.ts';
 
 const EVENTS = 10;
@@ -47,7 +47,7 @@ export async function showStatus(client: JobClient, [text = '']: readonly string
   };
   client.sys.print('');
   for (const [title, value] of Object.entries(lines)) client.sys.print(`${title}${value}`);
-  client.sys.print(counters ? countersText(counters) : 'Counters not available. Job is retired.');
+  client.sys.print(counters ? formatCounters(counters) : 'Counters not available. Job is retired.');
   return 0;
 }
 
@@ -64,7 +64,7 @@ async function failureOf(remote: RemoteJob): Promise<string> {
   return ` task ${task} failed ${failed.length} times ${where}`;
 }
 
-export async function countJob(client: JobClient, args: readonly string[]): Promise<number> {
+export async function printCounter(client: JobClient, args: readonly string[]): Promise<number> {
   const [text = '', groupName, name] = args;
   const job = await findJob(client, text);
   if (!job) return FAILED;
@@ -73,7 +73,7 @@ export async function countJob(client: JobClient, args: readonly string[]): Prom
     client.sys.print(`Counters not available for retired job ${text}`);
     return FAILED;
   }
-  const group = groupsOf(counters).find((counterGroup) => counterGroup.name === groupName);
+  const group = groupCounters(counters).find((counterGroup) => counterGroup.name === groupName);
   client.sys.print(String(group?.counters.find((counter) => counter.name === name)?.value ?? 0));
   return 0;
 }
@@ -151,14 +151,14 @@ export async function viewHistory(client: JobClient, [text = '']: readonly strin
 }
 
 async function printHistory({ fs, sys }: JobClient, file: string): Promise<number> {
-  const bytes = await readFile(fs, pathOf(file));
+  const bytes = await readFile(fs, hdfsUriPath(file));
   let record: JobRecord;
   try {
     record = JSON.parse(new TextDecoder().decode(bytes)) as JobRecord;
   } catch {
     throw new JavaException(JAVA.io, 'Unable to initialize History Viewer');
   }
-  sys.stdout.write(historyText(record));
+  sys.stdout.write(formatJobHistory(record));
   return 0;
 }
 

@@ -4,9 +4,9 @@ import type { CommandDefinition, System } from '../../../../core/plugin/index.ts
 import { refuse } from '../../../../core/plugin/internal.ts';
 import { COMMAND_STARTUP, FAILED, JavaException } from '../../../hadoop-common/api.ts';
 import { JobClient } from '../../client/job-client.ts';
-import { countJob, killJob, listAttempts, showStatus, viewHistory } from './job-actions.ts';
+import { killJob, listAttempts, printCounter, showStatus, viewHistory } from './job-actions.ts';
 import { listJobs, listTrackers } from './job-lists.ts';
-import { isCall, printJobUsage } from './usage.ts';
+import { printJobUsage, takesArgumentCount } from './usage.ts';
 
 interface Action {
   /** The accepted numbers of arguments. */
@@ -18,7 +18,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   list: { takes: [0, 1], run: listJobs },
   'list-active-trackers': { takes: [0], run: listTrackers },
   status: { takes: [1], run: showStatus },
-  counter: { takes: [3], run: countJob },
+  counter: { takes: [3], run: printCounter },
   kill: { takes: [1], run: killJob },
   history: { takes: [1], run: viewHistory },
   'list-attempt-ids': { takes: [3], run: listAttempts },
@@ -37,7 +37,7 @@ async function main(sys: System, words: readonly string[]): Promise<number> {
   const [word = '', ...args] = client.configure(words);
   const name = word.startsWith('-') ? word.slice(1) : '';
   const action = Object.hasOwn(ACTIONS, name) ? ACTIONS[name] : undefined;
-  if (!action?.takes.includes(args.length) && isCall(name, args.length)) {
+  if (!action?.takes.includes(args.length) && takesArgumentCount(name, args.length)) {
     const modelled = Object.keys(ACTIONS).map((key) => `-${key}`);
     const hint = `modelled are ${modelled.join(', ')}`;
     return refuse(sys, 'mapred job', [word, ...args].join(' '), hint);

@@ -49,7 +49,7 @@ export function printJobUsage(sys: System, option: string): void {
 }
 
 /** Whether `option` exists and takes `count` arguments. */
-export function isCall(option: string, count: number): boolean {
+export function takesArgumentCount(option: string, count: number): boolean {
   if (!Object.hasOwn(OPTIONS, option)) return false;
   const needed = (OPTIONS[option]?.args.match(/ </g) ?? []).length;
   return (

@@ -8,7 +8,7 @@ import {
   CONTAINER_OPTIONS,
   SERVICE_OPTIONS,
 } from '../cli/options.ts';
-import { notModelled, tool, Usage } from '../cli/tool.ts';
+import { defineYarnTool, notModelled, Usage } from '../cli/tool.ts';
 import { type Action, applicationActions } from './applications.ts';
 import { attemptActions } from './attempts.ts';
 import { containerActions } from './containers.ts';
@@ -28,7 +28,7 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
   container: { options: CONTAINER_OPTIONS, actions: containerActions },
 };
 
-export const applicationCli = tool({
+export const applicationCli = defineYarnTool({
   summary: 'Shows, moves and ends applications, their attempts and containers: yarn application',
   usage: 'yarn application|applicationattempt|container -list | -status ID | -kill ID…',
   run(context, [word = '', ...args]) {

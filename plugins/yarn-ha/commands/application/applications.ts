@@ -91,7 +91,7 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
   if (!isValidId(parseApplicationId, applicationId)) {
     return notModelled(sys, `application -status of the service ${applicationId}`);
   }
-  const report = await reportOf(context, applicationId);
+  const report = await findApplicationReport(context, applicationId);
   if (!report) {
     sys.print(`Application with id '${applicationId}' doesn't exist in RM or Timeline Server.`);
     return FAILED;
@@ -137,7 +137,7 @@ export function isValidId(parse: (text: string) => unknown, text: string): boole
 }
 
 /** Undefined for an application that the ResourceManager does not know. */
-export async function reportOf(
+export async function findApplicationReport(
   context: ToolContext,
   applicationId: string,
 ): Promise<ApplicationReport | undefined> {
@@ -150,7 +150,7 @@ async function killAll(context: ToolContext, line: CommandLine): Promise<number>
   const { sys } = context;
   let code = FAILED;
   for (const applicationId of line.values('kill')) {
-    const report = await reportOf(context, applicationId);
+    const report = await findApplicationReport(context, applicationId);
     if (!report) {
       sys.print(`Application with id '${applicationId}' doesn't exist in RM.`);
       continue;

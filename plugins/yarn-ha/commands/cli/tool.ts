@@ -32,7 +32,7 @@ interface ToolSpec {
   run(context: ToolContext, args: readonly string[]): Promise<number> | number;
 }
 
-export function tool({ summary, usage, sites = [], run }: ToolSpec): CommandDefinition {
+export function defineYarnTool({ summary, usage, sites = [], run }: ToolSpec): CommandDefinition {
   return {
     summary,
     usage,

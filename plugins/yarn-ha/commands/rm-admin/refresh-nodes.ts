@@ -17,7 +17,7 @@ export interface GracefulRefresh {
 }
 
 /** An invalid command line. The tool prints the message and then its usage. */
-export class WrongRefresh extends Error {}
+export class RefreshUsageError extends Error {}
 
 /** Undefined without `-g`. @throws WrongRefresh, JavaException */
 export function parseRefresh(words: readonly string[]): GracefulRefresh | undefined {
@@ -25,8 +25,8 @@ export function parseRefresh(words: readonly string[]): GracefulRefresh | undefi
   if (!options.has('g')) return undefined;
   const text = options.get('g') ?? `${NO_LIMIT}`;
   const seconds = javaInt(text) ?? Number.NaN;
-  if (!(seconds >= NO_LIMIT)) throw new WrongRefresh(`Invalid timeout specified : ${text}`);
-  if (!options.has('client') && !options.has('server')) throw new WrongRefresh('');
+  if (!(seconds >= NO_LIMIT)) throw new RefreshUsageError(`Invalid timeout specified : ${text}`);
+  if (!options.has('client') && !options.has('server')) throw new RefreshUsageError('');
   return { seconds, waits: options.has('client') };
 }
 

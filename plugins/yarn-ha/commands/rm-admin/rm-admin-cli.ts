@@ -14,8 +14,8 @@ import { isHaEnabled } from '../../client/rm-addresses.ts';
 import { RMHAServiceTarget } from '../../client/rm-ha-service-target.ts';
 import { yarnKeys } from '../../keys/index.ts';
 import type { ResourceManagerAdministrationProtocol } from '../../protocols/resource-manager-administration-protocol.ts';
-import { notModelled, tool } from '../cli/tool.ts';
-import { parseRefresh, refreshGracefully, WrongRefresh } from './refresh-nodes.ts';
+import { defineYarnTool, notModelled } from '../cli/tool.ts';
+import { parseRefresh, RefreshUsageError, refreshGracefully } from './refresh-nodes.ts';
 import { ADMIN_USAGE, HA_USAGE, rmAdminHelp, rmAdminUsage } from './usage.ts';
 
 type Administration = Remote<ResourceManagerAdministrationProtocol>;
@@ -78,7 +78,7 @@ class RMAdminCLI extends HAAdmin {
       else await this.printGroups(words);
       return 0;
     } catch (error) {
-      if (error instanceof WrongRefresh) {
+      if (error instanceof RefreshUsageError) {
         if (error.message !== '') sys.stderr.write(`${command.slice(1)}: ${error.message}\n`);
         return usage(command, FAILED);
       }
@@ -97,7 +97,7 @@ class RMAdminCLI extends HAAdmin {
   }
 }
 
-export const rmAdminCli = tool({
+export const rmAdminCli = defineYarnTool({
   summary: 'Shows and changes the states of ResourceManagers: yarn rmadmin',
   usage: 'yarn rmadmin COMMAND [ARGS]',
   run: (context, args) => new RMAdminCLI(context).run(args),

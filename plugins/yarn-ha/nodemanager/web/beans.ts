@@ -1,7 +1,7 @@
 /** The beans of a NodeManager: its containers. */
 
 import { type Bean, metricsBean, type RpcServer, rpcActivity } from '../../../hadoop-common/api.ts';
-import { difference, type Resource, total } from '../../records/resource.ts';
+import { type Resource, subtractResources, sumResources } from '../../records/resource.ts';
 import type { ContainerManager } from '../container-manager.ts';
 
 const GIGABYTE_MB = 1_024;
@@ -23,8 +23,8 @@ export function nodeManagerBeans(node: Node): readonly Bean[] {
   const { containers, hostName, localizer, resource, server } = node;
   const own = metricsBean('Hadoop:service=NodeManager,name=NodeManagerMetrics', NODE, () => {
     const live = containers.live;
-    const allocated = total(live.map(({ container }) => container.resource));
-    const available = difference(resource, allocated);
+    const allocated = sumResources(live.map(({ container }) => container.resource));
+    const available = subtractResources(resource, allocated);
     return {
       'tag.Context': 'yarn',
       'tag.Hostname': hostName,

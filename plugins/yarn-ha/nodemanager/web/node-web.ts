@@ -17,7 +17,7 @@ import { logText } from '../../records/container-log.ts';
 import { applicationIdText, parseContainerId } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
 import { buildInfo } from '../../web/build-info.ts';
-import { answer, FRAMES, notFound, plainText } from '../../web/responses.ts';
+import { FRAME_OPTIONS_HEADER, notFound, plainText, restResponse } from '../../web/responses.ts';
 import { tablesPage, toStartPage } from '../../web/tables-page.ts';
 import { timeText } from '../../web/times.ts';
 import type { DiskHealth } from '../disk-health.ts';
@@ -48,10 +48,10 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
   });
   const startedOn = sys.clock.wall();
   const info = (request: HttpRequest) =>
-    answer(sys, request, { nodeInfo: infoOf(process, view, startedOn) });
+    restResponse(sys, request, { nodeInfo: infoOf(process, view, startedOn) });
   server.handle(NODE, info);
   server.handle(`${NODE}/info`, info);
-  addMonitoringPages(server, sys, { conf, beans: () => view.beans, headers: FRAMES });
+  addMonitoringPages(server, sys, { conf, beans: () => view.beans, headers: FRAME_OPTIONS_HEADER });
   server.handle('/', (request) => toStartPage(sys, request, '/node'));
   server.handle('/node', () => {
     const records = infoOf(process, view, startedOn);
@@ -62,7 +62,7 @@ export function startNodeWeb(process: DaemonProcess, view: NodeView): HttpServer
       return logsPage(process, view, request);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      return answer(sys, request, error);
+      return restResponse(sys, request, error);
     }
   });
   server.start();
@@ -120,7 +120,7 @@ function logsPage({ sys }: DaemonProcess, view: NodeView, request: HttpRequest):
     );
     return plainText(sys, 200, lines.join(''));
   }
-  return answer(sys, request, {
+  return restResponse(sys, request, {
     containerLogsInfo: {
       containerLogInfo: files.map(({ file, stat }) => ({
         fileName: file,

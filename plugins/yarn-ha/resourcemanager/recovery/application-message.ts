@@ -13,7 +13,12 @@ import {
 } from '../../proto/recovery_pb.ts';
 import type { LaunchContext, LocalResource } from '../../records/application.ts';
 import { applicationIdText } from '../../records/ids.ts';
-import { applicationId, readApplicationId, readResource, resource } from './message-parts.ts';
+import {
+  applicationIdMessage,
+  readApplicationId,
+  readResource,
+  resourceMessage,
+} from './message-parts.ts';
 import type { StoredApplication } from './stored-records.ts';
 
 /** `LocalResourceType`: a file as it is, or a jar that is unpacked by a pattern. */
@@ -55,13 +60,13 @@ function launchContext(
 
 export function encodeApplication(application: StoredApplication): Uint8Array {
   const { submission, user, submitTime, startTime, launchTime, final } = application;
-  const capability = resource(submission.resource);
+  const capability = resourceMessage(submission.resource);
   const isEnded = final !== undefined;
   const isLaunched = launchTime !== undefined;
   const message = create(ApplicationStateDataSchema, {
     submitTime: BigInt(submitTime),
     applicationSubmissionContext: {
-      applicationId: applicationId(submission.applicationId),
+      applicationId: applicationIdMessage(submission.applicationId),
       applicationName: submission.name,
       queue: submission.queue,
       priority: { priority: submission.priority },

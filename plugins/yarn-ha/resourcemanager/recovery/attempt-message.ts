@@ -10,16 +10,16 @@ import {
 import { type Container, EXIT } from '../../records/container.ts';
 import { attemptIdText, containerIdText, splitContainerNumber } from '../../records/ids.ts';
 import {
-  attemptId,
-  containerId,
+  attemptIdMessage,
+  containerIdMessage,
   readApplicationId,
   readResource,
-  resource,
+  resourceMessage,
 } from './message-parts.ts';
 import type { StoredAttempt } from './stored-records.ts';
 
 /** The inputs of container tokens. Nothing checks the tokens; they only have the real length. */
-export interface Secrets {
+export interface TokenSecrets {
   readonly masterKeyId: number;
   readonly clusterTimestamp: number;
   password(): Uint8Array;
@@ -32,12 +32,12 @@ const TOKEN_LIFETIME_MS = 600_000;
 export function encodeAttempt(
   { attemptId: id, master, startTime, final }: StoredAttempt,
   user: string,
-  secrets: Secrets,
+  secrets: TokenSecrets,
 ): Uint8Array {
   const memorySeconds = BigInt(final?.usage.memorySeconds ?? 0);
   const vcoreSeconds = BigInt(final?.usage.vcoreSeconds ?? 0);
   const message = create(ApplicationAttemptStateDataSchema, {
-    attemptId: attemptId(id),
+    attemptId: attemptIdMessage(id),
     masterContainer: masterContainer(master, user, startTime, secrets),
     appAttemptTokens: NO_CREDENTIALS,
     ...(final && { appAttemptState: RMAppAttemptState[`RMATTEMPT_${final.state}`] }),
@@ -62,12 +62,12 @@ export function encodeAttempt(
   return toBinary(ApplicationAttemptStateDataSchema, message);
 }
 
-function masterContainer(container: Container, user: string, time: number, secrets: Secrets) {
+function masterContainer(container: Container, user: string, time: number, secrets: TokenSecrets) {
   const [host = '', port = ''] = container.nodeId.split(':');
   const priority = { priority: container.priority };
-  const capability = resource(container.resource);
+  const capability = resourceMessage(container.resource);
   const identifier = create(ContainerTokenIdentifierSchema, {
-    containerId: containerId(container.containerId),
+    containerId: containerIdMessage(container.containerId),
     nmHostAddr: container.nodeId,
     appSubmitter: user,
     resource: capability,
@@ -83,7 +83,7 @@ function masterContainer(container: Container, user: string, time: number, secre
     allocationRequestId: -1n,
   });
   return {
-    id: containerId(container.containerId),
+    id: containerIdMessage(container.containerId),
     nodeId: { host, port: Number(port) },
     nodeHttpAddress: container.nodeHttpAddress,
     resource: capability,

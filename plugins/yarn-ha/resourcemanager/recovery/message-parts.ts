@@ -11,7 +11,10 @@ import {
 } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
 
-export function resource({ memoryMb, vcores }: Resource): MessageInitShape<typeof ResourceSchema> {
+export function resourceMessage({
+  memoryMb,
+  vcores,
+}: Resource): MessageInitShape<typeof ResourceSchema> {
   return {
     memory: BigInt(memoryMb),
     virtualCores: vcores,
@@ -30,17 +33,20 @@ export function readApplicationId(message?: { clusterTimestamp: bigint; id: numb
   return { clusterTimestamp: Number(message?.clusterTimestamp ?? 0n), id: message?.id ?? 0 };
 }
 
-export function applicationId(text: string) {
+export function applicationIdMessage(text: string) {
   const { clusterTimestamp, id } = parseApplicationId(text);
   return { id, clusterTimestamp: BigInt(clusterTimestamp) };
 }
 
-export function attemptId(text: string) {
+export function attemptIdMessage(text: string) {
   const { clusterTimestamp, id, attempt } = parseAttemptId(text);
   return { applicationId: { id, clusterTimestamp: BigInt(clusterTimestamp) }, attemptId: attempt };
 }
 
-export function containerId(text: string) {
+export function containerIdMessage(text: string) {
   const parts = parseContainerId(text);
-  return { appAttemptId: attemptId(attemptIdText(parts)), id: BigInt(containerNumber(parts)) };
+  return {
+    appAttemptId: attemptIdMessage(attemptIdText(parts)),
+    id: BigInt(containerNumber(parts)),
+  };
 }

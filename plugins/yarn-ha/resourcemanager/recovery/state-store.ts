@@ -2,12 +2,12 @@
 
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
-import { type HadoopProcess, JavaException, javaOf } from '../../../hadoop-common/api.ts';
+import { type HadoopProcess, JavaException, toJavaException } from '../../../hadoop-common/api.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { EpochSchema, VersionSchema } from '../../proto/recovery_pb.ts';
 import { applicationIdText, parseAttemptId } from '../../records/ids.ts';
 import { decodeApplication, encodeApplication } from './application-message.ts';
-import { decodeAttempt, encodeAttempt, type Secrets } from './attempt-message.ts';
+import { decodeAttempt, encodeAttempt, type TokenSecrets } from './attempt-message.ts';
 import { storeKeys } from './security-records.ts';
 import type { StateBackend } from './state-backend.ts';
 import type { StoredApplication, StoredAttempt } from './stored-records.ts';
@@ -16,7 +16,7 @@ const LOGGER = 'recovery.RMStateStore';
 const APPLICATIONS = 'RMAppRoot';
 const VERSION = { majorVersion: 1, minorVersion: 5 } as const;
 
-export interface Recovered {
+export interface RecoveredApplication {
   readonly application: StoredApplication;
   readonly attempts: readonly StoredAttempt[];
 }
@@ -30,7 +30,7 @@ export class RMStateStore {
   constructor(
     private readonly process: HadoopProcess,
     private readonly backend: StateBackend,
-    private readonly secrets: Secrets,
+    private readonly secrets: TokenSecrets,
     private readonly failed: (why: JavaException) => void,
   ) {}
 
@@ -61,9 +61,9 @@ export class RMStateStore {
     return epoch;
   }
 
-  async load(): Promise<readonly Recovered[]> {
+  async load(): Promise<readonly RecoveredApplication[]> {
     const { backend } = this;
-    const found: Recovered[] = [];
+    const found: RecoveredApplication[] = [];
     for (const name of await backend.list(APPLICATIONS)) {
       const path = `${APPLICATIONS}/${name}`;
       const bytes = name.startsWith('application_') ? await backend.read(path) : undefined;
@@ -118,7 +118,7 @@ export class RMStateStore {
     };
     const done = this.queue.then(write).catch((error: unknown): Promise<void> => {
       if (!(error instanceof KeeperException || error instanceof JavaException)) throw error;
-      const why = javaOf(error);
+      const why = toJavaException(error);
       log.error(LOGGER, `Error ${what}`, why);
       log.error(LOGGER, 'State store operation failed ', why);
       this.failed(why);

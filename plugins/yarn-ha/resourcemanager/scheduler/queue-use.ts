@@ -1,12 +1,12 @@
 /** `QueueMetrics`: the allocated and pending resources of a queue. */
 
-import { total } from '../../records/resource.ts';
+import { sumResources } from '../../records/resource.ts';
 import { QueueCounts } from './queue-counts.ts';
 import { leavesOf, type Queue } from './queues.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** Without a scheduler, as in a standby, all figures are 0. */
-export function useOf(scheduler: Scheduler | undefined, queue: Queue) {
+export function queueUsage(scheduler: Scheduler | undefined, queue: Queue) {
   const leaves = leavesOf(queue).map(({ path }) => path);
   const attempts = [...(scheduler?.attempts.values() ?? [])].filter((attempt) =>
     leaves.includes(attempt.queue),
@@ -19,9 +19,9 @@ export function useOf(scheduler: Scheduler | undefined, queue: Queue) {
     ...(scheduler?.counts ?? new QueueCounts()).of(queue),
     appsRunning: running.length,
     appsPending: attempts.length - running.length,
-    allocated: total(containers.map(({ container }) => container.resource)),
+    allocated: sumResources(containers.map(({ container }) => container.resource)),
     containers: containers.length,
-    pending: total(asks.flatMap((ask) => Array(ask.containers).fill(ask.resource))),
+    pending: sumResources(asks.flatMap((ask) => Array(ask.containers).fill(ask.resource))),
     pendingContainers: asks.reduce((sum, ask) => sum + ask.containers, 0),
   };
 }

@@ -9,7 +9,7 @@ import type { LiveContainer, SchedulerNode } from './scheduler-node.ts';
 
 const ANY = '*';
 
-export type Wanted = Pick<ResourceRequest, 'priority' | 'resource'>;
+export type WantedContainer = Pick<ResourceRequest, 'priority' | 'resource'>;
 
 interface EndedContainer {
   readonly nodeId: string;
@@ -64,7 +64,7 @@ export class SchedulerAttempt {
     node: SchedulerNode,
     patience: number,
     countsCores: boolean,
-  ): (Wanted & { isLocal: boolean }) | undefined {
+  ): (WantedContainer & { isLocal: boolean }) | undefined {
     const urgent = this.pending.toSorted((a, b) => a.priority - b.priority);
     for (const { priority, resource } of urgent) {
       if (!fits(resource, node.available, countsCores)) continue;

@@ -1,7 +1,7 @@
 /** The scheduler's view of a node: its size, and the containers on it. */
 
 import type { Container } from '../../records/container.ts';
-import { difference, type Resource, total } from '../../records/resource.ts';
+import { type Resource, subtractResources, sumResources } from '../../records/resource.ts';
 
 export interface LiveContainer {
   readonly container: Container;
@@ -25,10 +25,10 @@ export class SchedulerNode {
   }
 
   get used(): Resource {
-    return total([...this.containers.values()].map(({ container }) => container.resource));
+    return sumResources([...this.containers.values()].map(({ container }) => container.resource));
   }
 
   get available(): Resource {
-    return difference(this.capability, this.used);
+    return subtractResources(this.capability, this.used);
   }
 }

@@ -6,11 +6,11 @@
 import type { System } from '../../../../core/plugin/index.ts';
 import type { Logger } from '../../../hadoop-common/api.ts';
 import { type Container, type ContainerStatus, EXIT } from '../../records/container.ts';
-import { type Resource, resourceText, total } from '../../records/resource.ts';
+import { type Resource, resourceText, sumResources } from '../../records/resource.ts';
 import { ContainerSizes, type SizeLimits } from './container-sizes.ts';
 import { QueueCounts } from './queue-counts.ts';
 import { leavesOf, type Queue } from './queues.ts';
-import type { SchedulerAttempt, Wanted } from './scheduler-attempt.ts';
+import type { SchedulerAttempt, WantedContainer } from './scheduler-attempt.ts';
 import type { LiveContainer, SchedulerNode } from './scheduler-node.ts';
 
 const LOGGER = 'capacity.CapacityScheduler';
@@ -58,7 +58,7 @@ export class Scheduler {
   }
 
   get clusterResource(): Resource {
-    return total([...this.nodes.values()].map(({ capability }) => capability));
+    return sumResources([...this.nodes.values()].map(({ capability }) => capability));
   }
 
   // --- nodes ---------------------------------------------------------------------------------
@@ -163,7 +163,7 @@ export class Scheduler {
     const active = [...this.attempts.values()].filter(
       (attempt) => attempt.isActive && attempt.queue === queue,
     );
-    return total(active.map(({ submission }) => submission.resource));
+    return sumResources(active.map(({ submission }) => submission.resource));
   }
 
   /** The resources in use by a queue, including the queues below it. */
@@ -172,7 +172,7 @@ export class Scheduler {
       `${attempt.queue}.`.startsWith(`${queue}.`),
     );
     const live = own.flatMap(({ containers }) => [...containers.values()]);
-    return total(live.map(({ container }) => container.resource));
+    return sumResources(live.map(({ container }) => container.resource));
   }
 
   // --- containers ------------------------------------------------------------------------------
@@ -202,7 +202,7 @@ export class Scheduler {
     return undefined;
   }
 
-  private allocate(node: SchedulerNode, attempt: SchedulerAttempt, wanted: Wanted): void {
+  private allocate(node: SchedulerNode, attempt: SchedulerAttempt, wanted: WantedContainer): void {
     const { priority, resource } = wanted;
     const { log, sys } = this.context;
     const isMaster = attempt.needsMaster;
@@ -286,7 +286,7 @@ export class Scheduler {
 
   /** The resources that an application could still get. */
   get headroom(): Resource {
-    return total([...this.nodes.values()].map(({ available }) => available));
+    return sumResources([...this.nodes.values()].map(({ available }) => available));
   }
 
   private transition(containerId: string, from: string, to: string): void {

@@ -1,10 +1,10 @@
 /** The resource usage of an application: so far, and now. */
 
 import type { ResourceUsage } from '../../records/application.ts';
-import { total } from '../../records/resource.ts';
+import { sumResources } from '../../records/resource.ts';
 import type { SchedulerAttempt } from './scheduler-attempt.ts';
 
-export function usageOf(attempts: readonly SchedulerAttempt[], now: number): ResourceUsage {
+export function resourceUsage(attempts: readonly SchedulerAttempt[], now: number): ResourceUsage {
   const live = attempts.flatMap(({ containers }) => [...containers.values()]);
   let memorySeconds = 0;
   let vcoreSeconds = 0;
@@ -20,7 +20,7 @@ export function usageOf(attempts: readonly SchedulerAttempt[], now: number): Res
   return {
     memorySeconds: Math.floor(memorySeconds),
     vcoreSeconds: Math.floor(vcoreSeconds),
-    used: total(live.map(({ container }) => container.resource)),
+    used: sumResources(live.map(({ container }) => container.resource)),
     containers: live.length,
   };
 }

@@ -9,7 +9,7 @@ import {
   REST_ERROR,
   refusalPage,
 } from '../../../hadoop-common/api.ts';
-import { answer, notFound } from '../../web/responses.ts';
+import { notFound, restResponse } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 
 const BAD_REQUEST = 'org.apache.hadoop.yarn.webapp.BadRequestException';
@@ -30,7 +30,7 @@ export function putAppState(
   const { state, diagnostics } = fieldsOf(new TextDecoder().decode(request.body), type);
   const application = context.applications.get(id);
   if (!application) throw notFound(`app with id: ${id} not found`);
-  const current = () => answer(sys, request, { state: application.report.state });
+  const current = () => restResponse(sys, request, { state: application.report.state });
   if (state === application.report.state) return current();
   if (state !== 'KILLED') {
     const message = "java.lang.Exception: Only 'KILLED' is allowed as a target state.";

@@ -10,7 +10,7 @@ import {
 } from '../../../hadoop-common/api.ts';
 import { addressOfRM } from '../../client/rm-addresses.ts';
 import type { NodeReport } from '../../records/node.ts';
-import { NOTHING } from '../../records/resource.ts';
+import { NO_RESOURCES } from '../../records/resource.ts';
 import { isPresent } from '../nodes.ts';
 import type { ClusterView } from './cluster-view.ts';
 
@@ -49,7 +49,7 @@ const nodesOf = ({ active }: ClusterView) => active?.context.nodes.reports() ?? 
 function clusterMetrics(hostName: string, view: ClusterView) {
   const nodes = nodesOf(view);
   const count = (state: string) => nodes.filter((node) => node.state === state).length;
-  const { memoryMb, vcores } = view.active?.context.scheduler.clusterResource ?? NOTHING;
+  const { memoryMb, vcores } = view.active?.context.scheduler.clusterResource ?? NO_RESOURCES;
   return {
     'tag.ClusterMetrics': 'ResourceManager',
     'tag.Context': 'yarn',

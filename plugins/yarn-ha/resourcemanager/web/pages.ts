@@ -2,11 +2,11 @@
 
 import { illegalArgument, javaFloat } from '../../../../core/java/index.ts';
 import type { NodeState } from '../../records/node.ts';
-import { total } from '../../records/resource.ts';
+import { sumResources } from '../../records/resource.ts';
 import { notFound } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 import type { Application } from '../application.ts';
-import { useOf } from '../scheduler/queue-use.ts';
+import { queueUsage } from '../scheduler/queue-use.ts';
 import { leavesOf, type Queue } from '../scheduler/queues.ts';
 import { applicationInfo, attemptInfo, nodeInfo, resourceInfo } from './records.ts';
 
@@ -89,7 +89,7 @@ function metrics({ context }: ActiveServices): object {
   const reports = context.nodes.reports();
   const count = (state: string) => reports.filter((report) => report.state === state).length;
   const all = scheduler.clusterResource;
-  const use = useOf(scheduler, scheduler.queues);
+  const use = queueUsage(scheduler, scheduler.queues);
   const { allocated: used, containers, pending } = use;
   return {
     appsSubmitted: use.appsSubmitted,
@@ -124,7 +124,7 @@ function metrics({ context }: ActiveServices): object {
     shutdownNodes: count('SHUTDOWN'),
     totalUsedResourcesAcrossPartition: resourceInfo(used),
     totalClusterResourcesAcrossPartition: resourceInfo(all),
-    totalReservedResourcesAcrossPartition: resourceInfo(total([])),
+    totalReservedResourcesAcrossPartition: resourceInfo(sumResources([])),
     totalAllocatedContainersAcrossPartition: containers,
     crossPartitionMetricsAvailable: true,
   };
@@ -132,7 +132,9 @@ function metrics({ context }: ActiveServices): object {
 
 function scheduler(active: ActiveServices): object {
   const { queues } = active.context.scheduler;
-  const used = total(leavesOf(queues).map((queue) => active.context.scheduler.usedBy(queue.path)));
+  const used = sumResources(
+    leavesOf(queues).map((queue) => active.context.scheduler.usedBy(queue.path)),
+  );
   return {
     schedulerInfo: {
       type: 'capacityScheduler',
@@ -151,7 +153,7 @@ function queueInfo(active: ActiveServices, queue: Queue, above: number): object 
   const { applications, scheduler } = active.context;
   const { capacity, children, maximumCapacity, name, state } = queue;
   const leaves = leavesOf(queue);
-  const used = total(leaves.map((leaf) => scheduler.usedBy(leaf.path)));
+  const used = sumResources(leaves.map((leaf) => scheduler.usedBy(leaf.path)));
   const own = [...applications.values()].filter(
     ({ isFinal, queuePath }) => !isFinal && leaves.some((leaf) => leaf.path === queuePath),
   );

@@ -2,8 +2,8 @@
 
 import { javaFloat } from '../../../../core/java/index.ts';
 import { type Bean, metricsBean } from '../../../hadoop-common/api.ts';
-import { NOTHING } from '../../records/resource.ts';
-import { useOf } from '../scheduler/queue-use.ts';
+import { NO_RESOURCES } from '../../records/resource.ts';
+import { queueUsage } from '../scheduler/queue-use.ts';
 import type { Queue } from '../scheduler/queues.ts';
 import type { Scheduler } from '../scheduler/scheduler.ts';
 
@@ -56,9 +56,9 @@ function figures(
   { capacity, most }: Share,
   parent: Share,
 ) {
-  const use = useOf(scheduler, queue);
+  const use = queueUsage(scheduler, queue);
   const { allocated, pending } = use;
-  const cluster = scheduler?.clusterResource ?? NOTHING;
+  const cluster = scheduler?.clusterResource ?? NO_RESOURCES;
   const part = (of: number, whole: number) => javaFloat(whole === 0 ? 0 : of / whole);
   return {
     AbsoluteUsedCapacity: part(allocated.memoryMb, cluster.memoryMb),

@@ -5,7 +5,7 @@ import { DEFAULT_RACK, VERSION } from '../../../hadoop-common/api.ts';
 import type { ApplicationReport, AttemptReport } from '../../records/application.ts';
 import { parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import type { NodeReport } from '../../records/node.ts';
-import { difference, type Resource } from '../../records/resource.ts';
+import { type Resource, subtractResources } from '../../records/resource.ts';
 import { isPresent } from '../nodes.ts';
 
 export function resourceInfo({ memoryMb, vcores }: Resource): object {
@@ -124,7 +124,7 @@ const UNMEASURED = {
 export function nodeInfo(node: NodeReport): object {
   const { capability, nodeId, state, used } = node;
   const isRunning = state === 'RUNNING';
-  const free = isRunning ? difference(capability, used) : { memoryMb: 0, vcores: 0 };
+  const free = isRunning ? subtractResources(capability, used) : { memoryMb: 0, vcores: 0 };
   return {
     rack: node.rack ?? DEFAULT_RACK,
     state,

@@ -20,7 +20,7 @@ import { addressOfRM, resourceManagerIds } from '../../client/rm-addresses.ts';
 import { RMHAServiceTarget } from '../../client/rm-ha-service-target.ts';
 import { yarnKeys } from '../../keys/index.ts';
 import { buildInfo } from '../../web/build-info.ts';
-import { answer, FRAMES, plainText } from '../../web/responses.ts';
+import { FRAME_OPTIONS_HEADER, plainText, restResponse } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 import { putAppState } from './app-state.ts';
 import { browserPage } from './browser-pages.ts';
@@ -47,13 +47,13 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
     absent: ABSENT_ROUTES.ResourceManager,
   });
   const info = (request: HttpRequest) =>
-    answer(sys, request, { clusterInfo: infoOf(process, view) });
+    restResponse(sys, request, { clusterInfo: infoOf(process, view) });
   server.handle(CLUSTER, info);
   server.handle(`${CLUSTER}/info`, info);
   const beans = () => resourceManagerBeans(process, view);
-  addMonitoringPages(server, sys, { conf, beans, headers: FRAMES });
+  addMonitoringPages(server, sys, { conf, beans, headers: FRAME_OPTIONS_HEADER });
   server.handle('/isActive', (request) =>
-    isActivePage(sys, request, view.active !== undefined, FRAMES),
+    isActivePage(sys, request, view.active !== undefined, FRAME_OPTIONS_HEADER),
   );
   server.handleOthers((request) => {
     const { path, query } = request;
@@ -62,11 +62,11 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
     try {
       if (request.method !== 'GET') return change(process, view.active, request);
       const content = page && clusterPage(view.active, page, query);
-      if (content) return answer(sys, request, content);
+      if (content) return restResponse(sys, request, content);
       return browserPage(sys, view.active, request) ?? noPage(path, process);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      return answer(sys, request, error);
+      return restResponse(sys, request, error);
     }
   }, ALL_METHODS);
   server.start();

@@ -10,9 +10,9 @@ import {
   simulatedCertificate,
   simulatedKeys,
 } from '../../platform.ts';
-import { extensions, KeytoolError, type Options, startDate } from './options.ts';
-import { ask, certificatesIn, readText, Store, writeFile } from './store.ts';
-import { describe, entryLines, entryText, spaced } from './texts.ts';
+import { KeytoolError, type Options, parseExtensions, startDate } from './options.ts';
+import { ask, parseCertificates, readText, Store, writeFile } from './store.ts';
+import { briefEntryText, describeCertificate, spaceNameParts, verboseEntryText } from './texts.ts';
 
 const DAY_MS = 86_400_000;
 const VALID_DAYS = 90;
@@ -38,7 +38,7 @@ const genkeypair: Run = async (sys, options) => {
   const certificate = simulatedCertificate({ subject, publicKey, ...validity(sys, options) });
   const days = options.int('validity', VALID_DAYS);
   sys.stderr.write(
-    `Generating 2,048 bit RSA key pair and self-signed certificate (SHA256withRSA) with a validity of ${days} days\n\tfor: ${spaced(certificate.subject)}\n`,
+    `Generating 2,048 bit RSA key pair and self-signed certificate (SHA256withRSA) with a validity of ${days} days\n\tfor: ${spaceNameParts(certificate.subject)}\n`,
   );
   store.put({ alias, key, chain: [certificate], madeMs: sys.clock.wall() });
 };
@@ -46,7 +46,7 @@ const genkeypair: Run = async (sys, options) => {
 function validity(sys: System, options: Options) {
   const fromMs = startDate(options.get('startdate'), sys.clock.wall());
   const untilMs = fromMs + options.int('validity', VALID_DAYS) * DAY_MS;
-  return { fromMs, untilMs, ...extensions(options.all('ext')) };
+  return { fromMs, untilMs, ...parseExtensions(options.all('ext')) };
 }
 
 async function askName(sys: System): Promise<string> {
@@ -81,7 +81,7 @@ const exportcert: Run = async (sys, options) => {
 const importcert: Run = async (sys, options) => {
   const store = await Store.open(sys, options, true);
   const alias = aliasOf(options);
-  const given = certificatesIn(await readInput(sys, options.get('file')));
+  const given = parseCertificates(await readInput(sys, options.get('file')));
   const entry = store.find(alias);
   if (entry?.key !== undefined) {
     const trusted = store.entries.filter(({ key }) => !key).map(({ chain }) => chain[0]!);
@@ -91,7 +91,7 @@ const importcert: Run = async (sys, options) => {
   }
   if (entry) throw new KeytoolError(`Certificate not imported, alias <${alias}> already exists`);
   if (!options.has('noprompt')) {
-    sys.stdout.write(describe(given[0]!));
+    sys.stdout.write(describeCertificate(given[0]!));
     if (!/^y/i.test(await ask(sys, 'Trust this certificate? [no]:  '))) {
       sys.stderr.write('Certificate was not added to keystore\n');
       return;
@@ -140,7 +140,7 @@ const gencert: Run = async (sys, options) => {
   const store = await Store.open(sys, options, false);
   const issuer = store.get(aliasOf(options)).chain[0]!;
   const text = await readInput(sys, options.get('infile'));
-  const [request] = certificatesIn(text.replaceAll(REQUEST, 'CERTIFICATE'));
+  const [request] = parseCertificates(text.replaceAll(REQUEST, 'CERTIFICATE'));
   const { publicKey, subject } = request!;
   const name = options.get('dname') ?? subject;
   const draft = { subject: name, publicKey, issuer, ...validity(sys, options) };
@@ -160,7 +160,7 @@ const list: Run = async (sys, options) => {
   const stars = '*******************************************\n';
   const end = alias === undefined ? `\n\n${stars}${stars}\n\n` : '';
   for (const entry of entries)
-    sys.stdout.write(isLong ? entryText(entry) + end : entryLines(entry));
+    sys.stdout.write(isLong ? verboseEntryText(entry) + end : briefEntryText(entry));
 };
 
 const remove: Run = async (sys, options) => {
@@ -170,7 +170,7 @@ const remove: Run = async (sys, options) => {
 
 const printcert: Run = async (sys, options) => {
   const text = await readInput(sys, options.get('file'));
-  sys.stdout.write(certificatesIn(text).map(describe).join('\n'));
+  sys.stdout.write(parseCertificates(text).map(describeCertificate).join('\n'));
 };
 
 const importkeystore: Run = async (sys, options) => {

@@ -82,7 +82,9 @@ function shifted(text: string, nowMs: number): number {
 }
 
 /** Parses `-ext san=dns:m1,ip:10.0.0.1 -ext bc:c`. Key usages are ignored. @throws KeytoolError */
-export function extensions(all: readonly string[]): Pick<Certificate, 'names' | 'isAuthority'> {
+export function parseExtensions(
+  all: readonly string[],
+): Pick<Certificate, 'names' | 'isAuthority'> {
   const names: string[] = [];
   let isAuthority = false;
   for (const text of all) {

@@ -112,7 +112,7 @@ function onDisk<T>(path: string, use: () => T): T {
 }
 
 /** The certificates in a file. @throws KeytoolError */
-export function certificatesIn(text: string): readonly Certificate[] {
+export function parseCertificates(text: string): readonly Certificate[] {
   try {
     const all = readPem(text).flatMap(({ chain }) => chain);
     if (all.length > 0) return all;

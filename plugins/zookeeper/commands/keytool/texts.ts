@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { type Certificate, type Entry, javaDate, mediumDate } from '../../platform.ts';
 
 /** `CN=alice, O=Lab`. */
-export const spaced = (name: string): string => name.replace(/(?<!\\),/g, ', ');
+export const spaceNameParts = (name: string): string => name.replace(/(?<!\\),/g, ', ');
 
 /** `AB:CD:…`. */
 export function fingerprint({ der }: Certificate, hash: 'sha1' | 'sha256'): string {
@@ -12,10 +12,10 @@ export function fingerprint({ der }: Certificate, hash: 'sha1' | 'sha256'): stri
   return digest.toUpperCase().replace(/..(?=.)/g, '$&:');
 }
 
-export function describe(certificate: Certificate): string {
+export function describeCertificate(certificate: Certificate): string {
   const { subject, issuer, serial, fromMs, untilMs } = certificate;
-  return `Owner: ${spaced(subject)}
-Issuer: ${spaced(issuer)}
+  return `Owner: ${spaceNameParts(subject)}
+Issuer: ${spaceNameParts(issuer)}
 Serial number: ${serial}
 Valid from: ${javaDate(fromMs)} until: ${javaDate(untilMs)}
 Certificate fingerprints:
@@ -65,16 +65,19 @@ function keyText(id: string): string {
 
 const day = (ms: number): string => mediumDate(ms).replace(/, [\d:]+ [AP]M$/, '');
 
-export function entryLines(entry: Entry): string {
+export function briefEntryText(entry: Entry): string {
   const { alias, key, chain, madeMs } = entry;
   const kind = key === undefined ? 'trustedCertEntry' : 'PrivateKeyEntry';
   const print = chain[0] ? fingerprint(chain[0], 'sha256') : '';
   return `${alias}, ${day(madeMs)}, ${kind}, \nCertificate fingerprint (SHA-256): ${print}\n`;
 }
 
-export function entryText({ alias, key, chain, madeMs }: Entry): string {
+export function verboseEntryText({ alias, key, chain, madeMs }: Entry): string {
   const head = `Alias name: ${alias}\nCreation date: ${day(madeMs)}\nEntry type: `;
-  if (key === undefined) return `${head}trustedCertEntry\n\n${chain.map(describe).join('')}`;
-  const all = chain.map((certificate, at) => `Certificate[${at + 1}]:\n${describe(certificate)}`);
+  if (key === undefined)
+    return `${head}trustedCertEntry\n\n${chain.map(describeCertificate).join('')}`;
+  const all = chain.map(
+    (certificate, at) => `Certificate[${at + 1}]:\n${describeCertificate(certificate)}`,
+  );
   return `${head}PrivateKeyEntry\nCertificate chain length: ${chain.length}\n${all.join('')}`;
 }

@@ -30,7 +30,7 @@ export function storedAcl(
 }
 
 /** Whether these identities have at least one of the permissions. */
-export function allows(
+export function aclAllows(
   acl: readonly string[],
   permissions: number,
   identities: readonly string[],
@@ -46,7 +46,7 @@ export function visibleAcl(
   acl: readonly string[],
   identities: readonly string[],
 ): readonly string[] {
-  if (allows(acl, ADMIN, identities)) return acl;
+  if (aclAllows(acl, ADMIN, identities)) return acl;
   return acl.map((entry) => entry.replace(/^(\d+:digest:[^:]*):.*$/, '$1:x'));
 }
 

@@ -4,8 +4,8 @@
  */
 
 import type { Change } from '../../../../core/plugin/zookeeper.ts';
-import { type Asked, kindOfCreate } from '../../workloads/wire/operations.ts';
-import { ADMIN, aclField, allows, CREATE, DELETE, READ, storedAcl, WRITE } from './acl.ts';
+import { decodeCreateFlags, type TracedRequest } from '../../workloads/wire/operations.ts';
+import { ADMIN, aclAllows, aclField, CREATE, DELETE, READ, storedAcl, WRITE } from './acl.ts';
 import { type Node, parentOf } from './tree.ts';
 
 /** Error codes that depend only on the tree (`KeeperException.Code`). */
@@ -29,7 +29,7 @@ export interface TreeView {
 }
 
 /** @returns the change of one operation, or its error code */
-export function expectedChange(view: TreeView, asked: Asked): Change | number | undefined {
+export function expectedChange(view: TreeView, asked: TracedRequest): Change | number | undefined {
   switch (asked.op) {
     case 'create':
     case 'create2':
@@ -54,14 +54,14 @@ export function expectedChange(view: TreeView, asked: Asked): Change | number | 
   }
 }
 
-function decideCreate(view: TreeView, asked: Asked): Change | number {
+function decideCreate(view: TreeView, asked: TracedRequest): Change | number {
   const { path = '', mode: flags = 0, ttlMs } = asked;
   const acl = storedAcl(asked.acl, view.identities);
   if (acl === undefined) return INVALID_ACL;
   const parent = view.now(parentOf(path));
   if (parent === undefined) return NO_NODE;
   if (!isAllowed(view, parent, CREATE)) return NO_AUTH;
-  const { sequential, mode } = kindOfCreate(flags);
+  const { sequential, mode } = decodeCreateFlags(flags);
   const whole = sequential ? path + String(parent.createdChildren).padStart(10, '0') : path;
   if (view.now(whole) !== undefined) return NODE_EXISTS;
   if (parent.stat.owner !== '0') return NO_CHILDREN_FOR_EPHEMERALS;
@@ -70,7 +70,7 @@ function decideCreate(view: TreeView, asked: Asked): Change | number {
   return { create: whole, ...written(asked), ...life, ...aclField(acl) };
 }
 
-function decideDelete(view: TreeView, { path = '', version = -1 }: Asked): Change | number {
+function decideDelete(view: TreeView, { path = '', version = -1 }: TracedRequest): Change | number {
   const parent = view.now(parentOf(path));
   if (parent === undefined) return NO_NODE;
   if (!isAllowed(view, parent, DELETE)) return NO_AUTH;
@@ -80,7 +80,7 @@ function decideDelete(view: TreeView, { path = '', version = -1 }: Asked): Chang
   return node.names.length > 0 ? NOT_EMPTY : { delete: path };
 }
 
-function decideSetData(view: TreeView, asked: Asked): Change | number {
+function decideSetData(view: TreeView, asked: TracedRequest): Change | number {
   const { path = '', version = -1, length = 0 } = asked;
   const node = view.now(path);
   if (node === undefined) return NO_NODE;
@@ -90,7 +90,7 @@ function decideSetData(view: TreeView, asked: Asked): Change | number {
   return { set: path, ...written(asked), version: node.stat.version + 1 };
 }
 
-function decideSetAcl(view: TreeView, asked: Asked): Change | number {
+function decideSetAcl(view: TreeView, asked: TracedRequest): Change | number {
   const { path = '', version = -1 } = asked;
   const acl = storedAcl(asked.acl, view.identities);
   if (acl === undefined) return INVALID_ACL;
@@ -101,12 +101,12 @@ function decideSetAcl(view: TreeView, asked: Asked): Change | number {
   return { setAcl: path, ...aclField(acl), version: node.stat.aversion + 1 };
 }
 
-function written({ data = null, length = 0, limits }: Asked) {
+function written({ data = null, length = 0, limits }: TracedRequest) {
   return { data, length, ...(limits !== undefined && { limits }) };
 }
 
 function isAllowed({ identities }: TreeView, { acl }: Node, permission: number): boolean {
-  return allows(acl, permission, identities);
+  return aclAllows(acl, permission, identities);
 }
 
 function versionMatches(version: number, present: number): boolean {

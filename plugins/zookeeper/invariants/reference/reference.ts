@@ -5,7 +5,7 @@
 
 import type { TraceEvent } from '../../../../core/plugin/index.ts';
 import type { Change } from '../../../../core/plugin/zookeeper.ts';
-import type { Asked } from '../../workloads/wire/operations.ts';
+import type { TracedRequest } from '../../workloads/wire/operations.ts';
 import {
   connectionOf,
   isWrite,
@@ -14,7 +14,7 @@ import {
   requestKeyOf,
   sessionOf,
 } from '../client-events.ts';
-import { EpochHistories, type Fail, hex, serverOf, zxidOf } from '../history.ts';
+import { EpochHistories, type Fail, hex, processKey, zxidOf } from '../history.ts';
 import { expectedChange } from './decide.ts';
 import { DraftTree, type PreparedTransaction } from './draft.ts';
 import { checkAutomaticDeletion } from './lifetimes.ts';
@@ -27,7 +27,7 @@ export interface TracedTransaction extends PreparedTransaction {
 }
 
 interface Request {
-  readonly asked: Asked;
+  readonly asked: TracedRequest;
   readonly identities: readonly string[];
 }
 
@@ -70,7 +70,7 @@ export class ReferenceModel {
   }
 
   /** Stores the request of a `client-asked` event if it is a write. @returns the request */
-  recordRequest(event: TraceEvent): Asked {
+  recordRequest(event: TraceEvent): TracedRequest {
     const asked = parseRequest(event);
     const identities = this.identitiesOf(event);
     if (isWrite(asked)) this.requests.set(requestKeyOf(event), { asked, identities });
@@ -85,7 +85,7 @@ export class ReferenceModel {
       time: time as number,
       session: sessionOf(event),
       cxid: cxid as number,
-      applied: this.appliedAt.get(serverOf(event)) ?? 0,
+      applied: this.appliedAt.get(processKey(event)) ?? 0,
       enforcesQuotas: quotas === 1,
       changes: JSON.parse(changes as string) as Change[],
     });
@@ -99,7 +99,7 @@ export class ReferenceModel {
   /** A leader is established, so its whole history is committed. */
   established(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
     this.histories.establish(event);
-    this.appliedAt.set(serverOf(event), zxidOf(event));
+    this.appliedAt.set(processKey(event), zxidOf(event));
     if (this.isTreeUnknown) return;
     const begun = (event.data.epoch as number) * EPOCH;
     const inHistory = [...this.pending.keys()].filter((zxid) =>
@@ -113,7 +113,7 @@ export class ReferenceModel {
 
   delivered(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
     this.commitUpTo(event, fail);
-    this.appliedAt.set(serverOf(event), zxidOf(event));
+    this.appliedAt.set(processKey(event), zxidOf(event));
   }
 
   /** This transaction and all before it are committed. */

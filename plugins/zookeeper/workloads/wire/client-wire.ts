@@ -15,11 +15,11 @@ import {
   ReplyHeader,
   Xid,
 } from '../../../../core/plugin/zookeeper.ts';
-import { type Asked, readAnswer, readOperation } from './operations.ts';
+import { readAnswer, readOperation, type TracedRequest } from './operations.ts';
 
 interface Pending {
   readonly cxid: number;
-  readonly asked: Asked;
+  readonly asked: TracedRequest;
 }
 
 export class ClientWire {
@@ -78,7 +78,7 @@ export class ClientWire {
   }
 
   /** Normally the oldest request. The invariants check the order. */
-  private takeAsked(xid: number): Asked | undefined {
+  private takeAsked(xid: number): TracedRequest | undefined {
     const at = this.pending.findIndex(({ cxid }) => cxid === xid);
     return at < 0 ? undefined : this.pending.splice(at, 1)[0]?.asked;
   }

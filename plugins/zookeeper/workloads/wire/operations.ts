@@ -33,7 +33,7 @@ import {
 import { OP_NAMES } from '../../platform.ts';
 
 /** A client's request. `op` is the name of the operation in the protocol. */
-export interface Asked {
+export interface TracedRequest {
   readonly op: string;
   readonly path?: string;
   readonly watch?: boolean;
@@ -49,7 +49,7 @@ export interface Asked {
   readonly acl?: readonly string[];
   /** The mode of addWatch, or the kind of watches of removeWatches. */
   readonly type?: number;
-  readonly ops?: readonly Asked[];
+  readonly ops?: readonly TracedRequest[];
   /** For setWatches: the last zxid that the client has seen. The watched paths follow. */
   readonly relative?: number;
   readonly dataWatches?: readonly string[];
@@ -73,18 +73,18 @@ export interface PlainStat {
   readonly children: number;
 }
 
-export interface Answered {
+export interface TracedReply {
   readonly path?: string;
   readonly stat?: PlainStat;
   readonly data?: string | null;
   readonly children?: readonly string[];
-  /** As in {@link Asked}. */
+  /** As in {@link TracedRequest}. */
   readonly acl?: readonly string[];
   /** For a multi: the reply or the error code of each operation. */
-  readonly results?: readonly (Answered | number)[];
+  readonly results?: readonly (TracedReply | number)[];
 }
 
-export function readOperation(type: number, input: JuteReader): Asked {
+export function readOperation(type: number, input: JuteReader): TracedRequest {
   const op = OP_NAMES.get(type) ?? String(type);
   switch (type) {
     case Op.create:
@@ -128,13 +128,13 @@ export function readOperation(type: number, input: JuteReader): Asked {
   }
 }
 
-function creation(op: string, request: CreateRequest | CreateTtlRequest): Asked {
+function creation(op: string, request: CreateRequest | CreateTtlRequest): TracedRequest {
   const { path, data, flags, acl } = request;
   const ttl = 'ttlMs' in request && { ttlMs: Number(request.ttlMs) };
   return { op, path, ...written(path, data), mode: flags, ...ttl, ...aclTexts(acl) };
 }
 
-function setting(op: string, { path, data, version }: SetDataRequest): Asked {
+function setting(op: string, { path, data, version }: SetDataRequest): TracedRequest {
   return { op, path, ...written(path, data), version };
 }
 
@@ -142,7 +142,7 @@ function written(path: string, data: Uint8Array | null) {
   return { data: dataDigest(data), length: data?.length ?? 0, ...limitsText(path, data) };
 }
 
-function inMulti(operation: MultiOperation): Asked {
+function inMulti(operation: MultiOperation): TracedRequest {
   const op = OP_NAMES.get(operation.type) ?? String(operation.type);
   const { request } = operation;
   if ('flags' in request) return creation(op, request);
@@ -150,7 +150,7 @@ function inMulti(operation: MultiOperation): Asked {
   return { op, ...request };
 }
 
-export function readAnswer({ op }: Asked, input: JuteReader): Answered {
+export function readAnswer({ op }: TracedRequest, input: JuteReader): TracedReply {
   switch (op) {
     case 'create':
       return { path: input.text() };
@@ -209,7 +209,7 @@ function plain(stat: Stat): PlainStat {
 }
 
 /** The node type and naming for these create flags. */
-export function kindOfCreate(flags: number): {
+export function decodeCreateFlags(flags: number): {
   readonly sequential: boolean;
   readonly mode: 'persistent' | 'ephemeral' | 'container' | 'ttl';
 } {

@@ -4,7 +4,7 @@ import type { Connection, Network, System } from '../../../../core/plugin/index.
 import { ClientWire } from './client-wire.ts';
 
 /** @returns the same System, but with all new connections tapped */
-export function tapped(sys: System): System {
+export function withTracedConnections(sys: System): System {
   let connections = 0;
   const connect: Network['connect'] = (host, port, options) => {
     const wire = new ClientWire(sys, ++connections);

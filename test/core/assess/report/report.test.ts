@@ -5,7 +5,7 @@ import { parseXml } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
 import type { Assessment, Cell, Change, Row } from '../../../../core/assess/assessment.ts';
 import { assessmentDocument } from '../../../../core/assess/report/document.ts';
-import { otherWarnings } from '../../../../core/assess/user-keys.ts';
+import { formatImportantWarnings } from '../../../../core/assess/user-keys.ts';
 import { type ImportedCluster, importCluster } from '../../../../core/import/index.ts';
 import { Secrets } from '../../../../core/reduce/secrets.ts';
 import type { RenderOptions } from '../../../../core/report/document/document.ts';
@@ -13,13 +13,13 @@ import { RENDERERS } from '../../../../core/report/document/renderers.ts';
 import type { LoadedCluster } from '../../../../core/scenario/cluster-loader.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { TimeSpent } from '../../../../core/scenario/result.ts';
-import type { Target } from '../../../../core/trials/target.ts';
+import type { UserCluster } from '../../../../core/trials/target.ts';
 import { HA, HA_HDFS, project } from '../project.ts';
 
 const LIMIT_MS = 90_000;
 
 /** As `readTarget`, which would load all plugins from their sources here. */
-async function targetOf(files: Parameters<typeof project>[0]): Promise<Target> {
+async function targetOf(files: Parameters<typeof project>[0]): Promise<UserCluster> {
   const path = join(project(files).folder, 'etc');
   const imported = (await importCluster(path)) as ImportedCluster;
   const { loaded } = await loadScenarios(['cluster.yaml'], {
@@ -30,7 +30,7 @@ async function targetOf(files: Parameters<typeof project>[0]): Promise<Target> {
   return { ...imported, path, cluster, reread: async () => cluster };
 }
 
-let known: Promise<Target> | undefined;
+let known: Promise<UserCluster> | undefined;
 const haTarget = () => (known ??= targetOf(HA));
 
 function cell(seconds: number, more: Partial<Cell> = {}, spent: TimeSpent[] = []): Cell {
@@ -235,8 +235,8 @@ test('names from the files make no markup', async () => {
 });
 
 describe('a warning', () => {
-  const warningsOf = ({ cluster }: Target) =>
-    otherWarnings({ original: cluster, hosts: [], secrets: new Secrets(), edits: [] });
+  const warningsOf = ({ cluster }: UserCluster) =>
+    formatImportantWarnings({ original: cluster, hosts: [], secrets: new Secrets(), edits: [] });
 
   test('about an assumed value names no file', async () => {
     const { 'dfs.ha.fencing.methods': _, 'dfs.namenode.shared.edits.dir': __, ...keys } = HA_HDFS;

@@ -3,7 +3,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isWithinBudget } from '../../../../core/explore/storm/budget.ts';
-import { type Action, createWaitAction, RESTART } from '../../../../core/explore/storm/storm.ts';
+import {
+  createWaitAction,
+  RESTART_DAEMONS_ACTION,
+  type StormAction,
+} from '../../../../core/explore/storm/storm.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { ensemble, explorer } from '../support.ts';
 
@@ -70,7 +74,7 @@ describe('a majority is spared', async () => {
   const [{ nemesis, cluster } = undefined as never] = (
     await load('nemesis: { spare: majority of QuorumPeerMain }')
   ).scenarios;
-  const fault = (host: string, more: object = {}): Action => ({
+  const fault = (host: string, more: object = {}): StormAction => ({
     kind: 'pause',
     step: { fault: 'pause', ...more },
     victims: [
@@ -79,7 +83,7 @@ describe('a majority is spared', async () => {
         : { hosts: [host], hitsOne: false },
     ],
   });
-  const fits = (...actions: Action[]) =>
+  const fits = (...actions: StormAction[]) =>
     isWithinBudget({ subject: 0, seed: 1, keys: [], actions }, nemesis!.spare!, cluster);
 
   test('one server may be hit repeatedly, and other hosts too', () => {
@@ -94,13 +98,31 @@ describe('a majority is spared', async () => {
   test('a server counts again when its fault is over and it has had the time to start', () => {
     const first = fault('m1', { for: '10s' });
     expect(
-      fits(first, createWaitAction(11_000), RESTART, createWaitAction(20_000), fault('m2')),
+      fits(
+        first,
+        createWaitAction(11_000),
+        RESTART_DAEMONS_ACTION,
+        createWaitAction(20_000),
+        fault('m2'),
+      ),
     ).toBe(true);
     expect(
-      fits(first, createWaitAction(11_000), RESTART, createWaitAction(1_000), fault('m2')),
+      fits(
+        first,
+        createWaitAction(11_000),
+        RESTART_DAEMONS_ACTION,
+        createWaitAction(1_000),
+        fault('m2'),
+      ),
     ).toBe(false);
     expect(
-      fits(first, createWaitAction(5_000), RESTART, createWaitAction(60_000), fault('m2')),
+      fits(
+        first,
+        createWaitAction(5_000),
+        RESTART_DAEMONS_ACTION,
+        createWaitAction(60_000),
+        fault('m2'),
+      ),
     ).toBe(false);
   });
 });

@@ -4,7 +4,7 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import type { MapNode, SourceNode } from '../../../../core/plugin/source.ts';
 import { readYaml } from '../../../../core/scenario/load/read-yaml.ts';
-import { writeItem } from '../../../../core/scenario/load/write-yaml.ts';
+import { formatListItem } from '../../../../core/scenario/load/write-yaml.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel, Step } from '../../../../core/scenario/model.ts';
 import { testPlugins } from './plugins.ts';
@@ -244,7 +244,7 @@ describe('a step survives a round trip through YAML', () => {
   });
 
   function readBack(map: MapNode, width: number): unknown {
-    const { root, problems } = readYaml('a.yaml', `${writeItem(map, width).join('\n')}\n`);
+    const { root, problems } = readYaml('a.yaml', `${formatListItem(map, width).join('\n')}\n`);
     expect(problems.map(({ message }) => message)).toEqual([]);
     return root && bare(root);
   }

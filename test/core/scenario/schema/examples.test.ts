@@ -21,10 +21,10 @@ import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.t
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { toFlowYaml } from '../../../../core/scenario/schema/examples.ts';
 import {
-  modifiersOf,
   VERB_NAMES,
   VERBS,
   type Verb,
+  verbModifiers,
 } from '../../../../core/scenario/verbs/index.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 import { kindOf, said, validators, yamlOf } from './validator.ts';
@@ -135,7 +135,7 @@ describe('keys of a step', () => {
   });
 
   const modifiers = VERB_NAMES.flatMap((verb) =>
-    entries(modifiersOf(verb)).map(
+    entries(verbModifiers(verb)).map(
       ([name, word]) => [`${name} beside ${verb}`, name, word, verb] as const,
     ),
   );

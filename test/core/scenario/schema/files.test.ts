@@ -9,7 +9,7 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { makeRegistry } from '../../../../core/plugin/registry.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { SCHEMA_KINDS, schemaOf } from '../../../../core/scenario/schema/index.ts';
+import { buildSchema, SCHEMA_KINDS } from '../../../../core/scenario/schema/index.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 import { linux, scheduler, zookeeper } from '../check/plugins.ts';
 import {
@@ -67,7 +67,7 @@ const small = validators(makeRegistry([linux, zookeeper, scheduler]));
 test('each schema is valid JSON Schema', async () => {
   const registry = await builtInRegistry();
   for (const kind of SCHEMA_KINDS) {
-    expect(() => validatorOf(schemaOf(kind, registry))).not.toThrow();
+    expect(() => validatorOf(buildSchema(kind, registry))).not.toThrow();
   }
 });
 

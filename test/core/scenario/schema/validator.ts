@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { parseDocument } from 'yaml';
 import type { Registry } from '../../../../core/plugin/registry.ts';
-import { type SchemaKind, schemaOf } from '../../../../core/scenario/schema/index.ts';
+import { buildSchema, type SchemaKind } from '../../../../core/scenario/schema/index.ts';
 
 /** What the YAML language server adds to the standard. */
 const EDITOR_WORDS = [
@@ -55,9 +55,9 @@ export function packagedValidator(name: string): ValidateFunction {
 
 export function validators(registry: Registry): Readonly<Record<SchemaKind, ValidateFunction>> {
   return {
-    cluster: validatorOf(schemaOf('cluster', registry)),
-    scenario: validatorOf(schemaOf('scenario', registry)),
-    steps: validatorOf(schemaOf('steps', registry)),
+    cluster: validatorOf(buildSchema('cluster', registry)),
+    scenario: validatorOf(buildSchema('scenario', registry)),
+    steps: validatorOf(buildSchema('steps', registry)),
   };
 }
 

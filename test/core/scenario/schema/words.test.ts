@@ -17,7 +17,7 @@ import {
 } from '../../../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.ts';
 import { shapesWithoutDefinition } from '../../../../core/scenario/schema/index.ts';
-import { modifiersOf, VERB_NAMES, VERBS } from '../../../../core/scenario/verbs/index.ts';
+import { VERB_NAMES, VERBS, verbModifiers } from '../../../../core/scenario/verbs/index.ts';
 import { TRIGGER_WORDS } from '../../../../core/scenario/verbs/trigger.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 
@@ -28,7 +28,7 @@ const TABLES: Readonly<Record<string, Keywords>> = {
   'file of steps': STEPS_FILE_WORDS,
   verb: VERBS,
   trigger: TRIGGER_WORDS,
-  ...Object.fromEntries(VERB_NAMES.map((verb) => [`beside ${verb}`, modifiersOf(verb)])),
+  ...Object.fromEntries(VERB_NAMES.map((verb) => [`beside ${verb}`, verbModifiers(verb)])),
   matcher: MATCHER_WORDS,
   result: RESULT_WORDS,
   combinator: COMBINATOR_WORDS,

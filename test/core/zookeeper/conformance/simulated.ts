@@ -1,7 +1,7 @@
 /** The engine as a server for cases: a simulated host, on which the player is a program. */
 
 import type { Child, Program, System } from '../../../../core/machine/system.ts';
-import { releaseOf } from '../../../../core/plugin/releases.ts';
+import { releaseDifferencesFor } from '../../../../core/plugin/releases.ts';
 import { quorumPeerMain } from '../../../../plugins/zookeeper/quorum-peer-main.ts';
 import { releases } from '../../../../plugins/zookeeper/releases.ts';
 import { simulate } from '../../../support/simulate.ts';
@@ -15,7 +15,9 @@ interface SimulatedOptions {
 }
 
 /** The release of the real server from which the cases are recorded. */
-export const RECORDED = releaseOf([{ name: 'zookeeper', releases }], { zookeeper: '3.8.0' });
+export const RECORDED = releaseDifferencesFor([{ name: 'zookeeper', releases }], {
+  zookeeper: '3.8.0',
+});
 
 const HOUR_MS = 3_600_000;
 

@@ -26,7 +26,7 @@ import {
   simulatedKeys,
 } from '../../../../core/zookeeper/tls/simulated-keys.ts';
 import { refusalOf, verifyHostName } from '../../../../core/zookeeper/tls/trust.ts';
-import { certificateText } from '../../../../plugins/zookeeper/commands/openssl-text.ts';
+import { formatCertificate } from '../../../../plugins/zookeeper/commands/openssl-text.ts';
 
 const [YEAR_2020, YEAR_2025, YEAR_2030] = [2020, 2025, 2030].map((year) => Date.UTC(year, 0)) as [
   number,
@@ -95,7 +95,7 @@ test('distinguished names are formatted as in Java', () => {
 
 test('openssl prints a certificate as the real one does', () => {
   // `openssl x509 -text` of OpenSSL 3.0.19, without the lines of the key and the signature.
-  const text = certificateText(certificate('CN=m1,O=Lab', { issuer: CA, names: ['dns:m1'] }));
+  const text = formatCertificate(certificate('CN=m1,O=Lab', { issuer: CA, names: ['dns:m1'] }));
   const lines = text!.split('\n').filter((line) => !/^ +([\da-f]{2}:)+([\da-f]{2})?$/.test(line));
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "Certificate:

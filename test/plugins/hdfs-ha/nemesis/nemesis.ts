@@ -4,11 +4,11 @@
  */
 
 import { resolve } from 'node:path';
-import { openSubject } from '../../../../core/explore/open-subject.ts';
-import { scenarioOf } from '../../../../core/explore/storm/scenario.ts';
+import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
+import { stormToScenario } from '../../../../core/explore/storm/scenario.ts';
 import { StormGenerator } from '../../../../core/explore/storm/storm-generator.ts';
-import type { TestSubject } from '../../../../core/explore/subject.ts';
-import { clusterOf } from '../../../../core/explore/trial.ts';
+import type { ScenarioUnderTest } from '../../../../core/explore/subject.ts';
+import { buildStormCluster } from '../../../../core/explore/trial.ts';
 import { RandomStream } from '../../../../core/kernel/random.ts';
 import { IMPORT_SOURCE } from '../../../../core/plugin/loader.ts';
 import type { RunPool, RunRequest } from '../../../../core/pool/run-pool.ts';
@@ -40,11 +40,11 @@ const inThisThread = {
     play(scenario, options.seed, { ...INLINE, ...options }),
 };
 const runner = new TrialRunner(inThisThread as unknown as RunPool, 'findings');
-let opened: Promise<TestSubject> | undefined;
+let opened: Promise<ScenarioUnderTest> | undefined;
 
-async function open(): Promise<TestSubject> {
+async function open(): Promise<ScenarioUnderTest> {
   const { loaded } = await loadScenarios([resolve('test/plugins/hdfs-ha/nemesis/storms.yaml')]);
-  const subject = await openSubject(loaded[0] as LoadedScenario, 0, runner, false);
+  const subject = await prepareScenarioUnderTest(loaded[0] as LoadedScenario, 0, runner, false);
   // Fencing that always succeeds allows these.
   const harms = subject.harms.filter((name) => name !== 'hdfs-ha.stale-reads');
   return { ...subject, harms, audits: AUDITS };
@@ -56,6 +56,6 @@ export async function torment(seed: number): Promise<ScenarioModel> {
   const subject = await opened;
   const storm = new StormGenerator(subject).next(new RandomStream(seed, 'hdfs-nemesis'), false);
   return requireFirstScenario(
-    await runner.load(clusterOf(storm, subject, false), scenarioOf(storm, subject)),
+    await runner.load(buildStormCluster(storm, subject, false), stormToScenario(storm, subject)),
   );
 }

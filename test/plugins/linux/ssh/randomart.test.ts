@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { drawing } from '../../../../plugins/linux/ssh/randomart.ts';
+import { drawRandomart } from '../../../../plugins/linux/ssh/randomart.ts';
 
 test('the picture of a fingerprint is the one that OpenSSH 9.2 draws', () => {
   const print = Buffer.from('Sa5IFQLsD17zYffWvS+KgNwheUFVuFvwGvkZwMDi1AU', 'base64');
-  expect(drawing(print, 'RSA 3072')).toBe(`+---[RSA 3072]----+
+  expect(drawRandomart(print, 'RSA 3072')).toBe(`+---[RSA 3072]----+
 | .... .oE*oo.    |
 |  .  .ooo =      |
 | .   o..o  *     |

@@ -1,13 +1,13 @@
 /** Connections whose traffic goes to the trace. */
 import { expect, it } from 'vitest';
 import { ZooKeeper } from '../../../../core/zookeeper/client/index.ts';
-import { tapped } from '../../../../plugins/zookeeper/workloads/wire/tap.ts';
+import { withTracedConnections } from '../../../../plugins/zookeeper/workloads/wire/tap.ts';
 import { program } from '../../../support/programs.ts';
 import { simulate } from '../../../support/simulate.ts';
 
 it('a time-out of a traced client names the server that it waited for', async () => {
   const client = program('client', (sys) => {
-    new ZooKeeper(tapped(sys), 'm1:2181', { timeoutMs: 4_000 });
+    new ZooKeeper(withTracedConnections(sys), 'm1:2181', { timeoutMs: 4_000 });
     return sys.forever();
   });
   const { trace } = await simulate({

@@ -4,7 +4,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RunChart, StateSpan } from '../../../../core/scenario/chart.ts';
 import { layOutChain } from '../../../../ui/page/chart/chain.ts';
-import { foldIdleTime, interpolate, noFolding } from '../../../../ui/page/chart/folding.ts';
+import {
+  foldIdleTime,
+  identityTimeFolding,
+  interpolate,
+} from '../../../../ui/page/chart/folding.ts';
 import { visibleMarks } from '../../../../ui/page/chart/marks.ts';
 import {
   adjacentEventTime,
@@ -21,7 +25,7 @@ function span(fromMs: number, toMs: number, state: string): StateSpan {
   return { fromMs, toMs, state, standing: 'follows', paused: false, event };
 }
 
-function scaleOf(endMs: number, width = 1_000, folding = noFolding(endMs)): TimeScale {
+function scaleOf(endMs: number, width = 1_000, folding = identityTimeFolding(endMs)): TimeScale {
   return new TimeScale(folding, { from: 0, to: folding.shown.at(-1)! }, width);
 }
 
@@ -88,7 +92,7 @@ describe('marks', () => {
 
   test('leave wide periods as they are, cut off at the edges', () => {
     const spans = [span(0, 400, 'a'), span(400, 400.1, 'b'), span(400.1, 1_000, 'c')];
-    const scale = new TimeScale(noFolding(1_000), { from: 200, to: 600 }, 400);
+    const scale = new TimeScale(identityTimeFolding(1_000), { from: 200, to: 600 }, 400);
     expect(
       visibleMarks(spans, scale).map(({ x0, x1, of }) => [
         Math.round(x0),

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { openEngine } from '../../../../ui/engine/engine.ts';
 import { interpolate } from '../../../../ui/page/chart/folding.ts';
 import { playbackEvents, playbackTiming } from '../../../../ui/page/picture/playback.ts';
-import { hostsAt, linksAt, messagesAt } from '../../../../ui/page/picture/scene.ts';
+import { brokenLinksAt, hostsAt, messagesAt } from '../../../../ui/page/picture/scene.ts';
 
 const CUT_OFF = `
 name: cut off
@@ -37,9 +37,9 @@ test('the picture shows the votes of an election and the links of a partition', 
   const vote = during.at(-1)!;
   const halfWay = (vote.fromMs + vote.toMs) / 2;
   expect(messagesAt(chart, halfWay).at(-1)).toMatchObject({ ...vote, isLost: false });
-  const links = linksAt(chart, halfWay);
+  const links = brokenLinksAt(chart, halfWay);
   expect(links.map(({ first, second }) => [first, second].includes(old!))).toEqual([true, true]);
-  expect(linksAt(chart, chart.endMs)).toEqual([]);
+  expect(brokenLinksAt(chart, chart.endMs)).toEqual([]);
   expect(hostsAt(chart, chart.endMs).map(({ roles }) => roles[0]!.span?.state)).toContain('leader');
 
   // A vote takes less than a millisecond, and can be seen for about a second.

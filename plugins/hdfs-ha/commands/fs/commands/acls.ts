@@ -3,10 +3,10 @@
 import { illegalArgument } from '../../../../../core/java/index.ts';
 import {
   type AclEntry,
-  actionText,
-  entryText,
+  formatAclEntry,
+  formatRwx,
+  fullAclEntries,
   parseAclSpec,
-  wholeAcl,
 } from '../../../protocols/acl.ts';
 import type { FsCommand } from '../command.ts';
 import { permissionText } from '../format.ts';
@@ -20,10 +20,11 @@ export const getfacl: FsCommand = {
       const { sys } = call;
       sys.print(`# file: ${item.text}\n# owner: ${owner}\n# group: ${group}`);
       if (mode & 0o1000) sys.print(`# flags: --${permissionText(mode).at(-1)}`);
-      const entries = wholeAcl(
+      const entries = fullAclEntries(
         hasAcl ? await namenodeOf(item, call.name).getAclStatus({ src: item.path }) : { mode },
       );
-      for (const entry of entries) sys.print(`${entryText(entry)}${effective(entry, entries)}`);
+      for (const entry of entries)
+        sys.print(`${formatAclEntry(entry)}${effective(entry, entries)}`);
       sys.print('');
     }),
 };
@@ -33,7 +34,7 @@ function effective(entry: AclEntry, all: readonly AclEntry[]): string {
   const mask = all.find(({ isDefault, type }) => isDefault === entry.isDefault && type === 'mask');
   if (!mask || (entry.name === '' && entry.type !== 'group')) return '';
   const permission = entry.permission & mask.permission;
-  return permission === entry.permission ? '' : `\t#effective:${actionText(permission)}`;
+  return permission === entry.permission ? '' : `\t#effective:${formatRwx(permission)}`;
 }
 
 const ACTIONS = {

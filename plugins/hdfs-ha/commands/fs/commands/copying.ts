@@ -9,7 +9,7 @@
 import { hadoopIllegalArgument, ioError } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
 import { exceptionOf, JavaException } from '../../../../hadoop-common/api.ts';
-import { wholeAcl } from '../../../protocols/acl.ts';
+import { fullAclEntries } from '../../../protocols/acl.ts';
 import type { Call, FsCommand } from '../command.ts';
 import { parseOptions } from '../command-format.ts';
 import { type FileReader, type FileWriter, readThrough } from '../file-system.ts';
@@ -255,7 +255,7 @@ async function keepAttributes(call: Call, source: PathData, target: PathData): P
   if (/o/.test(kept)) await fs.setOwner(path, owner, group);
   if (/[pa]/.test(kept)) await fs.setPermission(path, permission);
   if (/a/.test(kept) && hasAcl) {
-    const entries = wholeAcl(await from().getAclStatus({ src: source.path }));
+    const entries = fullAclEntries(await from().getAclStatus({ src: source.path }));
     await to().setAcl({ src: path, entries });
   }
   if (!/x/.test(kept)) return;

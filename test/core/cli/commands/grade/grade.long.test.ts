@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { homeworkTexts } from '../../../../../core/cli/commands/ui/homework.ts';
+import { removeSolutions } from '../../../../../core/cli/commands/ui/homework.ts';
 import { solutionSteps } from '../../../../../core/interactive/exercise/rules.ts';
 import { loadScenarios } from '../../../../../core/scenario/load-scenarios.ts';
 import { quorate } from '../../../../support/cli.ts';
@@ -252,7 +252,7 @@ test('an answer that exceeds the CPU limit is stopped', async () => {
 
 test('homework drops the reason, solution, name and comments, but keeps the start and settling time', async () => {
   const loaded = await loadScenarios([resolve(file)]);
-  const texts = homeworkTexts(loaded);
+  const texts = removeSolutions(loaded);
   expect([...texts.values()].join('')).not.toMatch(/secret|moved|in \/tmp|Move|mv |simple|移/);
   const { problems, scenarios } = await loadScenarios([resolve(file)], { texts });
   expect([problems, solutionSteps(scenarios[0]!)]).toEqual([[], []]);

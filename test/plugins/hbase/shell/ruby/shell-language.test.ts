@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { RubyError, Unfinished } from '../../../../../plugins/hbase/shell/ruby/errors.ts';
+import { RubyError, UnfinishedStatement } from '../../../../../plugins/hbase/shell/ruby/errors.ts';
 import { Evaluator } from '../../../../../plugins/hbase/shell/ruby/evaluator.ts';
 import { parse } from '../../../../../plugins/hbase/shell/ruby/parser.ts';
 import { inspect, Sym, type Value } from '../../../../../plugins/hbase/shell/ruby/values.ts';
@@ -93,7 +93,7 @@ test.each([
   ['[1,', 'expression', 1],
   ['3.times do |i|', 'bracket', 1],
 ])('%j waits for another line', (source, within, depth) => {
-  expect(() => parse(source, [])).toThrow(Unfinished);
+  expect(() => parse(source, [])).toThrow(UnfinishedStatement);
   try {
     parse(source, []);
   } catch (error) {
@@ -191,7 +191,7 @@ test('any input is run, refused, or incomplete', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(pieces, { maxLength: 12 }), async (texts) => {
       const error = await run(texts.join('')).catch((thrown: Error) => thrown);
-      if (error instanceof Error && !(error instanceof Unfinished)) {
+      if (error instanceof Error && !(error instanceof UnfinishedStatement)) {
         expect(error).toBeInstanceOf(RubyError);
       }
     }),

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import {
   parseRefresh,
-  WrongRefresh,
+  RefreshUsageError,
 } from '../../../../../plugins/yarn-ha/commands/rm-admin/refresh-nodes.ts';
 
 const refused = (...words: string[]) => {
@@ -11,7 +11,7 @@ const refused = (...words: string[]) => {
     return parseRefresh(words);
   } catch (error) {
     // The usage follows a `WrongRefresh`.
-    return [(error as Error).message, error instanceof WrongRefresh];
+    return [(error as Error).message, error instanceof RefreshUsageError];
   }
 };
 
