@@ -51,7 +51,8 @@ export function serveNameNodes(core: NameNodeCore, context: HAContext): Served<N
     },
     getEditLogManifest({ sinceTxId }) {
       checkActive('READ');
-      return remoteEditLogs(sys, NNStorage.current(node.editsDirs[0]!), sinceTxId, false);
+      const logs = remoteEditLogs(sys, NNStorage.current(node.editsDirs[0]!), 0, false);
+      return logs.filter(({ endTxId }) => endTxId >= sinceTxId);
     },
   };
 }
