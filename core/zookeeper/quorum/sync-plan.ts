@@ -42,7 +42,7 @@ export function planLearnerSync(
 ): SyncPlan {
   const history = {
     lastProcessed: db.lastZxid,
-    committed: db.committed,
+    committed: db.committedLog(),
     fromLog: (from: bigint) => db.proposalsFromLog(from),
   };
   const plan = planSync(history, zxid);

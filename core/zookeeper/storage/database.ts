@@ -56,8 +56,6 @@ export class Database {
   tree = DataTree.fresh();
   /** Negotiated time-outs in ms, by session id. */
   sessions = new Map<bigint, number>();
-  /** The last `commitLogCount` committed transactions, kept in memory to synchronize learners. */
-  committed: LogEntry[] = [];
   /** True if the server started with an empty disk and was allowed to. The caller must write a first snapshot. */
   isNew = false;
   readonly log: TxnLog;
@@ -65,6 +63,8 @@ export class Database {
   readonly logDirectory: string;
   readonly treeMetrics: TreeMetrics;
   private readonly digests: DigestCheck;
+  /** The last committed transactions. Trimmed in bulk, because `shift` is slow on large arrays. */
+  private recent: LogEntry[] = [];
   private snapshotsWritten = 0;
 
   constructor(
@@ -88,6 +88,11 @@ export class Database {
 
   get lastZxid(): bigint {
     return this.tree.lastProcessedZxid;
+  }
+
+  /** A copy of the last `commitLogCount` committed transactions, to synchronize learners. */
+  committedLog(): LogEntry[] {
+    return this.recent.slice(Math.max(0, this.recent.length - this.options.commitLogCount));
   }
 
   /** True if `snapshot.trust.empty` is set and no snapshot exists. A learner then writes one when it syncs. */
@@ -116,7 +121,7 @@ export class Database {
     this.tree = snapshot?.tree ?? DataTree.fresh();
     this.tree.countIn(this.treeMetrics);
     this.sessions = snapshot?.sessions ?? new Map();
-    this.committed = [];
+    this.recent = [];
     this.isNew = isEmpty && isEmptyTrusted;
     if (isEmpty && !isEmptyTrusted) {
       this.logger?.warn('FileTxnSnapLog', 'Unexpected empty data tree, setting zxid to -1');
@@ -164,8 +169,8 @@ export class Database {
     if (txn.type === Op.createSession) this.sessions.set(header.clientId, txn.timeoutMs);
     else if (txn.type === Op.closeSession) this.sessions.delete(header.clientId);
     else if (txn.type === Op.create && mutant(this.sys, 'count-data-twice')) this.countAgain(txn);
-    if (this.committed.push({ zxid: header.zxid, bytes }) > this.options.commitLogCount)
-      this.committed.shift();
+    this.recent.push({ zxid: header.zxid, bytes });
+    if (this.recent.length > 2 * this.options.commitLogCount) this.recent = this.committedLog();
     return result;
   }
 
@@ -181,7 +186,7 @@ export class Database {
     this.sessions = snapshot.sessions;
     this.tree.lastProcessedZxid = zxid;
     this.digests.loaded(this.tree, undefined);
-    this.committed = [];
+    this.recent = [];
   }
 
   /**

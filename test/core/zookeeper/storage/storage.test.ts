@@ -104,6 +104,20 @@ describe('a database', () => {
     });
   });
 
+  it('keeps the last `commitLogCount` transactions in memory', async () => {
+    await onHost(async (sys) => {
+      const db = new Database(sys, { ...OPTIONS, commitLogCount: 3 });
+      const applied: LogEntry[] = [];
+      for (let i = 1; i <= 12; i++) {
+        const entry = create(i);
+        const { header, txn, digest } = readTxnEntry(entry.bytes);
+        db.apply(header, txn, entry.bytes, digest);
+        applied.push(entry);
+        expect(db.committedLog()).toEqual(applied.slice(-3));
+      }
+    });
+  });
+
   it('stops at a torn record, and goes on in a new file', async () => {
     await onHost(async (sys) => {
       await filled(sys, 1, 10);
