@@ -75,10 +75,10 @@ const SERVER_WORDS: Readonly<Record<string, WordHandler>> = {
 
 /** Responses that need no running server. */
 const SERVERLESS_WORDS: Readonly<Record<string, (clients: ConnectedClients) => string>> = {
-  envi: ({ sys }) =>
-    `Environment:\n${environment(sys)
-      .map(([key, value]) => `${key}=${value}\n`)
-      .join('')}`,
+  envi: ({ sys }) => {
+    const lines = environment(sys).map(([key, value]) => `${key}=${value}\n`);
+    return `Environment:\n${lines.join('')}`;
+  },
   gtmk: (clients) => `${clients.traceMask}`,
   isro: ({ server }) => (server === undefined ? 'null' : server.readOnly ? 'ro' : 'rw'),
   ruok: () => 'imok',

@@ -118,9 +118,8 @@ export function readOperation(type: number, input: JuteReader): TracedRequest {
       return { op, ops: MultiRequest.read(input).map(inMulti) };
     case Op.setWatches:
     case Op.setWatches2: {
-      const { relativeZxid, ...lists } = (type === Op.setWatches ? SetWatches : SetWatches2).read(
-        input,
-      );
+      const codec = type === Op.setWatches ? SetWatches : SetWatches2;
+      const { relativeZxid, ...lists } = codec.read(input);
       return { op, relative: Number(relativeZxid), ...lists };
     }
     default:
