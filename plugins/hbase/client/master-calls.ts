@@ -38,7 +38,9 @@ export class MasterCalls {
 
   /** Returns the cached master if it still runs, or else the one that ZooKeeper names. */
   private async master(): Promise<Remote<MasterService>> {
-    if (this.known && (await this.known.isMasterRunning({}).catch(ignoreJava))) return this.known;
+    const { known } = this;
+    // A concurrent call may replace or clear the cached master during the check.
+    if (known && (await known.isMasterRunning({}).catch(ignoreJava))) return this.known ?? known;
     this.known = undefined;
     const server = await this.registry.activeMaster();
     if (server === undefined) {
