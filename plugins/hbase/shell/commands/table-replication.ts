@@ -49,9 +49,8 @@ export const tableReplication: CommandGroup = {
       shell.console.header('TABLE:COLUMNFAMILY', 'ReplicationType');
       const tables = await (await shell.admin()).descriptors();
       const matches = patternMatcher(pattern);
-      for (const { tableName: name, families } of tables.filter(({ tableName }) =>
-        matches(tableName),
-      )) {
+      for (const { tableName: name, families } of tables) {
+        if (!matches(name)) continue;
         for (const family of families) {
           if (family.values[SCOPE] === '1') shell.console.row(`${name}:${family.name}`, 'GLOBAL');
         }

@@ -121,7 +121,7 @@ function partIn(text: string | undefined, usual: number): number {
 const allOf = (queue: Queue): readonly Queue[] => [queue, ...queue.children.flatMap(allOf)];
 
 export function leavesOf(queue: Queue): readonly Queue[] {
-  return allOf(queue).filter(({ children }) => children.length === 0);
+  return queue.children.length === 0 ? [queue] : queue.children.flatMap(leavesOf);
 }
 
 /** Finds a queue by its name or its path. */
