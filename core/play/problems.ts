@@ -22,10 +22,8 @@ export async function invalidScenarioError(
   sources: ReadonlyMap<string, string>,
 ): Promise<WrongScenario> {
   await prepareWidths(...sources.values());
-  const lines = formatProblems(
-    problems,
-    plainFormat((file) => sources.get(file)),
-  );
+  const format = plainFormat((file) => sources.get(file));
+  const lines = formatProblems(problems, format);
   const message = `the scenario is not valid\n\n${lines.join('\n').trimEnd()}\n`;
   return new WrongScenario(message, problems);
 }

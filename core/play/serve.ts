@@ -82,7 +82,7 @@ export async function serve(
   const inFolder = (path: string | undefined) => path && resolve(folder, path);
   const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inFolder);
   const chosen =
-    typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports };
+    typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
   const portOptions = { ...options, ...chosen, keyStore, trustStore };
   const ports = planPorts(cluster, registry, portOptions);
   const served = new ServedRun({

@@ -10,7 +10,7 @@ import { readStandaloneStep } from '../scenario/check/standalone-step.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
 import type { CommandResult } from '../scenario/result.ts';
 import type { HostState } from '../scenario/run/live/interactive-client.ts';
-import type { StepAnswer } from '../scenario/run/live/serving.ts';
+import { type StepAnswer, servingDeclaration } from '../scenario/run/live/serving.ts';
 import {
   messageWithHint,
   readSentStep,
@@ -25,10 +25,17 @@ import {
   type WebUrls,
 } from '../serve/endpoints.ts';
 import { addressesByHostPort } from '../serve/forwarding.ts';
-import { servingDeclaration } from '../serve/ports.ts';
 import { StepQueue, type StepTarget } from '../serve/step-queue.ts';
 import { UnexpectedResult } from './run.ts';
 import { formatSessionId } from './session-id.ts';
+
+/** For plugins that set `isServed` without `serving`. */
+const DEFAULT_SERVING: Omit<RoleServing, 'rewriteReplies'> = {
+  process: 'zookeeper',
+  start: 'zkServer.sh start',
+  stop: 'zkServer.sh stop',
+  expiryFault: 'expire-session',
+};
 
 /** A step as a JavaScript object: `{ fault: 'kill', process: 'leader of zookeeper' }`. */
 export type PlainStep = Readonly<Record<string, unknown>>;
@@ -226,18 +233,13 @@ export class ServedCluster implements AsyncDisposable {
     const result = await served.ended;
     if (!result.failure) return;
     await prepareWidths(JSON.stringify(result), ...sources.values());
-    const lines = drawFailure(
-      result,
-      plainFormat((file) => sources.get(file)),
-    );
+    const format = plainFormat((file) => sources.get(file));
+    const lines = drawFailure(result, format);
     throw new UnexpectedResult(`\n${lines.join('\n')}\n`, result);
   }
 
-  get #serving(): RoleServing {
-    const { registry, cluster } = this.#parts;
-    const serving = servingDeclaration(registry);
-    if (!serving) throw new QuorateError('serve/no-client-port', { file: cluster.file });
-    return serving;
+  get #serving(): typeof DEFAULT_SERVING {
+    return servingDeclaration(this.#parts.registry) ?? DEFAULT_SERVING;
   }
 
   /** A host name selects the served process of that host. */

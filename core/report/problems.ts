@@ -24,10 +24,10 @@ const CONFIGURATION_FILE = /\.(xml|cfg|conf|properties|env|sh)$/;
 const DEFAULT_COLUMNS = 100;
 
 export function formatProblems(problems: readonly Problem[], options: ProblemOptions): string[] {
-  if (!options.areWarnings)
-    return byFile(problems)
-      .flat()
-      .flatMap((problem) => drawProblem(problem, options));
+  if (!options.areWarnings) {
+    const sorted = byFile(problems).flat();
+    return sorted.flatMap((problem) => drawProblem(problem, options));
+  }
   return groupWarnings(problems).flatMap((group) =>
     group.length === 1 ? drawProblem(group[0]!, options) : drawList(group, options),
   );

@@ -28,12 +28,13 @@ export class Gateway {
 
   /** Called when a host has opened or closed ports. */
   onListening: () => void = () => {};
+  /** Rewrites the replies to real clients. Set when the run starts. */
+  serving: RoleServing | undefined;
 
   constructor(
     private readonly push: (lane: number, input: OutsideInput) => void,
     readonly hosts: readonly HostPlan[] = [],
     readonly tls: readonly TlsPort[] = [],
-    readonly serving?: RoleServing,
   ) {}
 
   /** Creates the real-socket end of an outside lane, with the routes to its real programs. */

@@ -3,7 +3,6 @@
 import { QuorateError } from '../errors/quorate-error.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
-import type { RoleServing } from '../plugin/role.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 import { servedRole } from '../scenario/run/live/serving.ts';
 import type { Neighbour, PortForward } from './endpoints.ts';
@@ -46,11 +45,6 @@ export function planPorts(
   const servers = cluster.hosts.filter(({ name }) => name in ports);
   const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
   return { ports, ...forwarding, web: options.web, tls: planTlsPorts(servers, role, options) };
-}
-
-/** Returns what the plugin of the served role declares about serving it. */
-export function servingDeclaration({ roles }: Registry): RoleServing | undefined {
-  return [...roles.values()].find(({ definition }) => definition.serving)?.definition.serving;
 }
 
 /** Returns the local port for each server's host. */

@@ -3,23 +3,19 @@
 import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, toPlainError } from '../errors/plain-error.ts';
 import { saveBytecode } from '../executor/compiled.ts';
-import { setCurrentExecutor } from '../executor/fence.ts';
 import type { PlainValue } from '../kernel/codec.ts';
 import type { OutsideInput } from '../machine/outside.ts';
-import { IMPORT_SOURCE } from '../plugin/loader.ts';
-import type { RoleServing } from '../plugin/role.ts';
 import { traceLines } from '../report/trace-lines.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { PauseState } from '../scenario/run/live/interactive-client.ts';
 import type { LiveConnection, ServedRunApi, WebPort } from '../scenario/run/live/serving.ts';
-import { loadClusterRegistry } from '../scenario/run/machines.ts';
 import { runScenario } from '../scenario/run/run.ts';
 import type { NeighbourPlan } from '../scenario/run/specification.ts';
 import { buildFingerprint, packageVersion } from '../scenario/version.ts';
 import { type Endpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
-import { type PortPlan, servingDeclaration } from './ports.ts';
+import type { PortPlan } from './ports.ts';
 import { inputSourceId } from './read-recording.ts';
 import { RealTimeClock } from './real-time.ts';
 import {
@@ -70,10 +66,7 @@ export default async function serveWorker(
 ): Promise<ServeResult | undefined> {
   if (task === 'only load') return undefined;
   try {
-    // Install the traps before any plugin loads, since a module may keep references to the original functions.
-    setCurrentExecutor(undefined);
-    const serving = servingDeclaration(await loadClusterRegistry(task.scenario, IMPORT_SOURCE));
-    return { result: await new ServedWorker(task, serving).run() };
+    return { result: await new ServedWorker(task).run() };
   } catch (error) {
     return { error: toPlainError(error) };
   } finally {
@@ -101,10 +94,7 @@ class ServedWorker {
   /** The error that prevents connections. */
   private listenError: unknown;
 
-  constructor(
-    private readonly task: ServeTask,
-    serving: RoleServing | undefined,
-  ) {
+  constructor(private readonly task: ServeTask) {
     const { scenario, seed, recording, neighbours = [], tls } = task;
     this.clients = scenario.cluster.hosts.length + 1;
     this.neighbours = neighbours.map(({ name, routes }) => ({
@@ -113,12 +103,7 @@ class ServedWorker {
     }));
     this.time = new RealTimeClock(inputSourceId(scenario, this.neighbours));
     const { hosts } = scenario.cluster;
-    this.gateway = new Gateway(
-      (to, input) => this.pushInput(to, input),
-      hosts,
-      tls?.ports,
-      serving,
-    );
+    this.gateway = new Gateway((to, input) => this.pushInput(to, input), hosts, tls?.ports);
     const origin = {
       recording: RECORDING_FORMAT,
       version: packageVersion(),
@@ -168,6 +153,7 @@ class ServedWorker {
       },
       onStart: (api) => {
         this.api = api;
+        this.gateway.serving = api.serving;
         for (const message of this.queued.splice(0)) this.onMessage(message);
       },
       onReady: (at) => {
@@ -180,9 +166,8 @@ class ServedWorker {
 
   private async openListeners(): Promise<void> {
     const { ports, doors = [], web, tls } = this.task;
-    const clientPorts = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host)).map(
-      ({ host, port }) => ({ host, port, at: ports[host] ?? 0 }),
-    );
+    const plaintext = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host));
+    const clientPorts = plaintext.map(({ host, port }) => ({ host, port, at: ports[host] ?? 0 }));
     const gate = this.gateway.lanes.get(this.clients)!;
     const isChosen = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
     const secured = (tls?.ports ?? []).filter((port) => !(port.isShared || isChosen(port)));

@@ -94,6 +94,7 @@ export class ReporterGroup {
     const { scenarios = [], notRun = [], problems = [], warnings = [], interrupted } = results;
     const errors = [...(results.errors ?? []), ...this.errors.splice(0)];
     const exitCode = exitCodeForRun(scenarios, [...problems, ...errors], interrupted);
+    // Reporters may serialize the summary, so its keys keep this order.
     const parts = { scenarios, notRun, interrupted, ...results, problems, warnings, errors };
     await this.emit('onRunEnd', { passed: exitCode === 0, exitCode, ...parts });
     if (!this.hasBuiltIn()) this.page.errors(errors);

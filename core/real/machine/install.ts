@@ -83,10 +83,9 @@ export async function install(options: InstallOptions): Promise<Installation> {
     for (const { plugin, folder } of plugins) mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = folder;
     for (const real of plugins.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
       const { plugin } = real;
+      const pluginsSoFar = plugins.slice(0, plugins.indexOf(real) + 1);
+      const before = softwareOf(pluginsSoFar, versions).at(-1)?.folder;
       // Build again if the sources of this plugin or `linux` change, or the software that they compile against.
-      const before = softwareOf(plugins.slice(0, plugins.indexOf(real) + 1), versions).at(
-        -1,
-      )?.folder;
       const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
       const built = cacheFolder(`${plugin}-built`, inputs);
       await createFolderOnce(built, (draft) => {

@@ -24,7 +24,13 @@ import { explainFailure } from './failure/failure.ts';
 import { lastWarnings, loggedErrors } from './failure/log-quote.ts';
 import { InteractiveSession } from './live/interactive-session.ts';
 import { RunInspector } from './live/run-inspector.ts';
-import { clientPorts, type ExternalPeers, ServedRunController, webPorts } from './live/serving.ts';
+import {
+  clientPorts,
+  type ExternalPeers,
+  ServedRunController,
+  servingDeclaration,
+  webPorts,
+} from './live/serving.ts';
 import { loadClusterRegistry, networkOptionsFor } from './machines.ts';
 import type { RunOptions } from './options.ts';
 import type { FailureDraft } from './outcome.ts';
@@ -174,6 +180,7 @@ function serve(
   live?.onStart({
     inspector,
     ports: clientPorts(runner),
+    serving: servingDeclaration(runner.registry),
     webPorts: () => webPorts(runner),
     programs: serving.programs,
     place: () => ({

@@ -102,10 +102,8 @@ export class Routes {
   }
 
   async #trace(query: URLSearchParams): Promise<RouteResponse> {
-    const { lines, next } = await this.context.served.query(
-      'trace',
-      integerParameter(query, 'from', 0) ?? 0,
-    );
+    const from = integerParameter(query, 'from', 0) ?? 0;
+    const { lines, next } = await this.context.served.query('trace', from);
     const body = lines.map((line) => `${line}\n`).join('');
     const headers = { 'Quorate-Next': String(next) };
     return { status: 200, type: 'application/jsonl', body, headers };

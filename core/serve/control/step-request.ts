@@ -41,10 +41,8 @@ export async function readSentStep(text: string, context: StandaloneStepContext)
   if ('verb' in read) return read;
   const reported = read.slice(0, MAX_PROBLEMS);
   await prepareWidths(text);
-  const lines = formatProblems(
-    reported,
-    plainFormat(() => text),
-  );
+  const format = plainFormat(() => text);
+  const lines = formatProblems(reported, format);
   if (read.length > reported.length) lines.push(`… and ${read.length - reported.length} more`);
   throw new WrongStep(reported, `${lines.join('\n').trimEnd()}\n`);
 }

@@ -9,6 +9,7 @@ import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { OutsideGateway } from '../../../machine/outside.ts';
 import type { Registry } from '../../../plugin/registry.ts';
+import type { RoleServing } from '../../../plugin/role.ts';
 import type { Step } from '../../model.ts';
 import type { StepResult } from '../../result.ts';
 import { isStepError, StepFailure, type StepOutcome, type StepScope } from '../outcome.ts';
@@ -41,6 +42,7 @@ export interface LiveConnection {
 export interface ServedRunApi {
   readonly inspector: RunInspector;
   readonly ports: readonly { readonly host: string; readonly port: number }[];
+  readonly serving: RoleServing | undefined;
   /** The web ports of daemons that the configuration or a command starts. */
   webPorts(): readonly WebPort[];
   /** The programs of all processes so far, by `lane/pid`. */
@@ -140,6 +142,11 @@ export class ServedRunController {
 /** The role whose client port is opened to real clients, if a plugin declares one. */
 export function servedRole({ roles }: Registry): string | undefined {
   return [...roles].find(([, { definition }]) => definition.isServed)?.[0];
+}
+
+/** Returns what the plugin of the served role declares about serving it. */
+export function servingDeclaration({ roles }: Registry): RoleServing | undefined {
+  return [...roles.values()].find(({ definition }) => definition.serving)?.definition.serving;
 }
 
 export function clientPorts({ registry, scenario }: StepContext): ServedRunApi['ports'] {
