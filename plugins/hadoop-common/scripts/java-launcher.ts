@@ -34,6 +34,7 @@ export const java: CommandDefinition = {
       return refuse(sys, 'java', 'a class or a jar', 'the scripts of each program start them');
     }
     const [code, ...lines] = answer;
-    return sys.fail(code, lines.join('\n'));
+    for (const line of lines) sys.stderr.write(`${line}\n`);
+    return code;
   },
 };

@@ -6,7 +6,7 @@ import { nameserviceUris } from '../../nameservices.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { BALANCER_LOG, dateColumn, elapsedText } from './format.ts';
 import { type BalancerRun, EXIT, exceptionText, isIoException, iterate } from './iteration.ts';
-import { pauseMs, withConnectors } from './lifetime.ts';
+import { endOnSignals, pauseMs, withConnectors } from './lifetime.ts';
 import { parseParameters, USAGE } from './parameters.ts';
 
 export const balancer = hdfsTool({
@@ -42,6 +42,8 @@ async function run({ sys, conf, log }: HadoopProcess, args: readonly string[]): 
 async function serve(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   if (!parameters.isService) return balance(run);
+  // The service also waits after a round that has failed before it connected.
+  endOnSignals(sys, []);
   const intervalMs = conf.read(hdfsKeys['dfs.balancer.service.interval']);
   const retries = conf.read(hdfsKeys['dfs.balancer.service.retries.on.exception']);
   for (let failures = 0; ; ) {

@@ -1,5 +1,6 @@
 /** How the balancer and the mover connect to NameNodes, wait between their rounds, and end. */
 
+import type { System } from '../../../../core/plugin/index.ts';
 import { type Configuration, type HadoopProcess, SIGNALS } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { NameNodeConnector, type ToolName } from './name-node-connector.ts';
@@ -9,7 +10,17 @@ const FIRST_CALLS_MS = 1_500;
 /** `hadoop.service.shutdown.timeout` */
 const SHUTDOWN_MS = 30_000;
 
-/** Runs `body` with a connector for each URI. After a signal, it has some time to delete the id files. */
+/** Like Hadoop's shutdown hook: after a signal, the process has some time to delete its id files. */
+export function endOnSignals(sys: System, connectors: Iterable<NameNodeConnector>): void {
+  for (const signal of ['TERM', 'HUP', 'INT'] as const) {
+    sys.onSignal(signal, () => {
+      const deleted = Promise.all([...connectors].map((connector) => connector.deleteIdFile()));
+      void sys.sleep(SHUTDOWN_MS, deleted).then(() => sys.exit(128 + SIGNALS[signal]));
+    });
+  }
+}
+
+/** Runs `body` with a connector for each URI, and closes them afterwards. */
 export async function withConnectors(
   { sys, conf }: Pick<HadoopProcess, 'sys' | 'conf'>,
   tool: ToolName,
@@ -18,12 +29,7 @@ export async function withConnectors(
   body: (connectors: Set<NameNodeConnector>) => Promise<number>,
 ): Promise<number> {
   const connectors = new Set<NameNodeConnector>();
-  for (const signal of ['TERM', 'HUP', 'INT'] as const) {
-    sys.onSignal(signal, () => {
-      const deleted = Promise.all([...connectors].map((connector) => connector.deleteIdFile()));
-      void sys.sleep(SHUTDOWN_MS, deleted).then(() => sys.exit(128 + SIGNALS[signal]));
-    });
-  }
+  endOnSignals(sys, connectors);
   try {
     for (const uri of uris) {
       connectors.add(await NameNodeConnector.open(sys, conf, uri, maxIdleIterations, tool));
