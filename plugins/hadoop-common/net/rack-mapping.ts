@@ -47,8 +47,10 @@ async function runScript(
   script: string,
   address: string,
 ): Promise<string | undefined> {
-  const failed = (error: JavaException) =>
-    void log.warn('net.ScriptBasedMapping', `Exception running ${script} ${address} `, error);
+  const failed = (error: JavaException) => {
+    log.warn('net.ScriptBasedMapping', `Exception running ${script} ${address} `, error);
+    return undefined;
+  };
   const exists = sys.disk.exists(script);
   if (!exists || !(sys.disk.stat(script).mode & 0o111)) {
     const why = exists ? '13, Permission denied' : '2, No such file or directory';

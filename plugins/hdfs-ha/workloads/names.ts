@@ -78,11 +78,11 @@ class NameChanger {
   async change(operations: Operations): Promise<void> {
     const change = this.next();
     const operation = operations.begin(change.what);
-    const isDone = await resultOrException(change.make);
-    if (isDone !== true) {
-      if (isDone === false) this.notDone++;
+    const answer = await resultOrException(change.make);
+    if (answer !== true) {
+      if (answer === false) this.notDone++;
       for (const name of Object.keys(change.after)) this.expected.set(name, 'either');
-      return operation.unknown(isDone === false ? 'the answer was no' : isDone.message);
+      return operation.unknown(answer === false ? 'the answer was no' : answer.message);
     }
     for (const [name, expected] of Object.entries(change.after)) {
       this.expected.set(name, expected);

@@ -61,7 +61,7 @@ export function usageOf(name: string): string | undefined {
   return COMMANDS.get(name)?.synopsis;
 }
 
-/** The help for one subcommand, or for all if `name` is none. */
+/** The help for one subcommand, or for all if `name` is missing or unknown. */
 export function helpOf(name = ''): string {
   const help = COMMANDS.get(name);
   const all = (help ? [help] : [...COMMANDS.values()]).map(

@@ -61,9 +61,8 @@ export const expunge: FsCommand = {
         if (isOld && (await fs.delete(path, true))) say(`Deleted trash checkpoint: ${path}`);
       }
     };
-    for (const step of call.has('immediate')
-      ? [createCheckpoint, deleteCheckpoints]
-      : [deleteCheckpoints, createCheckpoint])
-      await step();
+    const steps = [deleteCheckpoints, createCheckpoint];
+    if (call.has('immediate')) steps.reverse();
+    for (const step of steps) await step();
   },
 };

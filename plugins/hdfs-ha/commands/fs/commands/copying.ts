@@ -110,13 +110,12 @@ export const moveToLocal: FsCommand = {
 export const appendToFile: FsCommand = {
   flags: ['n'],
   async run(call) {
-    const io = (text: string) => ioError(text);
-    if (call.args.length < 2) throw io('missing destination argument');
+    if (call.args.length < 2) throw ioError('missing destination argument');
     const { sources, destination } = await findOperands(call, 'local');
     const { fs, path } = destination;
     if (!destination.exists) await (await fs.create(path)).close();
     if (sources.length > 1 && sources.some(({ text }) => text === STDIN)) {
-      throw io('stdin (-) must be the sole input argument when present');
+      throw ioError('stdin (-) must be the sole input argument when present');
     }
     const writer = await fs.append(path, call.has('n'));
     try {
