@@ -19,7 +19,7 @@ function selectSockets(sys: System, options: Options) {
   const names = new Map(sys.processes().map((info) => [info.pid, commandName(info)]));
   return sys.net
     .sockets()
-    .filter(({ state }) => options.has('a', 'l') === (state === 'LISTEN'))
+    .filter(({ state }) => options.has('a') || options.has('l') === (state === 'LISTEN'))
     .map((socket) => ({ ...socket, name: names.get(socket.pid) }));
 }
 

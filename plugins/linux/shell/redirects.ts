@@ -29,15 +29,12 @@ export async function openRedirects(
         open[CHANNELS[redirect.fd]] = openSink(shell, target, redirect.kind === 'append', open);
         break;
       }
-      case 'both':
-        open.stdout = openSink(
-          shell,
-          await targetOf(expander, redirect.target),
-          redirect.append,
-          open,
-        );
+      case 'both': {
+        const target = await targetOf(expander, redirect.target);
+        open.stdout = openSink(shell, target, redirect.append, open);
         open.stderr = open.stdout;
         break;
+      }
       case 'duplicate':
         open[CHANNELS[redirect.fd]] = open[CHANNELS[redirect.from]];
         break;

@@ -5,6 +5,10 @@ import { play } from '../../../core/play/index.ts';
 
 const SECRET = 'touch a; chown hdfs a; chmod 600 a';
 const ANSWERS: readonly (readonly [command: string, output: string])[] = [
+  [
+    "ssh m1 'ss -tan | grep -c LISTEN; ss -tan | grep -c ESTAB; netstat -tan | grep -c ESTAB'",
+    '1\n2\n2',
+  ],
   [`${SECRET}; cp a b; cp -p a c; stat -c '%a %U' b c`, '600 root\n600 hdfs'],
   [
     'scp a hdfs@m2:/tmp; scp m2:/tmp/a d; ssh m2 stat -c %a:%U /tmp/a; stat -c %a d',
