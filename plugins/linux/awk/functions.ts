@@ -1,6 +1,6 @@
 /** The built-in functions of awk. */
 
-import { NotModelled } from '../lib/errors.ts';
+import { CommandError, NotModelled } from '../lib/errors.ts';
 import type { Expression } from './tree.ts';
 import type { Value } from './values.ts';
 
@@ -17,6 +17,28 @@ export interface Evaluator {
 }
 
 const WHOLE_RECORD: Expression = { kind: 'field', number: { kind: 'number', value: 0 } };
+
+const ARGUMENT_COUNTS = new Map<string, readonly [min: number, max: number]>([
+  ['length', [0, 1]],
+  ['tolower', [1, 1]],
+  ['toupper', [1, 1]],
+  ['int', [1, 1]],
+  ['index', [2, 2]],
+  ['substr', [2, 3]],
+  ['match', [2, 2]],
+  ['split', [2, 3]],
+  ['sprintf', [1, Infinity]],
+  ['sub', [2, 3]],
+  ['gsub', [2, 3]],
+]);
+
+/** @throws CommandError if a built-in function does not take `count` arguments */
+export function checkArgumentCount(name: string, count: number): void {
+  const [min, max] = ARGUMENT_COUNTS.get(name) ?? [0, Infinity];
+  if (count < min || count > max) {
+    throw new CommandError(`wrong number of arguments in call to ${name}`, 2);
+  }
+}
 
 export function callFunction(awk: Evaluator, name: string, args: readonly Expression[]): Value {
   const text = (at: number): string => (args[at] ? awk.text(args[at]) : awk.record);

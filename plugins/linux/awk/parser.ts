@@ -1,6 +1,7 @@
 /** The grammar of awk, without user-defined functions, `getline` and output to files. */
 
 import { CommandError, NotModelled } from '../lib/errors.ts';
+import { checkArgumentCount } from './functions.ts';
 import { type Token, tokenize } from './lexer.ts';
 import type { Expression, Rule, Statement } from './tree.ts';
 
@@ -230,9 +231,12 @@ class Parser {
       case 'string':
       case 'regex':
         return { kind, text };
-      case 'call':
+      case 'call': {
         this.at += 1;
-        return { kind, name: text, args: this.list(')') };
+        const args = this.list(')');
+        checkArgumentCount(text, args.length);
+        return { kind, name: text, args };
+      }
       case 'name':
         if (this.take('[')) return { kind: 'element', array: text, index: this.list(']') };
         return text === 'length' ? { kind: 'call', name: text, args: [] } : { kind, text };

@@ -26,14 +26,12 @@ export const tail = rawCommand({
   async main(sys, args) {
     const { follows, others } = takeFollow(args);
     if (follows) sys.stdout.endless = true;
-    const code = await showParts(sys, 'tail', parsePartOptions(others), (units, amount, sign) => {
+    const options = parsePartOptions(others);
+    const code = await showParts(sys, 'tail', options, (units, amount, sign) => {
       if (sign === '+') return units.slice(Math.max(0, amount - 1));
       return amount === 0 ? units.slice(0, 0) : units.slice(-amount);
     });
-    const { operands } = parseOptions(
-      others.filter((arg) => !/^-\d+$/.test(arg)),
-      { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q', verbose: 'v' } },
-    );
+    const { operands } = options;
     return follows && code === 0 && operands.length > 0 ? follow(sys, operands) : code;
   },
 });

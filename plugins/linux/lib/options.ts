@@ -28,7 +28,16 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** @throws NotModelled, UsageError */
+export class MissingArgument extends UsageError {
+  constructor(
+    readonly letter: string,
+    code?: number,
+  ) {
+    super(`option requires an argument -- '${letter}'`, code);
+  }
+}
+
+/** @throws NotModelled, MissingArgument */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Options {
   const flags = new Set<string>();
   const values: { letter: string; value: string }[] = [];
@@ -37,9 +46,7 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Options
   const queue = [...args];
   const takeValue = (letter: string): void => {
     const value = queue.shift();
-    if (value === undefined) {
-      throw new UsageError(`option requires an argument -- '${letter}'`, spec.usageCode);
-    }
+    if (value === undefined) throw new MissingArgument(letter, spec.usageCode);
     values.push({ letter, value });
   };
   while (queue.length > 0) {

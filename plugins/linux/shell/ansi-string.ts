@@ -74,7 +74,13 @@ export function readEscape(source: string, position: number, style: Style): Deco
     const found = pattern.exec(source);
     if (!found) continue;
     const code = Number.parseInt(found[1] || '0', base);
-    return { text: String.fromCodePoint(code), end: position + found[0].length };
+    return { text: toCharacter(code), end: position + found[0].length };
   }
   return { text: `\\${char}`, end: position + 1 };
+}
+
+/** Beyond Unicode, bash writes invalid UTF-8, which becomes U+FFFD here, and from 2^31 nothing. */
+function toCharacter(code: number): string {
+  if (code <= 0x10ffff) return String.fromCodePoint(code);
+  return code < 2 ** 31 ? '\ufffd' : '';
 }

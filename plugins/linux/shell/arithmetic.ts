@@ -108,13 +108,29 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
   return at < tokens.length ? fail() : BigInt.asIntN(64, value);
 }
 
+/** Evaluates for `((`, `[[` or `let`, whose name starts an error message. @throws ArithmeticError */
+export function evaluateForCommand(name: string, text: string, variables: Variables): bigint {
+  try {
+    return evaluateArithmetic(text, variables);
+  } catch (error) {
+    if (error instanceof ArithmeticError) throw new ArithmeticError(`${name}: ${error.message}`);
+    throw error;
+  }
+}
+
 function tokenize(text: string): string[] {
   const tokens: string[] = [];
   for (let at = 0; text.slice(at).trim() !== ''; at = TOKEN.lastIndex) {
     TOKEN.lastIndex = at;
     const found = TOKEN.exec(text);
     if (!found) throw new ArithmeticError(`${text}: syntax error: invalid arithmetic operator`);
-    tokens.push(found[1] as string);
+    const token = found[1] as string;
+    // A leading zero makes a number octal, as in the `09` of `date +%m`.
+    if (/^0\d*[89]/.test(token)) {
+      const start = text.slice(0, TOKEN.lastIndex).trimStart();
+      throw new ArithmeticError(`${start}: value too great for base (error token is "${token}")`);
+    }
+    tokens.push(token);
   }
   return tokens;
 }

@@ -1,7 +1,7 @@
 /** Compound commands: groups, subshells, `if`, `case`, loops, `[[ … ]]` and functions. */
 
 import { compilePattern } from '../lib/glob.ts';
-import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
+import { evaluateForCommand } from './arithmetic.ts';
 import type { Case, Command, CountingFor, For, If, Script, While, Word } from './ast.ts';
 import { evaluateCondition } from './conditional.ts';
 import { fork } from './fork.ts';
@@ -85,12 +85,7 @@ async function runFor(shell: Shell, command: For, streams: Streams): Promise<num
 
 async function numberOf(shell: Shell, expression: Word): Promise<bigint> {
   const text = await shell.runner.expander().text(expression);
-  try {
-    return evaluateArithmetic(text, shell.variables);
-  } catch (error) {
-    if (error instanceof ArithmeticError) throw new ArithmeticError(`((: ${error.message}`);
-    throw error;
-  }
+  return evaluateForCommand('((', text, shell.variables);
 }
 
 async function runCountingFor(shell: Shell, loop: CountingFor, streams: Streams): Promise<number> {

@@ -3,7 +3,7 @@
 import { compilePattern } from '../lib/glob.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
 import { evaluateTest } from '../lib/test-expression.ts';
-import { evaluateArithmetic } from './arithmetic.ts';
+import { evaluateForCommand } from './arithmetic.ts';
 import type { Condition } from './ast.ts';
 import type { Shell } from './shell.ts';
 
@@ -36,6 +36,6 @@ export async function evaluateCondition(shell: Shell, condition: Condition): Pro
   }
   const right = await expander.text(condition.right);
   if (!operator.startsWith('-')) return evaluateTest(shell.sys, [left, operator, right]);
-  const number = (text: string) => String(evaluateArithmetic(text, shell.variables));
+  const number = (text: string) => String(evaluateForCommand('[[', text, shell.variables));
   return evaluateTest(shell.sys, [number(left), operator, number(right)]);
 }

@@ -32,7 +32,15 @@ export interface ExpansionContext {
 }
 
 /** `${X:?…}`, or an assignment to something that is not assignable. It ends the command text. */
-export class ExpansionFailure extends Error {}
+export class ExpansionFailure extends Error {
+  /** @param code the exit code of a shell that is not interactive */
+  constructor(
+    message: string,
+    readonly code = 127,
+  ) {
+    super(message);
+  }
+}
 
 /** Whether results are split and globbed (command words) or stay one text (assignments). */
 type Mode = 'fields' | 'text';
@@ -133,7 +141,7 @@ export class Expander {
     try {
       return evaluateArithmetic(await this.text(expression), this.context.variables);
     } catch (error) {
-      if (error instanceof ArithmeticError) throw new ExpansionFailure(error.message);
+      if (error instanceof ArithmeticError) throw new ExpansionFailure(error.message, 1);
       throw error;
     }
   }

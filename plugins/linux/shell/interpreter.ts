@@ -174,7 +174,7 @@ class Interpreter implements Runner {
       }
       if (!(error instanceof ExpansionFailure)) throw error;
       this.shell.complain(streams, error.message, command.line);
-      throw this.shell.interactive ? new Interrupted(1) : new ExitShell(127);
+      throw this.shell.interactive ? new Interrupted(1) : new ExitShell(error.code);
     }
   }
 

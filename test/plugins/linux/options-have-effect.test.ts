@@ -30,6 +30,8 @@ const ANSWERS: readonly (readonly [command: string, output: string])[] = [
   ["echo a | awk '/(/'; echo $?", 'awk: Unmatched ( or \\(\n2'],
   ["expr a : '\\('; echo $?", 'expr: Unmatched ( or \\(\n2'],
   ["r='('; [[ a =~ $r ]]; echo regex $?; [[ -q a ]]; echo operator $?", 'expected\noperator 2'],
+  ["awk '{ print substr($0) }'", 'awk: wrong number of arguments in call to substr'],
+  ["echo -e 'a\\U00110000b'", 'a\ufffdb'],
   ['echo a | tr a', 'Two strings must be given when translating.'],
 ];
 

@@ -52,6 +52,11 @@ const SCRIPTS = [
   'readonly A=5; echo $A; exec echo hi; echo no',
   'IFS=: read -r a b c <<< "1:2:3:4"; echo "$a|$b|$c"; IFS=, read -ra p <<< "x,y,,z"; echo ${#p[@]} ${p[3]}; read <<< " q "; echo "[$REPLY]"; read -p "? " v <<< hey; echo $v; while IFS== read -r k v; do echo "$k->$v"; done <<< "a=b=c\nd="; IFS=", " read a b c <<< "1 , 2,3,"; echo "[$a][$b][$c]"',
   'while read -r x; do echo "<$x>"; done < <(printf "a\\nb\\n"); diff <(echo a) <(echo b); cat <(exit 3); echo $?; f=(); while IFS= read -r l; do f+=("$l"); done < <(seq 3); echo ${#f[@]}',
+  'x=08; ((x+1)); echo $?; let 09; echo $?; [[ $x -eq 8 ]]; echo $?; echo $((010)) $((0x09)); echo $(( 1 + 089 + 2 )); echo no',
+  "echo -e 'a\\UFFFFFFFFb'; printf 'a\\U80000000b\\n'; echo $'a\\UFFFFFFFFb' $'\\U0001F600'",
+  'read -p; echo $?; read -ra; echo $?; mapfile -n; echo $?; readarray -s; echo $?',
+  'seq 3 > a; tail --silent -n 1 a a; echo $?; tail -n -2 a',
+  'for call in "substr(\\$0)" "int()" "match(\\$0)" "sub()" "index(1, 2, 3)"; do echo a | awk "{ print 1; $call }" 2>/dev/null; echo $?; done',
 ];
 
 export const SCRIPT_CASES = [

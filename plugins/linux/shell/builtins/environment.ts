@@ -4,7 +4,7 @@ import { NotModelled, strerror } from '../../lib/errors.ts';
 import { realPath } from '../../lib/files.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
 import { resolvePath } from '../../lib/paths.ts';
-import { evaluateArithmetic } from '../arithmetic.ts';
+import { evaluateForCommand } from '../arithmetic.ts';
 import { ExitShell, ReturnFromSource } from '../jumps.ts';
 import { runSourced, runText } from '../run-text.ts';
 import type { Shell } from '../shell.ts';
@@ -140,6 +140,6 @@ function exitCode({ shell, args: [word], fail }: BuiltinCall): number {
 
 export const evaluateEach: Builtin = ({ shell, args, fail }) => {
   if (args.length === 0) return fail(1, 'expression expected');
-  const values = args.map((text) => evaluateArithmetic(text, shell.variables));
+  const values = args.map((text) => evaluateForCommand('let', text, shell.variables));
   return values.at(-1) === 0n ? 1 : 0;
 };

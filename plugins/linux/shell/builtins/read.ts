@@ -1,16 +1,35 @@
 /** read and mapfile: set variables to the fields of a line, or an array to all lines of the input. */
 
 import { NotModelled } from '../../lib/errors.ts';
-import { parseOptions } from '../../lib/options.ts';
+import { MissingArgument, type OptionSpec, type Options, parseOptions } from '../../lib/options.ts';
 import { fieldText, splitFields } from '../fields.ts';
 import { readLineFrom, writeTo } from '../streams.ts';
 import type { Variables } from '../variables.ts';
-import { type Builtin, NAME } from './builtin.ts';
+import { type Builtin, type BuiltinCall, NAME } from './builtin.ts';
+
+const READ_USAGE =
+  '[-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]';
+const MAPFILE_USAGE =
+  '[-d delim] [-n count] [-O origin] [-s count] [-t] [-u fd] [-C callback] [-c quantum] [array]';
+
+/** Prints bash's error and returns undefined if an option lacks its argument. */
+function parseCall(call: BuiltinCall, spec: OptionSpec, usage: string): Options | undefined {
+  try {
+    return parseOptions(call.args, spec);
+  } catch (error) {
+    if (!(error instanceof MissingArgument)) throw error;
+    call.fail(2, `-${error.letter}: option requires an argument`);
+    call.usage(`${call.name} ${usage}`);
+    return undefined;
+  }
+}
 
 /** `-p` prompts only on a terminal. `-s` has no effect, because typed input is never echoed here. */
-export const read: Builtin = async ({ shell, args, streams, fail }) => {
+export const read: Builtin = async (call) => {
+  const { shell, streams, fail } = call;
   const { variables, sys } = shell;
-  const options = parseOptions(args, { flags: 'rs', values: 'ap' });
+  const options = parseCall(call, { flags: 'rs', values: 'ap' }, READ_USAGE);
+  if (!options) return 2;
   const wrong = options.operands.find((name) => !NAME.test(name));
   if (wrong !== undefined) return fail(1, `\`${wrong}': not a valid identifier`);
   const question = options.value('p');
@@ -59,8 +78,10 @@ function lastField(rest: string, ifs: string): string {
   return end === rest.length - 1 && end >= 0 ? rest.slice(0, -1) : rest;
 }
 
-export const mapfile: Builtin = async ({ shell, args, streams }) => {
-  const options = parseOptions(args, { flags: 't', values: 'ns' });
+export const mapfile: Builtin = async (call) => {
+  const { shell, streams } = call;
+  const options = parseCall(call, { flags: 't', values: 'ns' }, MAPFILE_USAGE);
+  if (!options) return 2;
   const skipped = Number(options.value('s') ?? 0);
   const most = Number(options.value('n') ?? 0) || Number.POSITIVE_INFINITY;
   const lines: string[] = [];
