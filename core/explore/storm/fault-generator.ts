@@ -225,14 +225,10 @@ export function withTrigger(fault: StormAction, trigger: Plain): StormAction | u
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
 }
 
-/** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */
-function targetOf({ step, victims: [victim] = [] }: StormAction): PreferredTarget {
-  if (!victim?.hitsOne) return { host: victim?.hosts[0], role: victim?.role };
-  const selector = Object.values(step)
-    .flat()
-    .find((value) => / \w/.test(String(value)));
-  const [role, state] = String(selector).split(' ').reverse();
-  return { role, state };
+/** Returns a fault's last victim as a preferred target: by host, or by state if the host is chosen during the run. */
+function targetOf({ victims = [] }: StormAction): PreferredTarget {
+  const victim = victims.at(-1);
+  return victim?.selectedBy ?? { host: victim?.hosts[0], role: victim?.role };
 }
 
 function drawDuration(random: RandomStream): string {

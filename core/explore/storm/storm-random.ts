@@ -99,7 +99,7 @@ export class StormRandom implements FaultRandom {
     const isPreferred = this.preferred.role === role && this.preferred.state !== undefined;
     const state = isPreferred ? this.preferred.state : this.pick([leads, undefined]);
     if (state === undefined || !states.includes(state)) return undefined;
-    this.victims.push({ hosts, hitsOne: true, role: only });
+    this.victims.push({ hosts, hitsOne: true, role: only, selectedBy: { role, state } });
     return `${state === leads && hasOneLeader ? '' : 'any '}${state} ${role}`;
   }
 

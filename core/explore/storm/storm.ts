@@ -45,6 +45,8 @@ export interface Victim {
   readonly hitsOne: boolean;
   /** If set, the fault hits only this daemon, not the whole host. */
   readonly role?: string | undefined;
+  /** With `hitsOne`: the role and state that select the host. */
+  readonly selectedBy?: { readonly role: string; readonly state: string };
 }
 
 export const IF_POSSIBLE = 'if possible';

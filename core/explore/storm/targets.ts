@@ -90,7 +90,8 @@ export function survivableFaults(
     const safe = hosts.filter((host) => isSurvivable(host, role));
     if (states.includes(leads) && safe.length === hosts.length) {
       const process = `${hasOneLeader ? '' : 'any '}${leads} ${role}`;
-      return killOrPause({ process }, { hosts, hitsOne: true, role });
+      const selectedBy = { role, state: leads };
+      return killOrPause({ process }, { hosts, hitsOne: true, role, selectedBy });
     }
     return safe.flatMap((host) => {
       const process = `${isRepeated(host, role) ? 'any ' : ''}${role}`;

@@ -1,15 +1,13 @@
 /** Converts the steps of a run to bars that do not overlap. */
 
+import { leafSteps } from '../../../core/report/chart-bars.ts';
 import type { StepResult } from '../../../core/scenario/result.ts';
 import { translatableTitle } from '../../../core/scenario/step-parts.ts';
 import type { StepBar } from './scene.ts';
 
 /** Returns a bar for each leaf step. Groups of steps get no bar. */
 export function stepBars(steps: readonly StepResult[]): StepBar[] {
-  const parents = new Set(steps.map(({ path }) => path.replace(/\.?[^.]*$/, '')));
-  const leaves = steps
-    .filter(({ path, skipped }) => !parents.has(path) && skipped === undefined)
-    .toSorted((a, b) => a.startMs - b.startMs);
+  const leaves = leafSteps(steps);
   return leaves.map((step, at) => ({
     path: step.path,
     title: step.verb === 'run' ? step.title.replace(/^run: /, '') : translatableTitle(step),
