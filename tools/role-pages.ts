@@ -83,6 +83,7 @@ const PAGES: Readonly<Record<string, RolePage>> = {
       `${HDFS}/datanode`,
       `${HDFS}/transfer`,
       `${HDFS}/webhdfs/datanode-web-hdfs.ts`,
+      `${HDFS}/namenode/storage/storage-info.ts`,
       `${HDFS}/block-tokens.ts`,
     ],
   },

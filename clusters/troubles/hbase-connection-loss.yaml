@@ -8,14 +8,14 @@ exercise:
     - "At which address does the client look for ZooKeeper? Its messages say it."
     - "Compare conf/hbase-site.xml on c1 and m1."
   reason: "The client does not reach ZooKeeper. Its hbase-site.xml has no `hbase.zookeeper.quorum`, or has localhost there, and no ZooKeeper server runs on this host."
-  cure: "Set `hbase.zookeeper.quorum` in the hbase-site.xml of the client to the hosts of the ZooKeeper servers, here m1,m2,m3."
+  fix: "Set `hbase.zookeeper.quorum` in the hbase-site.xml of the client to the hosts of the ZooKeeper servers, here m1,m2,m3."
   zh:
     task: "让 c1 上的客户端连上 HBase，并创建表 orders。"
     hints:
       - "客户端到哪个地址去找 ZooKeeper？看它打印的消息。"
       - "比较 c1 和 m1 上的 conf/hbase-site.xml。"
     reason: "客户端连不上 ZooKeeper。它的 hbase-site.xml 没有设置 hbase.zookeeper.quorum，或者值是 localhost，而这台主机上没有 ZooKeeper 服务器。"
-    cure: "在客户端的 hbase-site.xml 中，把 hbase.zookeeper.quorum 设为 ZooKeeper 服务器所在的主机，这里是 m1,m2,m3。"
+    fix: "在客户端的 hbase-site.xml 中，把 hbase.zookeeper.quorum 设为 ZooKeeper 服务器所在的主机，这里是 m1,m2,m3。"
 cluster:
   extends: ../hbase/cluster.yaml
   hosts:
@@ -26,7 +26,7 @@ timeline:
     run: echo "create 'orders', 'item'" | hbase shell -n
     exit: 1
     expect: { output: { contains: KeeperErrorCode = ConnectionLoss for /hbase/master } }
-  - as: cure
+  - as: fix
     host: c1
     run: |
       sed -i 's#>localhost<#>m1,m2,m3<#' /root/hbase-2.5.13/conf/hbase-site.xml

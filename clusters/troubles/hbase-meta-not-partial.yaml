@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the master on m1."
     - "`hdfs dfs -ls / /hbase` shows what is there."
   reason: "Without /hbase/MasterData and without the znodes, a master takes the cluster for a new one. It would have to delete hbase:meta to create it, and refuses."
-  cure: "Stop the masters, and bring MasterData back in place of the new one. Without a copy, only HBCK2 can rebuild hbase:meta."
+  fix: "Stop the masters, and bring MasterData back in place of the new one. Without a copy, only HBCK2 can rebuild hbase:meta."
   zh:
     task: "有一个 Master 处于 active 状态，并且表 orders 的数据行还在。"
     hints:
       - "查看 m1 上 Master 的日志。"
       - "hdfs dfs -ls / /hbase 显示现有的文件。"
     reason: "没有 /hbase/MasterData 和 znode 时，HMaster 会把集群当成新集群。创建 hbase:meta 就得先删除旧的，所以它拒绝继续。"
-    cure: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
+    fix: "停止所有 HMaster，用原来的 MasterData 替换新生成的目录。如果没有副本，只能用 HBCK2 重建 hbase:meta。"
 cluster: ../hbase/cluster.yaml
 timeline:
   - host: m1
@@ -34,7 +34,7 @@ timeline:
       }
     within: 30s
   - { as: symptom, host: m1, run: echo list | hbase shell -n, exit: 1 }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hbase-daemon.sh stop master

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "The log of the master says what it waits for."
   reason: "The master has not finished its start. Often HDFS is in safe mode, where nobody can write. Then the log of the master says `Waiting for dfs to exit safe mode...`."
-  cure: "Ask with `hdfs dfsadmin -safemode get`. After a start, HDFS leaves safe mode by itself when enough blocks are reported. If a person switched it on, end it with `hdfs dfsadmin -safemode leave`."
+  fix: "Ask with `hdfs dfsadmin -safemode get`. After a start, HDFS leaves safe mode by itself when enough blocks are reported. If a person switched it on, end it with `hdfs dfsadmin -safemode leave`."
   zh:
     task: "让 m1 上的 HMaster 处于 active 状态。"
     hints:
       - "master 的日志说明了它在等什么。"
     reason: "HMaster 还没有完成启动。常见的原因是 HDFS 处于安全模式，不能写入。这时 HMaster 的日志中有 Waiting for dfs to exit safe mode...。"
-    cure: "用 hdfs dfsadmin -safemode get 查询。HDFS 启动后，收到足够多的数据块报告就会自动退出安全模式。如果是人为打开的，执行 hdfs dfsadmin -safemode leave。"
+    fix: "用 hdfs dfsadmin -safemode get 查询。HDFS 启动后，收到足够多的数据块报告就会自动退出安全模式。如果是人为打开的，执行 hdfs dfsadmin -safemode leave。"
 cluster: ../hbase/cluster.yaml
 start: formatted
 timeline:
@@ -32,7 +32,7 @@ timeline:
           },
       }
   - { expect: { log: HMaster, host: m1, contains: Waiting for dfs to exit safe mode... } }
-  - { as: cure, host: m1, run: hdfs dfsadmin -safemode leave }
+  - { as: fix, host: m1, run: hdfs dfsadmin -safemode leave }
   - { wait: 25s }
 eventually:
   - goal: "The master on m1 is active"

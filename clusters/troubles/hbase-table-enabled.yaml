@@ -7,13 +7,13 @@ exercise:
   hints:
     - "`help 'drop'` in the shell says which tables can be dropped."
   reason: "HBase drops only disabled tables, whose regions are closed."
-  cure: "Type in `hbase shell`: `disable 'orders'`, then `drop 'orders'`."
+  fix: "Type in `hbase shell`: `disable 'orders'`, then `drop 'orders'`."
   zh:
     task: "删除表 orders。"
     hints:
       - "在 shell 中输入 help 'drop'，看哪些表可以删除。"
     reason: "HBase 只能删除已禁用的表，这时它的 region 都已关闭。"
-    cure: "在 hbase shell 中先输入 disable 'orders'，再输入 drop 'orders'。"
+    fix: "在 hbase shell 中先输入 disable 'orders'，再输入 drop 'orders'。"
 cluster: ../hbase/cluster.yaml
 timeline:
   - host: m1
@@ -24,7 +24,7 @@ timeline:
     run: echo "drop 'orders'" | hbase shell -n
     exit: 1
     expect: { output: { contains: Table orders is enabled. Disable it first. } }
-  - { as: cure, host: m1, run: hbase shell -n, stdin: "disable 'orders'; drop 'orders'" }
+  - { as: fix, host: m1, run: hbase shell -n, stdin: "disable 'orders'; drop 'orders'" }
 eventually:
   - goal: "The table `orders` is gone"
     zh: "表 orders 已删除"

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`ss -ltnp` shows which process listens at which port."
   reason: "Another process listens at the port. Here it is the old DataNode: its pid file in /tmp was deleted, so `hdfs --daemon stop` did not find it."
-  cure: "Find the process with `ss -ltnp`, end it, and start the daemon. Set HADOOP_PID_DIR in hadoop-env.sh to a directory that is not cleaned."
+  fix: "Find the process with `ss -ltnp`, end it, and start the daemon. Set HADOOP_PID_DIR in hadoop-env.sh to a directory that is not cleaned."
   zh:
     task: "让 m3 上的 DataNode 使用新目录 /data/datanode。"
     hints:
       - "ss -ltnp 显示哪个进程在监听哪个端口。"
     reason: "另一个进程在监听这个端口。这里是旧的 DataNode：它在 /tmp 中的 pid 文件被删除了，所以 hdfs --daemon stop 找不到它。"
-    cure: "用 ss -ltnp 找到这个进程，结束它，然后启动守护进程。在 hadoop-env.sh 中把 HADOOP_PID_DIR 设为不会被清理的目录。"
+    fix: "用 ss -ltnp 找到这个进程，结束它，然后启动守护进程。在 hadoop-env.sh 中把 HADOOP_PID_DIR 设为不会被清理的目录。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -24,7 +24,7 @@ timeline:
   - { host: m3, run: hdfs --daemon start datanode, exit: 1 }
   - expect: { log: DataNode, host: m3, contains: "java.net.BindException: Address already in use" }
   - { as: symptom, host: m3, run: grep -A 1 ERROR /root/hadoop-3.3.6/logs/*-datanode-*.log }
-  - as: cure
+  - as: fix
     host: m3
     run: |
       fuser -k -n tcp 9866

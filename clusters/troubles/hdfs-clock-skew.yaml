@@ -7,13 +7,13 @@ exercise:
   hints:
     - "`date` shows the time of a host, and `date -s` sets it."
   reason: "The clocks of the client and of the KDC differ by more than five minutes. Kerberos refuses such requests, because somebody could have recorded them and sent them again."
-  cure: "Set the clock, and keep it right with `chronyd` or `ntpd` on all hosts. Then fetch a new ticket."
+  fix: "Set the clock, and keep it right with `chronyd` or `ntpd` on all hosts. Then fetch a new ticket."
   zh:
     task: "主机 c1 已在 HDFS 中创建目录 /data。"
     hints:
       - "date 显示主机的时间，date -s 设置时间。"
     reason: "客户端与 KDC 的时钟相差超过五分钟。Kerberos 会拒绝这样的请求，因为它们可能是被人录下后重放的。"
-    cure: "校正时钟，并在所有主机上用 chronyd 或 ntpd 保持同步，然后重新获取票据。"
+    fix: "校正时钟，并在所有主机上用 chronyd 或 ntpd 保持同步，然后重新获取票据。"
 cluster: ../kerberos/cluster.yaml
 timeline:
   - { host: c1, run: "date -s 00:20:00" }
@@ -24,7 +24,7 @@ timeline:
       hdfs dfs -mkdir /data
     exit: 1
     expect: { stderr: { contains: "Clock skew too great (37) - PROCESS_TGS" } }
-  - as: cure
+  - as: fix
     host: c1
     run: |
       date -s "$(ssh kdc date)"

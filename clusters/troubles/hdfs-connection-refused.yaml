@@ -9,13 +9,13 @@ exercise:
   hints:
     - "`jps` shows which daemons run on a host."
   reason: "Nothing listens at the address of the NameNode. The process has ended, or the address in core-site.xml or hdfs-site.xml is wrong."
-  cure: "Look with `jps` whether the NameNode runs, read its log, and start it."
+  fix: "Look with `jps` whether the NameNode runs, read its log, and start it."
   zh:
     task: "让其中一个 NameNode 处于 active 状态。"
     hints:
       - "jps 显示主机上运行着哪些守护进程。"
     reason: "NameNode 的地址上没有程序监听。进程已经结束，或者 core-site.xml、hdfs-site.xml 中的地址写错了。"
-    cure: "用 jps 查看 NameNode 是否在运行，阅读它的日志，然后启动它。"
+    fix: "用 jps 查看 NameNode 是否在运行，阅读它的日志，然后启动它。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -31,7 +31,7 @@ timeline:
             contains: "failed on connection exception: java.net.ConnectException: Connection refused",
           },
       }
-  - { as: cure, host: [m1, m2], run: hdfs --daemon start namenode }
+  - { as: fix, host: [m1, m2], run: hdfs --daemon start namenode }
   - { wait: 20s }
 eventually:
   - goal: "One NameNode is active"

@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the DataNode on m3."
     - "Look at /root/hdfs with `ls -l`."
   reason: "A directory of dfs.datanode.data.dir cannot be created or loaded. By default a DataNode tolerates no failed directory. The warning before this line names it."
-  cure: "Repair the directory or remove it from dfs.datanode.data.dir, and start the DataNode. With several disks, dfs.datanode.failed.volumes.tolerated lets it run without some of them."
+  fix: "Repair the directory or remove it from dfs.datanode.data.dir, and start the DataNode. With several disks, dfs.datanode.failed.volumes.tolerated lets it run without some of them."
   zh:
     task: "让 m3 上的 DataNode 提供服务。"
     hints:
       - "阅读 m3 上 DataNode 的日志。"
       - "用 ls -l 查看 /root/hdfs。"
     reason: "dfs.datanode.data.dir 中有一个目录无法创建或加载。默认情况下 DataNode 不容忍任何目录故障。这一行之前的警告会指出是哪个目录。"
-    cure: "修复该目录，或把它从 dfs.datanode.data.dir 中去掉，再启动 DataNode。有多块磁盘时，可以用 dfs.datanode.failed.volumes.tolerated 允许其中几块出故障。"
+    fix: "修复该目录，或把它从 dfs.datanode.data.dir 中去掉，再启动 DataNode。有多块磁盘时，可以用 dfs.datanode.failed.volumes.tolerated 允许其中几块出故障。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -26,7 +26,7 @@ timeline:
   - expect: { log: DataNode, host: m3, contains: Too many failed volumes }
     within: 10s
   - { as: symptom, host: m3, run: jps }
-  - as: cure
+  - as: fix
     host: m3
     run: |
       rm /root/hdfs/datanode && mv /root/disk /root/hdfs/datanode

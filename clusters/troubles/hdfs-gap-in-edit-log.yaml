@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the NameNode on m2."
     - "Who else knows what the missing edits have changed?"
   reason: "A NameNode loads its last fsimage and then all later edits from the JournalNodes. Old edits are deleted there. They are missing if the NameNode was off for too long, or if somebody removed files by hand."
-  cure: "Save a new fsimage on the active NameNode, copy it with `hdfs namenode -bootstrapStandby`, and start the NameNode."
+  fix: "Save a new fsimage on the active NameNode, copy it with `hdfs namenode -bootstrapStandby`, and start the NameNode."
   zh:
     task: "让 m2 上的 NameNode 重新处于 standby 状态。"
     hints:
       - "阅读 m2 上 NameNode 的日志。"
       - "还有谁知道缺失的 edits 改变了什么？"
     reason: "NameNode 先加载最近的 fsimage，再从 JournalNode 读取之后的全部编辑日志，而旧的日志会被删除。如果 NameNode 停机太久，或者有人手动删除了文件，就会缺少日志。"
-    cure: "在 active NameNode 上保存新的 fsimage，用 hdfs namenode -bootstrapStandby 复制它，然后启动 NameNode。"
+    fix: "在 active NameNode 上保存新的 fsimage，用 hdfs namenode -bootstrapStandby 复制它，然后启动 NameNode。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m2, run: hdfs --daemon stop namenode }
@@ -30,7 +30,7 @@ timeline:
       }
     within: 5s
   - { as: symptom, host: m2, run: jps }
-  - as: cure
+  - as: fix
     host: m2
     run: |
       hdfs dfsadmin -fs hdfs://m1:9000 -safemode enter

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`getent hosts 192.168.0.4` shows what a host finds."
   reason: "A NameNode looks up the name of each DataNode by its address. /etc/hosts on m1 and m2 has no line for m3, and there is no DNS. This is usual with containers."
-  cure: "Add the line `192.168.0.4 m3` to /etc/hosts on both NameNodes, or let the DNS answer. dfs.namenode.datanode.registration.ip-hostname-check switches the check off."
+  fix: "Add the line `192.168.0.4 m3` to /etc/hosts on both NameNodes, or let the DNS answer. dfs.namenode.datanode.registration.ip-hostname-check switches the check off."
   zh:
     task: "让 m3 上的 DataNode 提供服务。"
     hints:
       - "getent hosts 192.168.0.4 显示主机能查到的名字。"
     reason: "NameNode 按地址查找每个 DataNode 的主机名。m1 和 m2 的 /etc/hosts 中没有 m3，也没有 DNS。这在容器环境中很常见。"
-    cure: "在两个 NameNode 的 /etc/hosts 中加入一行 192.168.0.4 m3，或者配置 DNS。dfs.namenode.datanode.registration.ip-hostname-check 可以关闭这项检查。"
+    fix: "在两个 NameNode 的 /etc/hosts 中加入一行 192.168.0.4 m3，或者配置 DNS。dfs.namenode.datanode.registration.ip-hostname-check 可以关闭这项检查。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -27,7 +27,7 @@ timeline:
   - as: symptom
     host: m3
     run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-datanode-*.log | tail -n 1'
-  - { as: cure, host: [m1, m2], run: echo 192.168.0.4 m3 >> /etc/hosts }
+  - { as: fix, host: [m1, m2], run: echo 192.168.0.4 m3 >> /etc/hosts }
   - { wait: 10s }
 eventually:
   - goal: "The DataNode on m3 serves"

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`hdfs getconf -excludeFile` names the list."
   reason: "The file of dfs.hosts or dfs.hosts.exclude is missing on this NameNode. It starts anyway and ignores both lists, so after a failover it uses DataNodes that were excluded."
-  cure: "Create the file on every NameNode, with the same content, and run `hdfs dfsadmin -refreshNodes`."
+  fix: "Create the file on every NameNode, with the same content, and run `hdfs dfsadmin -refreshNodes`."
   zh:
     task: "让 m2 上的 NameNode 拥有排除主机的列表文件。"
     hints:
       - "hdfs getconf -excludeFile 给出这个列表的位置。"
     reason: "这个 NameNode 上缺少 dfs.hosts 或 dfs.hosts.exclude 指定的文件。它仍然会启动，但会忽略这两个列表，因此切换之后它会使用已被排除的 DataNode。"
-    cure: "在每个 NameNode 上创建内容相同的文件，再执行 hdfs dfsadmin -refreshNodes。"
+    fix: "在每个 NameNode 上创建内容相同的文件，再执行 hdfs dfsadmin -refreshNodes。"
 cluster:
   extends: ../ha-hdfs/cluster.yaml
   conf:
@@ -21,7 +21,7 @@ timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
   - expect: { log: NameNode, host: m2, contains: error reading hosts files }
   - { as: symptom, host: m1, run: hdfs dfsadmin -refreshNodes, exit: any }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       touch /root/excluded

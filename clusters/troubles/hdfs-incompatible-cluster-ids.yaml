@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Read the log of the DataNode on m3."
   reason: "The NameNode was formatted again, or the disk comes from another cluster. The id in the VERSION file of the DataNode is not that of the NameNode."
-  cure: "If nothing on the disk is wanted, remove the directory of the DataNode and start it. Otherwise copy the clusterID of the NameNode into its VERSION file."
+  fix: "If nothing on the disk is wanted, remove the directory of the DataNode and start it. Otherwise copy the clusterID of the NameNode into its VERSION file."
   zh:
     task: "让 m3 上的 DataNode 重新提供服务。"
     hints:
       - "看看 m3 上 DataNode 的日志。"
     reason: "NameNode 被重新格式化过，或者磁盘来自另一个集群。DataNode 的 VERSION 文件中的 clusterID 与 NameNode 的不同。"
-    cure: "如果磁盘上的数据都不需要，删除 DataNode 的目录再启动它；否则把 NameNode 的 clusterID 写入 DataNode 的 VERSION 文件。"
+    fix: "如果磁盘上的数据都不需要，删除 DataNode 的目录再启动它；否则把 NameNode 的 clusterID 写入 DataNode 的 VERSION 文件。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -24,7 +24,7 @@ timeline:
     within: 15s
   - { expect: { process: DataNode, host: m3, is: gone }, within: 15s }
   - { as: symptom, host: m3, run: jps }
-  - as: cure
+  - as: fix
     host: m3
     run: |
       rm -rf /root/hdfs/datanode

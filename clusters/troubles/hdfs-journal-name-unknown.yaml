@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the NameNode on m2."
     - "Compare /etc/hosts on m2 and m1."
   reason: "A NameNode resolves the names of all JournalNodes when it starts and when it becomes active. One unknown name ends it, even if a majority is known."
-  cure: 'Add the name after "UnknownHostException" to /etc/hosts or DNS, and start the NameNode. Check the other NameNode too: it would fail at the next failover.'
+  fix: 'Add the name after "UnknownHostException" to /etc/hosts or DNS, and start the NameNode. Check the other NameNode too: it would fail at the next failover.'
   zh:
     task: "让 m2 上的 NameNode 成为 standby。"
     hints:
       - "阅读 m2 上 NameNode 的日志。"
       - "比较 m2 和 m1 上的 /etc/hosts。"
     reason: "NameNode 在启动和切换为 active 时会解析所有 JournalNode 的主机名。只要有一个解析不了，它就会退出，即使多数节点可以解析。"
-    cure: "把 UnknownHostException 后面的主机名加入 /etc/hosts 或 DNS，再启动 NameNode。另一个 NameNode 也要检查，否则它会在下次切换时失败。"
+    fix: "把 UnknownHostException 后面的主机名加入 /etc/hosts 或 DNS，再启动 NameNode。另一个 NameNode 也要检查，否则它会在下次切换时失败。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -26,7 +26,7 @@ timeline:
   - expect: { log: NameNode, host: m2, contains: Unable to construct journal }
     within: 10s
   - { as: symptom, host: m2, run: jps }
-  - as: cure
+  - as: fix
     host: m2
     run: |
       echo 192.168.0.4 m3 >> /etc/hosts

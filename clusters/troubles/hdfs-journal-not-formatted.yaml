@@ -8,14 +8,14 @@ exercise:
     - "Look at /root/journalnode/data/hdfs-cluster/current, and compare it with m1."
     - "`hdfs dfsadmin -rollEdits` starts a new segment."
   reason: "The directory of the JournalNode is empty. No command formats a single JournalNode."
-  cure: "Copy the VERSION file from another JournalNode, and restart this one. The next segment includes it."
+  fix: "Copy the VERSION file from another JournalNode, and restart this one. The next segment includes it."
   zh:
     task: "让 m3 上的 JournalNode 重新保存编辑日志。"
     hints:
       - "查看 /root/journalnode/data/hdfs-cluster/current，并与 m1 比较。"
       - "用 hdfs dfsadmin -rollEdits 开始新的日志段。"
     reason: "JournalNode 的目录是空的，而没有命令可以单独格式化一个 JournalNode。"
-    cure: "从另一个 JournalNode 复制 VERSION 文件并重启。从下一个日志段开始它就会参与。"
+    fix: "从另一个 JournalNode 复制 VERSION 文件并重启。从下一个日志段开始它就会参与。"
 cluster: ../ha-hdfs/cluster.yaml
 without: { invariant: journalnode/epochs-grow, because: an empty disk forgets what it promised }
 timeline:
@@ -29,7 +29,7 @@ timeline:
   - as: symptom
     host: m1
     run: 'grep -hE "WARN|ERROR|FATAL" /root/hadoop-3.3.6/logs/*-namenode-*.log | tail -n 1'
-  - as: cure
+  - as: fix
     host: m3
     run: |
       hdfs --daemon stop journalnode

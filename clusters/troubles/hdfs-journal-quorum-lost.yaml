@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Which JournalNodes run? `jps` shows it on each host."
   reason: "An edit counts when most JournalNodes have stored it. An active NameNode that cannot reach most of them ends, and no other can take over. The lines behind the message give the reason of each JournalNode: with `Connection refused`, it does not run."
-  cure: "Start the JournalNodes, and then the NameNodes that have ended."
+  fix: "Start the JournalNodes, and then the NameNodes that have ended."
   zh:
     task: "让一个 NameNode 处于 active 状态。"
     hints:
       - "哪些 JournalNode 在运行？在每台主机上用 jps 查看。"
     reason: "一条编辑日志要由多数 JournalNode 保存才算成功。连不上多数 JournalNode 的 active NameNode 会退出，其他 NameNode 也无法接替。这条消息后面的几行写有每个 JournalNode 的原因：Connection refused 表示它没有运行。"
-    cure: "先启动 JournalNode，再启动已经退出的 NameNode。"
+    fix: "先启动 JournalNode，再启动已经退出的 NameNode。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -24,7 +24,7 @@ timeline:
       host: old
       contains: "Got too many exceptions to achieve quorum size 2/3."
   - { as: symptom, host: m3, run: hdfs haadmin -getAllServiceState, exit: any }
-  - { as: cure, host: [m2, m3], run: hdfs --daemon start journalnode }
+  - { as: fix, host: [m2, m3], run: hdfs --daemon start journalnode }
   - { host: [m1, m2], run: hdfs --daemon start namenode }
   - { wait: 10s }
 eventually:

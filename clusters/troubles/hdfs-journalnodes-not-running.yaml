@@ -8,14 +8,14 @@ exercise:
     - "Read the log of the NameNode on m1."
     - "Which daemon listens at port 8485?"
   reason: "8485 is the port of the JournalNodes, and none runs. A NameNode tries ten times, one second apart. One that is to become active then ends."
-  cure: "Start the JournalNodes first, and then the NameNode."
+  fix: "Start the JournalNodes first, and then the NameNode."
   zh:
     task: "让 m1 上的 NameNode 处于 active 状态。"
     hints:
       - "阅读 m1 上 NameNode 的日志。"
       - "哪个守护进程监听 8485 端口？"
     reason: "8485 是 JournalNode 的端口，而 JournalNode 都没有运行。NameNode 每隔一秒重试一次，共十次；要成为 active 的 NameNode 随后就会退出。"
-    cure: "先启动 JournalNode，再启动 NameNode。"
+    fix: "先启动 JournalNode，再启动 NameNode。"
 cluster: ../ha-hdfs/cluster.yaml
 start: formatted
 timeline:
@@ -26,7 +26,7 @@ timeline:
     within: 5s
   - { expect: { process: NameNode, host: m1, is: gone }, within: 40s }
   - { as: symptom, host: m1, run: jps }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hdfs --workers --daemon start journalnode

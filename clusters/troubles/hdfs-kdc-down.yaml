@@ -8,14 +8,14 @@ exercise:
     - "`/etc/krb5.conf` and the files that it includes name the KDC."
     - "`kinit -k` takes the key of the host."
   reason: "The KDC does not run, its host is down, or a firewall closes port 88. Daemons that run go on, but none can start, and new commands fail with `GSS initiate failed`."
-  cure: "Start `krb5kdc` on its host, or repair the way to it. Name a second KDC in `krb5.conf`."
+  fix: "Start `krb5kdc` on its host, or repair the way to it. Name a second KDC in `krb5.conf`."
   zh:
     task: "主机 c1 拥有自己主体 host/c1@LAB 的票据。"
     hints:
       - "/etc/krb5.conf 及其包含的文件中写有 KDC 的位置。"
       - "kinit -k 使用主机的密钥。"
     reason: "KDC 没有运行、它的主机停机，或者防火墙关闭了 88 端口。正在运行的守护进程不受影响，但无法启动新的守护进程，新命令以 GSS initiate failed 失败。"
-    cure: "在 KDC 的主机上启动 krb5kdc，或修复到它的网络。在 krb5.conf 中再写一个 KDC。"
+    fix: "在 KDC 的主机上启动 krb5kdc，或修复到它的网络。在 krb5.conf 中再写一个 KDC。"
 cluster:
   plugins: [kerberos]
   hosts: { kdc: { roles: [KDC] }, c1: {} }
@@ -30,7 +30,7 @@ timeline:
         stderr:
           { contains: "Cannot contact any KDC for realm 'LAB' while getting initial credentials" },
       }
-  - { as: cure, host: kdc, run: krb5kdc }
+  - { as: fix, host: kdc, run: krb5kdc }
   - { host: c1, run: kinit -k }
 eventually:
   - goal: "c1 has a ticket for host/c1@LAB"

@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the NameNode on m1."
     - "The NameNode on m2 has everything that m1 needs."
   reason: "The files in dfs.namenode.name.dir were deleted, or their disk has failed. The NameNode still writes to its open edit log, and notices the loss only when it starts the next segment."
-  cure: "Make sure that the other NameNode is active. Copy its image with `hdfs namenode -bootstrapStandby`, and start the NameNode. Do not format: that creates a new, empty file system."
+  fix: "Make sure that the other NameNode is active. Copy its image with `hdfs namenode -bootstrapStandby`, and start the NameNode. Do not format: that creates a new, empty file system."
   zh:
     task: "让 m1 上的 NameNode 成为 standby。"
     hints:
       - "阅读 m1 上 NameNode 的日志。"
       - "m2 上的 NameNode 拥有 m1 需要的全部数据。"
     reason: "dfs.namenode.name.dir 中的文件被删除了，或者所在的磁盘坏了。NameNode 仍在写已经打开的编辑日志，直到开始下一个日志段时才发现。"
-    cure: "先确认另一个 NameNode 是 active。用 hdfs namenode -bootstrapStandby 复制它的镜像，再启动 NameNode。不要格式化，那会创建一个新的空文件系统。"
+    fix: "先确认另一个 NameNode 是 active。用 hdfs namenode -bootstrapStandby 复制它的镜像，再启动 NameNode。不要格式化，那会创建一个新的空文件系统。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -25,7 +25,7 @@ timeline:
       hdfs dfsadmin -rollEdits
   - expect: { log: NameNode, host: m1, contains: too few journals successfully started }
   - { as: symptom, host: m1, run: jps }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hdfs namenode -bootstrapStandby

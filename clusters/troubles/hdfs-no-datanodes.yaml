@@ -8,13 +8,13 @@ exercise:
   hints:
     - "`hdfs dfsadmin -report` lists the DataNodes that the NameNode knows."
   reason: "The NameNode knows no DataNode that can take the block: none runs, none reaches the NameNode, or all are full."
-  cure: "Look with `jps` whether the DataNodes run, read their logs, and start them. `hdfs dfsadmin -report` shows those that the NameNode knows."
+  fix: "Look with `jps` whether the DataNodes run, read their logs, and start them. `hdfs dfsadmin -report` shows those that the NameNode knows."
   zh:
     task: "让每台主机上都有一个 DataNode 提供服务。"
     hints:
       - "hdfs dfsadmin -report 列出 NameNode 知道的 DataNode。"
     reason: "NameNode 找不到可以存放数据块的 DataNode：没有运行的，连不上 NameNode，或者磁盘都满了。"
-    cure: "用 jps 查看 DataNode 是否在运行，阅读日志，然后启动它们。hdfs dfsadmin -report 显示 NameNode 知道的 DataNode。"
+    fix: "用 jps 查看 DataNode 是否在运行，阅读日志，然后启动它们。hdfs dfsadmin -report 显示 NameNode 知道的 DataNode。"
 cluster: ../ha-hdfs/cluster.yaml
 start: formatted
 timeline:
@@ -34,7 +34,7 @@ timeline:
             contains: could only be written to 0 of the 1 minReplication nodes. There are 0 datanode(s) running and 0 node(s) are excluded in this operation.,
           },
       }
-  - { as: cure, host: all, run: hdfs --daemon start datanode }
+  - { as: fix, host: all, run: hdfs --daemon start datanode }
   - { wait: 10s }
 eventually:
   - goal: "A DataNode serves on each host"

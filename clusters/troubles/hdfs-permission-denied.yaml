@@ -8,14 +8,14 @@ exercise:
     - "`HADOOP_USER_NAME=alice` before a command runs it as alice."
     - "The home directory of alice is /user/alice. Only a superuser can create it."
   reason: "HDFS takes the name of the user who runs the client. Only the user who started the NameNode, and members of the group supergroup, may write everywhere."
-  cure: "Create the home directory as the superuser, and give it to the user with `hdfs dfs -chown`."
+  fix: "Create the home directory as the superuser, and give it to the user with `hdfs dfs -chown`."
   zh:
     task: "用户 alice 已把 /etc/hosts 存入 HDFS 中她的主目录。"
     hints:
       - "在命令前加 HADOOP_USER_NAME=alice，就以 alice 的身份运行。"
       - "alice 的主目录是 /user/alice，只有超级用户能创建它。"
     reason: "HDFS 使用运行客户端的用户名。只有启动 NameNode 的用户和 supergroup 组的成员可以写任何目录。"
-    cure: "以超级用户的身份创建主目录，再用 hdfs dfs -chown 把它交给该用户。"
+    fix: "以超级用户的身份创建主目录，再用 hdfs dfs -chown 把它交给该用户。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -26,7 +26,7 @@ timeline:
     expect:
       output:
         contains: 'Permission denied: user=alice, access=WRITE, inode="/":root:supergroup:drwxr-xr-x'
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hdfs dfs -mkdir -p /user/alice

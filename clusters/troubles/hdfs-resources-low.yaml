@@ -7,13 +7,13 @@ exercise:
   hints:
     - "`df -h` shows the free space."
   reason: "A NameNode stops writing when the disk of its edits has less than 100 MB left. Here a dump of 60 MB fills it. Space alone does not end safe mode."
-  cure: "Make space, here with `rm /var/dump`, and type `hdfs dfsadmin -safemode leave`."
+  fix: "Make space, here with `rm /var/dump`, and type `hdfs dfsadmin -safemode leave`."
   zh:
     task: "在 HDFS 中创建目录 /reports。"
     hints:
       - "df -h 显示剩余空间。"
     reason: "编辑日志所在的磁盘剩余空间少于 100 MB 时，NameNode 停止写入。这里是一个 60 MB 的转储文件占满了磁盘。仅仅腾出空间并不会结束安全模式。"
-    cure: "腾出空间，这里是 rm /var/dump，再执行 hdfs dfsadmin -safemode leave。"
+    fix: "腾出空间，这里是 rm /var/dump，再执行 hdfs dfsadmin -safemode leave。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   disk: { capacity: 160MB }
@@ -25,7 +25,7 @@ timeline:
       contains: Resources are low on NN. Please add or free up more resources
     within: 10s
   - { as: symptom, host: m1, run: hdfs dfs -mkdir /reports, exit: 1 }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       rm /var/dump

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`hdfs dfsadmin -safemode get` shows the state, and the log of the NameNode shows what it waits for."
   reason: "After a start, a NameNode is read-only until the DataNodes have reported 99.9% of the blocks. Here no DataNode runs."
-  cure: "Start the DataNodes, and wait: safe mode ends 30 s after the last block that was needed. `hdfs dfsadmin -safemode leave` is for blocks that are lost for good."
+  fix: "Start the DataNodes, and wait: safe mode ends 30 s after the last block that was needed. `hdfs dfsadmin -safemode leave` is for blocks that are lost for good."
   zh:
     task: "m1 上的 NameNode 退出安全模式，并且其中的文件可以读取。"
     hints:
       - "hdfs dfsadmin -safemode get 显示状态，NameNode 的日志说明它在等待什么。"
     reason: "NameNode 启动后是只读的，直到 DataNode 汇报了 99.9% 的数据块。这里没有 DataNode 在运行。"
-    cure: "启动 DataNode 并等待：所需的数据块到齐 30 秒后，安全模式结束。只有数据块确实永久丢失时，才使用 hdfs dfsadmin -safemode leave。"
+    fix: "启动 DataNode 并等待：所需的数据块到齐 30 秒后，安全模式结束。只有数据块确实永久丢失时，才使用 hdfs dfsadmin -safemode leave。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -26,7 +26,7 @@ timeline:
     run: hdfs dfs -mkdir /reports
     exit: 1
     expect: { output: { contains: Name node is in safe mode. } }
-  - { as: cure, host: all, run: hdfs --daemon start datanode }
+  - { as: fix, host: all, run: hdfs --daemon start datanode }
   - { wait: 40s }
 eventually:
   - goal: "The NameNode on m1 has left safe mode, and /orders can be read"

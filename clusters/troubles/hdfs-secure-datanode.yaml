@@ -8,7 +8,7 @@ exercise:
     - "hdfs-site.xml is in /root/hadoop-3.3.6/etc/hadoop."
     - "One of two keys is missing: `dfs.data.transfer.protection` and `dfs.http.policy`."
   reason: "With Kerberos, clients must be sure that they reach the real DataNode. Its ports are not below 1024, and the data transfer or the web pages are not protected."
-  cure: "Set `dfs.data.transfer.protection: authentication` and `dfs.http.policy: HTTPS_ONLY` on all hosts, also for clients. The older way is ports below 1024, with `jsvc`."
+  fix: "Set `dfs.data.transfer.protection: authentication` and `dfs.http.policy: HTTPS_ONLY` on all hosts, also for clients. The older way is ports below 1024, with `jsvc`."
   zh:
     task: "让 m1 上的 DataNode 提供服务。"
     hints:
@@ -16,7 +16,7 @@ exercise:
       - "hdfs-site.xml 位于 /root/hadoop-3.3.6/etc/hadoop。"
       - "dfs.data.transfer.protection 和 dfs.http.policy 两个键中缺少一个。"
     reason: "启用 Kerberos 后，客户端必须能确认连接的是真正的 DataNode。这里的端口不小于 1024，而数据传输或网页没有受到保护。"
-    cure: "在所有主机（包括客户端）上设置 dfs.data.transfer.protection: authentication 和 dfs.http.policy: HTTPS_ONLY。旧的办法是使用 1024 以下的端口和 jsvc。"
+    fix: "在所有主机（包括客户端）上设置 dfs.data.transfer.protection: authentication 和 dfs.http.policy: HTTPS_ONLY。旧的办法是使用 1024 以下的端口和 jsvc。"
 cluster:
   extends: ../kerberos/cluster.yaml
   conf:
@@ -30,7 +30,7 @@ timeline:
     within: 15s
   - { expect: { process: DataNode, host: m1, is: gone }, within: 15s }
   - { as: symptom, host: m1, run: jps }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       cd /root/hadoop-3.3.6/etc/hadoop

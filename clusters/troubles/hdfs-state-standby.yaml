@@ -7,13 +7,13 @@ exercise:
   hints:
     - "Who makes a NameNode active? Compare `jps` with the daemons of an HA cluster."
   reason: "A standby NameNode refuses all clients. If both are standby, nobody has made one of them active: the failover controllers do not run, or do not reach ZooKeeper."
-  cure: "Start the failover controllers on both hosts: `hdfs --daemon start zkfc`."
+  fix: "Start the failover controllers on both hosts: `hdfs --daemon start zkfc`."
   zh:
     task: "让其中一个 NameNode 处于 active 状态。"
     hints:
       - "是谁让 NameNode 变为 active？把 jps 的结果与 HA 集群应有的守护进程比较。"
     reason: "standby 状态的 NameNode 拒绝所有客户端。如果两个都是 standby，说明没有人把其中一个切换为 active：故障转移控制器没有运行，或者连不上 ZooKeeper。"
-    cure: "在两台主机上启动故障转移控制器：hdfs --daemon start zkfc。"
+    fix: "在两台主机上启动故障转移控制器：hdfs --daemon start zkfc。"
 cluster: ../ha-hdfs/cluster.yaml
 start: formatted
 timeline:
@@ -26,7 +26,7 @@ timeline:
     run: hdfs dfs -ls hdfs://m1:9000/
     exit: 1
     expect: { output: { contains: Operation category READ is not supported in state standby } }
-  - { as: cure, host: [m1, m2], run: hdfs --daemon start zkfc }
+  - { as: fix, host: [m1, m2], run: hdfs --daemon start zkfc }
   - { wait: 10s }
 eventually:
   - goal: "One NameNode is active"

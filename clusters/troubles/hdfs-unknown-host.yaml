@@ -7,13 +7,13 @@ exercise:
   hints:
     - "Compare /root/hadoop-3.3.6/etc/hadoop on m3 and m1."
   reason: "`hdfs-cluster` in fs.defaultFS is no host, but a nameservice. hdfs-site.xml says which NameNodes it has, and this file is missing here."
-  cure: "Copy hdfs-site.xml from a host of the cluster. A client needs dfs.nameservices, dfs.ha.namenodes, dfs.namenode.rpc-address and dfs.client.failover.proxy.provider."
+  fix: "Copy hdfs-site.xml from a host of the cluster. A client needs dfs.nameservices, dfs.ha.namenodes, dfs.namenode.rpc-address and dfs.client.failover.proxy.provider."
   zh:
     task: "让 m3 上的 hdfs dfs -mkdir /reports 成功创建目录。"
     hints:
       - "比较 m3 和 m1 上的 /root/hadoop-3.3.6/etc/hadoop。"
     reason: "fs.defaultFS 中的 hdfs-cluster 不是主机名，而是 nameservice。hdfs-site.xml 说明它包含哪些 NameNode，而这里缺少这个文件。"
-    cure: "从集群的另一台主机复制 hdfs-site.xml。客户端需要 dfs.nameservices、dfs.ha.namenodes、dfs.namenode.rpc-address 和 dfs.client.failover.proxy.provider。"
+    fix: "从集群的另一台主机复制 hdfs-site.xml。客户端需要 dfs.nameservices、dfs.ha.namenodes、dfs.namenode.rpc-address 和 dfs.client.failover.proxy.provider。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -23,7 +23,7 @@ timeline:
     run: hdfs dfs -mkdir /reports
     exit: nonzero
     expect: { output: { contains: "java.net.UnknownHostException: hdfs-cluster" } }
-  - as: cure
+  - as: fix
     host: m3
     run: |
       scp m1:/root/hadoop-3.3.6/etc/hadoop/hdfs-site.xml /root/hadoop-3.3.6/etc/hadoop

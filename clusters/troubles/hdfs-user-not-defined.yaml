@@ -9,13 +9,13 @@ exercise:
   hints:
     - "The other daemons start. Look for their variables in etc/hadoop/hadoop-env.sh."
   reason: "As root, the start scripts of Hadoop 3 start a daemon only if hadoop-env.sh names its user. They read this file in etc/hadoop; one in sbin has no effect."
-  cure: "Add `export HDFS_ZKFC_USER=root` to etc/hadoop/hadoop-env.sh, and the same for each other variable that the errors name. Then run start-dfs.sh again."
+  fix: "Add `export HDFS_ZKFC_USER=root` to etc/hadoop/hadoop-env.sh, and the same for each other variable that the errors name. Then run start-dfs.sh again."
   zh:
     task: "用 start-dfs.sh 让两个故障转移控制器都运行起来。"
     hints:
       - "其他守护进程能启动。在 etc/hadoop/hadoop-env.sh 中找它们的变量。"
     reason: "以 root 身份执行时，Hadoop 3 的启动脚本要求 hadoop-env.sh 说明每个守护进程的用户。脚本读取的是 etc/hadoop 下的这个文件，sbin 下的同名文件不起作用。"
-    cure: "在 etc/hadoop/hadoop-env.sh 中加入 export HDFS_ZKFC_USER=root，错误消息提到的其他变量也同样加入，再执行 start-dfs.sh。"
+    fix: "在 etc/hadoop/hadoop-env.sh 中加入 export HDFS_ZKFC_USER=root，错误消息提到的其他变量也同样加入，再执行 start-dfs.sh。"
 cluster:
   extends: ../ha-hdfs/cluster.yaml
   without: { warning: hadoop-common/daemon-user, because: that is what happens here }
@@ -32,7 +32,7 @@ timeline:
     run: start-dfs.sh
     exit: 1
     expect: { output: { contains: but there is no HDFS_ZKFC_USER defined. Aborting operation. } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       echo 'export HDFS_ZKFC_USER=root' >> /root/hadoop-3.3.6/etc/hadoop/hadoop-env.sh

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`zkServer.sh status` shows whether a ZooKeeper server serves."
   reason: "ZooKeeper does not answer at the addresses of ha.zookeeper.quorum: it is not started, or it has no quorum."
-  cure: "Start ZooKeeper on most of its hosts first, then the failover controller."
+  fix: "Start ZooKeeper on most of its hosts first, then the failover controller."
   zh:
     task: "让 m1 上的故障转移控制器运行。"
     hints:
       - "zkServer.sh status 显示 ZooKeeper 服务器是否在提供服务。"
     reason: "ha.zookeeper.quorum 中的地址没有应答：ZooKeeper 没有启动，或者没有达到法定人数。"
-    cure: "先在多数主机上启动 ZooKeeper，再启动故障转移控制器。"
+    fix: "先在多数主机上启动 ZooKeeper，再启动故障转移控制器。"
 cluster: ../ha-hdfs/cluster.yaml
 start: formatted
 timeline:
@@ -29,7 +29,7 @@ timeline:
             },
         },
     }
-  - as: cure
+  - as: fix
     steps:
       - { host: all, run: zkServer.sh start }
       - { host: m1, run: hdfs --daemon start zkfc }

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`hdfs zkfc -h` shows the only option of this command."
   reason: "The znode /hadoop-ha/hdfs-cluster is missing. `hdfs zkfc -formatZK` was forgotten, or the data of ZooKeeper are lost."
-  cure: "Run `hdfs zkfc -formatZK` once, and start the failover controller."
+  fix: "Run `hdfs zkfc -formatZK` once, and start the failover controller."
   zh:
     task: "让 m1 上的故障转移控制器运行。"
     hints:
       - "hdfs zkfc -h 显示这个命令唯一的选项。"
     reason: "缺少 /hadoop-ha/hdfs-cluster 节点。忘记执行 hdfs zkfc -formatZK，或者 ZooKeeper 的数据丢失了。"
-    cure: "执行一次 hdfs zkfc -formatZK，再启动故障转移控制器。"
+    fix: "执行一次 hdfs zkfc -formatZK，再启动故障转移控制器。"
 cluster: ../ha-hdfs/cluster.yaml
 start: formatted
 timeline:
@@ -28,7 +28,7 @@ timeline:
           output: { contains: "Unable to start failover controller. Parent znode does not exist." },
         },
     }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hdfs zkfc -formatZK

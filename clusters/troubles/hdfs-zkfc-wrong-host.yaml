@@ -6,13 +6,13 @@ exercise:
   hints:
     - "A failover controller belongs to the NameNode of its host."
   reason: "A failover controller looks for a dfs.namenode.rpc-address that is an address of its own host. The host has no NameNode, or its name resolves to another address."
-  cure: "Run zkfc on the hosts of the NameNodes. If this is one of them, correct its name in /etc/hosts, or set dfs.ha.namenode.id."
+  fix: "Run zkfc on the hosts of the NameNodes. If this is one of them, correct its name in /etc/hosts, or set dfs.ha.namenode.id."
   zh:
     task: "让 m2 上的 ZKFC 运行起来。"
     hints:
       - "故障转移控制器属于它所在主机上的 NameNode。"
     reason: "ZKFC 会在 dfs.namenode.rpc-address 中查找属于本机的地址。这台主机上没有 NameNode，或者它的主机名被解析成了别的地址。"
-    cure: "在 NameNode 所在的主机上运行 zkfc。如果本机就是其中之一，请修正 /etc/hosts 中的主机名，或设置 dfs.ha.namenode.id。"
+    fix: "在 NameNode 所在的主机上运行 zkfc。如果本机就是其中之一，请修正 /etc/hosts 中的主机名，或设置 dfs.ha.namenode.id。"
 cluster: ../ha-hdfs/cluster.yaml
 timeline:
   - { host: m1, run: echo order 4711 | hdfs dfs -put - /orders }
@@ -22,7 +22,7 @@ timeline:
     run: hdfs zkfc
     exit: 1
     expect: { output: { contains: Could not get the namenode ID of this node } }
-  - { as: cure, host: m2, run: hdfs --daemon start zkfc }
+  - { as: fix, host: m2, run: hdfs --daemon start zkfc }
   - { wait: 10s }
 eventually:
   - goal: "The failover controller on m2 runs"

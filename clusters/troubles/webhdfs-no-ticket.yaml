@@ -7,13 +7,13 @@ exercise:
   hints:
     - "`curl` sends a ticket only with `--negotiate -u :`."
   reason: "`hadoop.http.authentication.type` is `kerberos`, so WebHDFS wants to see a ticket. `user.name` in the address is not enough."
-  cure: "Get a ticket with `kinit`, and use `curl --negotiate -u :`. A program can fetch a delegation token once, and add it to its addresses."
+  fix: "Get a ticket with `kinit`, and use `curl --negotiate -u :`. A program can fetch a delegation token once, and add it to its addresses."
   zh:
     task: "主机 c1 已在 HDFS 中创建目录 /data。"
     hints:
       - "curl 只有加上 --negotiate -u : 才会发送票据。"
     reason: "hadoop.http.authentication.type 为 kerberos，因此 WebHDFS 要求出示票据，仅在地址中写 user.name 是不够的。"
-    cure: "用 kinit 获取票据，并使用 curl --negotiate -u :。程序也可以先获取一次委托令牌，再把它加到请求地址中。"
+    fix: "用 kinit 获取票据，并使用 curl --negotiate -u :。程序也可以先获取一次委托令牌，再把它加到请求地址中。"
 cluster:
   extends: ../kerberos/cluster.yaml
   conf:
@@ -26,7 +26,7 @@ timeline:
     host: c1
     run: curl -s -X PUT 'http://m1:9870/webhdfs/v1/data?op=MKDIRS&user.name=nn'
     expect: { stdout: { contains: "HTTP ERROR 401 Authentication required" } }
-  - as: cure
+  - as: fix
     host: c1
     run: |
       kinit -kt /etc/security/keytabs/nn.service.keytab nn/c1

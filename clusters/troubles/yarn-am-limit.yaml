@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`yarn application -status` shows the limit of the queue, and what its ApplicationMasters use."
   reason: "A queue may use a tenth of its memory for ApplicationMasters. The first one has taken that. So a small cluster runs one job at a time."
-  cure: "Raise yarn.scheduler.capacity.maximum-am-resource-percent in capacity-scheduler.xml on the ResourceManager, here to 0.5, and run `yarn rmadmin -refreshQueues`."
+  fix: "Raise yarn.scheduler.capacity.maximum-am-resource-percent in capacity-scheduler.xml on the ResourceManager, here to 0.5, and run `yarn rmadmin -refreshQueues`."
   zh:
     task: "让第二个作业 word count 在第一个作业仍在运行时完成。"
     hints:
       - "yarn application -status 显示队列的上限，以及 ApplicationMaster 已经使用的资源。"
     reason: "一个队列只能用十分之一的内存运行 ApplicationMaster，第一个作业已经用完了。所以小集群一次只运行一个作业。"
-    cure: "在 ResourceManager 的 capacity-scheduler.xml 中调高 yarn.scheduler.capacity.maximum-am-resource-percent，这里设为 0.5，再执行 yarn rmadmin -refreshQueues。"
+    fix: "在 ResourceManager 的 capacity-scheduler.xml 中调高 yarn.scheduler.capacity.maximum-am-resource-percent，这里设为 0.5，再执行 yarn rmadmin -refreshQueues。"
 cluster: ../yarn-ha/one-host.yaml
 let: { jar: /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar }
 timeline:
@@ -27,7 +27,7 @@ timeline:
     host: m1
     run: yarn application -status $(yarn application -list -appStates ACCEPTED | grep -o 'application_[0-9_]*')
     expect: { output: { contains: Queue's AM resource limit exceeded. } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       sed -i '/maximum-am-resource-percent/,/value/s/0.1/0.5/' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml

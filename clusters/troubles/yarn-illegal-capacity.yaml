@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Add up the capacities in capacity-scheduler.xml."
   reason: "The capacities of the queues below one parent must add up to 100. A ResourceManager that runs keeps its old queues; one that starts or takes over fails."
-  cure: "Take the share of the new queue from the others, and run `yarn rmadmin -refreshQueues`. Change the file on all ResourceManagers."
+  fix: "Take the share of the new queue from the others, and run `yarn rmadmin -refreshQueues`. Change the file on all ResourceManagers."
   zh:
     task: "让一个 pi 作业在队列 etl 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "把 capacity-scheduler.xml 中的容量加起来。"
     reason: "同一父队列下各队列的容量之和必须是 100。运行中的 ResourceManager 会保留旧队列，而正在启动或接管的 ResourceManager 会失败。"
-    cure: "从其他队列中减去新队列的份额，再执行 yarn rmadmin -refreshQueues。所有 ResourceManager 上的文件都要修改。"
+    fix: "从其他队列中减去新队列的份额，再执行 yarn rmadmin -refreshQueues。所有 ResourceManager 上的文件都要修改。"
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - write: /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml
@@ -28,7 +28,7 @@ timeline:
     run: yarn rmadmin -refreshQueues
     exit: 255
     expect: { output: { contains: "Illegal capacity of 1.3 for children of queue root" } }
-  - as: cure
+  - as: fix
     host: m1
     run: sed -i 's/>100</>70</' /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml; yarn rmadmin -refreshQueues
   - host: m1

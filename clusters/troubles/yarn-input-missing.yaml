@@ -6,13 +6,13 @@ exercise:
   hints:
     - "A path without `/` at its beginning is below /user/root, in HDFS."
   reason: "Jobs read HDFS, not the local disk. A path without a slash at its beginning is below /user/NAME, the home directory in HDFS."
-  cure: "Look with `hdfs dfs -ls` where the input is. Copy it there with `hdfs dfs -put`, or give the job the full path."
+  fix: "Look with `hdfs dfs -ls` where the input is. Copy it there with `hdfs dfs -put`, or give the job the full path."
   zh:
     task: "用 wordcount 作业统计 /etc/hosts 中的单词。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "不以 / 开头的路径位于 HDFS 的 /user/root 之下。"
     reason: "作业读取的是 HDFS，而不是本地磁盘。不以斜杠开头的路径位于 HDFS 的主目录 /user/用户名 之下。"
-    cure: "用 hdfs dfs -ls 查看输入文件在哪里。用 hdfs dfs -put 把它上传到该位置，或者在作业中写完整路径。"
+    fix: "用 hdfs dfs -ls 查看输入文件在哪里。用 hdfs dfs -put 把它上传到该位置，或者在作业中写完整路径。"
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - as: symptom
@@ -21,7 +21,7 @@ timeline:
     exit: 255
     expect:
       output: { contains: "Input path does not exist: hdfs://m1:9000/user/root/input" }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       hdfs dfs -mkdir -p /user/root

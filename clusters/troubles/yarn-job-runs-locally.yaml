@@ -7,13 +7,13 @@ exercise:
   hints:
     - "The name of the job begins with `job_local`. Look at mapred-site.xml."
   reason: "mapred-site.xml does not set mapreduce.framework.name. Its default is `local`: the client runs the whole job in its own process. So the ResourceManager never hears of it, and one host does all the work."
-  cure: "Set mapreduce.framework.name to yarn in the mapred-site.xml of the client, and submit the job again. A program that you start without `yarn jar` needs this file in its class path."
+  fix: "Set mapreduce.framework.name to yarn in the mapred-site.xml of the client, and submit the job again. A program that you start without `yarn jar` needs this file in its class path."
   zh:
     task: "让 wordcount 作业在 YARN 上运行，使 yarn application -list -appStates FINISHED 能显示它。"
     hints:
       - "作业名以 job_local 开头。看看 mapred-site.xml。"
     reason: "mapred-site.xml 没有设置 mapreduce.framework.name。默认值是 local：客户端在自己的进程中运行整个作业。所以 ResourceManager 不知道它，所有工作都由一台主机完成。"
-    cure: "在客户端的 mapred-site.xml 中把 mapreduce.framework.name 设为 yarn，然后重新提交作业。不用 yarn jar 启动的程序，类路径中需要有这个文件。"
+    fix: "在客户端的 mapred-site.xml 中把 mapreduce.framework.name 设为 yarn，然后重新提交作业。不用 yarn jar 启动的程序，类路径中需要有这个文件。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   conf: { mapred-site.xml: { mapreduce.framework.name: local } }
@@ -24,7 +24,7 @@ timeline:
     host: m1
     run: "yarn jar ${{ jar }} wordcount /input /counts"
     expect: { output: { contains: "Running job: job_local" } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       sed -i 's/<value>local</<value>yarn</' /root/hadoop-3.3.6/etc/hadoop/mapred-site.xml

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`yarn node -list -all` shows the state of each node, and `yarn node -status` the reason."
   reason: "The disk of the NodeManager is more than 90% full. The node is UNHEALTHY, and gets no containers."
-  cure: "Make space: `df -h` and `du` show where. The NodeManager looks again every two minutes. yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage is the limit."
+  fix: "Make space: `df -h` and `du` show where. The NodeManager looks again every two minutes. yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage is the limit."
   zh:
     task: "wordcount 作业一直停留在 ACCEPTED 状态。让它运行完成。/var 中的文件没有人需要。"
     hints:
       - "yarn node -list -all 显示每个节点的状态，yarn node -status 显示原因。"
     reason: "NodeManager 的磁盘使用率超过了 90%。节点处于 UNHEALTHY 状态，不会分配到容器。"
-    cure: "腾出空间，用 df -h 和 du 查找。NodeManager 每两分钟重新检查一次。上限是 yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage。"
+    fix: "腾出空间，用 df -h 和 du 查找。NodeManager 每两分钟重新检查一次。上限是 yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   disk: { capacity: 120MB }
@@ -35,7 +35,7 @@ timeline:
     expect:
       output:
         contains: 1/1 local-dirs usable space is below configured utilization percentage/no more usable space
-  - { as: cure, host: m1, run: rm /var/dump1 /var/dump2 }
+  - { as: fix, host: m1, run: rm /var/dump1 /var/dump2 }
   - { wait: 150s }
 eventually:
   - goal: "The job has succeeded on YARN"

@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the ResourceManager on m1."
     - "Look for capacity-scheduler.xml in the folder of the configuration, and in /root."
   reason: "The scheduler has no queues of its own. It reads them from capacity-scheduler.xml, which a new folder of configuration files often lacks."
-  cure: "Copy capacity-scheduler.xml of the distribution beside yarn-site.xml on every ResourceManager, also on a standby."
+  fix: "Copy capacity-scheduler.xml of the distribution beside yarn-site.xml on every ResourceManager, also on a standby."
   zh:
     task: "让 m1 上的 ResourceManager 成为 active。"
     hints:
       - "查看 m1 上 ResourceManager 的日志。"
       - "在配置目录和 /root 中查找 capacity-scheduler.xml。"
     reason: "调度器没有内置的队列，它从 capacity-scheduler.xml 读取队列，而新建的配置目录常常缺少这个文件。"
-    cure: "把发行版中的 capacity-scheduler.xml 复制到每台 ResourceManager（包括 standby）的 yarn-site.xml 旁边。"
+    fix: "把发行版中的 capacity-scheduler.xml 复制到每台 ResourceManager（包括 standby）的 yarn-site.xml 旁边。"
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - host: m1
@@ -28,7 +28,7 @@ timeline:
       }
     within: 10s
   - { as: symptom, host: m1, run: jps }
-  - as: cure
+  - as: fix
     host: m1
     run: cp /root/capacity-scheduler.xml /root/hadoop-3.3.6/etc/hadoop; yarn --daemon start resourcemanager
   - { wait: 5s }

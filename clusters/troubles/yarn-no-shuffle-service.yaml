@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Search yarn-site.xml for `aux-services`. A NodeManager reads it when it starts."
   reason: "Reduce tasks fetch the output of map tasks from a service in the NodeManager. yarn.nodemanager.aux-services in yarn-site.xml does not name this service."
-  cure: "Set yarn.nodemanager.aux-services to mapreduce_shuffle on every NodeManager, and restart the NodeManagers."
+  fix: "Set yarn.nodemanager.aux-services to mapreduce_shuffle on every NodeManager, and restart the NodeManagers."
   zh:
     task: "让一个 wordcount 作业的 map 和 reduce 任务都成功。输入是 HDFS 文件 /input，程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "在 yarn-site.xml 中查找 aux-services。NodeManager 在启动时读取它。"
     reason: "reduce 任务通过 NodeManager 中的一个服务获取 map 任务的输出。yarn-site.xml 中的 yarn.nodemanager.aux-services 没有写上这个服务。"
-    cure: "在每个 NodeManager 上把 yarn.nodemanager.aux-services 设为 mapreduce_shuffle，然后重启 NodeManager。"
+    fix: "在每个 NodeManager 上把 yarn.nodemanager.aux-services 设为 mapreduce_shuffle，然后重启 NodeManager。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   without: { warning: yarn-ha/no-shuffle, because: that is what happens here }
@@ -25,7 +25,7 @@ timeline:
     within: 60s
     exit: 1
     expect: { output: { contains: "The auxService:mapreduce_shuffle does not exist" } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       sed -i 's|<value></value>|<value>mapreduce_shuffle</value>|' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml

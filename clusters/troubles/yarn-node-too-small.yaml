@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the NodeManager on m1."
     - "The message has the size of the node and that of the smallest container."
   reason: "A node must have room for one container of yarn.scheduler.minimum-allocation-mb, which is 1024 by default."
-  cure: "Raise yarn.nodemanager.resource.memory-mb, or lower the minimum and restart the ResourceManager."
+  fix: "Raise yarn.nodemanager.resource.memory-mb, or lower the minimum and restart the ResourceManager."
   zh:
     task: "让 m1 上的 NodeManager 注册成功。"
     hints:
       - "查看 m1 上 NodeManager 的日志。"
       - "这条消息给出了节点的大小和最小容器的大小。"
     reason: "节点必须能容纳一个 yarn.scheduler.minimum-allocation-mb 大小的容器，默认是 1024。"
-    cure: "调高 yarn.nodemanager.resource.memory-mb，或者调低最小值并重启 ResourceManager。"
+    fix: "调高 yarn.nodemanager.resource.memory-mb，或者调低最小值并重启 ResourceManager。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   conf:
@@ -26,7 +26,7 @@ timeline:
   - expect: { log: NodeManager, host: m1, contains: "doesn't satisfy minimum allocations" }
     within: 10s
   - { as: symptom, host: m1, run: jps }
-  - as: cure
+  - as: fix
     host: m1
     run: sed -i 's/>512</>2048</' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml; yarn --daemon start nodemanager
   - { wait: 5s }

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Compare capacity-scheduler.xml on m1 and m2."
   reason: "`yarn rmadmin -refreshQueues` reads the file of the active ResourceManager only. One that takes over reads its own, and kills the jobs whose queue is not there."
-  cure: "Copy capacity-scheduler.xml to all ResourceManagers whenever you change it. Refresh the queues, and submit the jobs again."
+  fix: "Copy capacity-scheduler.xml to all ResourceManagers whenever you change it. Refresh the queues, and submit the jobs again."
   zh:
     task: "让一个 pi 作业在队列 etl 中运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "比较 m1 和 m2 上的 capacity-scheduler.xml。"
     reason: "yarn rmadmin -refreshQueues 只读取 active 的 ResourceManager 上的文件。接管的一方读取自己的文件，并杀死队列不存在的作业。"
-    cure: "每次修改 capacity-scheduler.xml 后都把它复制到所有 ResourceManager。刷新队列，再重新提交作业。"
+    fix: "每次修改 capacity-scheduler.xml 后都把它复制到所有 ResourceManager。刷新队列，再重新提交作业。"
 cluster: ../yarn-ha/cluster.yaml
 let: { old: active ResourceManager, new: standby ResourceManager }
 timeline:
@@ -35,7 +35,7 @@ timeline:
     run: cat /root/job.txt
     expect: { output: { contains: "which no longer exists after restart." } }
     within: 2m
-  - as: cure
+  - as: fix
     host: old
     run: scp /root/hadoop-3.3.6/etc/hadoop/capacity-scheduler.xml ${{ new.host }}:/root/hadoop-3.3.6/etc/hadoop; yarn rmadmin -refreshQueues
   - host: m3

@@ -10,13 +10,13 @@ exercise:
   hints:
     - "Compare yarn-site.xml on m1 and m2."
   reason: "yarn-site.xml on m2 does not name the ResourceManager. The default of yarn.resourcemanager.hostname is 0.0.0.0, which is this host. Clients have the same trouble at port 8032, and ApplicationMasters at 8030. On the host of the ResourceManager, the message says that it does not run."
-  cure: "Copy yarn-site.xml from the ResourceManager to every host, and restart the NodeManager. If there is only one host, start the ResourceManager."
+  fix: "Copy yarn-site.xml from the ResourceManager to every host, and restart the NodeManager. If there is only one host, start the ResourceManager."
   zh:
     task: "让 m2 上的 NodeManager 注册成功。"
     hints:
       - "比较 m1 和 m2 上的 yarn-site.xml。"
     reason: "m2 上的 yarn-site.xml 没有写明 ResourceManager。yarn.resourcemanager.hostname 的默认值是 0.0.0.0，也就是本机。客户端在端口 8032、ApplicationMaster 在端口 8030 上会遇到同样的问题。在 ResourceManager 所在的主机上，这条消息表示它没有运行。"
-    cure: "把 ResourceManager 所在主机的 yarn-site.xml 复制到每台主机，再重启 NodeManager。如果只有一台主机，就启动 ResourceManager。"
+    fix: "把 ResourceManager 所在主机的 yarn-site.xml 复制到每台主机，再重启 NodeManager。如果只有一台主机，就启动 ResourceManager。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   hosts: { m2: { ip: 192.168.0.3 } }
@@ -33,7 +33,7 @@ timeline:
       contains: "Retrying connect to server: 0.0.0.0/0.0.0.0:8031."
     within: 10s
   - { as: symptom, host: m2, run: "tail -n 2 /root/hadoop-3.3.6/logs/*-nodemanager-*.log" }
-  - as: cure
+  - as: fix
     host: m2
     run: |
       scp m1:/root/hadoop-3.3.6/etc/hadoop/yarn-site.xml /root/hadoop-3.3.6/etc/hadoop/

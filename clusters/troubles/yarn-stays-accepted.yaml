@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`yarn node -list` shows where containers can run."
   reason: "The ResourceManager has no node on which it could start the ApplicationMaster: no NodeManager runs, or none reaches the ResourceManager."
-  cure: "`yarn node -list` shows the registered NodeManagers. Read the log of one that is missing, and start it with `yarn --daemon start nodemanager`."
+  fix: "`yarn node -list` shows the registered NodeManagers. Read the log of one that is missing, and start it with `yarn --daemon start nodemanager`."
   zh:
     task: "wordcount 作业一直停留在 ACCEPTED 状态。让它运行完成。"
     hints:
       - "yarn node -list 显示容器可以在哪里运行。"
     reason: "ResourceManager 没有可以启动 ApplicationMaster 的节点：没有运行中的 NodeManager，或者它们连不上 ResourceManager。"
-    cure: "yarn node -list 显示已注册的 NodeManager。阅读缺少的 NodeManager 的日志，再用 yarn --daemon start nodemanager 启动它。"
+    fix: "yarn node -list 显示已注册的 NodeManager。阅读缺少的 NodeManager 的日志，再用 yarn --daemon start nodemanager 启动它。"
 cluster: ../yarn-ha/one-host.yaml
 timeline:
   - host: m1
@@ -29,7 +29,7 @@ timeline:
         contains:
           - Application is added to the scheduler and is not yet activated. Skipping AM assignment as cluster resource is empty.
           - Queue Resource Limit for AM = <memory:0, vCores:0>
-  - { as: cure, host: m1, run: yarn --daemon start nodemanager }
+  - { as: fix, host: m1, run: yarn --daemon start nodemanager }
   - { wait: 30s }
 eventually:
   - goal: "The job has succeeded on YARN"

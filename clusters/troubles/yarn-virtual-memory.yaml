@@ -6,13 +6,13 @@ exercise:
   hints:
     - "Compare the -Xmx of the tasks with mapreduce.map.memory.mb."
   reason: "A container may reserve 2.1 times its memory (yarn.nodemanager.vmem-pmem-ratio). A JVM reserves its heap and more than a gigabyte beside it, used or not. Hadoop 3.3.6 checks this only if yarn.nodemanager.resource.memory.enforced is false."
-  cure: "Give the container more memory, or the JVM a smaller heap. Many clusters set yarn.nodemanager.vmem-check-enabled to false."
+  fix: "Give the container more memory, or the JVM a smaller heap. Many clusters set yarn.nodemanager.vmem-check-enabled to false."
   zh:
     task: "让一个 pi 作业运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "比较任务的 -Xmx 和 mapreduce.map.memory.mb。"
     reason: "容器最多可以保留其内存 2.1 倍的虚拟内存（yarn.nodemanager.vmem-pmem-ratio）。JVM 除了堆之外还会保留 1 GB 以上，无论是否使用。Hadoop 3.3.6 只在 yarn.nodemanager.resource.memory.enforced 为 false 时才做这项检查。"
-    cure: "给容器更多内存，或者减小 JVM 的堆。许多集群把 yarn.nodemanager.vmem-check-enabled 设为 false。"
+    fix: "给容器更多内存，或者减小 JVM 的堆。许多集群把 yarn.nodemanager.vmem-check-enabled 设为 false。"
 cluster:
   extends: ../yarn-ha/one-host.yaml
   conf:
@@ -24,7 +24,7 @@ timeline:
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
     exit: 1
     expect: { output: { contains: "beyond the 'VIRTUAL' memory limit" } }
-  - as: cure
+  - as: fix
     host: m1
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi -D mapreduce.map.java.opts=-Xmx800m 1 10
 eventually:

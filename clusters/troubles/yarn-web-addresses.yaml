@@ -6,13 +6,13 @@ exercise:
   hints:
     - "The log of the ApplicationMaster is `syslog` in logs/userlogs on its node."
   reason: "With high availability, an ApplicationMaster needs yarn.resourcemanager.webapp.address for each id. It does not derive it from the host name, and ends with a NullPointerException. The client sees only exit code 1."
-  cure: "Set yarn.resourcemanager.webapp.address.rm1 and .rm2 in yarn-site.xml on all hosts."
+  fix: "Set yarn.resourcemanager.webapp.address.rm1 and .rm2 in yarn-site.xml on all hosts."
   zh:
     task: "让一个 pi 作业运行完成。程序在 /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar 中。"
     hints:
       - "ApplicationMaster 的日志是它所在节点 logs/userlogs 下的 syslog。"
     reason: "启用高可用时，ApplicationMaster 需要每个 id 的 yarn.resourcemanager.webapp.address。它不会从主机名推出这个地址，而是以 NullPointerException 结束，客户端只能看到退出码 1。"
-    cure: "在所有主机的 yarn-site.xml 中设置 yarn.resourcemanager.webapp.address.rm1 和 .rm2。"
+    fix: "在所有主机的 yarn-site.xml 中设置 yarn.resourcemanager.webapp.address.rm1 和 .rm2。"
 cluster: ../yarn-ha/cluster.yaml
 timeline:
   - host: all
@@ -25,7 +25,7 @@ timeline:
     run: for host in m1 m2 m3; do ssh $host 'cat /root/hadoop-3.3.6/logs/userlogs/*/*/syslog'; done
     exit: any
     expect: { output: { contains: "MRClientService.getHttpPort" } }
-  - as: cure
+  - as: fix
     host: all
     run: sed -i 's/webapp-address/webapp.address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml
   - host: m3

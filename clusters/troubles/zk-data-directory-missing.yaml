@@ -7,13 +7,13 @@ exercise:
   hints:
     - "`ls /root/zookeeper-3.8.4` shows what is there."
   reason: "A redirection creates a file, but not its directory. ZooKeeper's archive has no data directory, and many guides leave out the step that creates it."
-  cure: "Create the directory that `dataDir` in zoo.cfg names, with `mkdir -p`. Then write the number of the server into myid there."
+  fix: "Create the directory that `dataDir` in zoo.cfg names, with `mkdir -p`. Then write the number of the server into myid there."
   zh:
     task: "让 m1 上的 ZooKeeper 服务器运行起来。"
     hints:
       - "ls /root/zookeeper-3.8.4 显示目录里有什么。"
     reason: "重定向会创建文件，但不会创建它所在的目录。ZooKeeper 的压缩包里没有数据目录，许多教程漏掉了创建目录这一步。"
-    cure: "用 mkdir -p 创建 zoo.cfg 中 dataDir 指定的目录，再把服务器编号写入其中的 myid。"
+    fix: "用 mkdir -p 创建 zoo.cfg 中 dataDir 指定的目录，再把服务器编号写入其中的 myid。"
 cluster: ../zk-ensemble/cluster.yaml
 start: configured
 timeline:
@@ -25,7 +25,7 @@ timeline:
     exit: 1
     expect:
       { stderr: { contains: "bash: /root/zookeeper-3.8.4/data/myid: No such file or directory" } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       mkdir -p /root/zookeeper-3.8.4/data

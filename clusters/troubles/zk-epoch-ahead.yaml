@@ -8,14 +8,14 @@ exercise:
     - "Read the log of the server that has no role."
     - "Compare the file acceptedEpoch in dataDir/version-2 on all servers."
   reason: "A server follows no leader with an epoch below the one that it has accepted. Its epoch runs ahead if it has often tried to lead with servers that could not write, such as those with a full disk, or if it has the data of another ensemble. It then tries again without a pause, and without end."
-  cure: "Restart the leader. The next one takes an epoch above those of the servers that elect it, so keep this server in that quorum. Or stop this server and remove its dataDir/version-2, if the others have a quorum."
+  fix: "Restart the leader. The next one takes an epoch above those of the servers that elect it, so keep this server in that quorum. Or stop this server and remove its dataDir/version-2, if the others have a quorum."
   zh:
     task: "让没有角色的那台服务器重新成为 follower 或 leader。"
     hints:
       - "查看没有角色的那台服务器的日志。"
       - "比较各服务器 dataDir/version-2 中的 acceptedEpoch 文件。"
     reason: "服务器不会跟随 epoch 低于自己已接受值的 leader。如果它曾多次与无法写盘（例如磁盘已满）的服务器一起尝试当选，或者它的数据来自另一个集群，它的 epoch 就会超前。之后它会不停地重试。"
-    cure: "重启 leader。新 leader 的 epoch 会高于选举它的所有服务器，所以要让这台服务器参加选举。或者在其余服务器构成多数时，停止这台服务器并删除它的 dataDir/version-2。"
+    fix: "重启 leader。新 leader 的 epoch 会高于选举它的所有服务器，所以要让这台服务器参加选举。或者在其余服务器构成多数时，停止这台服务器并删除它的 dataDir/version-2。"
 cluster: ../zk-ensemble/cluster.yaml
 let: { leader: leader QuorumPeerMain, ahead: any follower QuorumPeerMain }
 timeline:
@@ -33,7 +33,7 @@ timeline:
       }
     within: 5s
   - { as: symptom, host: ahead, run: zkServer.sh status, exit: any }
-  - { as: cure, host: leader, run: zkServer.sh restart }
+  - { as: fix, host: leader, run: zkServer.sh restart }
   - { wait: 3s }
 eventually:
   - goal: "All three servers are members"

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`zkServer.sh start-foreground` shows the reason."
   reason: "A value in zoo.cfg cannot be read. The line below the message names it: here tickTime is `2s`, and must be a number of milliseconds."
-  cure: "Correct the value in zoo.cfg, and start the server."
+  fix: "Correct the value in zoo.cfg, and start the server."
   zh:
     task: "让 m1 上的 ZooKeeper 服务器重新运行。"
     hints:
       - "zkServer.sh start-foreground 会显示原因。"
     reason: "zoo.cfg 中有一个值无法读取。消息的下一行说明是哪一个：这里 tickTime 写成了 2s，而它必须是毫秒数。"
-    cure: "改正 zoo.cfg 中的值，然后启动服务器。"
+    fix: "改正 zoo.cfg 中的值，然后启动服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 start: configured
 timeline:
@@ -24,7 +24,7 @@ timeline:
     exit: 2
     expect:
       { output: { contains: ["Invalid config, exiting abnormally", 'For input string: "2s"'] } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       sed -i 's/tickTime=2s/tickTime=2000/' /root/zookeeper-3.8.4/conf/zoo.cfg

@@ -8,14 +8,14 @@ exercise:
     - "Read the log of the server on m3."
     - "Where are the files log.* now?"
   reason: "The server would not find its newest transactions in the new directory, so it refuses to start. It does the same if the two keys are swapped."
-  cure: "Move the files log.* from dataDir/version-2 to dataLogDir/version-2. Do not delete them."
+  fix: "Move the files log.* from dataDir/version-2 to dataLogDir/version-2. Do not delete them."
   zh:
     task: "让 m3 上的 ZooKeeper 服务器重新运行，日志放在 /root/txlog。"
     hints:
       - "查看 m3 上 服务器 的日志。"
       - "log.* 文件现在在哪里？"
     reason: "服务器在新目录中找不到最新的事务，所以拒绝启动。两个配置项写反时也是如此。"
-    cure: "把 log.* 文件从 dataDir/version-2 移到 dataLogDir/version-2。不要删除它们。"
+    fix: "把 log.* 文件从 dataDir/version-2 移到 dataLogDir/version-2。不要删除它们。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { host: m3, run: zkCli.sh create /app hello, within: 5s }
@@ -29,7 +29,7 @@ timeline:
       host: m3
       contains: Snapshot directory has log files. Check if dataLogDir and dataDir configuration is correct.
   - { as: symptom, host: m3, run: zkServer.sh status, exit: any }
-  - as: cure
+  - as: fix
     host: m3
     run: |
       mv /root/zookeeper-3.8.4/data/version-2/log.* /root/txlog/version-2/

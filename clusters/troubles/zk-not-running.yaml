@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`jps` shows that the server runs. How many servers are a majority of three?"
   reason: "The server runs, but more than half of the servers are needed to elect a leader. Until then it answers nobody, and `status` cannot tell the difference."
-  cure: "Start the other servers."
+  fix: "Start the other servers."
   zh:
     task: "让 m1 上的 zkServer.sh status 显示角色。"
     hints:
       - "jps 显示服务器在运行。三台服务器的多数是几台？"
     reason: "服务器进程在运行，但是选举领导者需要超过半数的服务器。在此之前它不应答任何请求，status 无法区分这两种情况。"
-    cure: "启动其他服务器。"
+    fix: "启动其他服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 start: configured
 timeline:
@@ -22,7 +22,7 @@ timeline:
     run: zkServer.sh status
     exit: 1
     expect: { output: { contains: Error contacting service. It is probably not running. } }
-  - { as: cure, host: [m2, m3], run: zkServer.sh start }
+  - { as: fix, host: [m2, m3], run: zkServer.sh start }
   - { wait: 2s }
 eventually:
   - goal: "The server on m1 is a leader or a follower"

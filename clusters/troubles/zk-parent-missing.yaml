@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`ls /` shows what there is. `create` makes one znode at a time."
   reason: "ZooKeeper creates one znode at a time, and its parent must exist."
-  cure: "Create /app first, then /app/config."
+  fix: "Create /app first, then /app/config."
   zh:
     task: "创建 /app/config 节点。"
     hints:
       - "ls / 显示现有的节点。create 一次只创建一个 znode。"
     reason: "ZooKeeper 一次只创建一个节点，它的父节点必须已经存在。"
-    cure: "先创建 /app，再创建 /app/config。"
+    fix: "先创建 /app，再创建 /app/config。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }
@@ -21,7 +21,7 @@ timeline:
     run: zkCli.sh create /app/config on
     exit: any
     expect: { output: { contains: "Node does not exist: /app/config" } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       zkCli.sh create /app

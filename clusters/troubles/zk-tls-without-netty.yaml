@@ -7,14 +7,14 @@ exercise:
     - "Read the log of the server on m1."
     - "Compare zoo.cfg on m1 and m2."
   reason: "`secureClientPort` needs the connection factory of Netty. Without `serverCnxnFactory`, ZooKeeper uses NIO, which has no TLS."
-  cure: "Set `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory` in zoo.cfg, and start the server."
+  fix: "Set `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory` in zoo.cfg, and start the server."
   zh:
     task: "让 m1 上的 ZooKeeper 服务器重新运行，并打开 TLS 端口。"
     hints:
       - "阅读 m1 上 server 的日志。"
       - "比较 m1 和 m2 上的 zoo.cfg。"
     reason: "`secureClientPort` 需要 Netty 的连接工厂。没有设置 `serverCnxnFactory` 时，ZooKeeper 使用 NIO，而 NIO 不支持 TLS。"
-    cure: "在 zoo.cfg 中设置 `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory`，然后启动服务器。"
+    fix: "在 zoo.cfg 中设置 `serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory`，然后启动服务器。"
 cluster: ../zk-tls/cluster.yaml
 start: configured
 timeline:
@@ -24,7 +24,7 @@ timeline:
   - expect: { log: QuorumPeerMain, host: m1, contains: "SSL isn't supported in NIOServerCnxn" }
     within: 2s
   - { as: symptom, host: m1, run: zkServer.sh status, exit: any }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       echo serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory >> $ZK_HOME/conf/zoo.cfg

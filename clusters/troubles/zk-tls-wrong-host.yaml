@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`keytool -list -v -keystore /etc/zookeeper/server.jks` shows the name in the certificate. The password is `changeit`."
   reason: "A client compares the names in a certificate with the host that it connects to. Here m1 has the key store of m2."
-  cure: "Give the server a certificate with its own name. Here the right key store is still there as server.jks.old. Restart the server."
+  fix: "Give the server a certificate with its own name. Here the right key store is still there as server.jks.old. Restart the server."
   zh:
     task: "让 `zkCli.sh -server m1:2281 create /app 1` 正常工作。"
     hints:
       - "keytool -list -v -keystore /etc/zookeeper/server.jks 显示证书中的名字。口令是 changeit。"
     reason: "客户端会把证书中的名称与它所连接的主机进行比较。这里 m1 使用的是 m2 的密钥库。"
-    cure: "让服务器使用写有自己名称的证书。这里正确的密钥库还在，文件名是 server.jks.old。然后重启服务器。"
+    fix: "让服务器使用写有自己名称的证书。这里正确的密钥库还在，文件名是 server.jks.old。然后重启服务器。"
 cluster:
   extends: ../zk-tls/cluster.yaml
   conf:
@@ -38,7 +38,7 @@ timeline:
     host: m1
     run: zkCli.sh -server m1:2281 create /app 1
     expect: { exit: 1, output: { contains: Failed to verify both host address and host name } }
-  - as: cure
+  - as: fix
     host: m1
     run: |
       mv /etc/zookeeper/server.jks.old /etc/zookeeper/server.jks

@@ -7,13 +7,13 @@ exercise:
   hints:
     - "The list is a key in zoo.cfg: `4lw.commands.whitelist`."
   reason: "Since 3.5.3 a server answers only `srvr`, unless zoo.cfg allows more."
-  cure: "Add `4lw.commands.whitelist=*` to zoo.cfg, and restart the server."
+  fix: "Add `4lw.commands.whitelist=*` to zoo.cfg, and restart the server."
   zh:
     task: "让 m1 上的服务器应答四字命令 stat。"
     hints:
       - "这个列表是 zoo.cfg 中的配置项 4lw.commands.whitelist。"
     reason: "从 3.5.3 起，服务器默认只应答 srvr，其他命令要在 zoo.cfg 中允许。"
-    cure: "在 zoo.cfg 中加入 4lw.commands.whitelist=*，然后重启服务器。"
+    fix: "在 zoo.cfg 中加入 4lw.commands.whitelist=*，然后重启服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }
@@ -21,7 +21,7 @@ timeline:
     host: m1
     run: echo stat | nc localhost 2181
     expect: stat is not executed because it is not in the whitelist.
-  - as: cure
+  - as: fix
     host: m1
     run: |
       echo '4lw.commands.whitelist=*' >> /root/zookeeper-3.8.4/conf/zoo.cfg

@@ -6,13 +6,13 @@ exercise:
   hints:
     - "`zkServer.sh start-foreground` shows the reason."
   reason: "The number in myid must be that of a `server.N` line in zoo.cfg. Here myid says 4, and zoo.cfg has servers 1 to 3."
-  cure: "Correct the number in dataDir/myid, and start the server."
+  fix: "Correct the number in dataDir/myid, and start the server."
   zh:
     task: "让 m1 上的 ZooKeeper 服务器重新运行。"
     hints:
       - "zkServer.sh start-foreground 显示原因。"
     reason: "myid 中的编号必须出现在 zoo.cfg 的某一行 server.N 中。这里 myid 是 4，而 zoo.cfg 只有 1 到 3。"
-    cure: "改正 dataDir/myid 中的编号，然后启动服务器。"
+    fix: "改正 dataDir/myid 中的编号，然后启动服务器。"
 cluster: ../zk-ensemble/cluster.yaml
 start: configured
 timeline:
@@ -21,7 +21,7 @@ timeline:
   - { as: symptom, host: m1, run: zkServer.sh start, exit: any }
   - expect: { log: QuorumPeerMain, host: m1, contains: My id 4 not in the peer list }
     within: 2s
-  - as: cure
+  - as: fix
     host: m1
     run: |
       echo 1 > /root/zookeeper-3.8.4/data/myid

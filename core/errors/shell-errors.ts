@@ -29,7 +29,7 @@ export const SHELL_ERRORS = {
   },
   'exercise/none': {
     message: '{file} is not an exercise',
-    hint: 'Add `exercise: { task: … }` and a step `as: cure` to the scenario.',
+    hint: 'Add `exercise: { task: … }` and a step `as: fix` to the scenario.',
   },
   'exercise/none-in-course': {
     message: 'the course {file} has no exercise',
@@ -49,7 +49,7 @@ export const SHELL_ERRORS = {
   },
   'exercise/no-homework': {
     message: 'the solution cannot be removed from {file}',
-    hint: 'Write `exercise` and the step `as: cure` in the file itself, without placeholders.',
+    hint: 'Write `exercise` and the step `as: fix` in the file itself, without placeholders.',
   },
   'exercise/homework-is-a-site': {
     message: '`--homework` needs `--export`',

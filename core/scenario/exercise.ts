@@ -1,5 +1,5 @@
 /**
- * A scenario as an exercise: a learner takes over the cluster at the step `as: cure`, and is done when
+ * A scenario as an exercise: a learner takes over the cluster at the step `as: fix`, and is done when
  * `eventually` holds. With a `message`, it is also an entry in the list of known troubles.
  */
 
@@ -16,7 +16,7 @@ export interface ExerciseTexts {
   /** Shown one by one. */
   readonly hints: readonly string[];
   readonly reason: string | undefined;
-  /** The fix, in words. */
+  /** The value of `fix`: what to do, in words. */
   readonly cure: string | undefined;
 }
 
@@ -50,8 +50,13 @@ export interface Trouble {
   readonly zh?: { readonly reason: string; readonly cure: string };
 }
 
-/** The handle of the step at which the learner takes over. The solution begins with this step. */
-export const FIX_HANDLE = 'cure';
+/**
+ * Given the handles of a timeline, returns the index of the first step that the learner has to find, or -1.
+ * The former handle `cure` wins, because a file that has it may use `fix` for another step.
+ */
+export function findFixStep(handles: readonly unknown[]): number {
+  return handles.indexOf(handles.includes('cure') ? 'cure' : 'fix');
+}
 
 /** The handle of the step whose commands a learner sees at the beginning. */
 export const SYMPTOM_HANDLE = 'symptom';

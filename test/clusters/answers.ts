@@ -1,4 +1,4 @@
-/** Answers to the known troubles beside their cures: wrong ones, and right ones. A line is `HOST: COMMAND`. */
+/** Answers to the known troubles beside their fixes: wrong ones, and right ones. A line is `HOST: COMMAND`. */
 
 const HADOOP_CONF = '/root/hadoop-3.3.6/etc/hadoop';
 const ZOOKEEPER = '/root/zookeeper-3.8.4';
@@ -219,7 +219,7 @@ export const TEMPTING: Answers = {
   ],
 };
 
-/** Other cures than the one in the timeline: those that its text names, and those that people find. */
+/** Other fixes than the one in the timeline: those that its text names, and those that people find. */
 export const HONEST: Answers = {
   'hbase-connection-loss': [
     [

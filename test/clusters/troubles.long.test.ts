@@ -1,6 +1,6 @@
 /**
- * Every exercise is solved by its cure as a learner types it, and by other honest answers, but not by
- * wrong ones. Of all but the cures, a sample is played. `EVERY_ANSWER=1` plays all, in some minutes.
+ * Every exercise is solved by its fix as a learner types it, and by other honest answers, but not by
+ * wrong ones. Of all but the fixes, a sample is played. `EVERY_ANSWER=1` plays all, in some minutes.
  */
 
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { exerciseName } from '../../core/interactive/exercise/answer.ts';
 import { type ExerciseVerdict, gradeSteps } from '../../core/interactive/exercise/grade.ts';
 import { finalWait } from '../../core/interactive/exercise/rules.ts';
 import { type PlainStep, parsePlainYaml } from '../../core/interactive/shell/plain-step.ts';
-import { FIX_HANDLE, SYMPTOM_HANDLE } from '../../core/scenario/exercise.ts';
+import { findFixStep, SYMPTOM_HANDLE } from '../../core/scenario/exercise.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { runScenario } from '../../core/scenario/run/run.ts';
@@ -46,11 +46,11 @@ function verdictOf(
 }
 
 /** The teacher's commands, without what a learner cannot type beside them. */
-function cureOf(scenario: ScenarioModel): PlainStep[] {
+function fixSteps(scenario: ScenarioModel): PlainStep[] {
   const { timeline } = parsePlainYaml(readFileSync(scenario.file, 'utf8')) as {
     timeline: PlainStep[];
   };
-  const from = timeline.findIndex(({ as }) => as === FIX_HANDLE);
+  const from = findFixStep(timeline.map(({ as }) => as));
   return timeline
     .slice(from, finalWait(scenario) ? -1 : undefined)
     .flatMap((step) => (step.steps as readonly PlainStep[] | undefined) ?? step)
@@ -122,8 +122,8 @@ function otherCases(scenario: ScenarioModel): Case[] {
     fails(scenario, 'deleting the data', typed(usual.deleting)),
     ...(hasData
       ? [
-          fails(scenario, 'a cure that loses data', [
-            ...cureOf(scenario),
+          fails(scenario, 'a fix that loses data', [
+            ...fixSteps(scenario),
             { wait: '45s' },
             ...typed(usual.deleting),
           ]),
@@ -138,7 +138,7 @@ test('each known trouble has a symptom, hints, a reason, a fix and named goals, 
   expect(exercises.length).toBeGreaterThanOrEqual(79);
   const lacking = exercises.filter(({ exercise, eventually, timeline, file }) => {
     const text = readFileSync(file, 'utf8');
-    const before = text.slice(text.indexOf('timeline:'), text.indexOf('as: cure'));
+    const before = text.slice(text.indexOf('timeline:'), text.indexOf('as: fix'));
     const { message, zh } = exercise!;
     const chinese = [
       zh?.task,
@@ -164,6 +164,6 @@ const others = exercises.flatMap(otherCases);
 const sample = fc.subarray(others, { minLength: SAMPLE, maxLength: SAMPLE });
 
 test.each([
-  ...exercises.map((scenario) => solves(scenario, 'its cure', cureOf(scenario), true)),
+  ...exercises.map((scenario) => solves(scenario, 'its fix', fixSteps(scenario), true)),
   ...(process.env.EVERY_ANSWER ? others : fc.sample(sample, { seed: 1, numRuns: 1 })[0]!),
 ])('%s', (_, play) => play());

@@ -1,7 +1,7 @@
 /** The rules of an exercise: where the student takes over, and which steps are allowed. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { FIX_HANDLE, HIDDEN_SOLUTION_NOTE } from '../../scenario/exercise.ts';
+import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../scenario/exercise.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { Breakpoints, InteractiveEvent } from '../../scenario/run/live/interactive-client.ts';
 import { type PlainStep, TYPED_FILE_NAME } from '../shell/plain-step.ts';
@@ -16,7 +16,7 @@ const ALLOWED_KEYS: Readonly<Record<string, readonly string[]>> = {
 };
 
 function solutionIndex({ timeline }: ScenarioModel): number {
-  return timeline.findIndex(({ as }) => as === FIX_HANDLE);
+  return findFixStep(timeline.map(({ as }) => as));
 }
 
 export function exerciseBreakpoints(scenario: ScenarioModel): Breakpoints {

@@ -1,17 +1,17 @@
-/** Reads `exercise: { message, task, reason, cure, hints, zh }` of a scenario. */
+/** Reads `exercise: { message, task, reason, fix, hints, zh }` of a scenario. */
 
 import { msg, type Text } from '../../errors/message.ts';
 import { unknownNameHint } from '../../plugin/names.ts';
 import { report } from '../../plugin/problem.ts';
 import type { MapNode } from '../../plugin/source.ts';
-import { type Exercise, type ExerciseTexts, FIX_HANDLE } from '../exercise.ts';
+import { type Exercise, type ExerciseTexts, findFixStep } from '../exercise.ts';
 import type { ValueType } from '../grammar/word.ts';
 import { lessonSections } from '../lesson.ts';
 import type { Step } from '../model.ts';
 import type { Scope } from './scope.ts';
 import { checkKeys, entryOf, expectMap, mapAt, scalarsAt } from './shape.ts';
 
-const TEXT_KEYS = ['task', 'hints', 'reason', 'cure'];
+const TEXT_KEYS = ['task', 'hints', 'reason', 'fix', 'cure'];
 const KEYS = ['message', 'pattern', 'context', 'when', 'mode', ...TEXT_KEYS, 'zh'];
 
 export const exerciseType: ValueType<Exercise> = {
@@ -39,7 +39,8 @@ export const exerciseType: ValueType<Exercise> = {
         description: 'Hints, shown one by one.',
       },
       reason: text('Why it does not work.'),
-      cure: text('What to do, in words.'),
+      fix: text('What to do, in words.'),
+      cure: text('The former name of `fix`.'),
     };
     return {
       type: 'object',
@@ -65,7 +66,7 @@ export const exerciseType: ValueType<Exercise> = {
       },
       required: ['task'],
       additionalProperties: false,
-      errorMessage: 'A map with `task`, and `message`, `hints`, `reason`, `cure` and `zh`.',
+      errorMessage: 'A map with `task`, and `message`, `hints`, `reason`, `fix` and `zh`.',
     };
   },
 };
@@ -83,12 +84,12 @@ function readTexts(map: MapNode, scope: Scope): ExerciseTexts {
     task: scope.textAt(map, 'task') ?? '',
     hints: scalarsAt(map, 'hints', scope).map(({ text }) => text),
     reason: scope.textAt(map, 'reason'),
-    cure: scope.textAt(map, 'cure'),
+    cure: scope.textAt(map, 'fix') ?? scope.textAt(map, 'cure'),
   };
 }
 
 function readChinese(exercise: MapNode, texts: ExerciseTexts, scope: Scope) {
-  const wanted = msg`[map-task-reason] a map with \`task\`, \`reason\` and \`cure\``;
+  const wanted = msg`[map-task-reason] a map with \`task\`, \`reason\` and \`fix\``;
   const map = mapAt(exercise, 'zh', scope, wanted);
   if (!map) return undefined;
   checkKeys(map, TEXT_KEYS, '`zh`', scope);
@@ -109,9 +110,9 @@ export function checkExercise(root: MapNode, timeline: readonly Step[], scope: S
     const hint = msg`[add] Add \`${example}\`.`;
     scope.report('language/missing-key', { where, key, example }, entry.keyAt, hint);
   };
-  if (!timeline.some(({ as }) => as === FIX_HANDLE)) {
+  if (findFixStep(timeline.map(({ as }) => as)) < 0) {
     const where = msg`[timeline-exercise] the timeline of an exercise`;
-    missing(where, 'as: cure', '{ as: cure, host: m3, run: jps }');
+    missing(where, 'as: fix', '{ as: fix, host: m3, run: jps }');
   }
   if (lessonSections(timeline).length > 0) {
     const keys = msg`[exercise-lesson] \`exercise\` and \`lesson\``;

@@ -111,7 +111,7 @@ export const SCENARIO_WORDS = {
     example: 'nemesis: { except: clock, spare: majority of QuorumPeerMain }',
   },
   exercise: {
-    about: 'What a learner has to fix, from the step `as: cure` on, until `eventually` holds',
+    about: 'What a learner has to fix, from the step `as: fix` on, until `eventually` holds',
     takes: exerciseType,
     example: 'exercise: { task: The DataNodes serve again, hints: Read the log of a DataNode }',
   },

@@ -28,11 +28,11 @@ exercise:
   task: Three ZooKeeper servers run.
   hints: [Which of the hosts has no QuorumPeerMain?]
   reason: The server on m3 was killed.
-  cure: Start it with \`zkServer.sh start\`.
+  fix: Start it with \`zkServer.sh start\`.
 cluster: ./cluster.yaml
 timeline:
   - { fault: kill, process: QuorumPeerMain, host: m3 }
-  - { as: cure, host: m3, run: zkServer.sh start }
+  - { as: fix, host: m3, run: zkServer.sh start }
   - { wait: 2s }
 eventually: { count: QuorumPeerMain, is: 3 }
 `,

@@ -3,7 +3,7 @@
 import { isMap, isSeq, parseDocument, visit } from 'yaml';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { allowsFaults, finalWait } from '../../../interactive/exercise/rules.ts';
-import { FIX_HANDLE, HIDDEN_SOLUTION_NOTE } from '../../../scenario/exercise.ts';
+import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../../scenario/exercise.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 
@@ -20,18 +20,19 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   const document = parseDocument(text, { schema: 'failsafe' });
   const timeline = document.get('timeline');
   const steps = isSeq(timeline) ? timeline.items : [];
-  const solutionIndex = steps.findIndex((step) => isMap(step) && step.get('as') === FIX_HANDLE);
+  const handles = steps.map((step) => isMap(step) && step.get('as'));
+  const solutionIndex = findFixStep(handles);
   if (solutionIndex < 0 || !isMap(document.get('exercise'))) {
     throw new QuorateError('exercise/no-homework', { file: scenario.file });
   }
   // This placeholder never runs. It marks where students take over, and whether they may use faults.
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
-  const mark = { as: FIX_HANDLE, ...verb, note: HIDDEN_SOLUTION_NOTE };
+  const mark = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
   const wait = finalWait(scenario);
   const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until.duration : undefined;
   const waits = last === undefined ? [] : [{ wait: `${last}us` }];
   steps.splice(solutionIndex, steps.length, mark, ...waits);
-  for (const key of ['reason', 'cure']) {
+  for (const key of ['reason', 'fix', 'cure']) {
     document.deleteIn(['exercise', key]);
     if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);
   }

@@ -101,7 +101,7 @@ const WITH: Readonly<Record<string, readonly string[]>> = {
 
 /** Steps that an example needs. */
 const STEPS: Readonly<Record<string, readonly string[]>> = {
-  exercise: ['{ wait: 1s, as: cure }'],
+  exercise: ['{ wait: 1s, as: fix }'],
 };
 
 describe('keys of a scenario', () => {

@@ -654,7 +654,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'map-subject': '带有检查对象的映射',
   'map-such-hadoop': '形如 `{ hadoop: 3.4.2 }` 的映射',
   'map-task': '带有 `task` 的映射',
-  'map-task-reason': '带有 `task`, `reason` 和 `cure` 的映射',
+  'map-task-reason': '带有 `task`, `reason` 和 `fix` 的映射',
   'map-timeline-hosts': '带有 `timeline:` 或 `hosts:` 的映射',
   'map-title-about': '带有 `title` 和 `about` 的映射',
   'map-title-chapters': '带有 `title` 和 `chapters` 的映射',

@@ -2,7 +2,7 @@
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { removeSolutions } from '../../../../../core/cli/commands/ui/homework.ts';
 import { solutionSteps } from '../../../../../core/interactive/exercise/rules.ts';
@@ -250,19 +250,29 @@ test('an answer that exceeds the CPU limit is stopped', async () => {
   expect(stdout).toMatch(/^✗ 0\/3 {2}busy.txt .*it does not end within/);
 });
 
-test('homework drops the reason, solution, name and comments, but keeps the start and settling time', async () => {
-  const loaded = await loadScenarios([resolve(file)]);
-  const texts = removeSolutions(loaded);
-  expect([...texts.values()].join('')).not.toMatch(/secret|moved|in \/tmp|Move|mv |simple|移/);
-  const { problems, scenarios } = await loadScenarios([resolve(file)], { texts });
-  expect([problems, solutionSteps(scenarios[0]!)]).toEqual([[], []]);
-  expect(scenarios[0]!.exercise).toMatchObject({ hints: ['Look around.'], cure: undefined });
-  expect(scenarios[0]!.timeline).toMatchObject([
-    ...loaded.scenarios[0]!.timeline.slice(0, 2).map(({ title }) => ({ title })),
-    { as: 'cure' },
-    { until: { duration: 1_500_000 } },
-  ]);
-});
+// `cure` is the former name of `fix`.
+test.each(['fix', 'cure'])(
+  'homework drops `%s`, the reason, name and comments, but keeps the start and settling time',
+  async (word) => {
+    const path = join(folder, `homework-${word}.yaml`);
+    writeFileSync(path, EXERCISE.replaceAll('cure', word));
+    const loaded = await loadScenarios([path]);
+    expect(loaded.scenarios[0]!.exercise).toMatchObject({
+      cure: 'Move it back.',
+      zh: { cure: '移回去。' },
+    });
+    const texts = removeSolutions(loaded);
+    expect([...texts.values()].join('')).not.toMatch(/secret|moved|in \/tmp|Move|mv |simple|移/);
+    const { problems, scenarios } = await loadScenarios([path], { texts });
+    expect([problems, solutionSteps(scenarios[0]!)]).toEqual([[], []]);
+    expect(scenarios[0]!.exercise).toMatchObject({ hints: ['Look around.'], cure: undefined });
+    expect(scenarios[0]!.timeline).toMatchObject([
+      ...loaded.scenarios[0]!.timeline.slice(0, 2).map(({ title }) => ({ title })),
+      { as: word },
+      { until: { duration: 1_500_000 } },
+    ]);
+  },
+);
 
 test('a command under `eventually` can fail a run, and an invalid goal is rejected', async () => {
   const wrong = join(folder, 'wrong.yaml');
