@@ -225,9 +225,8 @@ export function withTrigger(fault: StormAction, trigger: Plain): StormAction | u
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
 }
 
-/** Returns a fault's last victim as a preferred target: by host, or by state if the host is chosen during the run. */
-function targetOf({ victims = [] }: StormAction): PreferredTarget {
-  const victim = victims.at(-1);
+/** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */
+function targetOf({ victims: [victim] = [] }: StormAction): PreferredTarget {
   return victim?.selectedBy ?? { host: victim?.hosts[0], role: victim?.role };
 }
 
