@@ -16,6 +16,6 @@ export {
   parseApplicationId,
   parseContainerId,
 } from './records/ids.ts';
-export { type Resource, resourceText, subtractResources } from './records/resource.ts';
+export { type Resource, resourceText } from './records/resource.ts';
 export { FRAME_OPTIONS_HEADER, notFound, restResponse } from './web/responses.ts';
 export { tablesPage, toStartPage } from './web/tables-page.ts';

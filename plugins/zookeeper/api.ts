@@ -15,7 +15,7 @@ export {
   Variables,
 } from '../linux/api.ts';
 export { startEnsembleSteps as ensembleStarted } from './install.ts';
-export { javaDate, logDate } from './platform.ts';
+export { logDate } from './platform.ts';
 export { ZOOKEEPER } from './releases.ts';
 export { isOutage } from './workloads/clients.ts';
 export { withTracedConnections } from './workloads/wire/tap.ts';

@@ -100,15 +100,15 @@ export interface SnapshotDiffEntry {
   readonly target?: string;
 }
 
-interface Src {
+export interface Src {
   readonly src: string;
 }
 
-interface AclSpec extends Src {
+export interface AclSpec extends Src {
   readonly entries: readonly AclEntry[];
 }
 
-interface LeasedSrc extends Src {
+export interface LeasedSrc extends Src {
   /** `DFSClient_NONMAPREDUCE_…`: the lease holder name. */
   readonly clientName: string;
 }

@@ -1,30 +1,67 @@
-/** The modelled shell commands by name. Each export of a file in `commands/` is one command. */
+/** The modelled shell commands by name. */
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 import type { FsCommand } from './command.ts';
-import * as acls from './commands/acls.ts';
-import * as attributes from './commands/attributes.ts';
-import * as contents from './commands/contents.ts';
-import * as copying from './commands/copying.ts';
-import * as listing from './commands/listing.ts';
-import * as names from './commands/names.ts';
-import * as permissions from './commands/permissions.ts';
-import * as usage from './commands/usage.ts';
+import { getfacl, setfacl } from './commands/acls.ts';
+import { getfattr, setfattr } from './commands/attributes.ts';
+import { cat, checksum, head, setrep, tail, text, truncate } from './commands/contents.ts';
+import { appendToFile, cp, get, getmerge, moveToLocal, mv, put } from './commands/copying.ts';
+import { find, ls, stat, test } from './commands/listing.ts';
+import {
+  createSnapshot,
+  deleteSnapshot,
+  mkdir,
+  renameSnapshot,
+  rm,
+  rmdir,
+  touch,
+  touchz,
+} from './commands/names.ts';
+import { chgrp, chmod, chown } from './commands/permissions.ts';
+import { count, df, du } from './commands/usage.ts';
 import { helpOf, helpOfAll, usageOf, usageOfAll } from './help.ts';
 import { expunge } from './trash.ts';
 
 export const COMMANDS: Readonly<Record<string, FsCommand>> = {
-  ...acls,
-  ...attributes,
-  ...contents,
-  ...copying,
-  ...listing,
-  ...names,
-  ...permissions,
-  ...usage,
-  copyFromLocal: copying.put,
-  moveFromLocal: copying.put,
-  copyToLocal: copying.get,
+  getfacl,
+  setfacl,
+  getfattr,
+  setfattr,
+  cat,
+  text,
+  head,
+  tail,
+  checksum,
+  truncate,
+  setrep,
+  put,
+  get,
+  cp,
+  mv,
+  moveToLocal,
+  appendToFile,
+  getmerge,
+  ls,
+  find,
+  stat,
+  test,
+  mkdir,
+  rm,
+  rmdir,
+  touchz,
+  touch,
+  createSnapshot,
+  deleteSnapshot,
+  renameSnapshot,
+  chmod,
+  chown,
+  chgrp,
+  du,
+  df,
+  count,
+  copyFromLocal: put,
+  moveFromLocal: put,
+  copyToLocal: get,
   expunge,
   help: about(helpOfAll, helpOf),
   usage: about(usageOfAll, usageOf),
