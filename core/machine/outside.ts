@@ -1,6 +1,6 @@
 /**
  * Represents all real programs as one simulated host, with a network stack and a lane. Their actions arrive as
- * timed inputs, and replies go to an `OutsideGate`. The same inputs give the same trace, with or without a gate.
+ * timed inputs, and replies go to an `OutsideGateway`. The same inputs give the same trace, with or without a gate.
  */
 
 import type { PlainValue } from '../kernel/codec.ts';

@@ -13,7 +13,7 @@ export class PlaceholderNumberError extends TranslatableError {}
 
 type ComparisonMatcher = Extract<Matcher, { kind: 'comparison' }>;
 
-/** Returns a comparison with its number filled in. @throws BoundNumberError */
+/** Returns a comparison with its number filled in. @throws PlaceholderNumberError */
 export function resolveComparison(matcher: ComparisonMatcher, value: NameResolver): Matcher {
   const { comparison, unit, text } = matcher;
   const filled = comparison.operands.map((operand) => expandPlaceholders(operand, value).trim());
@@ -54,7 +54,7 @@ function fillOption(option: unknown, value: NameResolver): unknown {
   return fillNumbers(option, value);
 }
 
-/** Fills in the comparisons at any depth of a value. @throws BoundNumberError */
+/** Fills in the comparisons at any depth of a value. @throws PlaceholderNumberError */
 function fillNumbers(option: unknown, value: NameResolver): unknown {
   if (Array.isArray(option)) return option.map((item) => fillNumbers(item, value));
   if (!option || Object.getPrototypeOf(option) !== Object.prototype) return option;

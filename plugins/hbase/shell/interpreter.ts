@@ -37,7 +37,7 @@ export class Interpreter {
     });
   }
 
-  /** @throws Unfinished, RubyError, Exit */
+  /** @throws UnfinishedStatement, RubyError, Exit */
   async run(source: string, line: number): Promise<Value> {
     return this.evaluator.run(parse(source, this.evaluator.variableNames, line));
   }

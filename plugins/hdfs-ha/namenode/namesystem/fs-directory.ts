@@ -21,7 +21,7 @@ interface NewINode {
   readonly mtime: number;
 }
 
-/** A negative `replication` is an erasure coding policy: see `redundancyOf`. */
+/** A negative `replication` is an erasure coding policy: see `encodeReplication`. */
 type NewFile = NewINode & Pick<INodeFile, 'atime' | 'replication' | 'blockSize'>;
 
 /** The bytes of a file on all disks. An unfinished block counts with its current length. */

@@ -19,7 +19,7 @@ export interface GracefulRefresh {
 /** An invalid command line. The tool prints the message and then its usage. */
 export class RefreshUsageError extends Error {}
 
-/** Undefined without `-g`. @throws WrongRefresh, JavaException */
+/** Undefined without `-g`. @throws RefreshUsageError, JavaException */
 export function parseRefresh(words: readonly string[]): GracefulRefresh | undefined {
   const options = parseCommandLine({ parser: 'gnu', options: OPTIONS }, words);
   if (!options.has('g')) return undefined;

@@ -18,7 +18,7 @@ import { HA, HA_HDFS, project } from '../project.ts';
 
 const LIMIT_MS = 90_000;
 
-/** As `readTarget`, which would load all plugins from their sources here. */
+/** As `readUserCluster`, which would load all plugins from their sources here. */
 async function targetOf(files: Parameters<typeof project>[0]): Promise<UserCluster> {
   const path = join(project(files).folder, 'etc');
   const imported = (await importCluster(path)) as ImportedCluster;

@@ -10,7 +10,7 @@ const refused = (...words: string[]) => {
   try {
     return parseRefresh(words);
   } catch (error) {
-    // The usage follows a `WrongRefresh`.
+    // The usage follows a `RefreshUsageError`.
     return [(error as Error).message, error instanceof RefreshUsageError];
   }
 };
