@@ -25,7 +25,7 @@ timeline:
       hbase zkcli ls /hbase/online-snapshot/acquired/first 2>&1 | tail -n 1
     expect:
       stdout: { contains: [=> 3, "m1,16020", "m3,16020"] }
-  - { wait: { event: hbase/snapshot-failed }, within: 5m, since: death }
+  - { wait: { event: hbase/snapshot-failed }, within: 6m, since: death }
   - { wait: 10s } # the shell asks every ten seconds
   - host: m1
     run: cat first.txt; echo list_snapshots | hbase shell -n

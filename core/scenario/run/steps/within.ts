@@ -8,7 +8,7 @@ import { StepFailure } from '../outcome.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { RunningStep } from './step-context.ts';
 
-export function timeLimitStart(running: RunningStep<'run' | 'type' | 'expect'>): number {
+export function timeLimitStart(running: RunningStep<'run' | 'type' | 'expect' | 'wait'>): number {
   const { within } = running.step;
   if (within?.since === undefined) return running.context.timeline.now;
   const since = running.scope.names.timeOf(within.since);
