@@ -96,6 +96,9 @@ async function typeAndCompare(
       if (within && command.endedAt - start < within.min && next !== undefined) {
         throw withCommands(tooSoonFailure(command, command.endedAt, start, within), commands);
       }
+      if (within && command.endedAt - start > within.max && next !== undefined) {
+        throw withCommands(mismatchFailure(command, attempts, tooLateMismatch(within)), commands);
+      }
       if (step.as !== undefined) scope.names.setHandle(step.as, commandHandle(command));
       terminal.settled(command);
       return { commands };

@@ -53,6 +53,16 @@ describe('a command under `within`', () => {
     );
   });
 
+  test('fails if it ends too late in a named terminal', async () => {
+    const step = (limit: string) =>
+      `  - { host: m1, terminal: a, run: sleep 3, within: ${limit} }\n`;
+    expect((await run(step('2s'))).result.failure).toMatchObject({
+      kind: 'expectation',
+      step: '1',
+    });
+    expect((await run(step('4s'))).result.failure).toBeUndefined();
+  });
+
   test('fails if it matches before the lower bound', async () => {
     const { result } = await run('  - { host: m1, run: attempt 1 100, within: 1s..2s }\n');
     expect(result.failure?.message).toMatch(/sooner than 1\.000 s/);
