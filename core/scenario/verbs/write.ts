@@ -44,7 +44,8 @@ export const write = defineVerb({
         : [],
     );
     if (!place || targets.length === 0) return undefined;
-    return { host: place, targets, source: { content, append, from } };
+    const source = { content, append, from };
+    return { host: place, atOnce: step.beside['at once'] ?? false, targets, source };
   },
 });
 

@@ -10,7 +10,7 @@ export async function runWrite(running: RunningStep<'write'>): Promise<StepOutco
   const { content, append } = step.source;
   const fill = (text: string) => expandPlaceholders(text, scope.names.text);
   const hosts = context.world(scope, scope.path).hosts(step.host);
-  for (const host of hosts) {
+  const onHost = async (host: string) => {
     const { conf } = context.scenario.cluster.hosts.find(({ name }) => name === host)!;
     for (const written of step.targets) {
       const target = fill(written);
@@ -22,7 +22,9 @@ export async function runWrite(running: RunningStep<'write'>): Promise<StepOutco
       }
       await saveFile(context, host, file?.path ?? target, fill(text), append !== undefined);
     }
-  }
+  };
+  if (step.atOnce) await Promise.all(hosts.map(onHost));
+  else for (const host of hosts) await onHost(host);
   return { hosts };
 }
 
