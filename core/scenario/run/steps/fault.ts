@@ -120,10 +120,11 @@ function arm(
   const { context, step, scope } = running;
   const { timeline } = context;
   const { when, subject, nth } = step.armed!;
+  const { plugin } = context.registry.faults.get(step.fault)!;
   const planned: { host: string; control: HostCommand }[] = [];
   const planner = new FaultInjector(context.worldSources, scope.names, id, (host, control) =>
     planned.push({ host, control }),
-  );
+  ).forPlugin(plugin);
   const options = boundOptions(step, definition, planner);
   definition.begin(planner, options);
   const [place] = planner.touched;
