@@ -16,12 +16,11 @@ import type { CommandResult, ScreenPart } from '../../result.ts';
 import type { Binding, Check } from '../../step-parts.ts';
 import { CheckRun } from '../checks/check-run.ts';
 import { checkGoal } from '../checks/final-checks.ts';
-import { StepFailure, type StepScope } from '../outcome.ts';
+import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { TraceReader } from '../trace-reader.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { WatchedProbe } from '../view/probe-watcher.ts';
-import { SelectionError } from '../view/selection.ts';
 import type {
   InteractiveClient,
   InteractiveEvent,
@@ -155,7 +154,7 @@ export class InteractiveSession {
       const errors = last?.exit ? { errors: await this.errorsOf(last) } : {};
       this.client.notify({ kind: 'done', exit: last?.exit, ...errors });
     } catch (error) {
-      if (!(error instanceof StepFailure || error instanceof SelectionError)) throw error;
+      if (!isStepError(error)) throw error;
       const why = error instanceof StepFailure ? error.draft.kind : undefined;
       this.client.notify({ kind: 'failed', why, ...toStepError(error) });
     }
@@ -235,7 +234,7 @@ async function passes(check: () => Promise<void>): Promise<boolean> {
     await check();
     return true;
   } catch (error) {
-    if (!(error instanceof StepFailure || error instanceof SelectionError)) throw error;
+    if (!isStepError(error)) throw error;
     return false;
   }
 }
