@@ -65,7 +65,7 @@ export const curl = command({
       show(sys, options, message);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      const showsErrors = !options.has('s', 'S');
+      const showsErrors = !options.has('s') || options.has('S');
       if (showsErrors) sys.stderr.write(`curl: (${error.code}) ${error.message}\n`);
       code = error.code;
     }
