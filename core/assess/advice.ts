@@ -19,14 +19,14 @@ import {
 } from './search.ts';
 import { measurePauseTolerance } from './tolerances.ts';
 
-/** A search tries few runs per row. If the full check finds a run over its target, the search is repeated with it. */
+/** Limits how often the search is repeated. It samples few runs, so the full check may find one that is too slow. */
 const MAX_SEARCHES = 3;
 const LIMIT_STEP_MS = 10_000;
 
 export interface AdviceOptions {
   /** Also run the passing rows with the changes. */
   readonly checksAll: boolean;
-  /** Propose changes that weaken safety like any other. */
+  /** Propose changes that weaken safety as ordinary changes, instead of listing them as decisions for the user. */
   readonly allowsUnsafe: boolean;
   onRound(changes: number, rows: number): void;
 }
@@ -39,7 +39,7 @@ export interface Advice extends Pick<Assessment, 'rows' | 'changes' | 'decisions
 interface Solution {
   readonly plan: KeyChangePlan;
   readonly rows: readonly FailingRow[];
-  /** The cluster with the plan applied. `after` holds its trials, keyed by row name. */
+  /** The cluster with the proposed changes applied. `after` holds the trials on that cluster, keyed by row name. */
   readonly changed: Baseline;
   readonly after: ReadonlyMap<string, RowTrial>;
 }
@@ -116,7 +116,7 @@ async function solve(
   return { plan, rows, changed: check.changed, after: byName };
 }
 
-/** Returns the plan's failure modes that match a row, each with the indexes of the matching cells. */
+/** Returns the failure modes that the proposed changes fix in this row, each with the indexes of the matching cells. */
 function matchingModes({ name }: Pick<Row, 'name'>, { plan, rows }: Solution) {
   const { matches = [] } = rows.find(({ trial }) => trial.failure.name === name) ?? {};
   return [...matches].filter(([mode]) => plan.some((edit) => edit.mode === mode));
@@ -206,7 +206,7 @@ function changedKey(
   };
 }
 
-/** Returns a function that measures the pauses that a change affects. Each role is measured only once. */
+/** Returns a function that measures the longest pause a role tolerates, before and after the changes. Cached by role. */
 function costMeter({ plan, changed }: Solution, baseline: Baseline) {
   const measured = new Map<string, Promise<NonNullable<Change['pauses']>>>();
   const measure = async (role: string) => {

@@ -3,12 +3,12 @@
 import { type HostPlan, namesOf } from '../plugin/cluster-plan.ts';
 import { groupBy } from '../plugin/lists.ts';
 
-/** How many equivalent workers are simulated: two in each of three racks, or twice the usual replicas. */
+/** The most equivalent workers to simulate: two in each of three racks, or twice the default replication factor. */
 const MAX_ALIKE = 6;
 const MAX_RACKS = 3;
 
 export class HostEquivalence {
-  /** Keys, and files without keys, that are not the same on all hosts. */
+  /** The settings that differ between hosts: configuration keys, and whole files that have no keys. */
   private readonly varying: readonly string[];
   /** Host name or address -> the number of keys whose value mentions it. */
   private readonly mentions = new Map<string, number>();
@@ -53,7 +53,7 @@ export class HostEquivalence {
   }
 }
 
-/** `file key` -> value, or `file` -> text for a file without keys. */
+/** Flattens a host's configuration. Maps `<file> <key>` to its value, or `<file>` to its text if it has no keys. */
 function settingsOf({ conf }: HostPlan): ReadonlyMap<string, string> {
   return new Map(
     Object.values(conf).flatMap(({ name, text, keys }): [string, string][] => {

@@ -176,7 +176,7 @@ function requireMatch(names: readonly string[], only: NonNullable<AssessOptions[
     throw new QuorateError('assess/no-such-failure', { text: only.text, names: formatList(names) });
 }
 
-/** Gets a verdict for every row first, then runs the long outages to their end. Returns the decided rows. */
+/** Gets a pass or fail for every row first, then simulates long outages to their end. Returns the decided rows. */
 async function runRows(
   trials: readonly RowTrial[],
   { jobs }: AssessOptions,
@@ -184,7 +184,7 @@ async function runRows(
 ): Promise<RowTrial[]> {
   const inFlight = new OrderedScheduler({
     count: trials.length,
-    // One job more than threads, so that no thread idles while a scenario loads.
+    // Queue one more job than there are threads, so that no thread idles while a scenario loads.
     jobs: jobs + 1,
     begin: (at) => trials[at]!.decide().catch(unlessInterrupted),
     isLast: (trial) => trial === undefined,
@@ -200,7 +200,7 @@ async function runRows(
   return decided;
 }
 
-/** Returns the row. If it was interrupted, clears `needsOperator`, since its outages might still have ended. */
+/** Returns a trial's row. Clears `needsOperator` if the trial was interrupted, since the clients might yet recover. */
 function rowSoFar({ row, isFinished }: RowTrial): Row {
   if (isFinished) return row;
   const cells = row.cells.map((cell) => ({ ...cell, needsOperator: false }));
@@ -213,7 +213,7 @@ function unlessInterrupted(error: unknown): undefined {
   throw error;
 }
 
-/** Keeps only a few of many equivalent workers. Keeps all if there are user stages, which may name any host. */
+/** Keeps only a few of many equivalent workers. Keeps all if the user defined stages, which may name any host. */
 function fewerHosts(
   { cluster }: UserCluster,
   likeness: HostEquivalence,

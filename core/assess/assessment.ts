@@ -20,7 +20,7 @@ export interface Assessment extends DetectedCluster {
   readonly withoutFault: Row | undefined;
   /** Worst first. */
   readonly rows: readonly Row[];
-  /** The changes that were tested, and helped. */
+  /** The configuration changes that improved the result when tested. */
   readonly changes: readonly Change[];
   readonly ignoredKeys: IgnoredKeys;
   /** Other warnings about the files, each with its source location. */
@@ -29,13 +29,13 @@ export interface Assessment extends DetectedCluster {
   readonly only?: { readonly text: string; readonly skipped: number };
   /** Services of the cluster that have no column, because they are broken or have no clients. */
   readonly notRun?: readonly string[];
-  /** The search for changes was interrupted, so a fix may exist for rows that list none. */
+  /** True if the search for changes was interrupted. A row that lists no fix may then still have one. */
   readonly isAdviceIncomplete?: boolean;
   /** Changes that help but weaken safety. They are not in `changes`, in `after` or in the patch. */
   readonly decisions?: readonly Decision[];
-  /** The lowest achievable outage limit. Set if the user's limit is missed even with the keys at their floors. */
+  /** The lowest outage limit that can be met. Set only if even the lowest sensible key values miss the user's limit. */
   readonly bestLimitMs?: number;
-  /** With `--margins`: what each role of the unchanged cluster tolerates. */
+  /** The pauses, fsync delays and packet loss that each role tolerates without the changes. Set by `--margins`. */
   readonly margins?: readonly Margin[];
   /** The simulated release of each product that the cluster runs. */
   readonly releases?: readonly SimulatedRelease[];
@@ -46,7 +46,7 @@ export interface SimulatedRelease {
   readonly product: string;
   readonly title: string;
   readonly version: string;
-  /** The nearest covered version, if `version` is outside the table. */
+  /** The nearest supported version, if Quorate does not model `version` itself. */
   readonly simulatedAs?: string;
   /** True if neither the files nor `--software` specify the version. */
   readonly isAssumed: boolean;
@@ -58,7 +58,7 @@ export interface SimulatedRelease {
 export interface NewerDefault extends Pick<SimulatedRelease, 'product' | 'title' | 'version'> {
   readonly key: string;
   readonly value: string;
-  /** The default belongs to a client library of the assumed release. It applies only if the user names that release. */
+  /** True if the default comes from a bundled client library. It then applies only if the user specifies the release. */
   readonly isOfBundledClient?: boolean;
 }
 
@@ -82,9 +82,9 @@ export interface Row extends Outcome {
   readonly singlePoints: readonly string[];
   /** Time-outs that contribute to this row's outages and have a different default in a newer release. */
   readonly newerDefaults?: readonly NewerDefault[];
-  /** The same failure with all of {@link Assessment.changes}, if it was run with them. */
+  /** The outcome of this failure with all of {@link Assessment.changes} applied. Undefined if it was not rerun. */
   readonly after?: Outcome & {
-    /** The numbers of the changes that match this row, from 1. */
+    /** The 1-based numbers of the changes that address this row. */
     readonly changes: readonly number[];
   };
 }
@@ -110,17 +110,17 @@ export interface Daemon {
 export interface Cell {
   readonly service: string;
   readonly holds: boolean;
-  /** The longest wait of any client, file or region. Undefined if nothing was measured. */
+  /** The longest time that any client, file or region was unavailable. Undefined if nothing was measured. */
   readonly outageMs: number | undefined;
   /** The clients had not recovered when the run ended, so `outageMs` is a lower bound. */
   readonly needsOperator: boolean;
-  /** Measure -> count of lost or wrong results, if above 0. Undefined if it could not be checked. */
+  /** Counts of lost or wrong results by measure, omitting zeros. Undefined if the data could not be verified. */
   readonly lost: Readonly<Record<string, number>> | undefined;
   /** The breakdown of the outage, if the run failed. */
   readonly outage: OutageResult | undefined;
   /** The scenario file of the run with this outage. */
   readonly scenario: string;
-  /** The fault of that run, such as "m2 loses power". Its host may differ from the one in the row's name. */
+  /** The fault that caused this outage, such as "m2 loses power". The row's name may mention a different host. */
   readonly fault?: string;
   /** The shortest outage among the runs with that fault, and the number of runs. `outageMs` is the longest. */
   readonly range?: { readonly minMs: number; readonly runs: number };

@@ -32,7 +32,7 @@ export interface Baseline {
   readonly setting: TrialConfig;
   readonly outcome: Outcome;
   readonly modes: readonly ResolvedFailureMode[];
-  /** The leaders after a start with this seed. @throws Interrupted */
+  /** Starts the cluster with this seed, and returns the hosts that become leaders. @throws Interrupted */
   leaders(seed: number): Promise<Leaders>;
 }
 
@@ -52,7 +52,7 @@ export interface BaselineResult {
 const MAX_LOG_LINES = 5;
 const MAX_LOG_COLUMNS = 400;
 
-/** `without`: plugins whose services are known not to work. @throws Interrupted */
+/** Drops broken services until the rest work. `without` lists plugins known to be broken. @throws Interrupted */
 export async function findBaseline(
   context: RunContext,
   first: ClusterDraft,
@@ -189,7 +189,7 @@ function logOf(
   const { log, outages } = failure!;
   const said = outages?.find((outage) => outage.workload === unserved?.handle)?.said;
   if (said) return [said];
-  // A warning from another service's daemon does not explain why these clients fail.
+  // Ignore warnings from other services' daemons, since they do not explain why these clients fail.
   const isOwn =
     !unserved ||
     log?.process === unserved.workload.workload ||
@@ -200,7 +200,7 @@ function logOf(
   return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MAX_LOG_LINES);
 }
 
-/** Maps stage step titles to plugins. A step belongs to the plugin of its role, since HDFS also starts ZooKeeper. */
+/** Maps each stage step's title to a plugin. Goes by the step's role, since HDFS's stage also starts ZooKeeper. */
 function ownersOfSteps({ stages, registry }: LoadedCluster): Map<string, string | undefined> {
   const roles = [...registry.roles].filter(([, { plugin }]) =>
     registry.plugins.some(({ name, service }) => name === plugin && service),

@@ -9,10 +9,10 @@ import { toPosixPath } from '../plugin/paths.ts';
 import { encodeLikeOriginal } from '../scenario/load/decode.ts';
 
 export interface Diff {
-  /** The folder to apply the diff in: the current one if it contains all files. Paths with `..` are rejected. */
+  /** The folder to apply the diff in. It contains all changed files, since `git apply` rejects paths with `..`. */
   readonly folder: string;
   readonly bytes: Buffer;
-  /** `git apply` needs `--unidiff-zero` if a change is not followed by a line of context. */
+  /** True if some change has no trailing context line. `git apply` then needs `--unidiff-zero`. */
   readonly lacksContext: boolean;
 }
 
@@ -24,7 +24,7 @@ interface Hunk {
   readonly lacksContext: boolean;
 }
 
-/** False for a file in UTF-16. */
+/** Whether the file can be diffed in its original encoding. False for UTF-16. */
 export function canDiff({ path, after }: ChangedFile): boolean {
   return encodeLikeOriginal(path, readBytes(path), after) !== undefined;
 }
@@ -50,7 +50,7 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
     const after = Buffer.from(encodeLikeOriginal(file.path, before, file.after)!);
     const name = toPosixPath(relative(folder, path));
     const names = `--- ${existsSync(path) ? quoteName(`a/${name}`) : '/dev/null'}\n+++ ${quoteName(`b/${name}`)}\n`;
-    // Latin-1 maps each byte to one character, and back.
+    // Diff as Latin-1, which round-trips every byte whatever the file's encoding is.
     const hunks = hunksOf(before.toString('latin1'), after.toString('latin1'), mayQuote);
     lacksContext ||= hunks.some((hunk) => hunk.lacksContext);
     return [Buffer.from(names), ...hunks.map(({ text }) => Buffer.from(text, 'latin1'))];
@@ -61,7 +61,7 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
   return { folder, bytes: Buffer.concat([Buffer.from(head), ...diffs]), lacksContext };
 }
 
-/** Each change gets one line of context on each side, unless that line may not be quoted. */
+/** Builds hunks with one line of context on each side. Omits a context line that `mayQuote` rejects. */
 function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
   const lines = diffLines(before, after).flatMap(({ added, removed, value }) =>
     value.split(/(?<=\n)/).map((text) => ({ sign: added ? '+' : removed ? '-' : ' ', text })),

@@ -1,4 +1,4 @@
-/** Explains each failing cell of a row: by a single point of failure, a guess of the import, or a failure mode. */
+/** Attributes each failing cell to a single point of failure, a value that the importer guessed, or a failure mode. */
 
 import type { Guess } from '../import/index.ts';
 import type { PluginDefinition } from '../plugin/define.ts';
@@ -14,7 +14,7 @@ import type { Baseline } from './baseline.ts';
 import type { Injection, SingleFailure } from './failures.ts';
 import { dependsOn, type TrialConfig } from './scenarios.ts';
 
-/** The real value of a guessed time-out may be longer by this factor. */
+/** A time-out that the importer guessed may be this many times longer on the user's cluster. */
 const GUESS_FACTOR = 3;
 
 export function explainRow(
@@ -32,7 +32,7 @@ export function explainRow(
     const unknown = cell.holds
       ? uncertaintyOfPass(cell, services[at]!.plugin, injection!, setting)
       : uncertaintyOfFailure(cell, stoppedBy, matching, setting);
-    // Modes that change keys are added later, once the search has shown that the change helps.
+    // Skip failure modes whose fix changes keys. They are added later, once the search has shown that the fix helps.
     const withoutKeys = matching.filter(({ set }) => !set && stoppedBy.length === 0);
     return {
       ...cell,
@@ -43,7 +43,7 @@ export function explainRow(
       ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summarizeFailureMode) }),
     };
   });
-  // A service without clients has no cell, so its single points are reported for the row.
+  // Report single points of failure on the row itself if their service has no clients, and hence no cell.
   const unobserved = points.filter(
     ({ role }) =>
       injection!.fault.fault !== 'disk' &&
@@ -117,7 +117,7 @@ function uncertaintyOfPass(
 ): string | undefined {
   const masters = masterRoleQuorums(setting.registry.plugins);
   for (const guess of setting.guesses.filter(({ kind }) => kind === 'hosts')) {
-    // Assume the worst case for the guessed host count: the group consists only of the failing hosts.
+    // The importer guessed the number of hosts, so assume the worst: the failing hosts are the only ones.
     const hosts = setting.cluster.hosts.filter(
       ({ name }) =>
         !guess.hosts.includes(name) || injection.hosts.some((lost) => lost.name === name),

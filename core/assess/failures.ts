@@ -8,14 +8,14 @@ import { leadingStates } from '../plugin/service.ts';
 import type { HostEquivalence } from './alike.ts';
 import { podReplacementSteps } from './pod-rows.ts';
 
-/** Role -> the hosts on which it leads. */
+/** Maps each role to the hosts where it is the leader. */
 export type Leaders = ReadonlyMap<string, readonly string[]>;
 
 export interface SingleFailure {
   readonly name: string;
-  /** Equivalent hosts or racks that it covers. */
+  /** The equivalent hosts or racks that this failure also represents. */
   readonly alike: readonly string[];
-  /** The name of a failure that looks the same to other hosts, as a power loss does for a partition. */
+  /** The name of a failure that other hosts cannot tell from this one. For a partition, that is the power loss. */
   readonly similarTo?: string;
   /** The variants of the fault, such as on a leader and on a follower. The row shows the worst. */
   readonly injections: readonly Injection[];
@@ -28,11 +28,11 @@ export interface Injection {
   /** Steps that run right after the fault and bring the daemons back up. */
   readonly followUp?: readonly object[];
   readonly hosts: readonly HostPlan[];
-  /** Only this daemon fails. */
+  /** If set, only this daemon fails rather than the whole host. */
   readonly role?: string;
-  /** The roles that must lead on the first host when the fault begins. */
+  /** The roles whose leader must be on the first host when the fault begins. */
   readonly leads: readonly string[];
-  /** The host is a follower, and plugins do not move work to it before the fault. */
+  /** True if the target host is a follower. Plugins then do not move work to it before the fault. */
   readonly isFollower?: boolean;
 }
 
@@ -104,7 +104,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
       (host) => ({ fault: 'disk', host, is: 'full' }),
       false,
     );
-    // Losing the clients' own host would leave nothing to measure.
+    // Do not take down the client host, since that would leave nothing to measure.
     if (first.name === client) return [full];
     const powerOff = failure(
       (host) => `${host} loses power`,

@@ -9,7 +9,7 @@ import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
 import type { TrialConfig } from './scenarios.ts';
 
-/** `file`: the scenario's file, if it is saved. */
+/** Converts a run's result to an outcome. `file` is the scenario's path, if the scenario was saved. */
 export function outcomeFromResult(
   result: ScenarioResult,
   setting: TrialConfig,
@@ -21,7 +21,7 @@ export function outcomeFromResult(
     failure?.kind === 'expectation' && failure.step !== undefined && cells.some(isBad);
   const missed = steps.find(({ path }) => path === failure?.step)?.name;
   const whatFailed = `${missed ? `${missed}: ` : ''}${failure?.message}`;
-  // The real software has bugs that the simulation does not copy.
+  // Report known upstream bugs that this run is certain to trigger, since the simulation does not reproduce them.
   const bugs = caveats.filter(({ isCertain }) => isCertain);
   const problems = [
     ...(failure && !isShownByCells ? [whatFailed] : []),
@@ -82,7 +82,7 @@ function compareOutages(a: Cell, b: Cell): number {
   return Number(a.needsOperator) - Number(b.needsOperator) || (a.outageMs ?? 0) - (b.outageMs ?? 0);
 }
 
-/** The worst of several runs, service by service. */
+/** Merges the outcomes of several runs, keeping the worst cell for each service. */
 export function mergeWorstOutcomes(outcomes: readonly Outcome[]): Outcome {
   const cells = outcomes[0]!.cells.map((_, at) => {
     const all = outcomes.map((outcome) => outcome.cells[at]!);

@@ -7,7 +7,7 @@ import type { AttemptResult } from './sample.ts';
 import type { FailingRow } from './search.ts';
 
 export class KeyChangeVerifier {
-  /** One for each row. */
+  /** One trial per failing row, on the changed cluster. */
   private readonly trials: readonly RowTrial[];
 
   constructor(
@@ -21,7 +21,7 @@ export class KeyChangeVerifier {
   }
 
   /**
-   * Returns the rows that miss a target. Repeats the failed runs first, and stops early if one still misses.
+    * Returns the rows whose outage exceeds its target. Reruns the failed runs first, and stops if one is still too slow.
    * @throws Interrupted
    */
   async missedRows(): Promise<FailingRow[]> {
@@ -52,7 +52,7 @@ export class KeyChangeVerifier {
   }
 }
 
-/** Treats an outage that was cut short as ending there, since it may still meet a long target. */
+/** Returns the outcome, counting a truncated outage as ended, since it may still be within a generous target. */
 function outcomeSoFar({ outcome, isCutShort }: AttemptResult): Outcome {
   if (!isCutShort) return outcome;
   return { ...outcome, cells: outcome.cells.map((cell) => ({ ...cell, needsOperator: false })) };

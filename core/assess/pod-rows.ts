@@ -1,4 +1,4 @@
-/** The rows "a pod is replaced", for sources whose hosts are pods or containers. */
+/** Builds the "pod is replaced" failures, for clusters whose hosts are pods or containers. */
 
 import { type Pod, podReplacementFault } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
@@ -10,7 +10,7 @@ import { sortByDependencies, startCommand } from '../scenario/check/start-roles.
 
 /** The default of `terminationGracePeriodSeconds`. */
 const GRACE_PERIOD = '30s';
-/** From the end of the old pod to the start of the new one. */
+/** The time between the termination of the old pod and the start of its replacement. */
 const GONE_MS = 20_000;
 
 /** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */

@@ -80,7 +80,7 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
 }
 
 function withNewerDefaults(row: Row, candidates: readonly Candidate[]): Row {
-  // With a single point of failure, no time-out makes a difference.
+  // Skip cells with a single point of failure, since no time-out would change their result.
   const concerns = (candidate: Candidate, { service, outage, singlePoints = [] }: Cell) =>
     singlePoints.length === 0 &&
     (candidate.service ?? service) === service &&
@@ -91,7 +91,7 @@ function withNewerDefaults(row: Row, candidates: readonly Candidate[]): Row {
   return newerDefaults.length > 0 ? { ...row, newerDefaults } : row;
 }
 
-/** Whether the newer default changes this wait. An unlimited wait changes only if it exceeds the new limit. */
+/** Whether the newer default would change this wait. A wait without a time-out must exceed the new one to change. */
 function wouldDiffer({ key, limitMs, ms }: TimeSpent, candidate: Candidate): boolean {
   if (key !== candidate.key || limitMs !== Number(candidate.assumedValue)) return false;
   return limitMs > 0 || ms > Number(candidate.value);

@@ -17,7 +17,7 @@ import { type Attempt, faultScenario, repairScenario } from './scenarios.ts';
 
 /** The minimum number of runs per row, even if its outages are short. */
 const MIN_RUNS = 2;
-/** Runs per injection, by how close the outage is to the limit. A failing row is rerun only to find its range. */
+/** The number of runs per injection, depending on how close the outage is to the outage limit. */
 const RUNS = { noticeable: 2, nearFailing: 3, nearPassing: 6 };
 const NOTICEABLE_SHARE_OF_LIMIT = 0.25;
 const NEAR_SHARE_OF_LIMIT = 0.75;
@@ -38,7 +38,7 @@ export class RowTrial {
   private samples: AttemptResult[] = [];
   /** Attempts to run before any new ones. */
   private readonly queued: Attempt[] = [];
-  /** The short runs, as they were before {@link waitForRecovery} replaced some. */
+  /** The original truncated runs, saved before {@link waitForRecovery} replaces some with full-length runs. */
   private shortSamples: readonly AttemptResult[] | undefined;
   private deciding: Promise<this> | undefined;
   private sampling: Promise<void> | undefined;
@@ -54,7 +54,7 @@ export class RowTrial {
     readonly similar: RowTrial | undefined,
   ) {}
 
-  /** Before {@link finish}, an outage that has not ended is a lower bound. */
+  /** The result so far. Until {@link finish} completes, an ongoing outage is only a lower bound. */
   get row(): Row {
     return (
       this.finished ?? this.toRow(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)))
@@ -97,7 +97,7 @@ export class RowTrial {
     return this.deciding;
   }
 
-  /** Completes the range, waits for the long outages, and checks the data. @throws Interrupted */
+  /** Does the remaining runs, simulates long outages to their end, and checks for data loss. @throws Interrupted */
   async finish(): Promise<this> {
     await this.sampleAll();
     await this.waitForRecovery();
@@ -147,7 +147,7 @@ export class RowTrial {
     return this.samples.find(({ attempt }) => attempt.number === number);
   }
 
-  /** Returns false if no more runs are needed. */
+  /** Runs the next attempt. Returns false if no more runs are needed. */
   private async runNext(): Promise<boolean> {
     const attempt =
       this.queued.find(({ number }) => !this.sampleNumbered(number)) ??
@@ -201,7 +201,7 @@ export class RowTrial {
     });
   }
 
-  /** Picks the worst run of `similar` that adds an injection, may worsen a cell, or is needed for MIN_RUNS. */
+  /** Picks the next run of `similar` to repeat: the worst that has a new injection, may worsen a cell or fills MIN_RUNS. */
   private nextAttemptLike(similar: RowTrial): Attempt | undefined {
     const injectionFor = ({ injection }: Attempt) =>
       this.failure.injections[similar.failure.injections.indexOf(injection)]!;
@@ -217,7 +217,7 @@ export class RowTrial {
     return next && { ...next.attempt, injection: injectionFor(next.attempt) };
   }
 
-  /** Repeats truncated runs to their end. One run per service and time-out is enough, since the rest would end alike. */
+  /** Reruns truncated runs at full length. Only one per service and time-out is rerun, since the rest would match it. */
   private async waitForRecovery(): Promise<void> {
     const seen = new Set<string>();
     const isNew = (sample: AttemptResult) => {
@@ -238,7 +238,7 @@ export class RowTrial {
     );
   }
 
-  /** Saves the worst run of each injection and each service, and one that has a problem. */
+  /** Saves the scenarios of the worst run per injection and per service, and of one run that reported a problem. */
   private saveWorst(): AttemptResult[] {
     const { variant, setting } = this.baseline;
     const { worstFirst } = this;
@@ -294,7 +294,7 @@ function outagesOf(samples: readonly AttemptResult[], at: number): number[] {
   );
 }
 
-/** Discards unfinished outages. An equivalent run that was continued to its end supplies their length. */
+/** Clears outages that were still ongoing. Their length comes from an equivalent full-length run instead. */
 function withoutOpenOutages(sample: AttemptResult): AttemptResult {
   const cells = sample.outcome.cells.map((cell) =>
     cell.needsOperator ? { ...cell, outageMs: undefined, needsOperator: false } : cell,

@@ -1,4 +1,4 @@
-/** Runs one single failure once, with one seed and at one moment. */
+/** Runs one attempt: a single failure, with a given seed and fault time. */
 
 import type { ScenarioResult } from '../scenario/result.ts';
 import { violationsOfKind } from '../trials/facts.ts';
@@ -19,25 +19,25 @@ import {
 
 export interface AttemptResult {
   readonly attempt: Attempt;
-  /** Undefined if the worst-case timing could not be set up. */
+  /** The leaders that the scenario was built for. Undefined if the worst-case timing could not be set up. */
   readonly leaders: Leaders | undefined;
-  /** Has no scenario paths, since the scenario is not saved yet. */
+  /** The run's outcome. Its scenario paths are empty, since the scenario is not saved yet. */
   readonly outcome: Outcome;
-  /** One per cell. */
+  /** For each cell, the facts that failure modes are matched against. */
   readonly evidence: readonly Evidence[];
   /** One per cell. False if the run left out that service's clients because the fault cannot affect it. */
   readonly wasMeasured: readonly boolean[];
   /** The run was ended early while clients were still waiting, so their outages are lower bounds. */
   readonly isCutShort: boolean;
-  /** The run reached a bug of the real software that shows only with some timings. */
+  /** True if the run met the conditions of a known, timing-dependent upstream bug. */
   readonly hitKnownBug: boolean;
   /** The daemons that an operator would find down. */
   readonly downAtRepair: readonly Daemon[];
 }
 
-/** A short run lasts this long beyond the limit: the recovery check starts 45 s after the fault, and clients pause. */
+/** How far a short run extends past the outage limit. Covers the recovery check's 45 s delay and client think time. */
 const VERDICT_SLACK_MS = 75_000;
-/** How many seeds may be skipped because the worst case never occurs, as when no job runs on the failing host. */
+/** How many seeds may be skipped for missing the worst case, for example when no job runs on the failing host. */
 const MAX_SKIPPED_SEEDS = 2;
 
 /** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
@@ -47,7 +47,7 @@ export async function runUntilVerdict(
 ): Promise<AttemptResult> {
   const { limitMs, waitMs } = baseline.setting;
   const short = await runSample(attempt, baseline, Math.min(waitMs, limitMs + VERDICT_SLACK_MS));
-  // Several slow operations in sequence can outlast the short run even though no client hangs.
+  // Rerun at full length if the run was truncated although no client hangs, as after several slow operations.
   const isUndecided = short.isCutShort && !short.outcome.cells.some((cell) => cell.needsOperator);
   return isUndecided ? runUntilRecovery(short.attempt, baseline) : short;
 }
@@ -123,7 +123,7 @@ function hasWaitingClients({ failure }: ScenarioResult): boolean {
   return missed.some(({ measure }) => measure.endsWith('.unserved'));
 }
 
-/** Whether the fault itself ended the daemon. An exit caused by a pause, partition or full disk does not count. */
+/** Whether the fault killed the daemon directly. An exit caused by a pause, partition or full disk does not count. */
 function isEndedByFault({ host, role }: Daemon, injection: Injection): boolean {
   // Do not report exits on a follower's host, since the row is named after a different host.
   const exitsByItself = isTemporary(injection) && !injection.isFollower;

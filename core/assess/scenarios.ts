@@ -30,9 +30,9 @@ export interface TrialConfig {
   readonly seed: number;
   readonly limitMs: number;
   readonly waitMs: number;
-  /** Values that the import had to guess. */
+  /** Values that were missing from the user's files, so the importer guessed them. */
   readonly guesses: readonly Guess[];
-  /** Keys without effect. The report lists them once, so rows omit their notes about them. */
+  /** Keys that the simulation ignores. The report lists them once, so rows do not repeat the warnings about them. */
   readonly ignoredKeys: readonly string[];
 }
 
@@ -55,14 +55,14 @@ export interface ScenarioText {
 export const REPAIR_AFTER_MS = 120_000;
 /** The time that clients get to recover after a repair, in addition to the daemons' start-up time. */
 const RECOVERY_MS = 300_000;
-/** Faults that end by themselves in production. The returning process or host may then do harm. */
+/** Faults that clear up by themselves in production. The process or host may cause damage when it comes back. */
 const TEMPORARY = ['pause', 'partition'];
 const SILENT_HOST_FAULTS = ['power-off', 'partition'];
 /** Spaces out the derived seeds, so that `--seed 1` and `--seed 2` share no run. */
 const SEED_STRIDE = 1_000;
 const SKIP_STRIDE = 100;
 const FIRST_MOMENT_MS = 10_000;
-/** Not a multiple of any usual heartbeat, so that each run hits another phase. */
+/** Shifts the fault time between runs. Not a multiple of common heartbeat intervals, so the phase varies too. */
 const MOMENT_STRIDE_MS = 3_700;
 
 export function attemptSeed(
@@ -76,7 +76,7 @@ export function isTemporary({ fault }: Injection): boolean {
   return TEMPORARY.includes(fault.fault);
 }
 
-/** Only starts the cluster, to find the leaders. */
+/** Returns a scenario that only starts the cluster, to find out which hosts become leaders. */
 export function startupScenario(seed: number, setting: TrialConfig): ScenarioText {
   return scenario('the start', { ...setting, seed, services: [] }, { timeline: [{ wait: '1ms' }] });
 }
@@ -89,7 +89,7 @@ export function faultFreeScenario(setting: TrialConfig): ScenarioText {
   return scenario('without a fault', setting, { timeline });
 }
 
-/** The fault lasts until the clients have recovered. Without `leaders`, no leadership is moved before it. */
+/** Returns a scenario that injects the fault and waits for recovery. Moves leaders first only if given `leaders`. */
 export function faultScenario(
   attempt: Attempt,
   rowSetting: TrialConfig,
@@ -114,7 +114,7 @@ export function faultScenario(
   return scenario(injection.name, setting, { stage, timeline, attempt });
 }
 
-/** The same fault, followed by an operator's repair, so that the clients can check their data. */
+/** Returns a scenario with the fault and then an operator's repair, so that the clients can verify their data. */
 export function repairScenario(
   attempt: Attempt,
   rowSetting: TrialConfig,
@@ -137,7 +137,7 @@ export function repairScenario(
   return scenario(name, setting, { stage, timeline, attempt, hasLimit: false });
 }
 
-/** A temporary fault, for measuring tolerances. The run fails if a service gives up work because of it. */
+/** Returns a scenario with a temporary fault, for measuring tolerances. It fails if a service abandons work. */
 export function disturbanceScenario(
   role: string,
   fault: Plain,
@@ -160,7 +160,7 @@ export function disturbanceScenario(
   return scenario(`${role} is disturbed`, setting, { timeline, never, attempt, hasLimit: false });
 }
 
-/** Returns the setting with only the services and workloads that this attempt runs. */
+/** Narrows the trial configuration to the services and workloads that this attempt runs. */
 export function configForAttempt(attempt: Attempt, setting: TrialConfig): TrialConfig {
   const { injection, number, isWorstCase } = attempt;
   // The first run of a row has all clients, so that each cell is measured.
@@ -192,7 +192,7 @@ export function dependsOn(plugin: PluginDefinition, role: string, setting: Trial
   );
 }
 
-/** For a role without clients, checks that another host takes over within the limit. */
+/** Returns checks that another host takes over within the outage limit, for roles that no workload exercises. */
 function takeovers(
   { hosts, leads, fault }: Injection,
   { cluster, registry, services, limitMs }: TrialConfig,
@@ -249,7 +249,7 @@ function untilOperation(
   );
   const service = hit.toReversed()[number % hit.length];
   if (!service) return [];
-  // Wait only briefly, or the busy state that the `busy` steps waited for would be over.
+  // Keep this wait short, or the activity that the `busy` steps waited for would end before the fault.
   const within = isBusy ? '1s' : '1m';
   const wait = { event: 'workload/begun', workload: service.handle };
   return [{ wait, within, 'if possible': true }];
@@ -295,7 +295,7 @@ function scenario(
 ): ScenarioText {
   const { services, client, limitMs } = setting;
   const file = `./${CLUSTER_FILE}`;
-  // A daemon that has just started needs some time until it can take over.
+  // Wait a minute, since a freshly started daemon cannot take over right away.
   const stages = { 'handed-over': [...stage, { wait: '1m' }] };
   const checks = [
     ...nothingLostChecks(services),

@@ -1,4 +1,4 @@
-/** Searches for the fewest and mildest changes of keys with which failing rows meet the limit. */
+/** Searches for the fewest and smallest configuration changes that bring failing rows within the outage limit. */
 
 import type { KeyChange } from '../plugin/failure-mode.ts';
 import { groupBy, uniqueBy } from '../plugin/lists.ts';
@@ -11,18 +11,18 @@ import type { RowTrial } from './row-trial.ts';
 import { type AttemptResult, runUntilRecovery, runUntilVerdict } from './sample.ts';
 import type { Attempt } from './scenarios.ts';
 
-/** An outage should take at most this share of the limit. */
+/** The search aims for outages of at most this fraction of the outage limit. */
 export const TARGET_SHARE_OF_LIMIT = 0.85;
-/** A change often uncovers the next time-out, which needs another round. */
+/** Limits the search rounds. Several are needed, since shortening one time-out often exposes the next. */
 const MAX_ROUNDS = 5;
 /** The minimum share by which a change must shorten an outage. Smaller gains may be noise. */
 const MIN_GAIN = 0.2;
-/** If the target is missed even at the floors, milder values may lengthen the outage by this factor. */
+/** If even the lowest key values miss the target, a smaller change may lengthen the outage by up to this factor. */
 const MILDER_FACTOR = { belowLimit: 1.03, aboveLimit: 1.1 };
-/** The full check may exceed the target by this factor, since it has more runs than the search. */
+/** Verification accepts outages up to this multiple of the target, since it samples more runs than the search. */
 const CHECK_FACTOR = { belowLimit: 1.06, aboveLimit: 1.15 };
 
-/** One key with a floor, or the keys of a failure mode that only work together. */
+/** A unit of change: either one key that can be lowered, or all keys of a fix that only work together. */
 export interface PlannedKeyChange {
   readonly mode: ResolvedFailureMode;
   readonly keys: readonly KeyChange[];
@@ -30,17 +30,17 @@ export interface PlannedKeyChange {
 
 export type KeyChangePlan = readonly PlannedKeyChange[];
 
-/** The state of the search for one failing row. Cells are identified by their positions. */
+/** The state of the search for one failing row. Cells are identified by their index in the row. */
 export class FailingRow {
   /** A failing cell -> its worst run. The search repeats only these runs. */
   attempts: ReadonlyMap<number, Attempt>;
   /** A failure mode -> the cells that match it. */
   readonly matches = new Map<ResolvedFailureMode, Set<number>>();
-  /** The cells that a key change may fix: they have no single point of failure and depend on no guess. */
+  /** The cells that a key change may fix: those not caused by a single point of failure or a guessed value. */
   readonly fixable: readonly number[];
   /** The longest outage that the search accepts for each fixable cell. */
   readonly targetsMs = new Map<number, number>();
-  /** The outcomes with all changes at their floors. */
+  /** The outcomes with every changed key at its lowest sensible value. */
   best: readonly Outcome[] = [];
 
   constructor(readonly trial: RowTrial) {
@@ -89,10 +89,10 @@ export class KeyChangeSearch {
   private readonly probes = new Map<string, Promise<AttemptResult>>();
   private readonly clusters = new Map<string, Promise<Baseline>>();
   private readonly targetMs: number;
-  /** Each row's best outcomes from earlier searches. Keeping them ensures that its targets never get stricter. */
+  /** Each row's best outcomes from earlier searches, kept so that a row's targets never get stricter. */
   private readonly earlierBest: ReadonlyMap<FailingRow, readonly Outcome[]>;
 
-  /** `previous`: the plan that other rows need. The search may add keys to it or lower its values, but keeps them. */
+  /** `previous` holds changes that other rows need. The search may add keys or lower values, but removes none. */
   constructor(
     private readonly baseline: Baseline,
     private readonly modes: readonly ResolvedFailureMode[],
@@ -106,14 +106,14 @@ export class KeyChangeSearch {
       for (const at of row.fixable) this.matchModes(row, at, row.trial.worstSample(at));
   }
 
-  /** The changes of all matching modes, at their floors. Also sets the targets of the rows. */
+  /** Returns the fixes of all matching failure modes, at their lowest values. Also sets each row's target outages. */
   async strongest(): Promise<KeyChangePlan> {
     for (let round = 1; ; round++) {
       const plan = this.planOfMatches();
       if (plan.length === 0) return plan;
       const matched = this.rows.filter(({ matches }) => matches.size > 0);
       this.onRound(plan.length, matched.length);
-      // Outages are run to their end only when the short runs match no new mode.
+      // Simulate outages at full length only once the short runs match no new failure mode.
       for (const runsToEnd of [false, true]) {
         await Promise.all(
           groupSimilar(matched).map((group) => this.tryPlan(group, plan, runsToEnd)),
@@ -196,7 +196,7 @@ export class KeyChangeSearch {
     return bestMs < (1 - MIN_GAIN) * beforeMs ? MILDER_FACTOR.aboveLimit * bestMs : Infinity;
   }
 
-  /** Reruns the rows that the changed mode affects, smallest margin first, and stops at the first miss. */
+  /** Whether all rows that `changed` affects still meet their targets. Reruns the tightest rows first, to fail fast. */
   private async meetsTargets(plan: KeyChangePlan, changed: ResolvedFailureMode): Promise<boolean> {
     const affected = this.rows.filter((row) => row.attemptsFor(changed.set!).length > 0);
     const rows = groupSimilar(affected).map(([first]) => first);
@@ -212,7 +212,7 @@ export class KeyChangeSearch {
     return true;
   }
 
-  /** Returns round values between the floor and the current value. Skips time-outs as long as the target. */
+  /** Returns round candidate values between the key's floor and its current value, skipping those that reach the target. */
   private milderValues(edit: PlannedKeyChange): number[] {
     const [first] = edit.keys;
     if (!first?.floor) return [];
@@ -226,7 +226,7 @@ export class KeyChangeSearch {
       .filter((value) => unit !== 'ms' || value < maxMs || value === highest);
   }
 
-  /** One run with a plan. Results are cached. */
+  /** Runs one attempt with the given key changes applied. Results are cached. */
   private probe(
     plan: KeyChangePlan,
     attempt: Attempt,
@@ -258,7 +258,7 @@ export class KeyChangeSearch {
 
 type RowGroup = readonly [FailingRow, ...FailingRow[]];
 
-/** Groups rows whose cells match the same modes. They mostly behave alike, so only the worst of each is run. */
+/** Groups rows that match the same failure modes. Such rows behave alike, so only each group's worst row is run. */
 function groupSimilar(rows: readonly FailingRow[]): RowGroup[] {
   const signatureOf = ({ matches, fixable }: FailingRow) =>
     JSON.stringify([
@@ -273,7 +273,7 @@ export function keyChangesOfPlan(plan: KeyChangePlan): KeyChange[] {
   return plan.flatMap(({ keys }) => keys.map(({ file, key, value }) => ({ file, key, value })));
 }
 
-/** Infinite if the clients did not recover, or never worked. */
+/** Returns the cell's outage, or Infinity if the clients did not recover or never worked. */
 export function outageLengthMs({ needsOperator, outageMs = Infinity }: Cell): number {
   return needsOperator ? Infinity : outageMs;
 }

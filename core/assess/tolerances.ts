@@ -21,14 +21,14 @@ const FSYNCS_MS = [20, 50, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20
 const LOSSES_PERCENT = [1, 2, 5, 10, 15, 20, 30, 40, 50, 70, 90];
 /** How long a slow disk or a lossy link lasts. */
 const DEGRADED_MS = 120_000;
-/** A time-out counts from the last heartbeat, so a value must be tolerated at several moments. */
+/** How many fault times each value is tried at. The time matters, since time-outs count from the last heartbeat. */
 const MOMENTS = 3;
 const USUAL_TIMEOUT_MS = 10_000;
 
 interface Scale {
   readonly values: readonly number[];
   readonly unit: Tolerance['unit'];
-  /** The expected result. The search starts at the last value below it. */
+  /** An estimate of the tolerance. The search starts at the largest candidate below it. */
   readonly guess: number;
   /** Returns the fault step and its duration. `host` is undefined for a role that runs only inside jobs. */
   fault(value: number, host: string | undefined): { step: Plain; forMs: number };
@@ -122,7 +122,7 @@ async function tolerance(
   return { value: values[at] ?? 0, unit, isLowerBound: at === values.length - 1 };
 }
 
-/** A disturbed worker only matters to the clients of its own service. */
+/** For a worker role, narrows the trial to that worker's service, since no other clients are affected. */
 function settingFor(role: string, setting: TrialConfig): TrialConfig {
   const { registry, services } = setting;
   const own = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));
@@ -130,7 +130,7 @@ function settingFor(role: string, setting: TrialConfig): TrialConfig {
   return isWorker ? { ...setting, services: own } : withAffectedServices(role, setting);
 }
 
-/** No failover, no abort and no lost work. */
+/** Whether the run had no failover, no abort and no lost work. */
 function isUnharmed(run: RunOutput, role: string, setting: TrialConfig, only?: string): boolean {
   const { result, chart } = run;
   const faultMs = faultTimeMs(result);
@@ -140,7 +140,7 @@ function isUnharmed(run: RunOutput, role: string, setting: TrialConfig, only?: s
   if (bands.some((band) => losesStanding(band, faultMs, role) || endsPaused(band))) return false;
   if (daemonsDownAt(result.virtualTimeMs, run, setting).some(counts)) return false;
   if (only !== undefined) return true;
-  // Clients retry a master by design, but an operation that fails on a worker is lost work.
+  // Count failed operations only for worker roles, since clients retry a master by design.
   const failsWork = setting.services.some(({ plugin, handle }) => {
     const { failed, unknown } =
       result.workloads.find(({ name }) => name === handle)?.measures ?? {};

@@ -1,4 +1,4 @@
-/** Locates the user's own keys for the report, and finds those without effect in the simulation. */
+/** Finds where the user's files set each key, for the report, and which keys the simulation ignores. */
 
 import type { PluginDefinition } from '../plugin/define.ts';
 import type { Registry } from '../plugin/registry.ts';
@@ -8,7 +8,7 @@ import type { ClusterDraft } from '../trials/cluster-files.ts';
 import type { IgnoredKeys } from './assessment.ts';
 
 const WITHOUT_EFFECT = ['conf/not-modelled', 'conf/unknown-key'];
-/** Warnings without consequences on a real cluster. */
+/** Codes of warnings that are harmless in production. */
 const UNIMPORTANT = ['conf/deprecated'];
 
 export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
@@ -23,7 +23,7 @@ export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
   return { ofRecovery: [...ofRecovery.values()], harmless: harmless.size };
 }
 
-/** Formats the warnings that matter on a real cluster. Leaves out any that the cluster `earlier` has too. */
+/** Formats the warnings that matter in production, omitting those that the `earlier` draft already had. */
 export function formatImportantWarnings(draft: ClusterDraft, earlier?: ClusterDraft): string[] {
   const known = earlier && placesByWarning(earlier);
   return [...placesByWarning(draft)].flatMap(([text, [first, ...others]]) => {
@@ -32,7 +32,7 @@ export function formatImportantWarnings(draft: ClusterDraft, earlier?: ClusterDr
   });
 }
 
-/** The loader repeats a warning for each host that has its own file. */
+/** Groups source locations by warning text, since the loader repeats a warning for each per-host file. */
 function placesByWarning({ original, secrets }: ClusterDraft): Map<string, Set<string>> {
   const places = new Map<string, Set<string>>();
   for (const warning of original.warnings.filter(isImportant)) {
@@ -42,7 +42,7 @@ function placesByWarning({ original, secrets }: ClusterDraft): Map<string, Set<s
   return places;
 }
 
-/** A key without effect is important only if it looks like a misspelling. */
+/** Whether a warning is worth reporting. One about an ignored key is only if the key looks misspelled. */
 function isImportant({ code, messages }: Problem): boolean {
   if (WITHOUT_EFFECT.includes(code)) return messages?.hint?.code === 'did-you-mean';
   return !UNIMPORTANT.includes(code);

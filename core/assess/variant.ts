@@ -21,7 +21,7 @@ export interface RunContext {
 }
 
 export class ClusterVariant {
-  /** Path below the root -> text. */
+  /** The text of each generated file, keyed by its path relative to the root. */
   readonly files: Map<string, string>;
   private readonly runner: TrialRunner;
 
@@ -50,14 +50,14 @@ export class ClusterVariant {
     return end;
   }
 
-  /** Returns the path of its file. */
+  /** Adds the scenario to `files`, and returns its path. */
   save({ name, text }: ScenarioText): string {
     const file = this.fileFor(name);
     this.files.set(file, text);
     return file;
   }
 
-  /** Adds a number if needed, since different host names can give the same file name. */
+  /** Returns a scenario's file path. Appends a number if different scenario names map to the same path. */
   private fileFor(name: string): string {
     const stem = posix.join(this.folder, name.toLowerCase().replace(/[^a-z\d]+/g, '-'));
     for (let number = 1; ; number++) {

@@ -1,4 +1,4 @@
-/** The command line as a function. Subcommands load lazily, so `--help` responds immediately. */
+/** The entry point of the CLI, callable as a function. Subcommands load lazily, so `--help` responds immediately. */
 
 import { type Command, CommanderError } from 'commander';
 import { allErrors, QuorateError } from '../errors/quorate-error.ts';
@@ -47,7 +47,7 @@ function report(error: QuorateError, colour: false | undefined): number {
   return error.exit;
 }
 
-/** Commander's message without its prefix, as one sentence. */
+/** Converts a Commander error to a QuorateError, with a one-sentence message and no `error:` prefix. */
 function usageError(error: CommanderError, program: Command, first = ''): QuorateError {
   const why = error.message
     .replace(/^error: /, '')

@@ -97,7 +97,7 @@ function isCutShort({ interrupted, isAdviceIncomplete }: Assessment): boolean {
   return isAdviceIncomplete ?? interrupted;
 }
 
-/** Sentences on the limits of the advice. */
+/** Returns the report's caveats about the proposed changes. */
 function caveats(assessment: Assessment): Block[] {
   const { rows, changes, decisions = [], bestLimitMs, limitMs } = assessment;
   const decided = decisions.flatMap((decision) => decision.rows.map(({ name }) => name));

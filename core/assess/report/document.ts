@@ -42,7 +42,7 @@ const MAX_NAMED_HOSTS = 3;
 const MAX_NAMED_GUESSES = 6;
 const TIME_TITLE = 'Where the time went';
 
-/** `root`: the folder that the paths of the scenarios are relative to. */
+/** Builds the report. Scenario paths are relative to the folder `root`. */
 export function assessmentDocument(
   { assessment, files }: AssessResult,
   target: UserCluster,

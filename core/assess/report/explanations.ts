@@ -28,7 +28,7 @@ import {
   rowTitle,
 } from './grid.ts';
 
-/** A brief explanation leaves out the parts below this share of the outage. */
+/** A brief explanation omits phases that account for less than this fraction of the outage. */
 const MIN_BRIEF_SHARE = 0.15;
 const MAX_NAMED_ROWS = 4;
 const ADDRESS = /\b\d+(?:\.\d+){3}\b/g;
@@ -88,14 +88,14 @@ function measurementBlocks(cell: Cell, { cluster, isBrief }: ExplainOptions): Bl
   const verb = cell.needsOperator ? 'was still waiting after' : 'waited';
   const time = outageDuration(cell);
   const waited = outageMs !== undefined && `${outage?.subject ?? 'a client'} ${verb} ${time}`;
-  // If the worst outage has not ended, the shortest may not have ended either, so show no range.
+  // Show no range if the worst run never recovered, since the best run may not have recovered either.
   const runs =
     range && range.runs > 1 && !cell.needsOperator
       ? `, in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`
       : '';
   const facts =
     [waited && waited + runs, ...losses].filter(Boolean).join('; ') || 'nothing was measured';
-  // With a single point of failure, the time-outs only show how often the clients retried.
+  // Omit the breakdown for a single point of failure, where it would only show the clients' retries.
   const parts = outage && singlePoints.length === 0 ? timeParts(outage, cluster) : [];
   const shown = parts.filter(({ ms }) => !isBrief || ms >= MIN_BRIEF_SHARE * (outageMs ?? 0));
   const said = isBrief && outage?.said ? shortenMessage(outage.said) : outage?.said;
@@ -111,7 +111,7 @@ function timeParts(outage: OutageResult, cluster: LoadedCluster): TimeBreakdown[
   const parts = outage.spent.map(({ ms, what, key, limitMs }) => {
     const text = withHostNames(what, cluster);
     if (key === undefined) return { ms, key, text };
-    // The effective time-out may differ from the configured value of its key.
+    // Prefer the key's configured value, which may differ from the effective time-out.
     const value = configuredValue(key, cluster);
     const setting = value ? `= ${singleLineValue(value)}` : `gives ${roundDuration(limitMs)}`;
     return { ms, key, text: `${text}; \`${key}\` ${limitMs === 0 ? 'sets no limit' : setting}` };

@@ -1,4 +1,4 @@
-/** The tables of an assessment: failures by services, and before and after the changes. */
+/** The report's tables: the failure-by-service grid, and the comparison before and after the changes. */
 
 import {
   type Field,
@@ -13,9 +13,9 @@ import type { Assessment, Cell, Outcome, Row } from '../assessment.ts';
 import { hasLoss } from '../outcome.ts';
 import { newerReleaseNote } from './releases.ts';
 
-/** An outage above this share of the limit is highlighted as near the limit. */
+/** An outage longer than this fraction of the outage limit is highlighted as a near miss. */
 const NEAR_LIMIT = 0.85;
-/** No range is shown if the runs differ by less than this share of the longest outage. */
+/** No min-max range is shown if the runs differ by less than this fraction of the longest outage. */
 const MIN_SPREAD = 0.1;
 /** Durations up to this are printed in seconds, longer ones in minutes. */
 const MAX_SECONDS = 600;
@@ -28,7 +28,7 @@ export function outcomeStatus({ holds, cells, problems }: Outcome): Status {
     : 'fail';
 }
 
-/** `m1 loses power (or m2)` */
+/** Formats a row's name with its equivalent hosts, such as `m1 loses power (or m2)`. */
 export function rowTitle({ name, alike }: Row): string {
   if (alike.length === 0) return name;
   return `${name} (or ${alike.length > 2 ? `${alike.length} more` : alike.join(', ')})`;
@@ -80,7 +80,7 @@ export function worstCell({ cells }: Outcome): Cell {
   return cells.toSorted((a, b) => rank(b) - rank(a) || (b.outageMs ?? 0) - (a.outageMs ?? 0))[0]!;
 }
 
-/** The worst cell of an outcome, as one field. */
+/** Formats the worst cell of an outcome as a table field. */
 export function worstField(outcome: Outcome, limitMs: number): Field {
   const cell = worstCell(outcome);
   const scenario = cell?.scenario ?? outcome.scenarios[0];
@@ -144,7 +144,7 @@ export function beforeAndAfterTable(rows: readonly Row[], limitMs: number): Tabl
 function titleField(row: Row): Field {
   const status = outcomeStatus(row);
   const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[status];
-  // If all cells pass, only the note can say why the row fails.
+  // If the row fails although all its cells pass, use the note to show the reason.
   const note = row.cells.every(({ holds }) => holds) ? row.problems[0] : newerReleaseNote(row);
   const text = `${STATUS_MARKS[status]} ${rowTitle(row)}`;
   return { text, tone, note, scenario: row.scenarios[0] };

@@ -18,7 +18,7 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
   const hint = assumed ? ` Name yours with \`--software ${assumed.product}=VERSION\`.` : '';
   return [
     `Simulated: ${joinNames(releases.map(releaseText), releases.length)}.${hint}`,
-    // Name the rows here, since the summary omits the table's notes when it runs out of space.
+    // List the affected rows here too, since the summary drops the table's notes when it runs out of space.
     ...changes.map((group) => {
       const { entry } = group[0]!;
       const rowNames = group.map(({ name }) => name);
@@ -28,7 +28,7 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
   ];
 }
 
-/** The note below a row in the table. */
+/** Returns the table note that names the newer releases in which this row would differ, if any. */
 export function newerReleaseNote({ newerDefaults = [] }: Row): string | undefined {
   const names = [...new Set(newerDefaults.map(whereOf))];
   return names.length > 0 ? `differs ${joinNames(names)}` : undefined;

@@ -18,7 +18,7 @@ import { formatCellOutage, outcomeStatus, rowTitle, worstCell, worstField } from
 
 const MAX_RISKS = 3;
 
-/** Includes the run without a fault, which can fail too. */
+/** Returns the failure rows plus the fault-free run, which can fail too. */
 export function allRows({ rows, withoutFault }: Assessment): Row[] {
   return withoutFault ? [...rows, withoutFault] : [...rows];
 }
@@ -84,7 +84,7 @@ export function describeAssessmentScope({ services, hosts, limitMs, seed }: Asse
 }
 
 export function assessmentScores({ rows, changes, broken }: Assessment): Score[] {
-  // A score that covers only the working services would look too good.
+  // Show no scores if a service is broken, since scoring only the working ones would look too good.
   if (broken.length > 0) return [];
   const failing = rows.filter(({ holds }) => !holds);
   const fixed = failing.filter(({ after }) => after?.holds).length;

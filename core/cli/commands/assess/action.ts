@@ -34,9 +34,9 @@ export interface AssessFlags extends DocumentFlags, Pick<RunFlags, 'software' | 
 }
 
 export const DEFAULT_OUTAGE_LIMIT_MS = 90_000;
-/** TCP gives up on a silent host after about 16 minutes. */
+/** The default of `--wait`. Exceeds the 16 minutes or so that TCP takes to give up on an unresponsive host. */
 const DEFAULT_WAIT_MS = 1_200_000;
-/** Each thread takes about 300 MB. */
+/** Caps the default number of threads, since each takes about 300 MB. */
 export const MAX_JOBS = 8;
 
 export async function assessCommand(

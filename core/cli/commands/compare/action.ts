@@ -68,7 +68,7 @@ export async function compareCommand(
   return exitCodeOf(comparisons);
 }
 
-/** Exits with 2 if no scenario could be compared. */
+/** Returns 3 if a run crashed or hit a limit, 1 if outcomes differ, 2 if nothing could be compared, or else 0. */
 function exitCodeOf(comparisons: readonly Comparison[]): number {
   if (comparisons.some(({ isBroken }) => isBroken)) return 3;
   if (comparisons.some(({ verdict }) => verdict === 'differs')) return 1;

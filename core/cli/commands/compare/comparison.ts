@@ -20,14 +20,14 @@ import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
 import { loadClusterRegistry } from '../../../scenario/run/machines.ts';
 
-/** The output of `--json` is an array of these. */
+/** The result of comparing one scenario. `--json` prints an array of these. */
 export interface Comparison {
   readonly name: string;
   readonly file: string;
   readonly verdict: 'same' | 'differs' | 'cannot be played';
   /** Why there is no verdict. The outcomes are still included if both sides ran. */
   readonly why?: string;
-  /** One side crashed or hit a limit. */
+  /** True if the simulation or the real run crashed or hit a limit. */
   readonly isBroken?: boolean;
   /** The simulation passes only when given the extra time that real runs are allowed. */
   readonly needsSlack?: boolean;
@@ -96,7 +96,7 @@ export async function compareScenario(
     return { ...compared, ...inconclusive(why) };
   }
   const late = lateOnBusyMachine(compared.differences, real);
-  // An inconclusive outcome from a busy machine must not overwrite the outcome from an idle machine.
+  // If the machine was too busy for a conclusive run, keep any outcome that was saved on an idle machine.
   const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
   const savedAs = isSaved ? saveOutcome(scenario, real) : undefined;
   return { ...compared, ...(late && inconclusive(late)), savedAs };
@@ -123,7 +123,7 @@ function lateOnBusyMachine(
   return `the real software was late ${where}, but ${machine}; try again when it is idle`;
 }
 
-/** Compares both sides. A failed simulation is first retried with the time slack of the real run. */
+/** Compares the two outcomes. If the simulation failed, first reruns it with the extra time that real runs get. */
 async function compareOutcomes(
   scenario: ScenarioModel,
   first: ScenarioResult,

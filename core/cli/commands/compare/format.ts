@@ -1,4 +1,4 @@
-/** Formats a comparison: both sides step by step, with each difference below its step. */
+/** Formats a comparison: the simulated and the real run step by step, with each difference below its step. */
 
 import type { Difference } from '../../../real/compare/outcome.ts';
 import { type Outcome, type StepOutcome, statesAfter } from '../../../real/compare/outcome.ts';

@@ -1,13 +1,12 @@
-/** `quorate complete`: answers the completion scripts in the format of each shell. */
+/** `quorate complete`: prints candidates for the completion scripts, in each shell's format. */
 
 import type { Command } from 'commander';
 import { bashInsertion, splitBashLine } from './bash-words.ts';
 import { completionCandidates } from './candidates.ts';
 
 /**
- * Prints one candidate per line. For bash, the words are the line up to the cursor and the current
- * word as bash split it; for others, the words after `quorate`, and a tab precedes each
- * description.
+  * Prints one candidate per line. Bash passes two arguments: the line up to the cursor, and the current word.
+  * Other shells pass the words after `quorate`, and get each candidate followed by a tab and its description.
  */
 export async function completionLines(
   program: Command,

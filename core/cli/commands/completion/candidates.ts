@@ -6,7 +6,7 @@ import { readRunExecutor } from '../../flags/values.ts';
 import { completeFiles } from './files.ts';
 import { type Candidate, NameCompleter } from './names.ts';
 
-/** `words`: the words after `quorate`. The last one is being typed and may be empty. */
+/** Returns the completions of the last of `words`, which may be empty. `words` are the arguments after `quorate`. */
 export async function completionCandidates(
   program: Command,
   words: readonly string[],
@@ -44,12 +44,12 @@ function subcommands(program: Command): Candidate[] {
   return shown.map((command) => ({ value: command.name(), about: command.description() }));
 }
 
-/** Commander has no public property for hidden commands. */
+/** Whether the command is hidden. Reads a private field, since Commander has no public accessor. */
 export function isHidden(command: Command): boolean {
   return (command as unknown as { readonly _hidden?: boolean })._hidden === true;
 }
 
-/** Flags that are not on the command line yet, and repeatable ones. */
+/** Returns the flags to offer: those not typed yet, plus repeatable ones. */
 function flagsOf({ options }: Command, typed: readonly string[] = []): Candidate[] {
   const available = options.filter(({ long, short, hidden, parseArg }) => {
     // A parser with a second parameter collects values, so the flag is repeatable.

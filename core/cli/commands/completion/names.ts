@@ -1,4 +1,4 @@
-/** Completes names from the files on a command line, which are read on first use. */
+/** Completes names that the scenario files on the command line define. Reads those files lazily. */
 
 import { groupBy, uniqueBy } from '../../../plugin/lists.ts';
 import { pluralize } from '../../../report/units.ts';
@@ -15,7 +15,7 @@ export class NameCompleter {
   private readonly paths: readonly string[];
   private loading: Promise<LoadedFiles> | undefined;
 
-  /** `paths`: as typed. If empty, the current folder is used. */
+  /** `paths` are the path arguments as typed. If there are none, the current folder is used. */
   constructor(paths: readonly string[]) {
     this.paths = paths.map((path) => path.replace(/(\.ya?ml):\d+$/i, '$1'));
   }
@@ -35,7 +35,7 @@ export class NameCompleter {
     }));
   }
 
-  /** `name=`, or its known values once `name=` is typed. */
+  /** Completes a parameter: offers `name=`, or the parameter's known values once `name=` is typed. */
   async params(current: string): Promise<Candidate[]> {
     const { params } = await this.loaded();
     const [, name] = /^([\w-]+)=/.exec(current) ?? [];

@@ -40,7 +40,7 @@ export async function confExportCommand(
   return 0;
 }
 
-/** Returns the only cluster. The scenarios of one file or matrix can have different ones. */
+/** Returns the file's cluster. Throws if there are several, as when a matrix varies the cluster. */
 function singleCluster(path: string, { clusters, scenarios }: LoadedFiles): ClusterModel {
   const all = [...new Set([...clusters, ...scenarios.map(({ cluster }) => cluster)])];
   const [cluster, ...others] = all;
@@ -50,7 +50,7 @@ function singleCluster(path: string, { clusters, scenarios }: LoadedFiles): Clus
   throw new QuorateError('command-line/several-clusters', { path, names });
 }
 
-/** Files from the cluster, files added by plugins, and default files. */
+/** Returns a host's configuration files: those the cluster defines, those that plugins add, and the defaults. */
 function filesOf(host: HostPlan, cluster: ClusterModel, registry: Registry): Map<string, string> {
   const files = new Map<string, string>();
   for (const { definition } of registry.configurationFiles.values()) {

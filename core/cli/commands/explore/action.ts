@@ -74,7 +74,7 @@ export async function exploreCommand(
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = new TrialRunner(pool, folder);
   try {
-    // A finding contains the reduced form of an inline cluster, so the storms must run on that form too.
+    // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
     const inline = reduceSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
     const subject = inline.isChanged ? requireNoProblems(await load(inline.files)) : loaded;
     const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
@@ -110,7 +110,7 @@ export async function exploreCommand(
   }
 }
 
-/** A cluster file counts as a scenario without steps. */
+/** Returns the scenarios to explore. A cluster file is treated as a scenario without steps. */
 async function scenariosOf(
   path: string,
   loaded: LoadedFiles,
@@ -135,7 +135,7 @@ function redacted(findings: readonly Finding[], loaded: LoadedFiles): readonly F
 }
 
 function explorationId({ sources }: LoadedFiles, settings: readonly unknown[]): string {
-  // A checkout on Windows may have different line endings.
+  // Normalize line endings, so that a Windows checkout gives the same hash.
   const texts = [...sources.values()].map((text) => text.replaceAll('\r\n', '\n'));
   return createHash('sha256')
     .update(JSON.stringify([settings, texts.sort()]))

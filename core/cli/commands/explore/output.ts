@@ -6,7 +6,10 @@ import { FINDING_FILE_PREFIX } from '../../../explore/finding/file.ts';
 import { writeOutput } from '../../../output/outputs.ts';
 import { tryRead } from '../../output/outputs.ts';
 
-/** Deletes the file if `text` is undefined. @throws QuorateError explore/file-in-use, command-line/unwritable */
+/**
+ * Writes a finding's file, or deletes it if `text` is undefined.
+ * @throws QuorateError explore/file-in-use, command-line/unwritable
+ */
 export function saveFinding(path: string, text: string | undefined): void {
   if (existsSync(path) && !tryRead(path)?.startsWith(FINDING_FILE_PREFIX))
     throw new QuorateError('explore/file-in-use', { path });

@@ -33,7 +33,7 @@ export interface GradeFlags extends SharedFlags {
   readonly timeout?: number;
 }
 
-/** Hidden files, and what macOS and Windows leave in folders and archives. */
+/** Matches hidden files, and the metadata files that macOS and Windows add to folders and archives. */
 const JUNK_FILES = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini)$/i;
 const byName = new Intl.Collator('en', { numeric: true });
 
@@ -102,7 +102,7 @@ function answersIn(target: string, excluded: readonly string[]): AnswerFile[] {
   return files;
 }
 
-/** Includes empty folders, since some systems create one per student. Does not follow links. */
+/** Lists files recursively, without following links. Includes empty folders, as some systems create one per student. */
 function filesBelow(folder: Buffer): AnswerFile[] {
   return readdirSync(folder, { encoding: 'buffer' }).flatMap((bytes) => {
     const name = decodeSubmittedText(bytes);

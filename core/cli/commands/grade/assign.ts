@@ -26,7 +26,7 @@ export function matchExercise(
 
 /** Derives the student's name: removes the extension and exercise name, then takes the first non-empty segment. */
 export function studentNameFromPath(path: string, exercise: string | undefined): string {
-  // Browsers number the second download of a name: `anna (1).yaml`.
+  // Strip the extension, and the counter that browsers add to a repeated download, as in `anna (1).yaml`.
   const stem = path.replace(/( ?\(\d+\))?\.(ya?ml|txt|sh|log|md)$/i, '');
   const rest = exercise === undefined ? stem : stem.replace(asWord(exercise), '');
   const parts = rest.split('/').map((part) => part.replace(/^[\s._-]+|[\s._-]+$/g, ''));

@@ -1,4 +1,4 @@
-/** Reads and grades one answer. Errors do not throw, but become the answer's note. */
+/** Reads and grades one answer. An error is recorded as the answer's note instead of being thrown. */
 
 import { lstatSync, readFileSync } from 'node:fs';
 import { describeFileError } from '../../../errors/file-reason.ts';
@@ -51,7 +51,7 @@ interface GradingContext {
 
 export interface AnswerFile {
   readonly name: string;
-  /** As bytes, since a name need not be UTF-8. */
+  /** The path as raw bytes, since a file name need not be valid UTF-8. */
   readonly path: Buffer;
 }
 
@@ -114,7 +114,7 @@ function readAnswerFile(path: Buffer): Uint8Array {
   throwBadAnswer(why);
 }
 
-/** Runs the lines as `quorate practise` would, without printing or saving anything. */
+/** Runs the submitted commands as `quorate practise` would, without printing or saving anything. */
 async function runSubmission(
   { lines, saved }: Submission,
   grading: GradingContext & ExerciseModel,
