@@ -212,7 +212,7 @@ export class KeyChangeSearch {
     return true;
   }
 
-  /** Returns round candidate values between the key's floor and its current value, skipping those that reach the target. */
+  /** Returns round candidate values between the key's floor and its current value. Skips time-outs at or over target. */
   private milderValues(edit: PlannedKeyChange): number[] {
     const [first] = edit.keys;
     if (!first?.floor) return [];

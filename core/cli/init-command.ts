@@ -34,7 +34,7 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   const plugin = flags.plugin === undefined ? undefined : pluginName(flags.plugin);
   const into = folder ?? (plugin === undefined ? '.' : PREFIX + plugin);
   const source = installSpecifier(resolve(into));
-  // The templates have placeholders for this version, and for where it was installed from.
+  // Fill in the templates' placeholders for Quorate's version and its install source.
   const words: Replacement[] = [
     [/\b0\.0\.0-own\b/g, packageVersion()],
     [/\bown-source\b/g, source],
@@ -82,7 +82,7 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
 function secretNotes(files: ReadonlyMap<string, string>): string[] {
   const copies = [...files].flatMap(([path, text]) => {
     const names = secretNamesIn(text);
-    // The cluster file only contains the user's text in block scalars, such as a whole script.
+    // Skip a cluster file with no secret-like names, unless a block scalar may embed the user's text, such as a script.
     if (path === CLUSTER_FILE && names.length === 0 && !/: \|/.test(text)) return [];
     return names.length === 0 ? `\`${path}\`` : `\`${path}\` (${formatList(names, 'and', 5)})`;
   });
@@ -99,7 +99,7 @@ function projectFiles(words: readonly Replacement[]): Map<string, string> {
   return files;
 }
 
-/** The template is the plugin `beacon` with a role `Beacon`. */
+/** Copies the plugin template, renaming its sample plugin `beacon` and role `Beacon` after `name`. */
 function pluginFiles(name: string, words: readonly Replacement[]): Map<string, string> {
   return templateFiles('plugin', [
     ...words,

@@ -10,7 +10,7 @@ interface HiddenLockFile {
 }
 
 /**
- * `git+https://…`, or a packed file or a clone as `file:../quorate-0.1.0.tgz`.
+ * Returns a specifier such as `git+https://…`, or `file:../quorate-0.1.0.tgz` for a tarball or a clone.
  * @param folder the folder of the package.json
  */
 export function installSpecifier(folder: string): string {
@@ -27,7 +27,7 @@ function installedFrom(lockFile: string): string | undefined {
     const { packages } = JSON.parse(readFileSync(lockFile, 'utf8')) as HiddenLockFile;
     return packages?.['node_modules/quorate']?.resolved;
   } catch {
-    // A git clone has no such lock file.
+    // The lock file is unreadable or missing, as when Quorate runs from a git clone.
     return undefined;
   }
 }

@@ -11,7 +11,7 @@ tolerateWriteErrors(process.stderr, 'stderr');
 void main(process.argv.slice(2)).then((exitCode) => {
   process.exitCode = exitCode;
   saveBytecode();
-  // The callback runs when the output has been flushed.
+  // Exit from the write callback, so that stdout is flushed first.
   process.stdout.write('', () =>
     process.exit(Math.max(exitCode, isStdoutLost() ? UNWRITABLE_EXIT : 0)),
   );

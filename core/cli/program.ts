@@ -16,7 +16,7 @@ Examples:
 A run depends only on its files and its seed (default: 1). The same seed gives the same trace.
 `;
 
-/** `end`: called once with the exit code, when a subcommand has finished. */
+/** Builds the Commander program. Calls `end` once with the exit code when a subcommand finishes. */
 export function makeProgram(version: string, end: (exitCode: number) => void): Command {
   const program = new Command('quorate');
   program

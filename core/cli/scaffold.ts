@@ -1,6 +1,6 @@
 /**
- * Copies a template from the package into a folder, all files or none, without overwriting. A path
- * segment that starts with `dot-` gets a dot, since npm omits some dotfiles from packages.
+ * Copies a template from the package into a folder: all files or none, never overwriting. A `dot-` prefix in
+ * a path segment becomes `.`, since npm omits some dotfiles from packages.
  */
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -30,7 +30,7 @@ export function templateFiles(folder: string, words: readonly Replacement[]): Ma
 
 export interface ScaffoldWriteOptions {
   readonly force?: boolean;
-  /** A sentence that says what to do if files exist. */
+  /** The hint to show if some of the files already exist. */
   readonly cure: string;
 }
 

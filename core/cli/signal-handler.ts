@@ -10,7 +10,7 @@ export class SignalHandler {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.on(signal, () => this.received(signal));
     }
-    // Windows has no SIGTERM. Programs stop each other with Ctrl-Break.
+    // Treat Ctrl-Break as SIGTERM on Windows, which has no SIGTERM of its own.
     if (process.platform === 'win32') process.on('SIGBREAK', () => this.received('SIGTERM'));
   }
 

@@ -24,13 +24,13 @@ export function tolerateWriteErrors(
   };
   stream.on('error', onError);
   if (fstatSync(stream.fd).isFile()) {
-    // Node ignores short writes, which happen when the disk fills up.
+    // Use `writeFileSync`, which retries or throws on a short write. Node's stream ignores one, as on a full disk.
     stream._write = (chunk, _encoding, done) => {
       writeFileSync(stream.fd, chunk);
       done();
     };
   }
-  // If a write to a file fails, Node 20 throws instead of emitting `error`, and drops all later writes.
+  // Catch write errors here. For a file, Node 20 throws instead of emitting `error`, and drops all later writes.
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
   stream.write = (...args: unknown[]) => {
     try {

@@ -5,7 +5,7 @@
 
 const MIB = 1_048_576;
 
-/** `most` is the limit, and `of` its unit in messages: "more than 256 scenarios from one matrix". */
+/** In each entry, `most` is the maximum and `of` names what is counted, as in "more than 256 <of>". */
 export const SIZE_LIMITS = {
   seeds: { most: 1_000_000, of: 'seeds in one range of `--seeds`' },
   jobs: { most: 256, of: 'concurrent runs (`--jobs`)' },

@@ -6,9 +6,9 @@
 export type Fact = Text | number;
 export type Facts = Readonly<Record<string, Fact>>;
 
-/** Plain data. A copy from JSON or from another thread has no `toString`: use `english`. */
+/** A translatable message. Render it with `english`, since a copy from JSON or another thread has no `toString`. */
 export interface Message {
-  /** Its key in ui/page/language. */
+  /** The key of the message's translation in ui/page/language. */
   readonly code: string;
   readonly facts: Facts;
   readonly english: string;
@@ -19,7 +19,7 @@ export type Text = string | Message;
 
 /** An object whose string fields were rendered from messages. */
 export interface Translatable {
-  /** Field name -> the code and facts of its text. */
+  /** The untranslated message (code and parameters) behind each rendered field, keyed by field name. */
   readonly messages?: Readonly<Record<string, Message>> | undefined;
 }
 
@@ -42,7 +42,7 @@ export function english(text: Fact): string {
   return typeof text === 'object' ? text.english : String(text);
 }
 
-/** A message with named facts, whose English is rendered elsewhere. */
+/** Creates a message from its code, its named parameters, and English text that the caller has already rendered. */
 export function createMessage(code: string, facts: Facts, english: string): Message {
   return new PrintableMessage(code, facts, english);
 }
@@ -136,7 +136,7 @@ export class TranslatableError extends Error implements Translatable {
 
 const NOTE = 'message ';
 
-/** Encodes a message as notes on a trace event. Notes are not hashed, so codes can change without changing hashes. */
+/** Encodes a message as trace event notes. Notes are not hashed, so renaming a message code keeps trace hashes. */
 export function messageToNotes(text: Text | undefined): string[] {
   return typeof text === 'object' ? [NOTE + JSON.stringify(text)] : [];
 }

@@ -20,7 +20,7 @@ export class QuorateError extends TranslatableError {
   constructor(
     readonly code: ErrorCode,
     facts: Facts = {},
-    /** A JavaScript stack or other detail, shown beside the message and never hashed. */
+    /** A JavaScript stack or other detail. It is shown with the message, but is not part of the trace hash. */
     detail?: Text,
   ) {
     const { message, hint } = renderErrorEntry(code, ERRORS[code], facts);

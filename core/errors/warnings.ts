@@ -1,6 +1,6 @@
 /**
- * Warnings about valid input that is probably a mistake. They do not change the exit code. Clusters
- * disable them with `without`; plugins add their own (`advice`).
+ * Warnings about valid input that is probably a mistake. They do not change the exit code. A cluster file
+ * disables a warning with its `without` key, and a plugin adds warnings with its `advice` field.
  */
 
 import type { ErrorEntry } from './entry.ts';

@@ -22,12 +22,12 @@ import { threadId } from 'node:worker_threads';
 import { crc32 } from 'node:zlib';
 import { readWithPrefixAndSuffix } from './read-between.ts';
 
-/** After the bytecode: the checksum, and one byte for the state. */
+/** The size of the trailer that follows the bytecode: a 4-byte checksum and a state byte. */
 const TRAILER_BYTES = 5;
-/** The state byte: whether the next thread should add what it compiles. */
+/** Values of the state byte. While a file is "growing", later threads add the functions that they compile. */
 const STATE_GROWING = 0;
 const STATE_COMPLETE = 1;
-/** Below this growth the cache is marked complete, since rewriting it would cost more time than it saves. */
+/** A cache file that grew by less than this factor is marked complete, since rewriting it would not pay off. */
 const MIN_GROWTH_FACTOR = 1.005;
 
 interface GrowingScript {
@@ -66,7 +66,7 @@ export class BytecodeCache {
     return script;
   }
 
-  /** Writes the bytecode of the scripts that grew. Call it after the code has run. */
+  /** Saves the bytecode of scripts that compiled more functions since loading. Call it after the code has run. */
   keep(): void {
     if (!this.isWritable || this.growing.size === 0) return;
     try {
@@ -98,7 +98,7 @@ function write(file: string, { script, known, sourceSum }: GrowingScript): void 
     writeFileSync(draft, Buffer.concat([bytecode, trailer]));
     renameSync(draft, file);
   } catch (error) {
-    // On Windows, the rename fails while another process is reading the file.
+    // Remove the temporary file if the rename fails, as it does on Windows while another process reads the target.
     rmSync(draft, { force: true });
     throw error;
   }
@@ -120,7 +120,7 @@ function cacheOfUser(): string | undefined {
   try {
     return join(homedir(), '.cache');
   } catch {
-    // Containers can run as a user who is not in /etc/passwd.
+    // The user lookup fails in containers whose user is not in /etc/passwd.
     return undefined;
   }
 }

@@ -1,12 +1,12 @@
 /** Locates compiled modules. Worker threads need them, since TypeScript loaders do not apply in workers. */
 
-/** The URL of a compiled module (`core/cli/main.js`), however the caller is bundled. */
+/** Returns the URL of a compiled module, such as `core/cli/main.js`. Works from both source and bundled code. */
 export function compiledModule(path: string): string {
   const own = import.meta.url.replace(/\/(core\/executor\/compiled)\.ts$/, '/dist/$1.js');
   return new URL(`../../${path}`, own).href;
 }
 
-/** A global symbol, because the script loader is bundled apart from the code that it loads. */
+/** The global key of the save-bytecode hook. It is global since the script loader is in a separate bundle. */
 const KEEP_BYTECODE = Symbol.for('quorate.keepBytecode');
 const thread = globalThis as { [KEEP_BYTECODE]?: () => void };
 

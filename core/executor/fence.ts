@@ -7,7 +7,7 @@ import type { InlineExecutor } from './inline.ts';
 let current: InlineExecutor | undefined;
 let isInstalled = false;
 
-/** Sets the executor whose hosts receive this thread's errors. Installs the traps on the first call. */
+/** Routes this thread's forbidden calls and unhandled rejections to `executor`. Installs traps on the first call. */
 export function setCurrentExecutor(executor: InlineExecutor | undefined): void {
   current = executor;
   if (isInstalled) return;

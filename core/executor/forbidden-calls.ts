@@ -1,6 +1,6 @@
 /**
  * Traps the Node APIs that would break determinism: clock, timers, randomness, files, network and machine.
- * Common calls are trapped in every thread. The other traps are slow to install, so they wait for a user plugin.
+ * Common calls are trapped in every thread. The rest are slow to trap, so that happens only when a user plugin loads.
  */
 
 import nodeCrypto from 'node:crypto';
@@ -68,7 +68,7 @@ export function forbidAllCalls(): void {
   syncBuiltinESMExports();
 }
 
-/** `new Date()`, `Date()` and `Date.now()` read the clock. `new Date(ms)` does not, and passes. */
+/** Traps `new Date()`, `Date()` and `Date.now()`, which read the clock. Allows `new Date(ms)`. */
 function trapDate(): void {
   trap(Date, ['now'], 'Date.', WALL);
   wrapFunction(globalThis, 'Date', (real) => {
@@ -102,7 +102,7 @@ function trapTime(): void {
   trapProperties(performance, ['timeOrigin', 'nodeTiming'], 'performance.', WALL);
   trapProperties(Event.prototype, ['timeStamp'], 'Event.', MONOTONIC);
   trapModule('perf_hooks', MONOTONIC, ['monitorEventLoopDelay', 'PerformanceMark']);
-  // Without a date argument, these methods read the clock.
+  // Trap these methods only when called without a date, since they then read the clock.
   const { prototype } = Intl.DateTimeFormat;
   const dated = (real: Callable, name: string) =>
     function format(this: unknown, date: unknown) {
@@ -161,7 +161,7 @@ function trapMachine(): void {
   const fact = { ...MACHINE, isCommon: true, isForLoading: true };
   trapProperties(process, facts, 'process.', fact);
   trapProperties(globalThis, ['navigator'], '', fact);
-  // An unset variable is the same on every machine, so `if (process.env.DEBUG)` passes.
+  // Allow reading an unset variable, so that checks such as `if (process.env.DEBUG)` work. Trap variables that are set.
   const get = (real: NodeJS.ProcessEnv, name: string): unknown => {
     if (Object.hasOwn(real, name)) throwForbiddenCall(`process.env.${name}`, ENVIRONMENT, get);
     return real[name];

@@ -1,6 +1,6 @@
 /**
- * Simulated hosts have the time zone UTC and the locale `en-US`. Simulated processes use them for dates,
- * numbers and text, regardless of the real machine's settings.
+ * Makes simulated processes format dates, numbers and text in UTC and the `en-US` locale, regardless of the
+ * settings of the machine that runs Quorate.
  */
 
 import { type Callable, isSimulated, wrapFunction } from './traps.ts';

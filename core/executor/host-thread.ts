@@ -1,4 +1,4 @@
-/** The worker thread of hosts: one piscina task per run. Later runs can reuse the thread. */
+/** The worker thread that runs simulated hosts, as one piscina task per run. Later runs can reuse the thread. */
 
 import { drainMicrotasks } from '../kernel/microtasks.ts';
 import { saveBytecode } from './compiled.ts';
@@ -29,19 +29,19 @@ export default async function hostThread(task: HostThreadTask): Promise<void> {
   await serve(new HostsMailbox(task.mailbox), executor);
   await executor.stop();
   task.mailbox.port.close();
-  // Releases the hosts, which may be large.
+  // Drop the reference to the executor, so that the hosts' memory can be freed.
   setCurrentExecutor(undefined);
   saveBytecode();
 }
 
-/** Runs windows and answers queries until the run ends. */
+/** Executes look-ahead windows and answers queries until the run ends. */
 async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<void> {
   const encoder = new TransportEncoder();
   const decoder = new TransportDecoder();
   let answer = encoder.results(await executor.start());
   for (;;) {
     mailbox.answer(answer);
-    // Node reports rejections that nobody handled after a turn of its event loop.
+    // Yield to the event loop, since Node reports unhandled rejections only after a turn.
     await drainMicrotasks();
     const message = mailbox.next();
     if (!message) return;

@@ -52,7 +52,7 @@ export class InlineExecutor implements Executor {
     return undefined;
   }
 
-  /** Continues from the first lane that had to wait for a program. */
+  /** Finishes a look-ahead window asynchronously, starting at the first lane that had to await a program. */
   private async windowAsync(
     requests: readonly WindowRequest[],
     from: number,

@@ -1,24 +1,24 @@
 /**
- * Shared memory through which the coordinator thread and a host thread exchange windows, one at a
- * time. It wakes the other thread in half the time of a message, and bypasses its event loop.
+ * Shared memory for exchanging look-ahead window requests and results between the coordinator and a host thread.
+ * It wakes the other thread twice as fast as `postMessage`, and bypasses that thread's event loop.
  */
 
 import { type MessagePort, receiveMessageOnPort } from 'node:worker_threads';
 
 export interface MailboxParts {
   readonly shared: SharedArrayBuffer;
-  /** For messages that do not fit. */
+  /** The fallback channel for messages that do not fit in the shared buffer. */
   readonly port: MessagePort;
 }
 
 const CAPACITY_BYTES = 16_384;
 const MAX_SLEEP_MS = 10;
 
-/** Indexes into the header. Both sides wait on `turn`. */
+/** Indexes of the header's 32-bit words. Both threads wait on `turn`. */
 const WORD = { turn: 0, length: 1, closed: 2 } as const;
 const HEAD_BYTES = 12;
 const TURN = { run: 0, hosts: 1, none: 2 } as const;
-/** The length that marks a message as sent through the port. */
+/** A sentinel length, meaning that the message was too large and went through the `MessagePort`. */
 const IN_PORT = -1;
 
 class Mailbox {
@@ -41,7 +41,7 @@ class Mailbox {
     Atomics.notify(this.words, WORD.turn);
   }
 
-  /** Returns a copy: text cannot be decoded from shared memory. */
+  /** Reads the pending message. Returns a copy, since `TextDecoder` cannot decode shared memory. */
   protected take(): Uint8Array {
     const length = this.words[WORD.length]!;
     if (length !== IN_PORT) return this.bytes.slice(0, length);
@@ -49,7 +49,7 @@ class Mailbox {
   }
 }
 
-/** The coordinator's side. Its event loop keeps running while it waits. */
+/** The coordinator's end of the mailbox. It can wait for an answer without blocking its event loop. */
 export class RunMailbox extends Mailbox {
   static memory(): SharedArrayBuffer {
     const shared = new SharedArrayBuffer(HEAD_BYTES + CAPACITY_BYTES);
@@ -79,7 +79,7 @@ export class RunMailbox extends Mailbox {
     return this.take();
   }
 
-  /** Ends the exchange. The hosts finish their current window. */
+  /** Closes the mailbox. The host thread still finishes its current look-ahead window. */
   close(): void {
     Atomics.store(this.words, WORD.closed, 1);
     Atomics.compareExchange(this.words, WORD.turn, TURN.run, TURN.none);
@@ -87,7 +87,7 @@ export class RunMailbox extends Mailbox {
   }
 }
 
-/** The side of the hosts, whose thread sleeps between windows. */
+/** The host thread's end of the mailbox. The thread blocks between requests. */
 export class HostsMailbox extends Mailbox {
   answer(message: Uint8Array): void {
     this.put(message, TURN.run);

@@ -1,4 +1,4 @@
-/** Runs the outside lanes in this thread, with the real sockets, and delegates the hosts. */
+/** Runs the lanes that own OS sockets in this thread, and delegates the simulated hosts to another executor. */
 
 import type { Executor, WindowRequest, WindowResult } from '../kernel/executor.ts';
 import type { Lane } from '../kernel/lane.ts';
@@ -25,7 +25,7 @@ export class OutsideExecutor implements Executor {
     const ours = requests.filter(({ lane }) => this.lanes.has(lane));
     if (ours.length === 0) return this.hosts.window(requests);
     const theirs = requests.filter(({ lane }) => !this.lanes.has(lane));
-    // Run these first: a host that waits within an event blocks the network in this thread.
+    // Run the socket lanes first, since a host that awaits within an event blocks the network in this thread.
     const results = ours.map((request) => this.run(request));
     const running = theirs.length > 0 ? this.hosts.window(theirs) : [];
     if (running instanceof Promise) return running.then((more) => [...more, ...results]);
@@ -52,7 +52,7 @@ export class OutsideExecutor implements Executor {
   }
 }
 
-/** Collects a lane's output after a window. */
+/** Collects a lane's output at the end of a look-ahead window. */
 export function takeWindowResult(lane: Lane): WindowResult {
   return {
     lane: lane.index,

@@ -1,4 +1,4 @@
-/** Reads built files into a reused buffer, because allocating memory takes longer than reading. */
+/** Reads bundled scripts and bytecode into a reused buffer, since allocating one takes longer than the read. */
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 

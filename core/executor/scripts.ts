@@ -25,7 +25,7 @@ const BUILD = new URL('../../', import.meta.url).href;
 const SCRIPTS = fileURLToPath(new URL('.', import.meta.url));
 const BYTECODE = fileURLToPath(new URL('../../bytecode', import.meta.url));
 const outside = createRequire(import.meta.url);
-/** Node 21 and 22.0 have no `crc32`. */
+/** Whether the bytecode cache is enabled. It needs `zlib.crc32`, which Node 21 and 22.0 lack. */
 const isOn = process.env.NODE_DISABLE_COMPILE_CACHE === undefined && crc32 !== undefined;
 
 const loaded = new Map<string, Exports>();
@@ -41,7 +41,7 @@ export function load(name: string): Exports {
   const known = loaded.get(name);
   if (known) return known;
   const filename = join(SCRIPTS, name);
-  // Node finds source maps only for what it loads itself.
+  // Use Node's own loader if source maps are enabled, since Node finds them only for modules that it loads.
   if (process.sourceMapsEnabled) return outside(filename) as Exports;
   // The build emits only ASCII, so decoding as Latin-1 is safe.
   const source = readWithPrefixAndSuffix(

@@ -6,7 +6,7 @@
 const V8 = Number.parseInt(process.versions.v8, 10);
 const ofNode20 = (...flags: string[]) => (V8 === 11 ? flags : []);
 
-// The size is in MB. When set at run time, it applies only to threads that start later.
+// Delays JIT optimization and the first full GC. The heap size is in MB, and affects only threads started later.
 const DELAYED_OPTIMIZATION = ofNode20('--interrupt-budget=150000', '--initial-old-space-size=32');
 
 /** Limits inlining, which pays off only after about 30 s: thousands of functions are warm, but few are hot. */

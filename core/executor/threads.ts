@@ -1,4 +1,4 @@
-/** Runs hosts in worker threads (piscina), with one packed buffer per window and direction. */
+/** Runs hosts in piscina worker threads. Each look-ahead window takes one packed request and one packed reply. */
 
 import { MessageChannel, resourceLimits } from 'node:worker_threads';
 import { Piscina } from 'piscina';
@@ -151,7 +151,7 @@ class HostThread {
   private ask(message: Uint8Array): Promise<Uint8Array> {
     const send = async () => {
       this.mailbox.request(message);
-      // Yield first, so that the other threads get their requests and the timeline runs its window.
+      // Yield before blocking, so that the other threads get their requests and the timeline's lane runs meanwhile.
       await undefined;
       return this.mailbox.soonAnswered() ?? this.answer();
     };

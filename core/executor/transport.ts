@@ -1,4 +1,4 @@
-/** Transfer of windows between threads: one packed buffer per thread and direction. */
+/** Serializes look-ahead window requests and results for transfer between threads, as one buffer per message. */
 
 import { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
 import type { WindowRequest, WindowResult } from '../kernel/executor.ts';
@@ -6,7 +6,7 @@ import type { Message } from '../kernel/message.ts';
 import { withReason } from '../kernel/trace.ts';
 import { isZeros } from '../kernel/zeros.ts';
 
-/** A query to a host between windows. */
+/** A query that is sent to a host between two look-ahead windows. */
 export interface HostQuery {
   readonly lane: number;
   readonly question: PlainValue;

@@ -8,13 +8,13 @@ import { compiledModule } from './compiled.ts';
 export type Callable = (...parameters: unknown[]) => unknown;
 type Holder = Record<string, unknown>;
 
-/** The machine whose process is running; undefined between events. */
+/** Returns the simulated machine whose process is running, or undefined between events. */
 export type ActiveMachine = () => Machine | undefined;
 
 export interface TrapRule {
   /** The API that programs should use instead. */
   readonly instead: string;
-  /** Trap only calls from the user's files. Node and packages also call this API, but harmlessly. */
+  /** If true, traps only calls from the user's files, since Node and npm packages use this API harmlessly. */
   readonly isCommon?: boolean;
   /** Allow the call while a module loads, so that it can read its files and settings. */
   readonly isForLoading?: boolean;

@@ -1,4 +1,4 @@
-/** The module that creates the hosts of a thread from plain data. It exports a `MachineFactory` as `world`. */
+/** The interface of the module that builds a thread's hosts. That module exports a `MachineFactory` named `world`. */
 
 import type { Machine } from '../machine/machine.ts';
 

@@ -9,7 +9,7 @@ import type { Step } from '../scenario/model.ts';
 import { toPlainData } from '../trials/yaml-text.ts';
 import type { Plain, StormAction } from './storm/storm.ts';
 
-/** The key paths in a scenario whose one-line values are file paths. */
+/** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
 const PATH =
   /^cluster( extends)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ script$| use$/;
 
@@ -17,7 +17,7 @@ const PATH =
 export function portablePath(folder: string, path: string): string {
   const relativePath = toPosixPath(relative(folder, path));
   const [, top] = toPosixPath(resolve(path)).split('/');
-  // A relative path through the root is no shorter, and breaks when the file is moved.
+  // Use an absolute path if the two share only `/`. A relative one would be no shorter, and break if the file moves.
   if (top !== toPosixPath(resolve(folder)).split('/')[1]) return toPosixPath(resolve(path));
   return isAbsolute(relativePath) || relativePath.startsWith('../')
     ? relativePath

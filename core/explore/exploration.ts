@@ -15,7 +15,7 @@ export interface Exploration {
   readonly folder: string;
   readonly seed: number;
   readonly shard?: Shard | undefined;
-  /** Equal for the shards of one exploration. */
+  /** Identifies the exploration. All of its shards have the same id. */
   readonly id: string;
   readonly passed: boolean;
   readonly interrupted: boolean;
@@ -32,9 +32,9 @@ export interface Exploration {
 }
 
 export interface Finding {
-  /** Its name for `nemesis.accept`: `hdfs-ha/stale-read`, or `append-lost-after-power-off`. */
+  /** The name under which `nemesis.accept` can list this finding, such as `hdfs-ha/stale-read`. */
   readonly cause: string;
-  /** One line on the symptom. */
+  /** A one-line description of the failure. */
   readonly title: string;
   /** The number of storms that failed this way. `first` is the first such storm, or 0 for the fault-free run. */
   readonly storms: number;
@@ -50,13 +50,13 @@ export interface Finding {
   /** The explanation and the fix, if the cause is a known failure mode. */
   readonly why?: string | undefined;
   readonly cure?: string | undefined;
-  /** The keys of the fix. */
+  /** The configuration changes that fix the failure. */
   readonly set?: readonly ConfEdit[] | undefined;
-  /** A safer alternative. Set if the keys of the fix weaken safety. */
+  /** A safer alternative. Present only if the changes in `set` weaken safety. */
   readonly saferFix?: string | undefined;
-  /** Whether the scenario passes with the keys of the fix. */
+  /** Whether the scenario passes with the changes in `set` applied. */
   readonly isCured?: boolean | undefined;
-  /** The reason from `nemesis.accept`. */
+  /** The user's reason for accepting this finding, if `nemesis.accept` lists it. */
   readonly accepted?: string | undefined;
   /** The scenario that reproduces the finding. Absent for accepted findings. */
   readonly scenario?: { readonly file: string; readonly text: string; readonly steps: number };
@@ -64,13 +64,13 @@ export interface Finding {
 
 /** Each count is the number of storms that reached the item. */
 export interface Coverage {
-  /** Role -> state. */
+  /** Counts by role, then by state. */
   readonly states: Readonly<Record<string, Counts>>;
-  /** Role -> `standby → active`. */
+  /** Counts by role, then by transition, such as `standby → active`. */
   readonly transitions: Readonly<Record<string, Counts>>;
-  /** Faults and commands. */
+  /** Counts by kind of fault or command. */
   readonly kinds: Counts;
-  /** Pairs of a fault and the state in which it was injected. Only those that were reached. */
+  /** Counts by pair of fault and the state it was injected in. Pairs that never occurred are absent. */
   readonly pairs: Counts;
 }
 

@@ -28,7 +28,7 @@ export interface ExploreOptions {
   readonly jobs: number;
   readonly isGuided: boolean;
   readonly vary: boolean;
-  /** Whether this finding ends the exploration. */
+  /** Returns true if the exploration should stop at this finding. */
   readonly isEnough: (finding: Finding) => boolean;
   readonly verifiesDeterminism: boolean;
   /** Returns true once no more storms should start. */
@@ -44,8 +44,8 @@ export interface ExploreListener extends FindingsListener {
 export type ExploreResult = StormTotals & Pick<Exploration, 'findings' | 'notes' | 'untested'>;
 
 /**
- * Storm N is drawn when storm N − 32 has been judged, and storms are judged in order. So the result does
- * not depend on the number of threads, and up to 32 threads have work.
+ * Storm N is generated once storm N − 32 has been evaluated, and storms are evaluated in order. This keeps the
+ * result independent of the thread count, and keeps up to 32 threads busy.
  */
 export const MAX_STORMS_IN_FLIGHT = 32;
 const VERIFIED_EVERY = 20;
@@ -79,7 +79,7 @@ class Explorer {
   private readonly notes: Set<string>;
   /** The names of the caveats that have already been added to `notes`. */
   private readonly caveats = new Set<string>();
-  /** Storms that are drawn and not yet judged, by their index. */
+  /** Storms that have been generated but not yet evaluated, keyed by index. */
   private readonly queue = new Map<number, NumberedStorm>();
   private coverage: Coverage;
   private drawn = 0;
@@ -99,7 +99,7 @@ class Explorer {
   }
 
   async run(): Promise<ExploreResult> {
-    // Storms are pointless if the cluster fails without any fault.
+    // Run each scenario without faults first, since storms are pointless if it fails even then.
     for (const subject of this.trials.subjects) {
       const baseStorm = subject.baseStorm(new RandomStream(0, 'calm'));
       await this.judge(0, await this.runAndDiagnose({ ...baseStorm, seed: subject.seed }, false));
@@ -172,7 +172,7 @@ class Explorer {
     }
     for (const diagnosis of diagnoses) {
       const group = await this.findings.add(diagnosis, number);
-      // An accepted cause gets no fix: the user has decided to run the cluster as it is.
+      // Apply the fix to later storms, unless the user has accepted this cause and runs the cluster unfixed.
       if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
       const { lasting } = diagnosis.trial.storm;
       if (lasting && diagnosis.trial.symptom!.detail === RECOVERY_DURING_FAULT_STEP)

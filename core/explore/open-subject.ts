@@ -23,10 +23,10 @@ import type { ScenarioUnderTest } from './subject.ts';
 
 const COPIED_KEYS = ['start', 'let', 'always', 'never', 'without'];
 const MAX_SEED = 999_999;
-/** The event limit per host: about ten times the count in the longest storms of the shipped clusters. */
+/** The per-host event limit that detects livelocks: about 10 times the most that a bundled cluster's storm needs. */
 const MAX_EVENTS = 2_000_000;
 
-/** Runs the scenario once without a storm, to find the checks that pass. `index`: its position in the file's matrix. */
+/** Runs the scenario once without a storm, to find the checks that pass. `index` is its index in the file's matrix. */
 export async function prepareScenarioUnderTest(
   loaded: LoadedScenario,
   index: number,
@@ -77,7 +77,7 @@ function withPassingChecks(
   if (result.workloads.length === 0)
     notes.push('No workload runs, so nothing checks that clients are served or that data is kept.');
   const startMs = result.steps.findLast(({ setup }) => setup)?.endMs ?? 0;
-  // Without clients to wait for, the first fault would come before the daemons are up.
+  // If no workload waits for the daemons, delay the first fault until they are up.
   const isEarly = result.workloads.length === 0 && (whole?.seenMs ?? 0) > startMs;
   const baseStorm = isEarly
     ? (random: RandomStream) => afterStartup(subject.baseStorm(random))
@@ -214,8 +214,8 @@ function defaultWorkloads({ model, registry }: LoadedCluster): Record<string, Pl
 }
 
 /**
- * Picks the clients' host: a host without daemons, or else a new host. Falls back on the last host if it is the
- * only one, or if no clients are added (`isNeeded` is false).
+ * Picks the host that runs the workloads: one without daemons, or else a new host. Uses the last existing host
+ * instead of a new one if the cluster has only one host, or if no workloads are added (`isNeeded` is false).
  */
 function clientOf({ hosts }: ClusterPlan, isNeeded: boolean): string {
   const idle = hosts.findLast(({ roles }) => roles.length === 0);

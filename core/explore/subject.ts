@@ -14,25 +14,25 @@ export interface ScenarioUnderTest {
   readonly nemesis: Nemesis;
   /** The seed of the user's scenario. */
   readonly seed: number;
-  /** The value of `cluster:`, with a host for the clients. */
+  /** The scenario's `cluster:` section as plain data, including a host for the clients. */
   readonly written: unknown;
   /** The top-level keys that storms copy from the user's scenario. */
   readonly head: Plain;
   readonly workloads: Readonly<Record<string, Plain>>;
-  /** True if Quorate added the workloads, in which case no check of the user depends on them. */
+  /** True if Quorate added the workloads, in which case none of the user's checks depend on them. */
   readonly addsWorkloads: boolean;
-  /** The measures that must be 0 at the end. */
+  /** The names of the measures that count lost or wrong results. Each must be 0 at the end of a storm. */
   readonly harms: readonly string[];
   readonly audits: readonly Plain[];
   readonly eventually: readonly unknown[];
-  /** Whether `cluster: whole` holds without a fault. */
+  /** Whether the health check `expect: { cluster: whole }` passes in the fault-free run. */
   readonly isWhole: boolean;
-  /** A host with more events than this is in a livelock. */
+  /** A host that processes more events than this is considered livelocked. */
   readonly maxEvents: number;
   readonly generator: FaultGenerator;
   /** Faults that the cluster should survive without being healed. */
   readonly lasting: readonly StormAction[];
-  /** For each key that storms vary: its choices, as layers of `conf:`. */
+  /** For each configuration key that storms vary, its candidate values as `conf:` overrides. */
   readonly variations: readonly (readonly Plain[])[];
   readonly causes: readonly ResolvedFailureMode[];
   /** Notes on faults or checks that are not possible in this cluster. */

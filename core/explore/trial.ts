@@ -16,11 +16,11 @@ export interface Trial {
   readonly result: ScenarioResult;
   /** The coverage of the run. Undefined if its thread had to be terminated. */
   readonly reach: RunCoverage | undefined;
-  /** Undefined if it passed, or was interrupted. */
+  /** How the storm failed. Undefined if it passed or was interrupted. */
   readonly symptom: Symptom | undefined;
 }
 
-/** The value of `cluster:` for a storm. `isLimited`: adds the limit on events that ends a livelock. */
+/** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
 export function buildStormCluster(
   { keys, actions }: Storm,
   subject: ScenarioUnderTest,
@@ -38,7 +38,7 @@ export class StormRunner {
     readonly subjects: readonly ScenarioUnderTest[],
   ) {}
 
-  /** `verifies`: also runs it in threads, and compares the traces. @throws QuorateError explore/invalid-storm */
+  /** With `verifies`, reruns the storm in threads and compares traces. @throws QuorateError explore/invalid-storm */
   async run(storm: Storm, verifies = false): Promise<Trial> {
     const scenario = requireFirstScenario(await this.load(storm));
     const trial = await this.runScenario(storm, scenario);
@@ -60,7 +60,7 @@ export class StormRunner {
     return { ...trial, result: failed, symptom: classifyFailure(failed) };
   }
 
-  /** Undefined if the storm is not a valid scenario, as when a step refers to one that was removed. */
+  /** Runs the storm. Returns undefined if it is invalid, as when a step refers to a step that was shrunk away. */
   async attempt(storm: Storm): Promise<Trial | undefined> {
     const { scenarios, problems } = await this.load(storm);
     return problems.length === 0 ? this.runScenario(storm, scenarios[0]!) : undefined;

@@ -28,7 +28,7 @@ export interface HadoopXml {
   readonly properties: readonly XmlProperty[];
   /** Positions of `<xi:include>` elements that were not followed. */
   readonly includes: readonly TextPosition[];
-  /** Offset of `</configuration>`; undefined for an empty-element tag. */
+  /** The offset of `</configuration>`. Undefined if the root element is self-closing. */
   readonly end: number | undefined;
 }
 
@@ -50,8 +50,8 @@ class ReadFailure extends Error {
 }
 
 /**
- * Never throws.
- * @param include finds included files, whose properties take the place of the include
+ * Parses a Hadoop XML file. Returns errors instead of throwing them.
+ * @param include resolves `<xi:include>`; the included properties are inserted at that position
  */
 export function readHadoopXml(
   text: string,

@@ -1,7 +1,7 @@
 /**
- * `java.util.Properties.load`, with positions. The library dot-properties parses the syntax
- * (escapes, continuation lines, `=`, `:` or blank as separator). This file adds the line of each
- * key, for messages, and Java's rule that the last of two equal keys wins.
+ * Parses files like `java.util.Properties.load`. The library dot-properties handles the syntax
+ * (escapes, continuation lines, `=`, `:` or blank as separator). This file adds each key's line
+ * number, for messages, and Java's rule that the last duplicate key wins.
  */
 import { parseLines } from 'dot-properties';
 

@@ -1,4 +1,4 @@
-/** Finds the programs that a line of shell seems to run, without parsing it. */
+/** Guesses which programs a shell command line runs, using a regular expression rather than a parser. */
 
 /** A word where a shell expects a command. */
 const COMMAND =

@@ -17,18 +17,18 @@ export interface HttpCall {
   readonly body?: Uint8Array;
   /** False if the response has no body, as for HEAD. */
   readonly hasAnswerBody?: boolean;
-  /** The limit from connecting to the end of the response. */
+  /** The overall time-out, from connecting to the end of the response. */
   readonly timeoutMs?: number;
-  /** Default: the connect time-out of Linux. */
+  /** The connect time-out. Defaults to Linux's TCP connect time-out. */
   readonly connectTimeoutMs?: number;
   /** The maximum time without receiving data. */
   readonly readTimeoutMs?: number;
   /** The label under which failure reports show `timeoutMs`. */
   readonly timeoutLabel?: Text;
-  /** The configuration key of the time-outs, for failure reports. */
+  /** The configuration key that sets these time-outs. Failure reports cite it. */
   readonly timeoutKey?: string;
   readonly onOpen?: () => void;
-  /** Receives the head of `100 Continue`. If set, the body is sent only after that response. */
+  /** Called with the head of a `100 Continue` response. If set, the request body is sent only after that response. */
   readonly onContinue?: (head: string) => void;
 }
 
@@ -47,7 +47,7 @@ export class HttpFailure extends ProgramError {
   }
 }
 
-/** The header `Host`. */
+/** Returns the value of the `Host` header, which omits port 80. */
 export function hostHeader({ host, port }: HttpTarget): string {
   return port === 80 ? host : `${host}:${port}`;
 }

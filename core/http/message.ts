@@ -17,7 +17,7 @@ const BLANK_LINE = [13, 10, 13, 10];
 const LINE_FEED = 10;
 const LINE_END_BYTES = 2;
 
-/** Adds no headers: the caller must pass `Content-Length`. */
+/** Serializes a message with exactly the given headers. The caller must include `Content-Length`. */
 export function writeMessage(
   first: string,
   headers: Readonly<Record<string, string>>,
@@ -41,7 +41,7 @@ export function encodeMessage(
 type Headers = HttpMessage['headers'];
 
 interface MessageReaderOptions {
-  /** False for responses to HEAD, whatever their `Content-Length`. */
+  /** Set to false when reading responses to HEAD, which have no body despite their `Content-Length`. */
   readonly hasBodies?: boolean;
   /** Called when the head has arrived but the body is still incomplete. */
   readonly onHead?: (headers: Headers) => void;
@@ -62,7 +62,7 @@ export class MessageReader {
     return this.head === undefined ? this.all() : new Uint8Array(0);
   }
 
-  /** Returns the next complete message. Push an empty array to get further ones. */
+  /** Buffers `bytes`, and returns the next complete message, if any. Push an empty array to drain further messages. */
   push(bytes: Uint8Array): HttpMessage | undefined {
     this.chunks.push(bytes);
     this.length += bytes.length;
@@ -131,7 +131,7 @@ interface Content {
 
 const NO_BODY: Content = { body: new Uint8Array(0), size: 0 };
 
-/** `Transfer-Encoding: chunked`. Undefined while chunks are missing. */
+/** Decodes a body with `Transfer-Encoding: chunked`. Returns undefined until all chunks have arrived. */
 function joinChunks(bytes: Uint8Array, start: number): Content | undefined {
   const parts: Uint8Array[] = [];
   for (let at = start; ; ) {
@@ -147,7 +147,7 @@ function joinChunks(bytes: Uint8Array, start: number): Content | undefined {
   }
 }
 
-/** An invalid `Content-Length` counts as 0: the next bytes start another message. */
+/** Returns the `Content-Length`, or 0 if it is invalid. The following bytes then count as a new message. */
 function sizeOf(headers: Headers): number {
   const declared = headers.get('content-length') ?? '';
   return /^\d+$/.test(declared) ? Number(declared) : 0;

@@ -9,7 +9,7 @@ export interface HttpRequest {
   readonly target: string;
   /** Without the query: `/imagetransfer`. */
   readonly path: string;
-  /** The first value of each name. Text with an invalid escape is not decoded. */
+  /** The first value of each query parameter, URL-decoded unless it contains an invalid escape. */
   readonly query: ReadonlyMap<string, string>;
   /** Keys are in lower case. */
   readonly headers: ReadonlyMap<string, string>;
@@ -20,11 +20,11 @@ export interface HttpRequest {
 
 export interface HttpResponse {
   readonly status: number;
-  /** By default the usual phrase of the status. */
+  /** The reason phrase. Defaults to the standard one for the status code. */
   readonly reason?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array | string;
-  /** Ends a connection that would be kept alive. */
+  /** If true, the connection closes after this response, even with keep-alive. */
   readonly closes?: boolean;
 }
 
@@ -32,15 +32,15 @@ export type HttpHandler = (request: HttpRequest) => HttpResponse | Promise<HttpR
 
 export interface HttpServerOptions {
   readonly port: number;
-  /** By default all addresses of the host. */
+  /** The address to bind to. Defaults to `0.0.0.0`. */
   readonly address?: string | undefined;
-  /** The header `Server`. */
+  /** The value of the `Server` response header. */
   readonly name?: string;
   /** If unset, a connection closes after one response. `label` and `key` name the time-out in failure reports. */
   readonly keepAlive?: { readonly idleMs: number; readonly label: string; readonly key: string };
   /** Size limits. A larger head gets an error response; a larger request closes the connection. */
   readonly limits?: { readonly headBytes: number; readonly requestBytes: number };
-  /** The answer if the handler throws. By default the error ends the process. */
+  /** Builds the response when the handler throws. If unset, the error crashes the process. */
   readonly onError?: (error: unknown) => HttpResponse;
 }
 
@@ -131,7 +131,7 @@ function serveConnection(
       if (isOver) return;
     }
     const { unfinished } = reader;
-    // Close on a TLS handshake, or the client would wait forever.
+    // Close the connection if the client starts a TLS handshake, or it would wait forever.
     if (unfinished[0] === TLS_HANDSHAKE) end();
     else if (unfinished.length > headBytes) {
       reply(tooLong(new TextDecoder().decode(unfinished), headBytes));
@@ -187,7 +187,7 @@ function encodeResponse(
     ...(serverCloses && { Connection: 'close' }),
     ...(name !== undefined && { Server: name }),
   };
-  // The reason must be one line, but the message of an exception may have several.
+  // Collapse line breaks, since the reason phrase may be a multi-line exception message.
   const first = `HTTP/1.1 ${status} ${reason.replaceAll(/[\r\n]+/g, ' ')}`;
   return {
     bytes: writeMessage(first, headers, method === 'HEAD' ? NO_BYTES : content),

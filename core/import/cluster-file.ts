@@ -9,7 +9,7 @@ const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
 
 export interface HostEntry {
   readonly name: string;
-  /** The keys of the host in the cluster file. */
+  /** The YAML keys and values of the host's entry in the cluster file. */
   readonly words: {
     readonly ip?: string | undefined;
     readonly aliases?: readonly string[] | undefined;
@@ -26,7 +26,7 @@ export interface ClusterEntries {
   readonly hosts: readonly HostEntry[];
   readonly conf: readonly ConfLayer[];
   readonly without?: readonly { readonly warning: string; readonly because: string }[];
-  /** Assumptions that belong to no layer. */
+  /** Assumptions of the import that are not tied to a `conf:` layer. */
   readonly remarks?: readonly string[];
 }
 
@@ -67,7 +67,7 @@ function confText(all: readonly ConfLayer[]): string {
   return `conf:\n${indented(items.join(''))}`;
 }
 
-/** Formats a YAML comment with one sentence per line. Line breaks in imported names cannot end it. */
+/** Formats a YAML comment with one sentence per line. A line break in an imported name cannot escape the comment. */
 function comment(text: string): string {
   return text === ''
     ? ''

@@ -32,7 +32,7 @@ export class DocumentNode {
     private readonly node: unknown,
   ) {}
 
-  /** The documents of a file. With `isNeeded`, syntax errors are reported; otherwise such a document is skipped. */
+  /** Parses a file's documents. If `isNeeded`, reports syntax errors; otherwise skips invalid documents. */
   static allIn(input: ImportInput, file: string, isNeeded: boolean): DocumentNode[] {
     const text = (isNeeded ? input.readRequired(file) : input.text(file)) ?? '';
     return [...parseAllDocuments(text, OPTIONS)].flatMap((document, at) => {
@@ -83,7 +83,7 @@ export class DocumentNode {
     return this.node.source ?? String(this.node.value);
   }
 
-  /** The items of a list; anything else is a list of one. */
+  /** The items of this list. Any other existing value is treated as a list of one item. */
   get items(): DocumentNode[] {
     if (isSeq(this.node)) return this.node.items.map((_, at) => this.get(at));
     return this.exists ? [this] : [];
@@ -147,7 +147,7 @@ export class DocumentNode {
     return this.#withFirst(text, this.#format(item));
   }
 
-  /** Inserts an entry at the start of the collection, which is easier to find in any layout than the end. */
+  /** Inserts an entry at the start of this map or list. The start is easier to locate than the end in any layout. */
   #withFirst(text: string, written: string): string {
     const { node } = this.findIn(text);
     if (!isMap(node) && !isSeq(node)) return text;
@@ -174,7 +174,7 @@ export class DocumentNode {
     return isWord ? value : JSON.stringify(value);
   }
 
-  /** The same node in an edited version of its file. */
+  /** Returns the node at the same key path in `text`, an edited version of this node's file. */
   findIn(text: string): DocumentNode {
     const [at, ...steps] = this.keyPath;
     const document = [...parseAllDocuments(text, OPTIONS)][at as number]!;
@@ -225,7 +225,7 @@ function keyOf({ key }: Pair): string {
   return isScalar(key) ? (key.source ?? String(key.value)) : '';
 }
 
-/** Includes the pairs that `<<` merges in. They come first, since the last of equal keys wins. */
+/** Returns a map's pairs, including those merged in by `<<`. Merged pairs come first, so the map's own keys win. */
 function pairsOf(document: Document, map: unknown, seen = new Set<YAMLMap>()): Pair[] {
   if (!isMap(map) || seen.has(map)) return [];
   seen.add(map);

@@ -1,4 +1,4 @@
-/** Loads intermediate versions of the cluster file during an import, so that the loader checks and merges the files. */
+/** Loads drafts of the cluster file during an import, to reuse the loader's validation and merging of files. */
 
 import type { ClusterPlan, HostPlan, NamedHost } from '../plugin/define.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
@@ -12,7 +12,7 @@ import type { PluginChoice } from './plugins.ts';
 /** A dummy host, which gets the files that are shared by all hosts. */
 const OTHER_HOST = 'any-other-host';
 
-/** The files of each host, as far as they are known. */
+/** The configuration files known so far for each host. */
 export interface HostFiles {
   of(host: Host): HostPlan;
   /** The shared files, for hosts without host-specific ones. */
@@ -22,7 +22,7 @@ export interface HostFiles {
 
 export interface LoadedDraft {
   readonly plan: ClusterPlan;
-  /** Path in the project -> text. */
+  /** The text of each file, keyed by its path in the project. */
   readonly files: ReadonlyMap<string, string>;
 }
 
@@ -90,7 +90,7 @@ export class DraftLoader {
       texts: new Map([...this.input.edited, ...files]),
     });
     if (clusters[0] && problems.length === 0) return { plan: clusters[0], files };
-    // Several derived files can point to the same line of the source.
+    // Remove duplicates, since problems in several extracted files can map to the same line of the user's files.
     const located = problems.map((problem) => layers.locateInSource(problem));
     return {
       problems: [...new Map(located.map((problem) => [JSON.stringify(problem), problem])).values()],

@@ -1,4 +1,4 @@
-/** Finds the releases of a cluster in its images, its stack and its paths. */
+/** Detects a cluster's software versions from container image tags, distribution names and paths. */
 
 import { existsSync, realpathSync } from 'node:fs';
 import { compareVersions, versionNumbers } from '../machine/release.ts';
@@ -8,7 +8,7 @@ import type { SourceContents } from './reading.ts';
 
 interface Evidence {
   readonly version: string;
-  /** For messages: "the image `apache/hadoop:3.4.1`". */
+  /** Where the version was found, as a phrase for messages: "the image `apache/hadoop:3.4.1`". */
   readonly shownBy: string;
 }
 
@@ -19,14 +19,14 @@ export interface FoundRelease extends Evidence {
 }
 
 const VERSION = String.raw`(\d+\.\d+(?:\.\d+)?(?:-hadoop[23]\b)?)`;
-/** `HDP-2.6`, `/usr/hdp/3.1.5.0-152`, `/opt/cloudera/parcels/CDH-6.3.2` */
+/** Matches a distribution's name and version, as in `HDP-2.6`, `/usr/hdp/3.1.5.0-152` or `CDH-6.3.2`. */
 const DISTRIBUTION = /\b(HDP|CDH|BIGTOP)[-/](\d+)\.(\d+)(?:\.\d+)*/gi;
 const COMMENT = /<!--.*?-->|^\s*#.*?$/gms;
 const PROSE_FILE = /^(README|NOTICE|LICENSE|CHANGE)/i;
 /** Matches images of third-party tools, whose tags are not versions of the product. */
 const TOOL_IMAGE = /exporter|operator|navigator|proxy|-ui\b/;
 
-/** @param texts name -> text of the files of the source */
+/** Returns the detected release of each product. @param texts the text of each input file, keyed by name */
 export function findReleases(
   products: readonly Product[],
   { software = [], copies }: SourceContents,
@@ -38,10 +38,10 @@ export function findReleases(
   const baseImages = files.flatMap(({ text }) =>
     [...text.matchAll(/^FROM\s+(?:--\S+\s+)?(\S+)/gm)].map(([, image = '']) => image),
   );
-  // `/opt/hadoop` is often a link to the folder that has the version in its name.
+  // Resolve symlinks, since `/opt/hadoop` often points to a folder that has the version in its name.
   const folders = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
     where: ', where the files are',
-    // A file that a patch would create is not there yet.
+    // Keep the path of a file that does not exist yet because a patch would create it.
     text: toPosixPath(existsSync(path) ? realpathSync(path) : path),
   }));
   return products.flatMap((product) => {
@@ -71,7 +71,7 @@ export function versionsByProduct(found: readonly FoundRelease[]): Versions {
   return Object.fromEntries(found.map(({ product, version }) => [product.name, version]));
 }
 
-/** The assumption, for reports and the cluster file. */
+/** Describes which version was assumed and why, for reports and the cluster file. */
 export function describeRelease({ product, version, shownBy, conflicts }: FoundRelease): string {
   const found = `The cluster has ${product.title} ${version}, going by ${shownBy}.`;
   if (conflicts.length === 0) return found;
@@ -84,7 +84,7 @@ function isPlausible({ oldest, covered }: Product, version: string): boolean {
   return compareVersions(version, oldest) >= 0 && versionNumbers(version)[0] <= nextMajor;
 }
 
-/** Finds the version in an image of the product. Others, like `spark:3.5.0-hadoop3.2`, have only its client. */
+/** Finds the version in the product's own image. Skips images like `spark:3.5.0-hadoop3.2`, which have only a client. */
 function inImage({ name }: Product, image: string): Evidence[] {
   const [, repository = '', tag = ''] = /([^/:@]+):([^/:@]+)(?:@.*)?$/.exec(image) ?? [];
   const isOwn = new RegExp(`^(apache-|docker-)?${name}`).test(repository);
@@ -105,7 +105,7 @@ function inDistribution(product: Product, text: string, what: string, where: str
 
 interface Place {
   readonly text: string;
-  /** The end of a sentence that says where the text is. */
+  /** A phrase that says where the text was found. It is appended to a message. */
   readonly where: string;
 }
 

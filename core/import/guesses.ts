@@ -23,7 +23,7 @@ function guessedGroupSizes(placement: Placement): Guess[] {
   });
 }
 
-/** Lists the daemons whose hosts are guessed, except on a single host or in a container named after them. */
+/** Lists the daemons whose placement is a guess. Skips one-host clusters, and containers named after their daemon. */
 function guessedPlaces(plugins: readonly PluginDefinition[], placement: Placement): Guess[] {
   if (placement.hosts.length === 1) return [];
   const daemons = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));

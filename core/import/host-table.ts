@@ -5,7 +5,7 @@ import type { ImportedCluster } from './imported.ts';
 /** If more hosts than this have the same daemons, they share one row. */
 const MAX_ALIKE = 4;
 
-/** Lines of a table in which a `?` marks each guess. */
+/** Returns the table's lines. A `?` marks each guessed host or daemon. */
 export function formatHostTable({
   hosts,
   client,

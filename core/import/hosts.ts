@@ -5,7 +5,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import { SELECTOR_WORDS } from '../plugin/selector.ts';
 import type { SourceHost } from './reading.ts';
 
-/** The size assumed when a group's size is unknown: the usual replica count plus one, so that a host may fail. */
+/** The size assumed for a host group of unknown size: the default replication factor plus one spare host. */
 export const DEFAULT_GROUP_SIZE = 4;
 const MAX_REPLICAS = 5_000;
 export const LOCALHOST = 'localhost';
@@ -15,7 +15,7 @@ export interface Host {
   readonly aliases: Set<string>;
   address?: string | undefined;
   rack?: string | undefined;
-  /** Set if the source lists this host. */
+  /** The host's entry in the imported source, such as a Compose service. Undefined if the source does not list it. */
   machine?: SourceHost;
 }
 
@@ -61,9 +61,9 @@ export class HostRegistry {
   readonly all: Host[] = [];
   /** The host that `localhost` in the files refers to. */
   local: Host | undefined;
-  /** Short name or address -> hosts. */
+  /** Hosts by short name and by IP address. */
   readonly #index = new Map<string, Set<Host>>();
-  /** Name or address -> the address and names of its line in a copied `/etc/hosts`. */
+  /** The entries of the user's `/etc/hosts`, keyed by each name and address in them. */
   readonly #lines = new Map<string, readonly string[]>();
 
   constructor(etcHosts = '') {
@@ -74,7 +74,7 @@ export class HostRegistry {
     }
   }
 
-  /** `m1` and `m1.example.com` are one host; `m1.a.com` and `m1.b.com` are two. */
+  /** Finds a host by any of its names. `m1` matches `m1.example.com`, but `m1.a.com` does not match `m1.b.com`. */
   find(name: string): Host | undefined {
     if (name === LOCALHOST) return this.local;
     const wanted = `${name.toLowerCase().replace(/\.$/, '')}.`;
@@ -103,7 +103,7 @@ export class HostRegistry {
     return host;
   }
 
-  /** Services that share a network namespace are merged into one host. */
+  /** Adds a host that the source lists. Compose services that share a network namespace merge into one host. */
   addMachine(machine: SourceHost): void {
     const existing = this.all.find(({ name }) => name === machine.name);
     const host = existing ?? this.#create(machine.name);

@@ -32,7 +32,7 @@ const CLIENT = 'client';
  * Reads a folder or a file in one of the formats of docs/import.md. Writes nothing.
  * @param options.into the folder for the cluster file; default: the current one
  * @param options.edited absolute path -> a text that is read instead of the file
- * @throws QuorateError if the input is invalid and there is no line to show
+ * @throws QuorateError if the input is invalid and the problem has no source location
  */
 export async function importCluster(
   path: string,
@@ -139,7 +139,7 @@ async function clusterOf(
   };
 }
 
-/** The facts about the source that plugins get before any file is loaded. */
+/** Builds the description of the source that plugins receive before any configuration file is loaded. */
 function sourceOf(input: ImportInput, reading: SourceContents): ImportSource {
   const { machines = [], software = [], isManaged = false, groups = new Map() } = reading;
   const listed = machines.map(
@@ -161,7 +161,7 @@ function sourceOf(input: ImportInput, reading: SourceContents): ImportSource {
   };
 }
 
-/** The hosts that the source lists, or that have a folder. */
+/** Collects the hosts that the source lists, and those that have their own folder of configuration files. */
 function hostsOf(
   { machines = [], folders = [], addresses = [], copies }: SourceContents,
   systems: PluginCatalog,
@@ -176,7 +176,7 @@ function hostsOf(
   return hosts;
 }
 
-/** Throws if the files name the node of a host-network container, since it is unknown which container runs there. */
+/** Throws if the files name a node that host-network containers run on, since their assignment to nodes is unknown. */
 function checkNodeNames(
   hosts: HostRegistry,
   named: readonly NamedHost[],

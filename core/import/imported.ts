@@ -12,9 +12,9 @@ export interface ImportedCluster {
   readonly source: string;
   /** The absolute path of the folder that `files` belong in. It need not exist. */
   readonly into: string;
-  /** Path in `into` -> text: `cluster.yaml`, and the files that were extracted from the source. */
+  /** The generated files, keyed by path relative to `into`: `cluster.yaml` and those extracted from the source. */
   readonly files: ReadonlyMap<string, string>;
-  /** `cluster.yaml`, loaded. */
+  /** The result of loading `cluster.yaml`. */
   readonly plan: ClusterPlan;
   /** The plugins that `cluster.yaml` names. */
   readonly plugins: readonly PluginDefinition[];
@@ -29,19 +29,19 @@ export interface ImportedCluster {
   readonly guesses: readonly Guess[];
   /** Maps a location in `files` to the user's files. Undefined for an assumed value. */
   placeInSource(at: Span): Span | undefined;
-  /** Makes the edits in copies of the user's own files. Writes nothing. */
+  /** Applies the edits to in-memory copies of the user's files. Writes nothing to disk. */
   patch(edits: readonly ConfEdit[]): Patch;
 }
 
 export interface ImportedHost {
   readonly name: string;
   readonly rack?: string;
-  /** The source does not name this host. */
+  /** True if the importer added this host as a guess, rather than finding it in the source. */
   readonly isGuessed: boolean;
   readonly daemons: readonly { readonly role: string; readonly isGuessed: boolean }[];
 }
 
-/** A fact that the source omits, and that import has guessed. */
+/** A fact that is missing from the source, so the importer guessed it. */
 export interface Guess {
   /**
    * What was guessed. `hosts`: the number of hosts in a group. `place`: the hosts of a daemon, and thus its
@@ -52,13 +52,13 @@ export interface Guess {
   readonly roles: readonly string[];
   readonly hosts: readonly string[];
   readonly keys: readonly { readonly file: string; readonly key: string }[];
-  /** The input that would replace the guess, worded to follow "Supply": "the file `workers`". */
+  /** The input that would make the guess unnecessary, as a phrase to follow "Supply", such as "the file `workers`". */
   readonly supply: string;
 }
 
 /** A new value for a key, on all hosts. */
 export interface ConfEdit {
-  /** As under `conf:`, such as `hdfs-site.xml`. */
+  /** The configuration file's name, such as `hdfs-site.xml`. */
   readonly file: string;
   readonly key: string;
   readonly value: string;
@@ -71,9 +71,9 @@ export interface Patch {
 }
 
 export interface ChangedFile {
-  /** Absolute. */
+  /** The file's absolute path. */
   readonly path: string;
-  /** Empty for a new file. */
+  /** The original text. Empty for a new file. */
   readonly before: string;
   readonly after: string;
 }
@@ -81,6 +81,6 @@ export interface ChangedFile {
 /** Why the source cannot be imported. */
 export interface ImportProblems {
   readonly problems: readonly Problem[];
-  /** The text of each file, by its name in the problems. */
+  /** The text of each file, keyed by the file name that `problems` use. */
   readonly sources: ReadonlyMap<string, string>;
 }

@@ -14,9 +14,9 @@ import { DISK_FILES } from '../scenario/load/disk-files.ts';
 import { Sources } from '../scenario/load/sources.ts';
 
 const MAX_FILES = 20_000;
-/** Well above the few megabytes of a large cluster's export. */
+/** Larger files are not read. The limit is well above the few megabytes of a large cluster's export. */
 const MAX_FILE_BYTES = 20_000_000;
-/** Kubernetes keeps duplicates in `..data` and similar folders of a mounted volume. */
+/** Folders to skip. Includes `..data` and similar, where Kubernetes keeps duplicates of a mounted volume's files. */
 const SKIPPED = /^(node_modules|\.git|\.\..*)$/;
 
 export class ImportInput {
@@ -75,7 +75,7 @@ export class ImportInput {
     return !(path + sep).startsWith(this.folder + sep);
   }
 
-  /** Undefined for a file that is missing, too large or binary. */
+  /** Returns a file's text, or undefined if the file is missing, too large or binary. */
   text(path: string): string | undefined {
     const read = this.#read(path);
     return read && 'text' in read ? read.text : undefined;

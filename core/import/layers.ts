@@ -10,20 +10,20 @@ import type { ImportInput } from './input.ts';
 import type { ConfFile } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
-/** A folder path, or a set of files with the reason why they are assumed (empty for the user's files). */
+/** A folder path, or inline files. For inline files, `why` explains an assumed value and is empty for user input. */
 export type ConfLayer = string | Pick<MissingConf, 'why' | 'conf'>;
 
 /** The folder for files that were extracted from a source, such as a ConfigMap. */
 const DERIVED = 'imported';
 
 export class ConfLayers {
-  /** Path in the project -> a file that was extracted from the source. */
+  /** The files that were extracted from the source, keyed by their path in the project. */
   readonly derived = new Map<string, ConfFile>();
   /** The files and keys that plugins add. */
   readonly assumed: MissingConf[] = [];
-  /** File name -> the copy for all hosts without a host-specific version. */
+  /** The default version of each file, by name. Hosts use it unless they have their own version. */
   readonly #shared = new Map<string, ConfFile>();
-  /** Host -> copies that differ from the shared ones. */
+  /** The files that differ from the shared version, by host and then by file name. */
   readonly #own = new Map<string, Map<string, ConfFile>>();
 
   constructor(
@@ -37,7 +37,7 @@ export class ConfLayers {
       copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
     const share = (copy: ConfFile) =>
       copies.filter(({ text }) => text === copy.text).flatMap((other) => other.hosts ?? []).length;
-    // Share the copy with the most keys. It goes to hosts without a version of the file, such as the client.
+    // Use the version with the most keys as the default for hosts that lack the file, such as the client host.
     const ranked = copies.map((copy) => ({ copy, weight: weight(copy), share: share(copy) }));
     ranked.sort(
       (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,
@@ -71,7 +71,7 @@ export class ConfLayers {
     return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
   }
 
-  /** Returns a host's layers. A host-specific file replaces the shared layers, so its assumed keys repeat. */
+  /** Returns a host's layers. Repeats the assumed keys for a host-specific file, since it replaces the shared layers. */
   ofHost(host: string): ConfLayer[] {
     const own = this.#own.get(host) ?? new Map<string, ConfFile>();
     const repeated = this.assumed.flatMap(({ conf, host: only }) => {

@@ -1,10 +1,10 @@
-/** Adds the hosts that configuration files name to those of the source, with their addresses and racks. */
+/** Adds the hosts that configuration files mention to the imported hosts, with their addresses and racks. */
 
 import { isIPv4 } from 'node:net';
 import type { NamedHost, RackedHost } from '../plugin/define.ts';
 import { type Host, type HostRegistry, LOCALHOST, shortName } from './hosts.ts';
 
-/** The name of the only host, if the files name none but `localhost`. */
+/** The host name to use if the files mention no host but `localhost`. */
 const SINGLE_HOST = 'm1';
 
 /** Adds the named hosts, and resolves `localhost` if the files use it. Returns the assumptions made. */

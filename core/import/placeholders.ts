@@ -1,6 +1,6 @@
 /**
- * Handles files that a start script completes. A placeholder is filled in if the source has its value,
- * and is an error otherwise, so that a template is never simulated as a broken cluster.
+ * Handles configuration templates that a start script fills in. A placeholder is substituted if the source has
+ * its value, and is an error otherwise, so that an unfilled template is never simulated as a broken cluster.
  */
 
 import { basename } from 'node:path';
@@ -14,12 +14,12 @@ import type { PluginCatalog } from './systems.ts';
 const TEMPLATE_ENDING = /[._-](template|tmpl|tpl|j2|jinja2?|erb|mustache|in)(?=$|\.)/;
 /** Placeholders that Hadoop itself fills in from the daemon's environment. */
 const HADOOP_VARIABLE = /\$\{env\.(\w+)(?:(:?)-([^}]*))?\}/g;
-/** The syntax of `envsubst` and similar tools. The first group that matches is the name. */
+/** Matches a variable in the syntax of `envsubst` and similar tools. The first matching group is its name. */
 const VARIABLE =
   /\$\{([A-Z_][A-Z\d_]*)(?::?-([^}]*))?\}|\$([A-Z_][A-Z\d_]*)|\{\{-? *(?:\.Env\.)?([A-Z_][A-Z\d_]*) *-?\}\}/g;
 const ANY_PLACEHOLDER =
   /\{\{.*?\}\}|\{%.*?%\}|<%.*?%>|\$\{[A-Za-z_]\w*(:?-[^}]*)?\}|\$[A-Za-z_]\w*|@@?\w+@@?|%%?\w+%%?|__[A-Z]\w*__/;
-/** A `sed` that replaces a word, with the rest of its line. */
+/** Matches a `sed` substitution of a single word, and captures the rest of the command line. */
 const SED = /\bs([/|#@,~+])([\w.${}@%<>\\[\]-]{3,}?)\1((?:\\.|(?!\1).)*)\1g?(?=["'; ]|$)(?=(.*))/gm;
 const ASSIGNMENT =
   /^[ \t]*(?:export +|ENV +(?=\w+[= ]))?([A-Z_][A-Z\d_]*)(?:=|(?<=ENV +\w+) +)(.*)/gm;
@@ -29,7 +29,7 @@ interface Replacement {
   readonly word: string;
   /** The replacement, before the shell expands it. */
   readonly by: string;
-  /** The rest of its command, which names the files. */
+  /** The rest of the `sed` command line, which names the files to edit. */
   readonly rest: string;
 }
 
@@ -53,7 +53,7 @@ export function fillInPlaceholders(
   const { machines = [] } = reading;
   const scripts = scriptsOf(input, reading);
   const templates = templatesOf(input, systems, reading, scripts);
-  // `${name}` can also stand for another key.
+  // A `${name}` is not a placeholder if it refers to another configuration key.
   const texts = new Map(reading.copies.map(({ name, text }) => [text, name]));
   const isReference = (word: string) =>
     [...texts].some(([text, name]) =>
@@ -75,7 +75,7 @@ export function fillInPlaceholders(
       hostsByText.set(text, [...(hostsByText.get(text) ?? []), machine.name]);
     }
     if (own.length === 0) hostsByText.set(filler.textFor(undefined), []);
-    // A file that all images have is complete only in the containers that set its variables.
+    // Prefer the fully substituted variants: all containers have the file, but only some set its variables.
     const variants = [...hostsByText.keys()];
     const complete = variants.filter((text) => filler.leftIn(text).length === 0);
     for (const word of filler.filledIn) filledIn.add(word);
@@ -123,7 +123,7 @@ function scriptsOf(
   return [...new Set(all)].map((text) => text.replace(/^\s*#.*/gm, '').replace(/\\\r?\n/g, ' '));
 }
 
-/** Ignores a `sed` on anything but a placeholder, since it may run only under conditions that are unknown here. */
+/** Returns a script's `sed` substitutions of placeholders. Ignores other `sed` edits, which may be conditional. */
 function replacementsIn(script: string): Replacement[] {
   const lines = script.split('\n').filter((line) => /\bsed\b/.test(line));
   return [...lines.join('\n').matchAll(SED)].flatMap(([, , pattern = '', by = '', rest = '']) => {
@@ -149,7 +149,7 @@ function defaultsIn(scripts: readonly string[]): Map<string, string> {
   return new Map(plain.map(({ name, value }) => [name, value]));
 }
 
-/** Finds templates that have a placeholder or are named by a script. Distributions also ship unused ones. */
+/** Finds the templates in use: those with a placeholder or named by a script. Distributions also ship unused ones. */
 function templatesOf(
   input: ImportInput,
   systems: PluginCatalog,
@@ -223,7 +223,7 @@ class PlaceholderFiller {
         .replace(VARIABLE, fill);
       if (!/[$`&]/.test(value)) text = text.replaceAll(word, () => this.#filled(word, value));
     }
-    // Job scripts expand some variables later, as in a class path, so only required ones are filled in.
+    // Fill in only required variables. Job scripts expand the others later, as in a class path.
     for (const { placeholder } of this.leftIn(text)) {
       const name = /^\W*([A-Z][A-Z\d_]*?)(__|\W*)$/.exec(placeholder.replace(/^__/, ''))?.[1] ?? '';
       const value = variable(name) ?? placeholder.replace(VARIABLE, fill);
@@ -265,7 +265,7 @@ class PlaceholderFiller {
     return uniqueBy(found, ({ placeholder }) => placeholder);
   }
 
-  /** Returns the lines of a list of hosts, or else the template statements and the keys that need a real value. */
+  /** Returns the values that must have no placeholder: a host list's lines, or template statements and required keys. */
   #placesToCheck(text: string, body: string): { value: string; line: number }[] {
     const { systems } = this;
     const { name } = this.copy;

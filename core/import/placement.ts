@@ -7,10 +7,10 @@ import type { Host, HostRegistry } from './hosts.ts';
 
 export class Placement {
   readonly assumptions: string[] = [];
-  /** Host -> role -> whether it is a guess. */
+  /** The roles of each host. A role maps to true if its placement there is a guess. */
   readonly #roles = new Map<Host, Map<string, boolean>>();
 
-  /** `written`: the user's files. `completed`: those files with the keys that plugins assume. */
+  /** `written` are the user's files, and `completed` are the same files plus the keys that plugins assume. */
   constructor(
     private readonly plugins: readonly PluginDefinition[],
     private readonly known: HostRegistry,
@@ -27,7 +27,7 @@ export class Placement {
       const likely = known.all.filter(({ machine }) => machine?.likely?.includes(role));
       const open = implied.filter(({ machine }) => machine && !machine.isExact);
       const inside = [...shown, ...(implied.length > 0 ? open : likely)];
-      // A host that only the files name gets the role only if no host of the source has it.
+      // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
       const elsewhere = inside.length > 0 ? [] : implied.filter(({ machine }) => !machine);
       for (const host of [...inside, ...elsewhere])
         this.#roles.get(host)!.set(role, !read.has(host) && !shown.includes(host));
@@ -41,7 +41,7 @@ export class Placement {
     return this.known.all.filter((host) => this.rolesOf(host).size > 0);
   }
 
-  /** Role -> whether it is a guess. */
+  /** Returns the host's roles. A role maps to true if its placement there is a guess. */
   rolesOf(host: Host): ReadonlyMap<string, boolean> {
     return this.#roles.get(host) ?? new Map();
   }

@@ -11,7 +11,7 @@ export interface PluginChoice {
   readonly listed: readonly PluginDefinition[];
   /** The listed plugins and their dependencies, in dependency order. */
   readonly loaded: readonly PluginDefinition[];
-  /** The names of their configuration files. */
+  /** The names of the loaded plugins' configuration files. */
   readonly files: ReadonlySet<string>;
   readonly assumptions: readonly string[];
 }
@@ -37,14 +37,14 @@ export function choosePlugins(
   const [refusal] = found.flatMap(({ importing }) => importing?.refusal?.(source) ?? []);
   if (refusal) throw new QuorateError('import/nothing-to-play', { path, why: refusal });
   const sketch = systems.parseUnchecked(copies.toSorted((a, b) => a.text.length - b.text.length));
-  // A source that lists all its daemons may also have files of systems that it does not run.
+  // Trust a complete list of daemons over the files, which may include some for systems that are not run.
   const isExact =
     machines.length > 0 && machines.every((machine) => machine.isExact) && source.isManaged;
   const isBroken = (definition: PluginDefinition) =>
     copies.some(
       ({ name, text }) => filesOf(definition).includes(name) && !systems.isReadable(name, text),
     );
-  /** Undefined for a plugin that is used, and empty if the reason is not worth reporting. */
+  /** Returns why a plugin is left out. Undefined if it is used, and '' if the reason is not worth reporting. */
   const whyLeftOut = (definition: PluginDefinition) => {
     if (isBroken(definition)) return undefined;
     if (isExact && !hasDaemon(definition)) return '';

@@ -2,26 +2,26 @@
 
 export interface Pod {
   readonly kind: 'pod' | 'container';
-  /** True if it uses its node's address or a fixed one, or is reached through the address of a Service. */
+  /** True if the address survives a replacement: it is the node's address, a fixed one, or a Kubernetes Service's. */
   readonly keepsAddress: boolean;
-  /** Its name is missing from DNS until its readiness probe passes. */
+  /** True if the pod's name is missing from DNS until its readiness probe passes. */
   readonly resolvesWhenReady: boolean;
-  /** It has no persistent volume, so its real replacement starts without data. */
+  /** True if the pod has no persistent volume, so in production its replacement starts without data. */
   readonly isEphemeral: boolean;
-  /** A rolling update begins with the highest ordinal, and waits until that pod was ready for `minReadyMs`. */
+  /** Set for a StatefulSet's pod. Rolling updates go from the highest ordinal down, waiting `minReadyMs` per ready pod. */
   readonly statefulSet?: {
     readonly name: string;
     readonly ordinal: number;
     readonly minReadyMs: number;
   };
-  /** Without it, the pod is ready as soon as it has started. */
+  /** The readiness probe. If undefined, the pod is ready as soon as it has started. */
   readonly readiness?: Readiness;
 }
 
 export interface Readiness {
   /** The probe as written in the source. It may contain secrets. */
   readonly written: string;
-  /** For a `run` step on the host; exit code 0 means ready. Absent if it needs a program of the image. */
+  /** The probe as a shell command that exits with 0 when ready. Undefined if it needs a program from the image. */
   readonly command?: string;
   readonly initialDelayMs: number;
   readonly periodMs: number;

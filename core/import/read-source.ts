@@ -21,7 +21,7 @@ import {
 } from './sources/kubernetes.ts';
 import type { PluginCatalog } from './systems.ts';
 
-/** Formats with more information on the hosts come first. */
+/** The format readers in the order they are tried. Formats that say more about the hosts come first. */
 const SOURCES: readonly SourceReader[] = [
   readBlueprint,
   readClouderaExport,
@@ -34,7 +34,7 @@ const SOURCES: readonly SourceReader[] = [
 ];
 
 /**
- * Undefined if `input` has problems.
+ * Reads the input with the first format that matches. Returns undefined if the input has problems.
  * @throws QuorateError import/chart-not-rendered, import/archive, command-line/no-conf-files
  */
 export function readSource(input: ImportInput, systems: PluginCatalog): SourceContents | undefined {

@@ -13,19 +13,19 @@ export type SourceReader = (
 ) => SourceContents | undefined;
 
 export interface SourceContents {
-  /** For messages: "the Compose file `compose.yaml`". */
+  /** A description of the source for messages, such as "the Compose file `compose.yaml`". */
   readonly source: string;
   readonly copies: readonly ConfFile[];
   /** The hosts, if the source lists them. */
   readonly machines?: readonly SourceHost[];
-  /** Hosts that have a folder. The files can name more. */
+  /** Hosts that have their own folder of configuration files. The files may mention further hosts. */
   readonly folders?: readonly string[];
   /** Folders with the files of other clusters. */
   readonly foreign?: readonly string[];
   /** Lines that the source adds to `/etc/hosts`. */
   readonly addresses?: readonly { readonly name: string; readonly address: string }[];
   readonly assumptions?: readonly string[];
-  /** Name -> text of other files, such as scripts. */
+  /** The text of non-configuration files such as scripts, keyed by file name. */
   readonly texts?: ReadonlyMap<string, string>;
   /** `software`, `isManaged` and `groups` are documented in `ImportSource`. */
   readonly software?: readonly string[];
@@ -42,19 +42,19 @@ export interface SourceHost {
   readonly rack?: string | undefined;
   /** The roles that the source starts here. */
   readonly roles: readonly string[];
-  /** The roles that its name suggests. */
+  /** The roles that the host's name suggests. */
   readonly likely?: readonly string[];
-  /** It runs only `roles`. Otherwise a script may start more. */
+  /** True if the host runs only `roles`. Otherwise a script may start more daemons. */
   readonly isExact?: boolean;
-  /** The source does not name this host; at most it has the size of its group. */
+  /** True if the host is a guess. The source does not name it, and gives at most the size of its group. */
   readonly isGuessed?: boolean;
-  /** Set if the size of its group is a guess: the input that the user can supply to replace the guess. */
+  /** If the size of the host's group is a guess, describes the input that would settle it. */
   readonly countFrom?: string | undefined;
   /** The container image. */
   readonly kind?: string;
   readonly start?: StartContext;
   readonly pod?: Pod;
-  /** It uses the host network, so it has the name and address of its node, which the source does not give. */
+  /** True for a host-network container. It has its node's name and address, which the source does not give. */
   readonly hasNodeName?: boolean;
 }
 
@@ -66,16 +66,16 @@ export interface StartContext {
 
 /** One version of a configuration file, with the hosts that have it. */
 export interface ConfFile {
-  /** As under `conf:`. */
+  /** The file's name, such as `hdfs-site.xml`. */
   readonly name: string;
   readonly text: string;
-  /** The user's file, if it has exactly this text. */
+  /** The path of the user's file. Set only if that file contains exactly `text`. */
   readonly path?: string | undefined;
   /** Reads a sibling file, to resolve includes. Set only if there is no `path`. */
   readonly beside?: ((name: string) => string | undefined) | undefined;
   /** If undefined, this version applies to all hosts without a host-specific one. */
   readonly hosts?: readonly string[] | undefined;
-  /** Maps a location in `text` to the user's files. `key` is the last key that begins before it. */
+  /** Maps a location in `text` to the user's files. `key` is the configuration key at or before that location. */
   locate?(at: Span, key: string | undefined): Span | undefined;
   readonly edit: KeySetter;
 }
@@ -99,7 +99,7 @@ export function keySetterFor(
   };
 }
 
-/** Reads a file of the user. The list is empty if it cannot be read. */
+/** Reads one of the user's configuration files. Returns an empty list if it cannot be read. */
 export function readConfFile(
   input: ImportInput,
   systems: PluginCatalog,
@@ -118,7 +118,7 @@ export interface LocatedValue {
   at?(): Span;
 }
 
-/** The file that a tool would generate from these keys, appended to the text `below`. */
+/** Builds the configuration file that a tool would generate by appending these keys to the base text `below`. */
 export function confFileFromKeys(
   systems: PluginCatalog,
   name: string,
@@ -141,7 +141,7 @@ export function withoutShared(
   );
 }
 
-/** In characters. Larger files are not scripts or tables. */
+/** The size limit in characters. Larger files are unlikely to be scripts or host tables, and are skipped. */
 const MAX_TEXT_LENGTH = 1_000_000;
 
 /** Returns name -> text for the source's small files. If several have the same name, the longest wins. */

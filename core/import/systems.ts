@@ -1,4 +1,4 @@
-/** The declarations of the built-in plugins that import needs. Core itself knows no product. */
+/** A catalog of the built-in plugins' files, keys and roles, which keeps product knowledge out of the importer. */
 
 import { basename } from 'node:path';
 import { setKey } from '../formats/edit-keys.ts';
@@ -29,11 +29,11 @@ const HELPER =
 const MAX_NAME_WORDS = 3;
 
 export class PluginCatalog {
-  /** In dependency order. */
+  /** The plugins, in dependency order. */
   readonly plugins: readonly PluginDefinition[];
   readonly files: ReadonlyMap<string, ConfigurationFile>;
   readonly hints: readonly ImportHints[];
-  /** Name of a daemon -> its role. */
+  /** Maps each name that a daemon goes by to its role. */
   readonly #roles = new Map<string, string>();
 
   private constructor(readonly registry: Registry) {
@@ -59,7 +59,7 @@ export class PluginCatalog {
     );
   }
 
-  /** The role with exactly this name, as `HBASE_MASTER`. */
+  /** Returns the role with exactly this name, such as `HBASE_MASTER`, as a list of zero or one. */
   roleNamed(name: string): string[] {
     const role = this.#roles.get(wordsOf(name).join(''));
     return role === undefined ? [] : [role];
@@ -111,7 +111,7 @@ export class PluginCatalog {
       .flatMap((other) => typeOfKey(other, key) ?? []);
   }
 
-  /** The file in which a key belongs, according to its declaration or the list of Apache's keys. */
+  /** Returns the file that a key belongs in, going by the plugin's declaration or else the list of upstream keys. */
   fileOf(key: string): string | undefined {
     const files = [...this.files].filter(([, { format }]) => format === 'hadoop-xml');
     const has = (names: readonly string[]) => names.some((name) => matchesNamePattern(name, key));
@@ -127,7 +127,7 @@ export class PluginCatalog {
     return !read || ('includes' in read && read.includes.length === 0);
   }
 
-  /** The keys of a text by their current names, with their lines. None if it is invalid. */
+  /** Parses a file's keys with their line numbers, replacing deprecated names. Returns no keys if the text is invalid. */
   keysIn(file: string, text: string): { key: string; value: string; line: number }[] {
     const { format, renamed = {} } = this.files.get(file) ?? {};
     if (format === 'properties') return readProperties(text);
@@ -152,7 +152,7 @@ export class PluginCatalog {
     return [below?.replace(/(?<!\n)$/, '\n'), ...lines].join('');
   }
 
-  /** Parses files into a host without a name, before the loader has checked them. */
+  /** Parses configuration files into the `HostPlan` of an unnamed host, without the loader's validation. */
   parseUnchecked(files: Iterable<{ readonly name: string; readonly text: string }>): HostPlan {
     const conf: Record<string, ConfPlan> = {};
     for (const { name, text } of files) {

@@ -1,4 +1,4 @@
-/** Writes the placed daemons into the cluster file, with as few keys as possible. */
+/** Writes the daemon placement into the cluster file, using as few YAML keys as possible. */
 
 import type { HostPlan } from '../plugin/define.ts';
 import type { Versions } from '../plugin/releases.ts';
@@ -11,12 +11,12 @@ import type { PluginChoice } from './plugins.ts';
 export interface PlacedCluster {
   readonly placement: Placement;
   readonly client: string;
-  /** Assumptions that belong to no file. */
+  /** Assumptions of the import that are not tied to a configuration file. */
   readonly remarks: readonly string[];
   readonly software: Versions;
 }
 
-/** Loads the cluster with `daemons:` at each host. @throws ImportAborted */
+/** Loads the cluster with an explicit `daemons:` list on every host. @throws ImportAborted */
 export function loadWithExplicitDaemons(
   draft: DraftLoader,
   placed: PlacedCluster,
@@ -25,8 +25,8 @@ export function loadWithExplicitDaemons(
 }
 
 /**
- * Loads the cluster with `roles:` only where the files assign none, so that later edits of the files take effect.
- * Undefined if the files would place a daemon elsewhere.
+ * Loads the cluster with roles derived from the configuration files, so that later edits to them take effect. Writes
+ * `roles:` only where the files assign none. Returns undefined if the files would place a daemon on the wrong host.
  */
 export async function loadWithImpliedRoles(
   draft: DraftLoader,
@@ -42,7 +42,7 @@ export async function loadWithImpliedRoles(
     const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
     if (own.length > 0) claims.set(host, own);
   }
-  // Give one host `roles:`. Otherwise a plugin without files would assign its role to all hosts.
+  // Set `roles:` on at least one host, or a plugin with no configuration files would put its role on every host.
   const needsClaim = loaded.some((definition) => definition.conf && !listed.includes(definition));
   if (claims.size === 0 && needsClaim) claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
   const result = await draft.tryLoad(
@@ -57,7 +57,7 @@ function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[]
   return host ? [...placement.rolesOf(host).keys()] : [];
 }
 
-/** `wordsOf` is called without a host for the added client. */
+/** Builds the cluster file's entries. `wordsOf` returns a host's YAML keys, and gets no host for the added client. */
 function entriesOf(
   { layers }: DraftLoader,
   { placement, client, remarks, software }: PlacedCluster,

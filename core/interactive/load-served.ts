@@ -27,7 +27,7 @@ export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings'
 }
 
 /**
- * Returns the loaded files if they have problems.
+ * Loads the cluster and optional timeline to serve. If they are invalid, returns the loaded files with their problems.
  * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster, command-line/together
  */
 export async function loadServed(
@@ -43,7 +43,7 @@ export async function loadServed(
       cure: 'Leave `--start` out, or write `start:` in the timeline.',
     });
   }
-  // Parameters of the timeline do not apply to the cluster.
+  // Do not pass `--param` values to the cluster if they belong to a separate timeline file.
   const clusterParams = timeline && timeline.name !== file.name ? {} : params;
   const baseOptions = { ...options, flag: '`quorate serve`', params: clusterParams };
   const base = await loadBase(file.name, { ...baseOptions, text: file.text });

@@ -4,12 +4,12 @@ import type { Versions } from '../../plugin/releases.ts';
 import type { PrepareOptions } from '../../real/prepare.ts';
 
 export interface RealFlags {
-  /** Microseconds. */
+  /** The extra time allowed in runs on the real software, in microseconds. */
   readonly slack?: number;
   readonly software?: Versions;
 }
 
-/** Progress goes to stderr, since stdout may carry a machine-readable report. */
+/** Builds the options from the flags. Logs progress to stderr, since stdout may carry a machine-readable report. */
 export function realOptionsFromFlags({ slack, software = {} }: RealFlags): PrepareOptions {
   const onProgress = (text: string) => void process.stderr.write(`${text}\n`);
   return { slackMs: slack === undefined ? undefined : slack / 1_000, software, onProgress };

@@ -9,7 +9,7 @@ import type { ReporterChoice } from './values.ts';
 export interface RunFlags extends SharedFlags, RealFlags {
   readonly name?: NameFilter;
   readonly tag?: readonly TagFilter[];
-  /** Undefined: the seed of each scenario. */
+  /** If undefined, each scenario uses its own seed. */
   readonly seed?: number;
   readonly seeds?: readonly number[];
   readonly shard?: Shard;
@@ -17,14 +17,14 @@ export interface RunFlags extends SharedFlags, RealFlags {
   readonly executor?: 'threads' | 'inline' | 'real';
   readonly jobs?: number;
   readonly bail?: boolean;
-  /** Microseconds of wall-clock time. */
+  /** The wall-clock limit of one run, in microseconds. */
   readonly timeout?: number;
-  /** Microseconds of virtual time. */
+  /** The virtual-time limit of one run, in microseconds. */
   readonly maxTime?: number;
   readonly reporter?: readonly ReporterChoice[];
   readonly trace?: string;
   readonly verifyDeterminism?: boolean;
-  /** The line of a step, or `failure` to stop where a step fails. */
+  /** Where to stop: a step's line number, or `failure` for the step that fails. */
   readonly break?: number | 'failure';
   readonly pause?: boolean;
   readonly lastFailed?: boolean;

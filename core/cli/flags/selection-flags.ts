@@ -39,7 +39,7 @@ export function softwareOption(): Option {
   return optionWithEnv('--software <product=version>', about, readVersions);
 }
 
-/** `what` runs in parallel: `storms run`. */
+/** Creates `--jobs`. `what` completes the help text, as in "how many storms run at the same time". */
 export function jobsOption(what: string): Option {
   const about = `how many ${what} at the same time (default: one per processor)`;
   return new Option('-j, --jobs <n>', about).argParser(readJobs);
@@ -51,7 +51,7 @@ export function startupOption(): Option {
   return new Option('--startup <role=duration>', about).argParser(readStartTimes);
 }
 
-/** An environment variable keeps the token out of process lists. */
+/** Creates `--token`. It can also be set by `QUORATE_TOKEN`, which keeps the token out of `ps` output. */
 export function tokenOption(about: string): Option {
   return new Option('--token <text>', about).env('QUORATE_TOKEN').argParser(readToken);
 }

@@ -19,7 +19,7 @@ import type { PortOptions } from '../../serve/ports.ts';
 export interface ReporterChoice {
   /** A built-in reporter, a path to a module, or a package. */
   readonly name: string;
-  /** Undefined: stdout. */
+  /** The output file. Undefined for stdout. */
   readonly file: string | undefined;
 }
 
@@ -38,7 +38,7 @@ export function readRunExecutor(text: string): 'threads' | 'inline' | 'real' {
   return oneOf(text, ['threads', 'inline', 'real'] as const, 'executor');
 }
 
-/** `pretty`, `json=report.json`, `./mine.ts=mine.txt`. Repeatable. The name is checked later. */
+/** Parses a repeatable `--reporter`, such as `pretty` or `json=report.json`. The name is validated later. */
 export function readReporter(
   text: string,
   before: readonly ReporterChoice[] | undefined,
@@ -65,7 +65,7 @@ export function readReporter(
   return choices;
 }
 
-/** `cut=90s`. Repeatable. */
+/** Parses a repeatable `--param`, such as `cut=90s`. */
 export function readParam(
   text: string,
   before: Readonly<Record<string, string>> | undefined,
@@ -76,7 +76,7 @@ export function readParam(
   return { ...before, [name]: value };
 }
 
-/** `hadoop=3.4.2`, or several with commas. */
+/** Parses comma-separated versions, such as `hadoop=3.4.2`. */
 export function readVersions(texts: string, before: Versions | undefined): Versions {
   const pairs = texts.split(',').map((text) => {
     const [, name = '', version = ''] = /^\s*([^=\s]+)\s*=\s*(\S+)\s*$/.exec(text) ?? [];
@@ -87,7 +87,7 @@ export function readVersions(texts: string, before: Versions | undefined): Versi
   return { ...before, ...Object.fromEntries(pairs) };
 }
 
-/** `1..20`, `1,5,9`, or both. Returns unique seeds in ascending order. */
+/** Parses ranges and lists, such as `1..20` or `1,5,9`. Returns unique seeds in ascending order. */
 export function readSeeds(text: string): readonly number[] {
   const seeds = new Set<number>();
   for (const part of text.split(',')) {
@@ -105,7 +105,7 @@ export function readSeeds(text: string): readonly number[] {
   return [...seeds].sort((a, b) => a - b);
 }
 
-/** `2/8`: the second of eight parts. */
+/** Parses a shard, such as `2/8` for the second of eight. */
 export function readShard(text: string): Shard {
   const [, index, count] = /^([1-9]\d{0,5})\/([1-9]\d{0,5})$/.exec(text.trim()) ?? [];
   const shard = { index: Number(index), count: Number(count) };
@@ -125,7 +125,7 @@ export function readJobs(text: string): number {
   return jobs;
 }
 
-/** `90s`, `1m30s`. Returns microseconds, greater than 0. */
+/** Parses a positive duration, such as `90s` or `1m30s`, into microseconds. */
 export function readDuration(text: string): number {
   const parsed = parseDuration(text);
   if ('wrong' in parsed)
@@ -133,7 +133,7 @@ export function readDuration(text: string): number {
   return parsed.value > 0 ? parsed.value : throwInvalidValue('command-line/bad-duration', { text });
 }
 
-/** `NameNode=10m,DataNode=1m`. Returns milliseconds. */
+/** Parses start-up times by role, such as `NameNode=10m,DataNode=1m`, into milliseconds. */
 export function readStartTimes(texts: string, before: Readonly<Record<string, number>> = {}) {
   const pairs = texts.split(',').map((text) => {
     const [, role, time] = /^\s*([^=\s]+)\s*=\s*(\S+)\s*$/.exec(text) ?? [];
@@ -149,7 +149,7 @@ export function readPort(text: string): number {
   throwBadChoice(text, 'port', `a number from 0 to ${MAX_PORT}, 0 for a free port`);
 }
 
-/** `m1=2181`, `2181`. Repeatable. */
+/** Parses a repeatable port option, such as `2181` or `m1=2181`. */
 export function readPorts(text: string, before: PortOptions = {}): PortOptions {
   const [, host, port = ''] = /^(?:([^=\s]+)=)?(\d{1,5})$/.exec(text) ?? [];
   if (port === '' || Number(port) > MAX_PORT) throwInvalidValue('serve/bad-port', { text });
@@ -157,13 +157,13 @@ export function readPorts(text: string, before: PortOptions = {}): PortOptions {
   return { ...before, byHost: { ...before.byHost, [host]: Number(port) } };
 }
 
-/** Accepts valid HTTP header characters. An empty token would allow any access. */
+/** Accepts only characters that are valid in an HTTP header. Rejects an empty token, which would let anyone in. */
 export function readToken(text: string): string {
   if (/^[\x21-\x7e]([\x20-\x7e]*[\x21-\x7e])?$/.test(text)) return text;
   return throwInvalidValue('serve/bad-token', { text });
 }
 
-/** `m1:3888`, `m1:3888=23888`: the port of a host or neighbour, and the local port. Repeatable. */
+/** Parses a repeatable port mapping: `m1:3888`, or `m1:3888=23888` to choose the local port. */
 export function readPortMap(
   text: string,
   before: Readonly<Record<string, PortMap>> = {},
@@ -176,7 +176,7 @@ export function readPortMap(
   return { ...before, [name]: { ...before[name], [Number(port)]: Number(at) } };
 }
 
-/** The line of a step, or `failure`. */
+/** Parses `--break`: a step's line number, or `failure`. */
 export function readBreakpoint(text: string): number | 'failure' {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   if (text === 'failure') return text;

@@ -15,7 +15,7 @@ export function displayOptions(file: string | undefined, { color, verbose = fals
   return { colour: wantsColour(color, process.env, isTerminal), columns, verbose };
 }
 
-/** A file is only moved into place when the command ends. @throws QuorateError as {@link openOutput} */
+/** Opens stdout, or a file that appears only when the command ends. @throws QuorateError as {@link openOutput} */
 export function openWriter(
   file: string | undefined,
   options?: OutputOptions,
@@ -23,7 +23,7 @@ export function openWriter(
   return file === undefined ? (text) => process.stdout.write(text) : openOutput(file, options);
 }
 
-/** Returns the text of a file for excerpts, or undefined. Reads each unknown file once. */
+/** Returns a function that gets a file's text for source excerpts. It reads files missing from `sources` only once. */
 export function fileReader(
   sources: ReadonlyMap<string, string>,
 ): (file: string) => string | undefined {

@@ -19,7 +19,7 @@ import { toReportedError } from './errors.ts';
 import { DEFAULT_REPORTERS, displayOptions, fileReader, openWriter } from './outputs.ts';
 
 const GITHUB = 'github-actions';
-/** A reporter that throws is a defect in user code, as with plugins. */
+/** The exit code when a reporter throws. It is the same as for a bug in a plugin. */
 const REPORTER_EXIT = 3;
 
 /** @throws QuorateError command-line/unwritable, reporter/unknown, reporter/no-reporter, …/threw */
@@ -43,7 +43,7 @@ export async function openReporters(
   }
   if (process.env.GITHUB_ACTIONS === 'true' && !choices.some(({ name }) => name === GITHUB)) {
     const { githubAnnotations } = await import('../../report/github-actions.ts');
-    // The runner reads both streams, and stdout may belong to a machine-readable reporter.
+    // Write annotations to stderr. GitHub's runner reads both streams, and stdout may carry a machine-readable report.
     const write = (text: string) => process.stderr.write(text);
     const secondary = { write, colour: false, columns: undefined, verbose, readFile };
     members.push({ name: GITHUB, reporter: githubAnnotations(secondary, process.env) });
@@ -102,7 +102,7 @@ export class ReporterGroup {
     return this.errors.length === 0 || interrupted ? exitCode : REPORTER_EXIT;
   }
 
-  /** All built-in reporters print problems and errors. */
+  /** Whether a built-in reporter is active, in which case problems and errors are already printed. */
   private hasBuiltIn(): boolean {
     return this.members.some(({ name }) => REPORTER_NAMES.includes(name));
   }

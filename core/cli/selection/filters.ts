@@ -26,7 +26,7 @@ export interface TagFilter {
   readonly excluded: boolean;
 }
 
-/** Collects values, since the flag is repeatable. */
+/** Parses one `--tag` and appends it to the earlier ones, since the flag is repeatable. */
 export function readTag(text: string, before: readonly TagFilter[] = []): readonly TagFilter[] {
   const excluded = text.startsWith('!');
   const word = (excluded ? text.slice(1) : text).trim();

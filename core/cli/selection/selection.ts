@@ -18,7 +18,7 @@ import { truncateAtLine } from './up-to-line.ts';
 
 interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag'> {
   readonly targets: RunTargets;
-  /** Each scenario runs once per seed. Default: its own seed. */
+  /** Each scenario runs once per seed. If undefined, each scenario uses its own seed. */
   readonly seeds?: readonly number[] | undefined;
   /** Microseconds of virtual time; overrides the limit of the cluster. */
   readonly maxTime?: number | undefined;
@@ -26,7 +26,7 @@ interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag'> {
 }
 
 export interface Selection {
-  /** Set if this is one shard of the selected runs. */
+  /** Identifies the full set of runs, so that `merge-reports` can match its shards. Set only with `--shard`. */
   readonly sweepId?: string;
   readonly runs: readonly PlannedRun[];
   readonly problems: readonly Problem[];

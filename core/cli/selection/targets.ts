@@ -1,4 +1,4 @@
-/** Parses the arguments of `run`: paths for the loader, and the lines of `file.yaml:42`. */
+/** Parses the arguments of `run` into paths to load, and line numbers as in `file.yaml:42`. */
 
 import { existsSync } from 'node:fs';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -7,7 +7,7 @@ import { Sources } from '../../scenario/load/sources.ts';
 
 export interface RunTargets {
   readonly paths: readonly string[];
-  /** File, as displayed -> requested lines. */
+  /** The requested line numbers, keyed by the file's display path. */
   readonly lines: ReadonlyMap<string, readonly number[]>;
 }
 

@@ -24,7 +24,7 @@ export function truncateAtLine(scenario: ScenarioModel, line: number): Truncated
   const timeline = stepsUpTo(scenario.timeline, path);
   const notPlayed = countSteps(scenario.timeline) - countSteps(timeline);
   if (notPlayed === 0) return { scenario, cut: undefined };
-  // Checks of the whole scenario do not apply to a part.
+  // Drop the end-of-run checks, since they assume that the whole timeline ran.
   const part = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
   return { scenario: part, cut: { line, notPlayed } };
 }
@@ -57,7 +57,7 @@ function stepsUpTo(steps: readonly Step[], [at, ...below]: readonly number[]): r
   return [...before, { ...step, steps: stepsUpTo(step.steps, below) }];
 }
 
-/** Counts steps without groups. */
+/** Counts the leaf steps, descending into groups. */
 function countSteps(steps: readonly Step[]): number {
   return steps.reduce((sum, step) => sum + ('steps' in step ? countSteps(step.steps) : 1), 0);
 }

@@ -87,7 +87,7 @@ function readValue(
   }
 }
 
-/** Applies `paths` if none were given. They are relative to the configuration file. */
+/** Uses the configured `paths`, relative to the configuration file, if the command line has no path arguments. */
 function applyPaths(command: Command, paths: readonly string[], file: string): boolean {
   const [given] = command.processedArgs as [unknown];
   const takes = command.registeredArguments[0]?.name() === 'paths';

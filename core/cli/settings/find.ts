@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 const CODE = ['ts', 'mts', 'js', 'mjs', 'cjs'];
 const DATA = ['yaml', 'yml', 'json'];
 
-/** File names by precedence within a folder. */
+/** The names of configuration files, in order of precedence within a folder. */
 export const SEARCH_PLACES: readonly string[] = [
   'package.json',
   ...[...CODE, ...DATA].map((ending) => `quorate.config.${ending}`),
@@ -14,7 +14,7 @@ export const SEARCH_PLACES: readonly string[] = [
   ...[...DATA, ...CODE].map((ending) => `.quoraterc.${ending}`),
 ];
 
-/** Searches from a folder up to the project folder, which has a `package.json`. */
+/** Whether a configuration file exists in this folder or a parent, up to the nearest `package.json`. */
 export function hasConfig(folder: string): boolean {
   const names = new Set(listFolder(folder));
   const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(folder);
@@ -29,7 +29,7 @@ export function findUpwards(names: readonly string[], folder = process.cwd()): s
   return found ?? (dirname(folder) === folder ? undefined : findUpwards(names, dirname(folder)));
 }
 
-/** Returns no names if the folder cannot be read. */
+/** Lists a folder's entries. Returns an empty list if the folder cannot be read. */
 export function listFolder(folder: string): string[] {
   try {
     return readdirSync(folder);

@@ -4,7 +4,7 @@ export type ConfigShape = 'text' | 'texts' | 'number' | 'duration' | 'flag';
 
 export interface ConfigKey {
   readonly shape: ConfigShape;
-  /** Commander's name of the option; undefined for `paths`, which is the argument. */
+  /** Commander's name for the matching option. Undefined for `paths`, which is a positional argument. */
   readonly option: string | undefined;
   readonly about: string;
 }
@@ -38,7 +38,7 @@ const KEYS = {
   color: { shape: 'flag', about: 'Use colours' },
 } as const satisfies Readonly<Record<string, Partial<ConfigKey>>>;
 
-/** By default, a key has the same name as its option. */
+/** All configuration keys. Each sets the command-line option of the same name, unless its entry names another. */
 export const CONFIG_KEYS = Object.fromEntries(
   Object.entries(KEYS).map(([key, spec]) => [key, { option: key, ...spec }]),
 ) as Readonly<Record<keyof typeof KEYS, ConfigKey>>;

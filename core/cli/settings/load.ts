@@ -1,6 +1,6 @@
 /**
- * Loads a configuration file with cosmiconfig: YAML and JSON with key locations, code by import
- * (TypeScript through jiti). The result is a map of texts with locations.
+ * Loads a configuration file with cosmiconfig. Parses YAML and JSON, and imports code (TypeScript through
+ * jiti). Returns the values as strings with their source locations.
  */
 
 import { basename, extname } from 'node:path';
@@ -27,8 +27,8 @@ export interface LoadedConfig {
 }
 
 /**
- * `cosmiconfig()` always runs `.config/config.js` of the current folder, which may belong to another
- * tool. Its internal `Explorer` class does not, so use it directly. The version is pinned for that reason.
+ * Uses cosmiconfig's internal `Explorer` class, which is why its version is pinned. The public `cosmiconfig()`
+ * always executes the current folder's `.config/config.js`, which may belong to another tool.
  */
 const { Explorer } = internals as unknown as { Explorer: new (options: object) => PublicExplorer };
 

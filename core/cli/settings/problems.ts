@@ -1,4 +1,4 @@
-/** All errors of a configuration file, with the texts for excerpts. */
+/** An error that carries all problems of a configuration file, and the source text for showing excerpts. */
 
 import type { Problem } from '../../plugin/source.ts';
 

@@ -32,7 +32,7 @@ export class History {
         writeFileSync(this.file, `${this.lines.join('\n')}\n`);
       }
     } catch {
-      // The shell works without a history file.
+      // Ignore the error, since the shell works without a history file.
     }
   }
 

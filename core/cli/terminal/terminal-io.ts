@@ -69,7 +69,7 @@ export class TerminalIO extends ShellIO {
         this.savedHistory.add(line);
         editor.close();
       });
-      // As in a shell, the interrupted line stays on the screen.
+      // On Ctrl-C, leave the interrupted line on the screen, as bash does.
       editor.on('SIGINT', () => {
         typed = { key: '^C' };
         editor.close();

@@ -19,7 +19,7 @@ export interface Diagnosis {
   readonly cause: ResolvedFailureMode | undefined;
 }
 
-/** One diagnosis for each way in which the storm fails. Fixing a known cause may reveal another. */
+/** Returns one diagnosis per cause of the storm's failure. There can be several, as one fix may reveal the next. */
 export async function diagnose(trial: Trial, trials: StormRunner): Promise<Diagnosis[]> {
   const { storm, symptom, result } = trial;
   if (!symptom) return [];

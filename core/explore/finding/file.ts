@@ -17,7 +17,7 @@ export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 const WIDTH = 100;
 
 export type FindingHeader = Pick<Finding, 'title' | 'first' | 'isMinimal' | 'why' | 'cure'> & {
-  /** The keys of the fix, as under `conf:`. */
+  /** The configuration changes that fix the failure, in the format of a cluster's `conf:` section. */
   readonly keys: Plain | undefined;
 };
 

@@ -1,4 +1,4 @@
-/** Groups failed storms by their cause. The first one of each group is shrunk and saved. */
+/** Groups failed storms by cause. The first storm of each group is shrunk and saved. */
 
 import { join, posix } from 'node:path';
 import { toPosixPath } from '../../plugin/paths.ts';
@@ -24,7 +24,7 @@ export interface FindingsListener {
   onFile(path: string, text: string | undefined): void;
 }
 
-/** Further findings with the same symptom rarely have a new cause, and shrinking them is expensive. */
+/** Caps the findings that fail in the same way. More rarely have a new cause, and each is expensive to shrink. */
 const MAX_PER_SYMPTOM = 3;
 
 export class FindingCollector {
@@ -45,7 +45,7 @@ export class FindingCollector {
     if (known) return void countStorm(known);
     const { cause } = diagnosis;
     const { accepted, title } = this.findingOf(diagnosis, number);
-    // Without a known cause or an exact symptom, a finding is named after the faults left by shrinking.
+    // If neither the cause nor the error identifies the finding, name it after the faults that remain after shrinking.
     const isNamed = cause !== undefined || diagnosis.trial.symptom!.isExact;
     if (accepted === undefined) this.listener.onFailure(number, title);
     const draft = this.fileOf(`storm-${number}`);
@@ -124,7 +124,7 @@ export class FindingCollector {
     };
   }
 
-  /** Runs the saved file, so that the explanation cites its lines, and tests the fix. */
+  /** Reruns the saved scenario file, so that the explanation cites its line numbers. Also tests the fix. */
   private async withReplay(
     finding: Finding,
     { storm }: Trial,

@@ -17,7 +17,7 @@ export function pinRandomSelectors(storm: Storm, { choices }: RunCoverage): Stor
 
 function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
   const hostsOf = (text: string) => {
-    // The user may have written an alias of the role.
+    // Fall back to the first recorded choice, since the selector's text differs if the user wrote a role alias.
     const { hosts } = choices.find(({ selector }) => selector === text) ?? choices[0]!;
     return hosts.length === 1 ? hosts[0] : hosts;
   };

@@ -21,7 +21,7 @@ const MIN_SECONDS = 5;
 /** Step options that the shrinker tries to remove. */
 const OPTIONAL_KEYS = ['before', 'after', 'ports', 'jitter', 'roles'];
 
-/** `onSmaller` is called with each smaller storm, so that an interruption loses little. */
+/** Shrinks a failed storm. Passes each smaller storm to `onSmaller`, so that an interruption loses little progress. */
 export async function shrink(
   failed: Trial,
   trials: StormRunner,
@@ -173,7 +173,7 @@ class Shrinker {
     this.onSmaller(trial);
   }
 
-  /** Whether the storm fails even without its faults, as it can after a setup step of the user was removed. */
+  /** Whether the storm fails even without its faults, as it may once one of the user's setup steps is removed. */
   private async failsWithoutFaults(storm: Storm): Promise<boolean> {
     const own = ({ actions }: Storm) =>
       actions.filter((action) => action.isOwn && !action.kind).length;

@@ -5,7 +5,7 @@ import { parseDuration } from '../../plugin/duration.ts';
 import type { Quantifier, Selector } from '../../plugin/selector.ts';
 import { RESTART_DAEMONS_ACTION, type Storm, type Victim } from './storm.ts';
 
-/** How long a daemon takes to work again after its start command. */
+/** The assumed time from a daemon's start command until it serves again. */
 const START_MICROS = 15_000_000;
 
 interface Downtime {
@@ -14,7 +14,7 @@ interface Downtime {
   endsAt: number;
 }
 
-/** Any fault may end a daemon, so its victim counts as down until the first restart after the fault has ended. */
+/** Whether the storm respects `nemesis.spare`. A victim counts as down until the first restart after its fault ends. */
 export function isWithinBudget(
   { actions, lasting }: Storm,
   spare: readonly Selector[],
@@ -32,7 +32,7 @@ export function isWithinBudget(
         downtime.endsAt = Math.min(downtime.endsAt, now + START_MICROS);
     }
     if (!victims) continue;
-    // The time of a triggered fault is not known in advance.
+    // Treat a triggered fault as never ending, since its start time is not known in advance.
     const faultEndsAt = step.before || step.after ? Infinity : now + parseMicrosOrZero(step.for);
     downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
     if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))

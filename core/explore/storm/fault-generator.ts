@@ -26,7 +26,7 @@ import {
 
 type Range = readonly [minMs: number, maxMs: number];
 
-/** Durations: below any time-out, around a session time-out, around an RPC time-out, and above most. */
+/** Fault duration ranges in ms: below any time-out, around a session time-out, around an RPC time-out, above most. */
 const BRIEF: Range = [50, 3_000];
 const SESSION: Range = [3_000, 15_000];
 const CALL: Range = [15_000, 70_000];
@@ -35,7 +35,7 @@ const DURATIONS = [BRIEF, SESSION, SESSION, SESSION, CALL, CALL, CALL, LONG];
 const GAPS = [BRIEF, BRIEF, BRIEF, SESSION, SESSION, CALL];
 const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
 
-/** Faults that a system call or an event can trigger. They are drawn twice as often, like partitions and users' faults. */
+/** Faults that can be triggered by a system call or an event. They get double weight, like partitions. */
 const SEVERE: readonly string[] = ['kill', 'power-off', 'pause'];
 /** Faults that rarely change the state of a healthy cluster. */
 const MILD: readonly string[] = ['delay', 'loss', 'clock'];
@@ -48,7 +48,7 @@ interface FaultDuringCommand {
 }
 
 export class FaultGenerator {
-  /** The kinds that have a target in this cluster. */
+  /** The kinds of faults and commands that have a target in this cluster. */
   readonly kinds: readonly string[];
 
   constructor(
@@ -66,7 +66,7 @@ export class FaultGenerator {
     );
   }
 
-  /** Picks the few kinds for one storm, so that they often combine (swarm testing). */
+  /** Picks a small subset of fault kinds for one storm, so that those kinds often interact (swarm testing). */
   pickKinds(random: RandomStream): readonly string[] {
     const weighted = this.kinds.flatMap((kind) => {
       const plugin = this.registry.faults.get(kind)?.plugin;
@@ -76,7 +76,7 @@ export class FaultGenerator {
     return [...new Set(random.shuffle(weighted))].slice(0, random.int(2, 4));
   }
 
-  /** Undefined if the fault has no target. */
+  /** Draws a fault of the given kind. Returns undefined if it has no possible target. */
   fault(
     kind: string,
     random: RandomStream,
@@ -101,7 +101,7 @@ export class FaultGenerator {
     }
   }
 
-  /** The next fault after `before`, with the waits and restarts that precede it. */
+  /** Draws the fault that follows `before`, preceded by any waits and restarts. */
   next(
     kinds: readonly string[],
     before: StormAction | undefined,
@@ -111,7 +111,7 @@ export class FaultGenerator {
     const chance = (percent: number) => random.chance(percent * 10_000);
     const last = before && chance(50) ? targetOf(before) : {};
     const again = last.host && chance(40) ? { host: last.host } : last;
-    // Overlapping faults find the most bugs, so most begin before the previous one ends.
+    // Start most faults before the previous one ends, since overlapping faults find the most bugs.
     const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
     const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
     // Nothing can start on a host without power, so a restart waits until that fault ends.
@@ -145,8 +145,8 @@ export class FaultGenerator {
   }
 
   /**
-   * Draws an operator's command, and one of `losses` to inject while it runs. The loss hits a daemon of the
-   * command's plugin. Returns undefined if there is no such pair.
+   * Draws an operator's command, and a fault from `losses` to inject while the command runs. The fault must hit a
+   * daemon of the command's plugin. Returns undefined if there is no such pair.
    */
   faultDuringCommand(
     losses: readonly StormAction[],
@@ -158,7 +158,7 @@ export class FaultGenerator {
     const command = random.pick(this.commands.filter((candidate) => candidate.kind === kind));
     const roles = this.rolesOf(command.plugin);
     const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
-    // A command with an undo, such as a decommission, may already take the spare worker away, so hit only leaders.
+    // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
     const ofLeaders = near.filter(hitsLeader);
     const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
     if (pool.length === 0) return undefined;
@@ -184,7 +184,7 @@ export class FaultGenerator {
     return createWaitAction(drawMs(isLast ? LAST_GAPS : GAPS, random));
   }
 
-  /** Returns the roles that are likely to change state after an action. Waits for other roles mostly time out. */
+  /** Returns the roles likely to change state after an action. Waiting on any other role would mostly time out. */
   private rolesAffectedBy(
     { kind = '', victims = [] }: StormAction,
     restart: StormAction | undefined,
@@ -218,7 +218,7 @@ function untilState(preferred: PreferredTarget): Plain {
   return { wait: { event: EVENT_KIND.state, ...preferred }, within: '15s', [IF_POSSIBLE]: true };
 }
 
-/** Adds a system call or event trigger to a fault. Undefined if its kind has none, or it hits several hosts. */
+/** Makes a fault fire on a system call or event. Undefined if its kind does not allow that or it hits several hosts. */
 export function withTrigger(fault: StormAction, trigger: Plain): StormAction | undefined {
   const { [IF_POSSIBLE]: _, ...step } = fault.step;
   if (!SEVERE.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
@@ -239,7 +239,7 @@ function drawMs(ranges: readonly Range[], random: RandomStream): number {
   return Number(random.int(...random.pick(ranges)).toPrecision(2));
 }
 
-/** Randomizes the targets and choices in the example of a fault without `draw`. `roles`: its plugin's roles. */
+/** Draws a fault that has no `draw` function, by randomizing its `example`. `roles` are its plugin's roles. */
 function drawFromExample(
   { options, example }: FaultDefinition,
   faultRandom: FaultRandom,

@@ -39,7 +39,7 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest, clients: readonly 
   const steps: Plain[] = actions.map(({ step }) =>
     step.name === CLIENTS_WORK_STEP ? { ...step, expect: served(), within } : step,
   );
-  // Avoid handles that the user's steps already have, as they do when a saved finding is explored again.
+  // Pick handle names that the user's steps do not use. They can collide when a saved finding is explored again.
   const unused = (name: string): string =>
     JSON.stringify(steps).includes(`"as":"${name}"`) ? unused(`${name}-again`) : name;
   const check = (name: string, cluster: string, others: readonly Plain[] = []) => {

@@ -25,16 +25,16 @@ interface InjectionPoint {
   /** How many storms have injected a fault at it. */
   tried: number;
   readonly isState: boolean;
-  /** Kind of the preceding fault -> the storm that reached this point in the fewest steps. */
+  /** The shortest storm that reached this point, keyed by the kind of the preceding fault. */
   readonly reachedBy: Map<string | undefined, { storm: Storm; moment: EventAfterStep }>;
 }
 
 const HEALING: StormAction = { step: { heal: 'everything' } };
 const MAX_CORPUS = 500;
 const MAX_FAILURES = 2;
-/** After this many draws that exceed the budget, a storm without faults is run. */
+/** After this many generated storms violate `nemesis.spare`, a storm without faults is run instead. */
 const MAX_DRAWS = 200;
-/** An event later than this after a fault is too late to overlap with it. */
+/** Events later than this after a fault are not used as injection points, since the faults would not overlap. */
 const MAX_DELAY_MS = 120_000;
 
 export class StormGenerator {
@@ -43,7 +43,7 @@ export class StormGenerator {
   private readonly corpus: Storm[] = [];
   private readonly points = new Map<string, InjectionPoint>();
   private readonly fixes: Plain[] = [];
-  /** A lasting fault -> how many storms in a row did not survive it. */
+  /** For each final (`lasting`) fault, the number of consecutive storms in which the cluster did not survive it. */
   private readonly failures = new Map<StormAction, number>();
 
   constructor(private readonly subject: ScenarioUnderTest) {}
@@ -51,7 +51,7 @@ export class StormGenerator {
   /** Records the coverage of a storm that passed. */
   learn(storm: Storm, { pairs, transitions, moments }: RunCoverage): void {
     if (storm.lasting) this.failures.delete(storm.lasting);
-    // Do not extend a triggered storm: its steps are numbered differently, and it must keep a single fault.
+    // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
     if (storm.trigger) return;
     const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
     let newFeatures = [...pairs, ...transitions.map(String)].filter(isNew).length;
@@ -76,7 +76,7 @@ export class StormGenerator {
     this.failures.set(lasting, (this.failures.get(lasting) ?? 0) + 1);
   }
 
-  /** Adds these keys to most later storms, so that a known cause does not hide others. */
+  /** Applies these configuration changes to most later storms, so that a known cause does not hide other causes. */
   addFix(keys: Plain): void {
     this.fixes.push(keys);
   }
@@ -100,7 +100,7 @@ export class StormGenerator {
     const baseStorm = this.baseStorm(random);
     const kinds = generator.pickKinds(random);
     const actions: StormAction[] = [];
-    // Most storms are short, since a later restart wipes out what an earlier fault has left in memory.
+    // Favor short storms, since in a long one a later restart wipes the in-memory damage of an earlier fault.
     const draw = () => random.int(Math.min(2, nemesis.faults), nemesis.faults);
     const count = Math.min(draw(), draw());
     for (let at = 0; at < count; at++)
@@ -109,14 +109,14 @@ export class StormGenerator {
     return { ...baseStorm, actions: all, ...this.drawLasting(random) };
   }
 
-  /** Draws a storm with one loss during an operator's command, which the cluster should survive. */
+  /** Draws a storm with a single survivable fault that strikes during an operator's command. */
   private duringCommand(random: RandomStream): Storm | undefined {
     const baseStorm = this.baseStorm(random);
     const { generator, isWhole, nemesis } = this.subject;
     const drawn = generator.faultDuringCommand(this.losses, random);
     const hasFaults = stormFaults(baseStorm).length > 0;
     if (!drawn || (hasFaults && !isWhole)) return undefined;
-    // The faults of the user's timeline must be over, or the loss would not be the only one.
+    // Heal the faults of the user's timeline first, so that the injected fault is the only active one.
     const within = formatDuration(nemesis.within);
     const whole = { name: RECOVERY_AFTER_HEALING_STEP, expect: { cluster: 'whole' }, within };
     const healing = hasFaults ? [HEALING, { step: whole }] : [];
@@ -160,7 +160,7 @@ export class StormGenerator {
     const lastUserStep = storm.actions.findLastIndex(isUserAction) + 1;
     const before = storm.actions.slice(0, Math.max(count, lastUserStep));
     const healing = count > storm.actions.length ? [HEALING] : [];
-    // The states after the injected fault are new too, so half of the time add another fault.
+    // Half of the time add a second fault, since the states that follow the injected fault are also new.
     const more = random.int(0, 1) ? generator.next(kinds, fault, random) : [];
     const actions = [...before, ...healing, ...injection, ...more, generator.gap(random, true)];
     return { ...storm, actions, ...this.drawLasting(random) };

@@ -17,21 +17,21 @@ export interface TargetRole {
   readonly role: string;
   /** The hosts on which faults may hit this role. */
   readonly hosts: readonly string[];
-  /** The role's states in a fault-free run. Empty if any of its hosts is excluded, as a state could select it. */
+  /** The states that a fault may select this role by. Empty if any of its hosts is off limits, as a state could pick it. */
   readonly states: readonly string[];
   readonly leads: string | undefined;
-  /** If false, several hosts can be in the leading state, so a selector needs `any`. */
+  /** If false, several hosts can be leaders at once, so a selector for the leader needs the keyword `any`. */
   readonly hasOneLeader: boolean;
 }
 
-/** The preferred target of a fault. It is ignored if it is not allowed. */
+/** The preferred target of a fault. The preference is ignored if that target is off limits. */
 export interface PreferredTarget {
   readonly host?: string | undefined;
   readonly role?: string | undefined;
   readonly state?: string | undefined;
 }
 
-/** The fault needs a victim, but none is allowed. */
+/** Thrown when a fault needs a victim, but every candidate is off limits. */
 export class NoTargetError extends Error {}
 
 export class StormRandom implements FaultRandom {
@@ -81,17 +81,17 @@ export class StormRandom implements FaultRandom {
         (host === undefined || targetRole.hosts.includes(host)),
     );
     const possible = matching.length > 0 ? matching : allowed;
-    // Roles that elect a leader have the most bugs, so they count twice.
+    // Give double weight to roles that elect a leader, since they have the most bugs.
     const target = this.pick([...possible, ...possible.filter(({ leads }) => leads)]);
     const isPreferred = host !== undefined && target.hosts.includes(host);
     const process = !isPreferred && this.byState(target, target.role);
     if (process) return { process };
     const hosts = isPreferred ? [host] : this.drawHosts(target.hosts);
-    // A host may run a role several times.
+    // Select with `each`, since a host may run several processes of one role.
     return { process: `each ${target.role}`, host: this.recordVictims(hosts, target.role) };
   }
 
-  /** Builds a selector from the preferred state. Without one, uses the leading state half of the time. */
+  /** Builds a selector from the preferred state. If there is no preference, selects the leader half of the time. */
   private byState(
     { role, hosts, states, leads, hasOneLeader }: TargetRole,
     only: string | undefined,

@@ -7,19 +7,19 @@ import type { Plain } from '../../trials/yaml-text.ts';
 export type { Plain };
 
 export interface Storm {
-  /** The position of its scenario in the file's matrix. */
+  /** The index of the scenario under test in the file's matrix. */
   readonly subject: number;
   readonly seed: number;
   /** Layers of `conf:` that override the cluster's configuration. */
   readonly keys: readonly Plain[];
   readonly actions: readonly StormAction[];
-  /** A final fault on the healed cluster. It lasts until the clients are served again. */
+  /** A final fault, injected after healing. It stays active until the clients have recovered. */
   readonly lasting?: StormAction | undefined;
-  /** `lasting` is injected a second time after healing, so that leadership moves away and back. */
+  /** If true, `lasting` is injected a second time after healing, so that leadership fails over and back. */
   readonly isRepeated?: boolean | undefined;
-  /** A `wait` step after which `lasting` is injected, while a command is in progress. The storm then has no other fault. */
+  /** A `wait` step that times `lasting` to strike during a command. If set, the storm has no other fault. */
   readonly trigger?: Plain | undefined;
-  /** Workloads that the failure does not need. */
+  /** Workloads that the shrinker disabled, since the failure reproduces without them. */
   readonly idle?: readonly string[];
   readonly skipsAudits?: boolean;
 }
@@ -27,7 +27,7 @@ export interface Storm {
 /** One step of the timeline. */
 export interface StormAction {
   readonly step: Plain;
-  /** Set for a fault or an operator's command. Other actions wait, restart daemons, or check. */
+  /** The kind of fault or operator command. Undefined for waits, restarts and checks. */
   readonly kind?: string | undefined;
   /** True if the step comes from the user's timeline. */
   readonly isOwn?: boolean;
@@ -65,7 +65,7 @@ export function isUserAction(action: StormAction): boolean {
   return action.isOwn === true;
 }
 
-/** The faults and commands, ending with the lasting fault. */
+/** Returns the storm's faults and operator commands in order, with `lasting` last. */
 export function stormFaults({ actions, lasting }: Storm): StormAction[] {
   return [...actions, ...(lasting ? [lasting] : [])].filter(({ kind }) => kind !== undefined);
 }

@@ -17,7 +17,7 @@ import {
 import type { PluginCatalog } from '../systems.ts';
 
 const GROUP = /%HOSTGROUP::([^%]+)%/;
-/** Ambari fills these in on each host. */
+/** Matches a `{{…}}` placeholder, which Ambari fills in on each host. */
 const TEMPLATE = /\{\{.*\}\}/;
 
 export const readBlueprint: SourceReader = (input, systems) => {
@@ -85,7 +85,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
   };
 };
 
-/** Refuses `ALWAYS_APPLY`, with which Ambari replaces the values of the blueprint. */
+/** Rejects the strategy `ALWAYS_APPLY`, under which Ambari overrides the blueprint's values with its own. */
 function checkFields(input: ImportInput, documents: readonly DocumentNode[]): void {
   for (const strategy of documents.map((root) => root.get('config_recommendation_strategy'))) {
     if (strategy.text !== 'ALWAYS_APPLY') continue;
@@ -118,7 +118,7 @@ function nameOf(value: DocumentNode): string {
   return value.get('name').text ?? '';
 }
 
-/** The template that names this blueprint, or else one that has its groups. */
+/** Finds the cluster template that names this blueprint, or else a template with the same host groups. */
 function templateOf(
   plan: DocumentNode,
   documents: readonly DocumentNode[],

@@ -21,7 +21,7 @@ interface Group {
   readonly value: DocumentNode;
   readonly name: string | undefined;
   readonly type: string;
-  /** Empty for a gateway, which represents the clients. */
+  /** The group's roles. Empty for a gateway group, which holds client settings. */
   readonly roles: readonly string[];
 }
 
@@ -29,7 +29,7 @@ interface Group {
 interface HostGroup {
   readonly machines: readonly SourceHost[];
   readonly groups: readonly Group[];
-  /** Roles that have settings of their own. */
+  /** Role instances that override their group's settings. */
   readonly overrides: readonly DocumentNode[];
 }
 
@@ -113,7 +113,7 @@ function kindOf({ service, type }: Group): string {
   return `${typeOf(service)} ${type}`;
 }
 
-/** The groups of daemons and of gateways. Before version 3 of the API, each role type had exactly one. */
+/** Returns a service's role config groups, including gateways. Before API v3, each role type had exactly one group. */
 function groupsOf(service: DocumentNode, systems: PluginCatalog): Group[] {
   const written = [
     ...service.get('roleConfigGroups').items,
@@ -203,12 +203,12 @@ interface Key extends LocatedValue {
   readonly key: string;
 }
 
-/** A setting is a key with `_` for its dots and dashes, or a "safety valve": a snippet with several keys. */
+/** Converts Cloudera settings to keys. A setting is a key with `_` for `.` and `-`, or a multi-key "safety valve". */
 class Settings {
   readonly unread = new Set<string>();
   readonly #declared: ReadonlyMap<string, { file: string; key: string }>;
   readonly #variables: ReadonlyMap<string | undefined, string | undefined>;
-  /** A cache, since many hosts share a service and its groups. */
+  /** Caches the parsed keys of each service and group, since many hosts share them. */
   readonly #read = new Map<DocumentNode, { plain: Key[]; valves: Key[] }>();
 
   constructor(
@@ -226,7 +226,7 @@ class Settings {
     );
   }
 
-  /** Later owners override earlier ones, and safety valves override all other settings. */
+  /** Builds files from the settings of `owners`. Later owners override earlier ones, and safety valves override all. */
   files(owners: readonly DocumentNode[]): ConfFile[] {
     const read = owners.map((owner) => this.#keysOf(owner));
     const keys = [...read.flatMap(({ plain }) => plain), ...read.flatMap(({ valves }) => valves)];
@@ -271,7 +271,7 @@ class Settings {
     return value !== undefined && /\{\{|^<[\w ]+>$/.test(value) ? undefined : value;
   }
 
-  /** The keys of a safety valve. Their file comes from the plugins' declarations, or else from the valve's name. */
+  /** Parses a safety valve's keys. Each key goes to the file that declares it, or else to the file in the valve's name. */
   #inValve(valve: string, text: string): Key[] {
     const { systems } = this;
     const files = [...systems.files];

@@ -5,12 +5,12 @@ import { groupBy } from '../../plugin/lists.ts';
 import { type ConfFile, confFileFromKeys, readConfFile, type SourceReader } from '../reading.ts';
 import { readFolder } from './folder.ts';
 
-/** `1546-hdfs-NAMENODE`. The number grows with each start. */
+/** Matches a process folder such as `1546-hdfs-NAMENODE`. The number increases with each start. */
 const PROCESS = /^(\d+)-([\w-]+?-[A-Z][A-Za-z_]+)$/;
 export const CANNOT_PATCH_CLOUDERA =
   'Cloudera Manager writes these files. Change the key there, if need be in a safety valve.';
 
-/** Each process folder has only the keys that its daemon needs, so the files of all are merged. */
+/** Merges the files of all process folders, since each folder has only the keys that its daemon needs. */
 export const readClouderaProcesses: SourceReader = (input, systems) => {
   const known = systems.confFilesAmong(input.folderFiles);
   const all = known.flatMap((path) => {

@@ -15,7 +15,7 @@ export interface MissingFile {
   readonly field: string;
   readonly path: string;
   readonly named: ComposeField;
-  /** It is managed by Docker or another program. */
+  /** True if Docker or another program manages the file, rather than the project. */
   readonly isExternal?: boolean;
 }
 
@@ -48,7 +48,7 @@ export class ComposeContainer {
     };
   }
 
-  /** `environment` wins over `env_file`, whose lines can use it and the earlier files. */
+  /** Returns the container's variables. `environment` overrides `env_file`, whose values may refer to `environment`. */
   #variables(): Map<string, Variable> {
     const { input, unset } = this.model;
     const environment = environmentOf(this.service);
@@ -92,7 +92,7 @@ export class ComposeContainer {
   }
 
   #volume(volume: ComposeField): Mount {
-    // A Windows path has a colon after its drive letter.
+    // Split at colons, except the colon after a Windows drive letter.
     const parts = volume.text?.match(/(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g) ?? [];
     const [source = '', target] = volume.isMap
       ? [volume.get('source').text, volume.get('target').text]

@@ -1,4 +1,4 @@
-/** Classifies every field of a Compose service, so that none that affects a daemon is ignored. */
+/** Classifies every field of a Compose service, so that a field that affects a daemon is never silently ignored. */
 
 import { didYouMean } from '../../plugin/names.ts';
 import type { ImportInput } from '../input.ts';
@@ -18,7 +18,7 @@ const WITHOUT_EFFECT = `annotations attach blkio_config cap_add cap_drop cgroup 
   stdin_open stop_grace_period stop_signal storage_opt sysctls tty ulimits use_api_socket user
   userns_mode volume_driver working_dir`;
 
-/** Field -> why it cannot be imported. */
+/** The fields that cannot be imported, each with the reason. */
 const REFUSED: Readonly<Record<string, string>> = {
   models: 'sets variables when the service starts',
   provider: 'leaves the service to another program',

@@ -12,7 +12,7 @@ const REMOTE = /^([a-z]+:\/\/|git@)/;
 
 /** The context in which paths and variables of a file are resolved. An included file has its own. */
 export interface ComposeScope {
-  /** Where relative paths start. */
+  /** The folder that relative paths are resolved against. */
   readonly folder: string;
   readonly lookup: VariableLookup;
 }
@@ -156,7 +156,7 @@ export class ComposeModel {
     return lookup;
   }
 
-  /** The documents of a file, each after those that it includes. */
+  /** Loads a file's YAML documents. Included documents come before the document that includes them. */
   #load(file: string, scope: ComposeScope, chain: readonly string[]): FieldDefinition[] {
     this.files.add(file);
     return DocumentNode.allIn(this.input, file, true).flatMap((value) => {

@@ -184,7 +184,7 @@ function machinesOf(
     ),
     start: containerStartContext([container.spec]),
   };
-  // Docker's own name for a container; the first versions of Compose wrote it with `_`.
+  // The name that Compose generates for a container. Compose v1 joined the parts with `_` instead of `-`.
   const generated = (number: number) =>
     ['-', '_']
       .map((mark) => [model.name, service.name, number].join(mark))
@@ -196,7 +196,7 @@ function machinesOf(
       aliases: [...(at === 0 ? [name, ...aliases] : []), ...generated(at + 1)],
     }));
   }
-  // Java does not accept a host name with `_` in a URI.
+  // Prefer an alias without `_`, since Java rejects `_` in a URI's host name.
   const own = name.includes('_') ? (aliases.find((alias) => !alias.includes('_')) ?? name) : name;
   const others = [name, ...aliases, ...generated(1)].filter((alias) => alias !== own);
   return [{ ...common, name: own, aliases: others, address }];
@@ -268,7 +268,7 @@ function checkService(model: ComposeModel, { field, container }: Service): strin
   });
 }
 
-/** Reports services on separate networks, which would pass falsely since all simulated hosts reach each other. */
+/** Reports services on separate networks. Simulated hosts all reach each other, so the simulation would hide that. */
 function checkNetworks(
   { input, root }: ComposeModel,
   systems: PluginCatalog,

@@ -16,7 +16,7 @@ export function containerRestartBehaviour(
   systems: PluginCatalog,
 ): Pod {
   const readiness = readinessOf(service.get('healthcheck'), spec, systems);
-  // Compose carries over even the anonymous volumes of an image.
+  // A container is never ephemeral, since Compose keeps even anonymous volumes when it recreates one.
   const container = { keepsAddress, resolvesWhenReady: false, isEphemeral: false };
   return { kind: 'container', ...container, ...(readiness && { readiness }) };
 }
@@ -35,6 +35,6 @@ function readinessOf(
   let intervalMs = 0;
   for (const [, count, unit] of parts) intervalMs += Number(count) * UNIT_MS[unit!]!;
   const periodMs = intervalMs || DEFAULT_INTERVAL_MS;
-  // Docker makes its first check after one interval.
+  // Use the interval as the initial delay, since Docker runs the first health check after one interval.
   return { written, ...(command && { command }), initialDelayMs: periodMs, periodMs };
 }

@@ -12,7 +12,7 @@ import { ComposeModel } from './compose-model.ts';
 import { readComposeProject } from './compose-project.ts';
 import { readEnvFile } from './env-file.ts';
 
-/** In the order in which Compose looks for them. */
+/** The default Compose file names, in the order in which Compose looks for them. */
 const DEFAULT_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
 const OVERRIDES = ['compose', 'docker-compose'].flatMap((stem) => [
   `${stem}.override.yml`,
@@ -24,7 +24,7 @@ interface Project {
   readonly files: readonly string[];
   /** The working directory of `docker compose`. */
   readonly folder: string;
-  /** Whether it needs no `-f` there. */
+  /** True if `docker compose` finds these files in `folder` without `-f`. */
   readonly isDefault: boolean;
 }
 
@@ -91,7 +91,7 @@ export const readCompose: SourceReader = (input, systems) => {
   };
 };
 
-/** Looks for a top-level key, which may be indented with the whole file. Version 1 of the format has no `services`. */
+/** Whether this is a Compose file, judging by its top-level keys. Accepts version 1, which has no `services` key. */
 function isCompose(path: string, text: string): boolean {
   if (/compose/.test(basename(path)) && /^(include\s*:| +(image|build)\s*:)/m.test(text))
     return !/^(apiVersion|jobs|- )/m.test(text);

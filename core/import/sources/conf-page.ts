@@ -39,7 +39,7 @@ export const readConfPage: SourceReader = (input, systems) => {
         files.set(file, (files.get(file) ?? new Map()).set(pageKey.key, pageKey));
     }
   }
-  // Other files, such as the list of workers, can be next to the page. They take precedence over it.
+  // Also read files saved next to the `/conf` page, such as `workers`. They take precedence over the page.
   const beside = readFolder(input, systems, input.folderFiles);
   const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
   if (lacking.length === 0) return undefined;

@@ -23,21 +23,21 @@ export interface Variable {
 }
 
 export interface ContainerSpec {
-  /** The names of its host, followed by that of the container. */
+  /** The names of the container's host, followed by the container's own name. */
   readonly names: readonly string[];
   readonly image: string;
-  /** The words of its entry point and its command. */
+  /** The container's argv: its entry point followed by its command. */
   readonly command: readonly string[];
-  /** No script of the image runs before `command`. */
+  /** True if the image's entry point is overridden, so none of its scripts runs before `command`. */
   readonly replacesEntrypoint?: boolean;
   /** Commands that run before the main command, and after it has started. */
   readonly before?: readonly string[];
   readonly after?: readonly string[];
   readonly variables: ReadonlyMap<string, Variable>;
   readonly mounted: readonly ConfFile[];
-  /** Configuration files that are mounted where its image does not look. */
+  /** Configuration files that are mounted at a path that the image does not read. */
   readonly unread?: readonly { readonly path: string; readonly name: string }[];
-  /** Adds a variable if there is no existing one to put it next to. */
+  /** Adds an environment variable to the container. Used when there is no existing variable to insert it next to. */
   readonly setVariable: Variable['set'];
 }
 
@@ -46,7 +46,7 @@ const ONE_DAEMON =
   /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
 const PLAIN_COMMAND =
   /^\s*((exec +)?(\S*\/)?(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo) [^&|]*)?$/;
-/** Commands such as `hdfs namenode -format`, or a wait for `namenode:8020`. */
+/** Matches commands that name a daemon without starting it, such as `hdfs namenode -format` or a wait for its port. */
 const STARTS_NO_DAEMON =
   / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i;
 /** Variables with which users tell their own start scripts which daemon to run. */
@@ -115,7 +115,7 @@ function valuesOf(variables: Iterable<[string, Variable]>): Map<string, string> 
   return new Map([...variables].map(([name, { value }]) => [name, value]));
 }
 
-/** The mounted files, and those that the image writes from variables. `baked`: files that the image has. */
+/** Returns the mounted files, and those that the image generates from variables. `baked` are built into the image. */
 export function containerFiles(
   spec: ContainerSpec,
   roles: readonly string[],
@@ -155,7 +155,7 @@ export function containerFiles(
   return [...mounted.filter(({ name }) => !files.has(name)), ...fromVariables];
 }
 
-/** Changes `key=value` in a variable that lists several, such as `ZOO_CFG_EXTRA`. False if none has it. */
+/** Edits `key=value` in a variable that lists several pairs, such as `ZOO_CFG_EXTRA`. False if no variable has the key. */
 function editInList(
   files: EditedFiles,
   variables: ContainerSpec['variables'],

@@ -8,7 +8,7 @@ import { readFolder } from './folder.ts';
 
 export type VariableLookup = (name: string) => string | undefined;
 
-/** Called for a variable without a value. `isRequired`: it was written as `${NAME:?…}`. */
+/** Called for a variable without a value. `isRequired` is true if it was written as `${NAME:?…}`. */
 export type OnUnsetVariable = (name: string, isRequired: boolean) => void;
 
 const ENTRY =
@@ -16,7 +16,7 @@ const ENTRY =
 const RAW_ENTRY = /^[ \t]*([^\s#=]+)(?:=(.*))?$/gm;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
 
-/** `$NAME`, `${NAME}`, `${NAME:-default}`, `${NAME:?error}`, `${NAME:+other}`, each also without the colon; `$$` is `$`. */
+/** Expands `$NAME`, `${NAME}` and the `:-`, `:?` and `:+` forms, with or without the colon. `$$` yields `$`. */
 export function interpolate(text: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
   const start = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/.exec(text);
   if (!start) return text;
@@ -47,7 +47,7 @@ function closingBraceAt(text: string, from: number): number {
 export interface EnvFileOptions {
   /** The variables of the files before this one. */
   readonly earlier?: ReadonlyMap<string, string>;
-  /** Values are taken as they are, with their quotes. */
+  /** If true, values are taken literally, including their quotes. */
   readonly isRaw?: boolean;
   /** Collects the variables that are used without a value. */
   readonly unset?: Set<string>;
@@ -101,7 +101,7 @@ function withVariable(text: string, name: string, value: string, isRaw = false):
   return `${text}${text === '' || text.endsWith('\n') ? '' : detectLineEnding(text)}${name}=${written}${detectLineEnding(text)}`;
 }
 
-/** Environment files without a Compose file, as for `docker run --env-file`. */
+/** Reads environment files that come without a Compose file, as used by `docker run --env-file`. */
 export const readEnvFiles: SourceReader = (input, systems) => {
   const paths = input.candidates(/^config$|\.env$/);
   const variables = new Map(

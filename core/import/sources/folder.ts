@@ -27,7 +27,7 @@ export function readFolder(
   hosts: readonly string[] = [],
 ): SourceContents {
   const known = systems.confFilesAmong(paths);
-  // An empty file is only a placeholder for one that a script writes.
+  // Skip empty files, which are only placeholders for files that a script writes.
   const found = known
     .flatMap((path) => readConfFile(input, systems, path))
     .filter(
@@ -80,7 +80,7 @@ function ownersOf(
       beside.map((other) => other[depth]!).filter((directory) => hostsNamed(directory).length > 0),
     );
     if (named.size === 0) return [];
-    // Next to the folders of known hosts, a folder with a number in its name is a host too.
+    // Treat a folder with a digit in its name as a host too, since it is next to the folders of known hosts.
     return numbered(name).length > 0 ? numbered(name) : /^[a-z][\w.-]*\d/i.test(name) ? [name] : [];
   };
   const owners = copies.flatMap((copy, at) => {
@@ -93,7 +93,7 @@ function ownersOf(
   return new Map(owners);
 }
 
-/** Chooses among different files with the same name: the one nearest to the folder with the most keys. */
+/** Chooses among files with the same name, preferring the file nearest to the folder that has the most keys. */
 function chooseVersions(input: ImportInput, systems: PluginCatalog, found: readonly ConfFile[]) {
   const weights = new Map<string, number>();
   const keyCounts = new Map(

@@ -14,7 +14,7 @@ export interface ConfigMapEntry {
   readonly key: string;
   readonly text: string;
   readonly value: DocumentNode;
-  /** The YAML map that contains it. Undefined if its text is in Base64. */
+  /** The YAML map that contains the entry. Undefined if the entry is Base64-encoded. */
   readonly data?: DocumentNode;
 }
 
@@ -22,7 +22,7 @@ export interface ConfigMapEntry {
 export interface MissingConfigMapOrSecret {
   readonly kind: Store;
   readonly name: DocumentNode;
-  /** It provides variables, or is mounted at a configuration folder. */
+  /** True if the ConfigMap or Secret provides environment variables, or is mounted at a configuration folder. */
   readonly isConfiguration: boolean;
 }
 
@@ -37,7 +37,7 @@ export function namespaceOf(object: DocumentNode): string | undefined {
   return object.get('metadata', 'namespace').text;
 }
 
-/** An object without a namespace matches any namespace, since `kubectl` assigns one when it is applied. */
+/** Whether two objects are in the same namespace. A missing namespace matches any, since `kubectl` assigns it later. */
 export function shareNamespace(a: DocumentNode, b: DocumentNode): boolean {
   return (namespaceOf(a) ?? namespaceOf(b)) === (namespaceOf(b) ?? namespaceOf(a));
 }
@@ -52,7 +52,7 @@ export function readStoreEntries(store: DocumentNode): ConfigMapEntry[] {
   return [...decoded, ...plain];
 }
 
-/** Empty if no plugin declares a file with this name. */
+/** Converts a ConfigMap entry to a configuration file. Returns an empty list if no plugin declares that file name. */
 export function confFileOfEntry(
   systems: PluginCatalog,
   name: string,
@@ -94,7 +94,7 @@ export class PodReader {
     this.specs = containers.map((container) => this.#container(container, first));
   }
 
-  /** `first`: the init containers, which are assumed to copy their files into shared volumes. */
+  /** Reads a container. `first` are the init containers, which are assumed to copy their files into shared volumes. */
   #container(container: DocumentNode, first: readonly ContainerSpec[]): ContainerSpec {
     const variables = this.#variables(container);
     const words = [...container.get('command').texts, ...container.get('args').texts];
@@ -135,7 +135,7 @@ export class PodReader {
     return store ? readStoreEntries(store) : [];
   }
 
-  /** A file is named by its key, by the `path` of its item, or with `subPath` by the mount. */
+  /** Reads a volume mount. Each file's name is its ConfigMap key, its item's `path`, or with `subPath` the mount path. */
   #mount(mount: DocumentNode, variables: ReadonlyMap<string, Variable>): Mount {
     const target = mount.get('mountPath').text ?? '';
     const part =
@@ -162,7 +162,7 @@ export class PodReader {
     return { target, files };
   }
 
-  /** `env` wins over `envFrom`. */
+  /** Returns the container's environment variables. `env` overrides `envFrom`. */
   #variables(container: DocumentNode): Map<string, Variable> {
     const set = setterIn(container);
     const variables = new Map(

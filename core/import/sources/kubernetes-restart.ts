@@ -31,7 +31,7 @@ export function readPod(
 ): Pod {
   const kind = owner.get('kind').text;
   const spec = kind === 'Pod' ? owner.get('spec') : owner.get('spec', 'template', 'spec');
-  // A Service is used if the files name it, or if they name the pod and it is the StatefulSet's `serviceName`.
+  // Count a Kubernetes Service as used if the files name it, or if it is the `serviceName` of a pod that they name.
   const isUsed = (service: string) =>
     words.has(service) || (words.has(name) && service === owner.get('spec', 'serviceName').text);
   const services = selecting.filter((service) => isUsed(nameOf(service)));
@@ -65,7 +65,7 @@ function publishesUnready(service: DocumentNode): boolean {
   ].some(({ text }) => text === 'true');
 }
 
-/** A pod is ready when all its containers are. */
+/** Combines the containers' readiness probes into one, since a pod is ready only when all its containers are. */
 function readinessOf(
   host: string,
   containers: readonly DocumentNode[],

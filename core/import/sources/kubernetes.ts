@@ -41,11 +41,11 @@ const WORKLOADS = [
 ];
 const OTHER_KINDS = ['ConfigMap', 'Secret', 'Service', 'HorizontalPodAutoscaler'];
 const MANIFEST = new RegExp(`\\bkind"?\\s*:\\s*"?(${[...WORKLOADS, ...OTHER_KINDS].join('|')})\\b`);
-/** The fields of a kustomization that leave hosts, files and variables as the manifests have them. */
+/** Matches the kustomization fields that are safe to ignore, since they change no host, file or variable. */
 const PLAIN_KUSTOMIZATION =
   /^(apiVersion|kind|metadata|resources|bases|namespace|labels|common\w+)$/;
 
-/** The folders of Helm charts. Their files are templates. */
+/** Returns the folders that contain a Helm chart. */
 export function findHelmCharts(input: ImportInput): string[] {
   return input.paths.filter((path) => basename(path) === 'Chart.yaml').map((path) => dirname(path));
 }
@@ -117,7 +117,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const beside = readFolder(input, systems, otherPaths);
   checkKustomizations(input);
   const missing = ours.flatMap((workload) => workload.missing);
-  // Report a missing ConfigMap only if no files lie beside the manifests, since it is often made from those.
+  // Report a missing ConfigMap only if no configuration files are next to the manifests, as it is often built from them.
   for (const { kind, name, isConfiguration } of beside.copies.length > 0 ? [] : missing) {
     if (kind === 'ConfigMap' && isConfiguration)
       input.report('import/missing-config-map', { name: name.text ?? '' }, name.at());
@@ -174,7 +174,7 @@ type OfKind = (...kinds: readonly string[]) => DocumentNode[];
 /** An empty container, for the variables of a ConfigMap that no known pod uses. */
 const NO_CONTAINER = { names: [], image: '', command: [], mounted: [], setVariable: () => {} };
 
-/** Finds the workloads. If several namespaces have the same ones, reads only the first to keep names unique. */
+/** Finds the Kubernetes workloads. If they repeat across namespaces, reads only the first to keep host names unique. */
 function ownersOf(ofKind: OfKind): { owners: DocumentNode[]; remarks: string[] } {
   const hasControllers = ofKind('StatefulSet', 'Deployment', 'DaemonSet').length > 0;
   const all = ofKind(...WORKLOADS).filter(
@@ -242,7 +242,7 @@ function workloadOf(owner: DocumentNode, ofKind: OfKind, systems: PluginCatalog)
       return hosts.map((name) => ({ ...common, name, aliases, start }));
     }),
     copies: pods.flatMap(({ hosts, pod }) => {
-      // The first container is usually the main one, so its files win.
+      // Give precedence to the first container's files, since it is usually the main container.
       const all = pod.specs.flatMap((container, at) =>
         containerFiles(container, daemons[at]!.roles, systems),
       );
@@ -273,7 +273,7 @@ function hostsBehind(service: DocumentNode, workloads: readonly Workload[]): str
     .flatMap(({ machines }) => machines.map(({ name }) => name));
 }
 
-/** Refuses a Service that maps a used port to another, since a simulated Service is only a name of its pods. */
+/** Rejects a Kubernetes Service that remaps a port in use, since Quorate models a Service only as a DNS name. */
 function checkPorts(input: ImportInput, service: DocumentNode, copies: readonly ConfFile[]): void {
   if (service.get('spec', 'clusterIP').text === 'None') return;
   const name = nameOf(service).replace(/[^\w-]/g, '');
@@ -296,7 +296,7 @@ function checkKustomizations(input: ImportInput): void {
   }
 }
 
-/** The kind of the first custom resource from which an operator creates the pods of a simulated system. */
+/** Returns the `kind` of the first custom resource that a Kubernetes operator would turn into a supported system. */
 export function findCustomResourceKind(
   input: ImportInput,
   systems: PluginCatalog,

@@ -6,7 +6,7 @@ import type { ContainerSpec } from './container.ts';
 
 export interface Mount {
   readonly target: string;
-  /** Paths are relative to the target, and empty if a single file is mounted. A mount without files only hides others. */
+  /** The mounted files, with paths relative to `target` ('' for a single file). If absent, the mount only hides files. */
   readonly files?: readonly { readonly path: string; readonly copy: ConfFile }[];
 }
 
@@ -14,8 +14,8 @@ export interface Mount {
 const KNOWN_IMAGE = /^(docker\.io\/)?(library\/)?(apache\/|bde2020\/|zookeeper\b)/;
 
 /**
- * A mount hides earlier mounts at the same target, and the files of mounts above it. Of files with the same
- * name, the one in the container's configured folder wins, then one in a usual folder such as `conf`.
+ * Returns the mounted files that the daemon reads. A mount shadows earlier mounts at its target and files of parent
+ * mounts. Among files with one name, prefers the container's configured folder, then a usual one such as `conf`.
  */
 export function visibleFiles(
   mounts: readonly Mount[],

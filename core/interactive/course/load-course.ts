@@ -55,7 +55,7 @@ export async function loadCourse(
     ...roots.filter((path) => !texts.has(sources.nameOf(path))),
     ...[...files.values()].filter((file) => file !== undefined),
   ];
-  // With no paths, the loader would default to the current folder.
+  // Skip loading if there are no paths, since the loader would default to the current folder.
   const loaded = await loadScenarios(scenarioPaths, {
     ...options,
     stopped: () => scenarioPaths.length === 0,
@@ -86,7 +86,7 @@ function courseAt(path: string, sources: Sources): [string, string][] {
   if (!read || !('text' in read)) return [];
   const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
   if (has('timeline|hosts|cluster|extends|steps')) return [];
-  // A `course.yaml` that was only found in a folder may belong to another tool.
+  // Require `chapters` in a `course.yaml` that the user did not name explicitly, since it may belong to another tool.
   const isCourse = has('chapters') || (!isFolder && basename(name) === 'course.yaml');
   return isCourse ? [[name, read.text]] : [];
 }

@@ -1,4 +1,4 @@
-/** The answer file: the saved steps of a student in an exercise. */
+/** Reads and writes answer files, which hold the steps that a student took in an exercise. */
 
 import { msg, type Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -16,7 +16,7 @@ const VERSION = '1';
 export interface Answer {
   /** The exercise's file name, without folder and extension. */
   readonly exercise: string;
-  /** Saved because commands may contain process ids and ports, which depend on the seed. */
+  /** The run's seed. It is saved because commands may contain process ids and ports, which depend on it. */
   readonly seed: number;
   readonly steps: readonly PlainStep[];
 }

@@ -6,7 +6,7 @@ export const ANSWER_LIMIT_MS = 30_000;
 const POLL_INTERVAL_MS = 100;
 
 export class CpuLimit {
-  /** Node has no per-thread CPU time, so active limits split the time of the process evenly. */
+  /** The number of active limits. They share the process's CPU time evenly, since Node has no per-thread figure. */
   private static running = 0;
   private readonly controller = new AbortController();
   readonly signal: AbortSignal = this.controller.signal;
@@ -17,7 +17,7 @@ export class CpuLimit {
     CpuLimit.running++;
   }
 
-  /** Returns whether the limit is exceeded. Callers that block the timer must call this themselves. */
+  /** Whether the limit is exceeded. Code that blocks the event loop must poll this, since the timer cannot fire. */
   isExceeded(): boolean {
     const nowMs = processCpuMs();
     this.remainingMs -= (nowMs - this.lastCpuMs) / CpuLimit.running;

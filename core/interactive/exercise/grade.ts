@@ -81,7 +81,7 @@ export class GoalChecker implements InteractiveClient {
     if (event.kind === 'goal') this.hold.push(event.holds);
   }
 
-  /** If grading stopped early, no goal counts as met. */
+  /** Returns the verdict. If grading stopped early, no goal counts as met. */
   verdict({ failure }: ScenarioResult): ExerciseVerdict {
     const goals = this.exercise.scenario.eventually;
     const isComplete = this.hold.length === goals.length;

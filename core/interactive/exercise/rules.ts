@@ -6,7 +6,7 @@ import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { Breakpoints, InteractiveEvent } from '../../scenario/run/live/interactive-client.ts';
 import { type PlainStep, TYPED_FILE_NAME } from '../shell/plain-step.ts';
 
-/** The keys allowed with each verb. Other keys could bind names or copy the teacher's files. */
+/** The YAML keys that a student's step may use, by verb. Other keys could bind names or copy the teacher's files. */
 const ALLOWED_KEYS: Readonly<Record<string, readonly string[]>> = {
   run: ['host', 'terminal', 'dir', 'stdin', 'exit'],
   type: ['terminal'],
@@ -36,14 +36,14 @@ export function solutionSteps(scenario: ScenarioModel): readonly Step[] {
   return steps.length > 1 && finalWait(scenario) ? steps.slice(0, -1) : steps;
 }
 
-/** Faults are allowed only if the solution uses them. Otherwise `heal` would be a shortcut. */
+/** Whether the student may inject and heal faults. True only if the solution does, or `heal` would be a shortcut. */
 export function allowsFaults(scenario: ScenarioModel): boolean {
   const isFault = (step: Step): boolean =>
     step.verb === 'fault' || step.verb === 'heal' || ('steps' in step && step.steps.some(isFault));
   return scenario.timeline.slice(solutionIndex(scenario)).some(isFault);
 }
 
-/** Must be called before the step is parsed, because parsing can read files. @throws QuorateError */
+/** Rejects a step that students may not use. Call it before parsing, which can read files. @throws QuorateError */
 export function assertStepAllowed(step: PlainStep, scenario: ScenarioModel): void {
   const keys = Object.keys(step);
   const isFault = keys.includes('fault') || keys.includes('heal');

@@ -10,7 +10,7 @@ export interface Submission {
   readonly saved: Answer | undefined;
 }
 
-/** `root@m1:~# ` of Debian, `[root@m1 ~]# ` of Red Hat, or `$ ` of tutorials. */
+/** Matches a shell prompt: Debian's `root@m1:~# `, Red Hat's `[root@m1 ~]# `, or a bare `$ `. */
 const SHELL_PROMPT = /^( *)(?:\w+@([\w.-]+):\S*[#$]|\[\w+@([\w.-]+) [^\]]*\][#$]|\$)(?: (.*)|$)/;
 const HISTORY_NUMBER = /^ *\d+ {2}/;
 
@@ -30,7 +30,7 @@ export function parseSubmission(bytes: Uint8Array, registries: readonly Registry
   return { saved, lines: commandsInLog(lines, programPrompt(registries)) ?? withoutNumbers(lines) };
 }
 
-/** Falls back to GBK, which Chinese Windows uses for text and for file names in archives. */
+/** Decodes submitted bytes. Falls back to GBK, which Chinese Windows uses for text and for file names in archives. */
 export function decodeSubmittedText(bytes: Uint8Array): string {
   const decoded = decodeText('', bytes);
   return 'text' in decoded ? decoded.text : new TextDecoder('gb18030').decode(bytes);
@@ -49,7 +49,7 @@ function programPrompt(registries: readonly Registry[]): RegExp {
 function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] | undefined {
   const prompts = lines.map((line) => SHELL_PROMPT.exec(line));
   if (prompts.every((match) => match === null)) return undefined;
-  // Indented prompts are part of the printed symptom, not input of the student.
+  // Accept only the least indented prompts. Indented ones belong to the exercise's description, not to the student.
   const indent = prompts.reduce((min, match) => Math.min(min, match?.[1]?.length ?? min), Infinity);
   return lines.flatMap((line, at) => {
     const match = prompts[at];
@@ -61,7 +61,7 @@ function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] 
     if (blanks!.length > indent) return [];
     const host = debian ?? redHat;
     if (host === undefined) return [command];
-    // Every prompt names the current host, so `exit` can be dropped.
+    // Drop `exit` and `logout`, since each prompt already names the current host.
     return /^\s*(exit|logout)\s*$/.test(command) ? [] : [`:host ${host}`, command];
   });
 }

@@ -1,4 +1,4 @@
-/** Formats the task, symptom, hints and verdict of an exercise, for the terminal and the page. */
+/** Formats an exercise's task, failing output, hints and verdict, for the terminal and the web UI. */
 
 import type { Style } from '../../report/style.ts';
 import { type ExerciseTexts, exerciseHelpTexts, SYMPTOM_HANDLE } from '../../scenario/exercise.ts';
@@ -13,7 +13,7 @@ import { type ExerciseModel, type ExerciseVerdict, gradeSteps } from './grade.ts
 import type { Solutions } from './solutions.ts';
 import { EXERCISE_MESSAGES, type ExerciseMessages, type Language } from './texts.ts';
 
-/** Maximum output lines shown for each command of the symptom. */
+/** The maximum number of output lines shown for each command that demonstrates the exercise's problem. */
 const MAX_LINES = 12;
 
 export interface TutorOptions extends ExerciseModel {
@@ -37,13 +37,13 @@ export class Tutor {
     this.lesson = (language === 'zh' ? scenario.exercise!.zh : undefined) ?? scenario.exercise!;
   }
 
-  /** Receives each finished step of the student's run, and keeps the symptom's output. */
+  /** Called for each finished step. Saves the output of the step that demonstrates the exercise's problem. */
   onStep({ path, byHand, commands }: StepResult): void {
     const at = this.options.scenario.timeline.findIndex(({ as }) => as === SYMPTOM_HANDLE);
     if (!byHand && path === String(at + 1) && at >= 0) this.symptom = commands;
   }
 
-  /** Returns the symptom (commands with their output, or else the error message) and the task. */
+  /** Returns the problem description (failing commands with their output, or else the error message) and the task. */
   task(): string[] {
     const { style, scenario } = this.options;
     const messages = scenario.exercise!.message?.split('\n') ?? [];

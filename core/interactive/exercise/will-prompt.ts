@@ -7,7 +7,7 @@ import type { Registry } from '../../plugin/registry.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { PlainStep } from '../shell/plain-step.ts';
 
-/** After such a command, a new terminal may resolve program names differently than the old one. */
+/** Matches commands that change the shell's environment. After one, a new terminal may resolve programs differently. */
 const CHANGES_THE_SHELL = /PATH|_HOME=|profile|bashrc|alias|export|unset|source|\(\)|function/;
 
 export function willPrompt(

@@ -17,7 +17,7 @@ export interface ShellLine {
   readonly text: string;
   /** For `vi` lines: the content to write. */
   readonly edit?: { readonly path: string; readonly text: string; readonly isAppended: boolean };
-  /** The line contains a placeholder, such as `<leader>`, whose value is not known yet. */
+  /** True if the line contains a placeholder, such as `<leader>`, whose value is not known yet. */
   readonly isIncomplete?: boolean;
 }
 
@@ -46,7 +46,7 @@ export function collectBindings(step: Step): readonly Binding[] {
     .map((selector) => ({ name: describeSelector(selector), value: { selector }, at: step.at }));
 }
 
-/** Returns no lines for a step that only checks or binds. An `expect` with `within` waits, so it gets a line. */
+/** Converts a step to shell lines. A `let` or an instant check yields none, but an `expect` with `within` does. */
 export function stepToLines(step: Step, source: LineSource): ShellLine[] {
   const names = new NameResolver(source);
   const lines = toPlainSteps(step, source, names).map(plainStepToLine);
@@ -89,7 +89,7 @@ function toPlainSteps(
   const onHosts = (selector: Selector, steps: (host: string) => PlainStep[]) =>
     names.hosts(selector).flatMap((host) => steps(host).map((typed) => ({ host, ...typed })));
   const plain = toPlain(written.get(step)!) as PlainMap;
-  // A student starts waiting later than the timeline does, so only the upper limit applies.
+  // Keep only the upper bound of a `within` range, since a student starts waiting later than the timeline does.
   const limit: PlainMap = plain.within
     ? { within: String(plain.within).replace(/^.*\.\./, '') }
     : {};
@@ -121,7 +121,7 @@ function toPlainSteps(
     case 'fault': {
       const keys = ['fault', 'for', 'before', 'after', ...Object.keys(step.options)];
       const options = Object.entries(plain).filter(([key]) => keys.includes(key));
-      // Only a lasting fault needs its name, for `:heal`.
+      // Keep the fault's handle only if the fault persists, so that `:heal` can refer to it.
       const handle: PlainMap =
         step.as === undefined || step.fault === 'kill' ? {} : { as: step.as };
       return [{ ...(names.fillAll(Object.fromEntries(options)) as PlainStep), ...handle }];

@@ -1,4 +1,4 @@
-/** A shell session on a served cluster, in real time, with its own terminal on every host. */
+/** A shell session attached to a running `quorate serve`. It has a separate terminal on every host. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Style } from '../../report/style.ts';
@@ -34,15 +34,15 @@ export interface AttachedOptions {
 const REAL_TIME_REASON = 'a served cluster runs in real time';
 
 export class AttachedSession {
-  /** 2: invalid input in a non-interactive session; 1: a check failed. */
+  /** The exit code: 1 if a check failed, 2 for invalid input in a non-interactive session. */
   exitCode = 0;
   private place: PauseState;
   private seat: ShellLocation;
-  /** Host -> terminal of this session. */
+  /** This session's terminal name on each host. */
   private readonly terminalByHost = new Map<string, string>();
   private readonly steps: PlainStep[] = [];
   private readonly usedTerminals = new Set<string>();
-  /** Where `exit` returns to after `ssh`. */
+  /** The stack of locations that `ssh` was typed at. `exit` returns to the last one. */
   private readonly origins: ShellLocation[] = [];
   private hasQuit = false;
   private stopWaiting: () => void = () => {};
@@ -68,7 +68,7 @@ export class AttachedSession {
     }
   }
 
-  /** Ctrl-C during a step: stops waiting for it. */
+  /** Handles Ctrl-C during a step, by no longer waiting for the step. */
   interrupt(): void {
     this.stopWaiting();
   }
@@ -155,7 +155,7 @@ export class AttachedSession {
   private reportError(error: unknown): void {
     const { io, style } = this.options;
     if (!(error instanceof InputError || error instanceof QuorateError)) throw error;
-    // The server is gone, so further input is useless.
+    // End the session if the server is unreachable.
     if (error instanceof QuorateError && error.code === 'serve/not-reached') throw error;
     io.print(...formatInputError(error, style));
     if (io.isTerminal) return;

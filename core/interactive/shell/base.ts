@@ -82,7 +82,7 @@ function rebasePaths(head: YAMLMap, from: string, to: string): void {
   }
 }
 
-/** In `conf`, a single-line text is a file path, alone or in a list of layers. */
+/** Rewrites the file paths under `conf:` for a new folder. Any single-line string there is a path. */
 function rebaseConfPaths(conf: unknown, from: string, to: string): void {
   for (const { value } of isMap(conf) ? conf.items : []) {
     for (const layer of isSeq(value) ? value.items : [value]) {

@@ -8,7 +8,7 @@ import type { ColonContext, ShellAction } from './colon-command.ts';
 
 const EDITORS = ['vi', 'vim', 'nano', 'emacs'];
 
-/** Returns undefined for any line that the simulated bash should run. */
+/** Parses a built-in command. Returns undefined for any line that the simulated bash should run. */
 export function parseBuiltin(line: string, { hosts }: ColonContext): ShellAction | undefined {
   const [word = '', first, ...more] = line.split(/\s+/);
   if (first === undefined) {

@@ -1,4 +1,4 @@
-/** A colon command: its name, usage and parser. */
+/** The interface of a colon command such as `:kill`: its name, usage and parser. */
 
 import type { Facts, Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -29,7 +29,7 @@ export type ShellAction =
   | { readonly kind: 'terminal'; readonly name: string }
   | { readonly kind: 'save'; readonly path: string; readonly overwrite: boolean }
   | { readonly kind: 'edit'; readonly editor: string; readonly path: string }
-  /** `ssh m2`. `line` is run first, to check that the login works. */
+  /** An interactive login such as `ssh m2`. The command in `line` runs first, to check that the login works. */
   | { readonly kind: 'login'; readonly host: string; readonly line: string }
   | { readonly kind: 'undo' | 'help' | 'hint' | 'quit' | 'time' | 'steps' }
   | { readonly kind: 'exit' | 'clear' | 'history' | 'task' | 'check' };
@@ -40,7 +40,7 @@ export interface ColonCommand {
   readonly about: Text;
   /** Only available while a scenario file is running. */
   readonly inFile?: boolean;
-  /** The error if there are no arguments. */
+  /** The error message to show if the command is typed without arguments. */
   readonly needs?: Text;
   /** @throws QuorateError, InputError */
   read(rest: string, context: ColonContext): ShellAction;

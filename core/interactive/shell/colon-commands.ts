@@ -179,7 +179,7 @@ export function parseInput(
     return typed.key === '^D' ? { kind: 'exit' } : undefined;
   }
   const line = 'key' in typed ? typed.key : typed.line.trimEnd();
-  // Chinese input methods produce a full-width colon.
+  // Accept the full-width colon that Chinese input methods produce.
   const trimmed = line.trim().replace(/^：/, ':');
   if (trimmed === '') return undefined;
   if (trimmed.startsWith(':')) return parseColonCommand(trimmed, context);

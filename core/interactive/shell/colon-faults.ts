@@ -1,4 +1,4 @@
-/** Colon commands that inject and heal faults: short names for the faults of the language. */
+/** Colon commands that inject and heal faults. They are shorthands for the scenario language's fault steps. */
 
 import { msg, type Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -15,7 +15,7 @@ import {
 import { unusedName } from './location.ts';
 import { type PlainStep, parseHostList, readPlainMap, takeModifiers } from './plain-step.ts';
 
-/** Default names of faults, where they differ from the fault's type. */
+/** The default handle of a fault, by fault type. Types that are not listed use the type itself. */
 const HANDLES: Readonly<Record<string, string>> = { partition: 'cut', 'power-off': 'off' };
 
 function processFault(name: string, about: Text): ColonCommand {
@@ -114,7 +114,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
   },
 ];
 
-/** Builds the step of a fault. A lasting fault gets a name, by which it can be healed. */
+/** Builds a fault step. A fault that persists gets a handle, by which `:heal` can refer to it. */
 function fault(step: PlainStep, { words, place, hosts }: ColonContext): ShellAction {
   const name = String(step.fault);
   const lasts = Object.hasOwn(words.faults, name) && words.faults[name]!.lasts;

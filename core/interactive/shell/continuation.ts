@@ -30,7 +30,7 @@ const TOKEN = [
   String.raw`(?<word>\(\([^\n]*?\)\)|<<<|[<>]&?|(?:[^\s;&|()<>'"\\]|${QUOTED})+)`,
   String.raw`(?<separator>&&|[\n;&|()])`,
 ].join('|');
-/** How the words at the beginning of a command change the number of open blocks. */
+/** The change in nesting depth for each shell keyword: +1 if it opens a block, -1 if it closes one. */
 const BLOCKS = new Map([
   ...['if', 'for', 'while', 'until', 'case', '{'].map((word) => [word, 1] as const),
   ...['fi', 'done', 'esac', '}'].map((word) => [word, -1] as const),
@@ -45,7 +45,7 @@ export function isUnfinished(text: string): boolean {
   let needsCommand = false;
   while (tokens.lastIndex < text.length) {
     const match = tokens.exec(text);
-    // Only an unclosed quote or a trailing backslash fails to tokenize.
+    // The command is unfinished if tokenizing fails, which only an unclosed quote or a trailing backslash causes.
     if (!match) return true;
     const { single, double, plain, word, separator } = match.groups!;
     const end = single ?? double ?? plain;

@@ -1,4 +1,4 @@
-/** The client of a control endpoint, for a shell on a served cluster. */
+/** The HTTP client for the control endpoint of `quorate serve`, used by `quorate shell --attach`. */
 
 import { type IncomingMessage, request } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -74,7 +74,7 @@ export class ControlClient {
   }
 
   /**
-   * Does not use `fetch`, which times out after five minutes and blocks some ports.
+   * Sends a request and parses the JSON response. Avoids `fetch`, which times out after 5 minutes and blocks some ports.
    * @throws QuorateError serve/not-reached, also if the response is not JSON
    */
   async #fetchJson(path: string, body?: string): Promise<{ status?: number; answer: unknown }> {

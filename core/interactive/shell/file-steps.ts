@@ -73,7 +73,7 @@ export class FileSteps {
   /** The file with the typed steps inserted where they ran. @throws QuorateError */
   textWith(typed: readonly TypedStep[]): string {
     const lines = [...this.lines];
-    // From last to first, so that earlier line numbers stay valid.
+    // Insert from the bottom up, so that earlier line numbers stay valid.
     const lastFirst = typed.toReversed().sort((a, b) => (b.before ?? 0) - (a.before ?? 0));
     for (const { step, before } of lastFirst) {
       const isLast = before === AFTER_LAST_STEP;
@@ -90,7 +90,7 @@ export class FileSteps {
     return lines.join('\n');
   }
 
-  /** Excludes trailing blank lines and comments, which belong to the next step. */
+  /** Returns a step's last line number, excluding trailing blank lines and comments, which belong to the next step. */
   private trimmed(from: number, to: number): number {
     let last = to;
     while (last > from && /^\s*(#.*)?$/.test(this.lines[last - 1] ?? '')) last--;

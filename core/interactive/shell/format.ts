@@ -1,4 +1,4 @@
-/** Formats the shell's own messages: roles, causes, help, errors and the end. */
+/** Formats the shell's messages: role states, causal chains, help, errors and the end of a run. */
 
 import {
   concat,

@@ -23,21 +23,21 @@ export class Journal {
     return this.abort.signal;
   }
 
-  /** The request recorded at this point of an earlier run, if any. */
+  /** Returns the next recorded request to replay, or undefined once the replay has caught up. */
   next(): InteractiveRequest | undefined {
     const entry = this.entries[this.cursor];
     if (entry) this.cursor++;
     return entry?.request;
   }
 
-  /** Appends a request that is being sent to the run, so `next` does not return it. */
+  /** Records a new request and moves the replay cursor past it, since the caller sends it to the run directly. */
   add<R extends InteractiveRequest>(request: R, typed?: TypedStep): R {
     this.entries.push({ request, typed });
     this.cursor = this.entries.length;
     return request;
   }
 
-  /** The last typed step, if it was the last request. */
+  /** The step of the most recent request. Undefined if that request was not a typed step. */
   get last(): PlainStep | undefined {
     return this.entries.at(-1)?.typed?.step;
   }

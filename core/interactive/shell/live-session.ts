@@ -41,7 +41,7 @@ const LEAVE: InteractiveRequest = { kind: 'leave' };
 
 export class LiveSession implements InteractiveClient {
   readonly stops: Breakpoints;
-  /** 2: invalid input in a non-interactive session; 1: a check failed. */
+  /** The exit code: 1 if a check failed, 2 for invalid input in a non-interactive session. */
   exitCode = 0;
   readonly io: ShellIO;
   private readonly journal = new Journal();
@@ -52,9 +52,9 @@ export class LiveSession implements InteractiveClient {
   /** True once the journal has been replayed. Only then is output shown. */
   private live = false;
   private greeted = false;
-  /** True if the run will next stop at a file step that has not been shown yet. */
+  /** True if the run's next stop is at a step of the scenario file that has not been shown yet. */
   private isAtNewStep = true;
-  /** The command line is already on the screen. */
+  /** True if the current command is already on the screen, so it need not be echoed. */
   private echoed = false;
   readonly probes = new ProbeQueue();
   private pendingInput: Promise<InteractiveRequest> | undefined;
@@ -107,7 +107,7 @@ export class LiveSession implements InteractiveClient {
     this.resolveLeaving();
   }
 
-  /** Ctrl-C during a run: undoes the current step, or stops the scenario file. */
+  /** Handles Ctrl-C during a run: undoes the current typed step, or else stops the scenario. */
   interrupt(): void {
     if (!this.live) return;
     if (!this.journal.last) return this.journal.stop();
@@ -121,7 +121,7 @@ export class LiveSession implements InteractiveClient {
   }
 
   async ask(place: PauseState): Promise<InteractiveRequest> {
-    // A probe is answered while the prompt stays open, so the pending input is kept.
+    // Keep the pending read of the prompt across read-only queries such as tab completion, since the prompt stays open.
     this.pendingInput ??= this.nextRequest(place);
     const request = await Promise.race([this.pendingInput, this.leaving, this.probes.next()]);
     if (request.kind !== 'look') this.pendingInput = undefined;
@@ -156,7 +156,7 @@ export class LiveSession implements InteractiveClient {
     return readCommand(this.io, prompt, forProgram);
   }
 
-  /** Prints an input error. Without a terminal it ends the session, except in an exercise. */
+  /** Prints an input error. In a non-interactive session other than an exercise, also ends the session. */
   reportError(error: unknown): void {
     const known = error instanceof InputError || error instanceof QuorateError;
     if (!known) throw error;
@@ -340,7 +340,7 @@ export class LiveSession implements InteractiveClient {
     }
   }
 
-  /** At the end of the file or after a failure, the run ends normally. Elsewhere it is stopped. */
+  /** Quits the session. Lets the run finish normally at the end of the file or after a failure, and otherwise aborts it. */
   private quit(place: PauseState): InteractiveRequest {
     if (place.why === 'end' || place.why === 'failure') return { kind: 'continue' };
     this.journal.stop();

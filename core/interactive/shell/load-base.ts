@@ -1,4 +1,4 @@
-/** Loads the base scenario of a session or served cluster. */
+/** Loads the scenario without steps that a shell session or `quorate serve` starts from. */
 
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -7,7 +7,7 @@ import { type LoadedFiles, loadScenarios } from '../../scenario/load-scenarios.t
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { type BaseOverrides, formatBaseScenario } from './base.ts';
 
-/** The name of the in-memory base scenario. It is placed beside the file so that relative paths work. */
+/** The file name of the in-memory base scenario. It is given the user's file's folder, so relative paths work. */
 const UNSAVED = '(typed).yaml';
 
 export interface BaseOptions extends BaseOverrides {

@@ -22,9 +22,9 @@ export interface LocalCommandOptions {
   readonly style: Style;
   readonly io: Pick<ShellIO, 'history'>;
   readonly exercise?: ExerciseHooks | undefined;
-  /** Undefined in an exercise, where hints about troubles would reveal the answer. */
+  /** Provides hints for known error messages. Undefined in an exercise, where they would reveal the answer. */
   readonly hints?: TroubleHints | undefined;
-  /** Shows the position in the file. */
+  /** Describes where in the scenario file the run is paused. */
   readonly describe?: (place: PauseState) => readonly Text[];
   /** Writes the steps to a file and returns a confirmation. @throws QuorateError */
   readonly save: (path: string, over: boolean, steps: readonly TypedStep[]) => readonly string[];
@@ -32,7 +32,7 @@ export interface LocalCommandOptions {
 
 const NOT_IN_EXERCISES = ['let', 'step', ...FAULT_COMMANDS.map(({ name }) => name)];
 
-/** Returns the output lines; none for a command that needs the run. @throws QuorateError */
+/** Runs a shell-local command and returns its output. Returns no lines for other commands. @throws QuorateError */
 export function runLocalCommand(
   action: ShellAction,
   place: PauseState,

@@ -7,9 +7,9 @@ import type { PlainStep } from './plain-step.ts';
 
 export interface ShellLocation {
   readonly host: string;
-  /** Undefined: the default terminal of the host. */
+  /** The terminal's name. Undefined for the host's default terminal. */
   readonly terminal: string | undefined;
-  /** The terminal was opened for a program. When the program ends, the user returns to the host. */
+  /** True if the terminal was opened for one program. When it exits, the user returns to the default terminal. */
   readonly forProgram: boolean;
 }
 
@@ -33,13 +33,13 @@ export function findTerminalState(
   return place.terminals.find(({ name }) => name === terminal);
 }
 
-/** Returns to the host's default terminal if the program of this one has ended. */
+/** Returns `seat`, or the host's default terminal if the program that `seat` was opened for has exited. */
 export function currentLocation(seat: ShellLocation, place: PauseState): ShellLocation {
   const ended = seat.forProgram && findTerminalState(seat, place)?.program === undefined;
   return ended ? locationAtHost(seat.host) : seat;
 }
 
-/** Whether lines typed here go to a program that reads them. */
+/** Whether input at this location goes to a running program's stdin rather than to the shell. */
 export function isAtProgram(seat: ShellLocation, place: PauseState): boolean {
   return seat.terminal !== undefined && findTerminalState(seat, place)?.program !== undefined;
 }

@@ -1,6 +1,6 @@
 /**
  * Tracks the host that a user is logged in to: a successful `ssh m2` pushes m2, and `exit` pops it.
- * The page has one instance for each of its terminals.
+ * The web UI has one instance per terminal.
  */
 
 import type { PauseState } from '../../scenario/run/live/interactive-client.ts';

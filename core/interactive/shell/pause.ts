@@ -1,4 +1,4 @@
-/** `--pause`: shows each step and waits for Enter, for use in class. */
+/** `--pause`: shows each step and waits for Enter, for classroom demonstrations. */
 
 import type { ShellIO } from './shell-io.ts';
 

@@ -1,4 +1,4 @@
-/** Typed steps as plain data in the scenario language, ready to check and save. */
+/** Represents the steps that a user types as plain scenario data, ready to validate and save. */
 
 import { messageAt, TranslatableError } from '../../errors/message.ts';
 import type { Problem, SourceNode } from '../../plugin/source.ts';
@@ -9,12 +9,12 @@ export interface PlainMap {
   readonly [key: string]: PlainYaml;
 }
 
-/** A verb and its modifiers. All scalars are text, as in the language. */
+/** A step's verb and modifiers. All scalars are strings, as in a scenario file. */
 export type PlainStep = PlainMap;
 
 export interface TypedStep {
   readonly step: PlainStep;
-  /** The line of the file's next step when this one was typed, if any. */
+  /** The line number of the scenario file's step that this typed step precedes, if any. */
   readonly before: number | undefined;
 }
 

@@ -47,7 +47,7 @@ export class ProbeQueue {
       : completeCommandLine(line, seat, context, registry, this.probe);
   }
 
-  /** Opens a file of the host in the user's editor, and returns the step that writes it if it changed. @throws QuorateError */
+  /** Opens a host's file in the user's editor. Returns a step that writes it, if it changed. @throws QuorateError */
   async edit(
     { path: typedPath, editor }: Extract<ShellAction, { kind: 'edit' }>,
     seat: ShellLocation,

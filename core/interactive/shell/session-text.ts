@@ -12,7 +12,7 @@ export interface SessionOrigin {
   readonly choices: BaseOverrides;
 }
 
-/** `path` is the destination. Paths in the scenario are made relative to it. */
+/** Formats the session as a scenario to be saved at `path`. Makes the scenario's paths relative to that file. */
 export function formatSession(
   path: string,
   steps: readonly TypedStep[],
@@ -31,7 +31,7 @@ export function formatSession(
   );
 }
 
-/** The editor's schema comment, if the base file has one, with its path adjusted. */
+/** Returns the base file's `yaml-language-server` schema comment, if any, with its path adjusted for the new file. */
 function schemaLine({ file, source }: SessionOrigin, path: string): string {
   const [, schema] = /^# yaml-language-server: \$schema=(\S+)$/m.exec(source) ?? [];
   if (schema === undefined) return '';

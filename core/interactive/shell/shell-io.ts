@@ -9,7 +9,7 @@ export type ShellInput = { readonly line: string } | { readonly key: '^C' | '^D'
 export interface SessionCallbacks {
   /** Returns the completions for the last word of a line. */
   complete(line: string): Promise<readonly string[]>;
-  /** Ctrl-C while no line is being typed. */
+  /** Called when Ctrl-C is pressed while a step is running rather than at the prompt. */
   interrupt(): void;
 }
 
@@ -55,7 +55,7 @@ export abstract class ShellIO {
    */
   abstract edit(path: string, text: string, editor: string): Promise<string | undefined>;
 
-  /** Prints program output of a host, which may end within a line. */
+  /** Prints output from a program on a simulated host. The text need not end with a newline. */
   output(text: string, _host?: string): void {
     const whole = this.lines.add(text);
     if (whole !== '') this.write(whole);

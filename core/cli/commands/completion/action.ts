@@ -5,8 +5,8 @@ import { bashInsertion, splitBashLine } from './bash-words.ts';
 import { completionCandidates } from './candidates.ts';
 
 /**
-  * Prints one candidate per line. Bash passes two arguments: the line up to the cursor, and the current word.
-  * Other shells pass the words after `quorate`, and get each candidate followed by a tab and its description.
+ * Prints one candidate per line. Bash passes two arguments: the line up to the cursor, and the current word.
+ * Other shells pass the words after `quorate`, and get each candidate followed by a tab and its description.
  */
 export async function completionLines(
   program: Command,

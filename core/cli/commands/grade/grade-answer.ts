@@ -182,7 +182,7 @@ function unmodelledFeatures(
 ): string[] {
   const commands = steps.filter(({ byHand }) => byHand).flatMap(({ commands }) => commands);
   const met = caveats.filter(({ kind, atMs }) => kind === 'not-modelled' && atMs >= arrivedMs);
-  // Editors count as unmodelled, because a command list does not record the edit.
+  // Count interactive editors as unmodelled, since a list of commands does not record what was edited.
   const editors = rejectedLines.filter(({ code }) => code === 'shell/needs-terminal');
   const names = [
     ...commands.flatMap(({ notModelled = [] }) => notModelled),
@@ -193,7 +193,7 @@ function unmodelledFeatures(
   return [...new Set(names)];
 }
 
-/** Checks the limit before each line, since parsing blocks the main thread and its timers. */
+/** Yields the lines, checking the CPU limit before each. A timer would not fire, since parsing blocks the thread. */
 function* within(limit: CpuLimit, lines: readonly string[]): Generator<string> {
   for (const line of lines) {
     if (limit.isExceeded())
@@ -208,7 +208,7 @@ class GradingClient implements InteractiveClient {
   isTyping = true;
   error: unknown;
   arrivedMs: number | undefined;
-  /** Commands that the shell has not found. Real hosts have many more than simulated ones. */
+  /** Commands that failed with "command not found". They may exist on a real host, which has many more. */
   readonly notFound: string[] = [];
 
   constructor(
@@ -257,7 +257,7 @@ function rejectedLineNotes({ rejectedLines }: LiveSession): Text[] {
   return [msg`[left-out] left out ${quoted(first.line ?? '')}${others}: ${first.why}`];
 }
 
-/** Warns if a program such as `tail -f` consumed the remaining lines, because it was never ended. */
+/** Warns if a program that was never stopped, such as `tail -f`, consumed the remaining lines as its input. */
 function unendedProgramNotes({ position, plainSteps }: LiveSession): Text[] {
   if (!position.seat.forProgram || plainSteps.at(-1)?.type === undefined) return [];
   const program = String(plainSteps.findLast(({ run }) => run !== undefined)?.run);

@@ -1,4 +1,4 @@
-/** The grades of an exercise or a course as a table for spreadsheets, and as a page. */
+/** Formats the grades of an exercise or a course as CSV and as an HTML page. */
 
 import { english, msg, render } from '../../../errors/message.ts';
 import { exerciseName } from '../../../interactive/exercise/answer.ts';
@@ -15,10 +15,10 @@ import type { ExerciseSet } from '../../exercises/open-exercise.ts';
 import { studentNameFromPath } from './assign.ts';
 import { exerciseLocation } from './grade-answer.ts';
 
-/** Without it, Excel reads UTF-8 in the code page of the system. */
+/** Makes Excel read the CSV as UTF-8 instead of the system code page. */
 const BYTE_ORDER_MARK = '\ufeff';
 
-/** Matches the start of a formula. With Chinese or Japanese input, Excel accepts full-width signs too. */
+/** Matches the start of a spreadsheet formula, including the full-width signs that Excel accepts in CJK locales. */
 const FORMULA = /^\s*[=+@＝＋＠－-]/;
 /** Names that a spreadsheet would convert to a number, date or boolean: `007`, `May-1`, `true`. */
 const AUTO_CONVERTED =

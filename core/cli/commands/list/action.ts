@@ -57,7 +57,7 @@ function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] 
   return [...formatTable(rows), '', what];
 }
 
-/** The location in the form that `run` accepts. */
+/** Returns the run's `file` or `file:line`, as `quorate run` accepts it. */
 function location({ scenario, cut }: PlannedRun): string {
   return cut ? `${scenario.file}:${cut.line}` : scenario.file;
 }

@@ -16,7 +16,7 @@ export async function mergeExplorations(
 ): Promise<number> {
   const explorations = reports.filter((report) => 'findings' in report);
   checkSameSweep(explorations[0]!, reports, difference);
-  // A retried shard has two reports. The one with more storms is used.
+  // If a shard was retried and has two reports, keep the report with more storms.
   const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
   const shards = [
     ...new Map(longestLast.map((exploration) => [exploration.shard?.index, exploration])).values(),

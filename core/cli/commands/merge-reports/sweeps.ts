@@ -9,7 +9,7 @@ import type { ReportFile, RunReportFile } from './read-reports.ts';
 interface ShardedRun {
   readonly run: ScenarioReport;
   readonly report: RunReportFile;
-  /** The position that the run would have without sharding. */
+  /** The run's index in the unsharded list of runs. */
   readonly place: number;
 }
 
@@ -72,7 +72,7 @@ function difference(a: RunReportFile, b: RunReportFile): string | undefined {
   return shardDifference(a, b) ?? why;
 }
 
-/** For old reports without `sweepId`: checks that sizes and seeds fit a round-robin split. */
+/** Whether two reports' sizes and seeds fit a round-robin split. Used for old reports that have no `sweepId`. */
 function isRoundRobin(report: RunReportFile, other: RunReportFile): boolean {
   if (report.shard!.index > other.shard!.index) return isRoundRobin(other, report);
   const [early = [], late = []] = [report, other].map((it) => [...it.scenarios, ...it.notRun]);

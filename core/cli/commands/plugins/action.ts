@@ -17,12 +17,12 @@ import { type DefinitionGroup, listDefinitions, type PluginField } from './parts
 
 interface KnownPlugin {
   readonly plugin: PluginDefinition;
-  /** `built in`, or the path of the file. */
+  /** Where the plugin comes from: `built in`, or its file path. */
   readonly from: string;
 }
 
 const COLUMNS = 100;
-/** The width of the label before a list. */
+/** The width of the label column to the left of each list. */
 const MARGIN = 20;
 
 /** Returns the exit code. @throws QuorateError command-line/no-such-plugin */
@@ -48,7 +48,7 @@ export async function pluginsCommand(
   return problems.length > 0 ? 2 : 0;
 }
 
-/** Built-in plugins first, without duplicates. */
+/** Returns the built-in plugins, then those that the clusters load, without duplicates. */
 async function knownPlugins(registries: LoadedFiles['registries']): Promise<KnownPlugin[]> {
   const known = new Map<string, KnownPlugin>();
   for (const name of BUILT_IN_PLUGINS) {

@@ -5,7 +5,7 @@ import type { Options, PluginDefinition } from '../../../plugin/define.ts';
 import { qualifiedName } from '../../../plugin/registry.ts';
 
 export interface DefinitionGroup {
-  /** `roles`, `faults`, …: the keys of `definePlugin`. */
+  /** The `definePlugin` key that holds these definitions, such as `roles` or `faults`. */
   readonly kind: string;
   readonly pieces: readonly DefinitionSummary[];
 }
@@ -13,7 +13,7 @@ export interface DefinitionGroup {
 export interface DefinitionSummary {
   readonly name: string;
   readonly summary: string;
-  /** For example the states of a role or the usage of a command. */
+  /** Extra details by label, such as a role's states or a command's usage. */
   readonly facts: Readonly<Record<string, string>>;
   readonly fields: readonly PluginField[];
 }

@@ -92,7 +92,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     );
     watch.stop();
     const isEndless = limit.signal.aborted;
-    // Do not grade after a failure: the invariant or limit would end the grading run too.
+    // Skip grading if the run failed, since the grading run would hit the same invariant or limit.
     const problem = result.interrupted ? undefined : result.failure?.message;
     if (problem !== undefined || isEndless) {
       io.print('', style.red(problem ?? texts.commandNeverEnds), style.bold(texts.notSolved));
@@ -111,7 +111,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   }
 }
 
-/** Grades the latest steps in the background, and calls `onSolved` when they become a solution. */
+/** Grades the student's steps in the background, and calls `onSolved` once they solve the exercise. */
 class SolvedWatch {
   private pending: readonly PlainStep[] | undefined;
   private isBusy = false;

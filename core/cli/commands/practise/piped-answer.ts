@@ -11,7 +11,7 @@ export function pipedSubmissionIO(seed: number, registry: Registry): ScriptedIO 
   return new ScriptedIO(pipedLines(seed, registry), (text) => process.stdout.write(text));
 }
 
-/** Yields lines as they arrive, since the writer may wait for their output. @throws QuorateError */
+/** Yields stdin's lines as they arrive, since the sender may wait for each line's output. @throws QuorateError */
 async function* pipedLines(seed: number, registry: Registry): AsyncGenerator<string> {
   const chunks: Buffer[] = [];
   const parseBuffered = () => {

@@ -1,4 +1,4 @@
-/** `quorate rehearse`: tries a planned change, or a rolling restart, before production does. */
+/** `quorate rehearse`: simulates a planned change or a rolling restart before it is done in production. */
 
 import {
   documentReporterOption,

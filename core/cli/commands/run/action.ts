@@ -145,7 +145,7 @@ function selectFrom(
   const selection = selectRuns(loaded, { ...flags, targets, seeds, flags: replayFlags });
   const whole = flags.lastFailed ? new LastFailedStore().choose(selection, !seeds) : selection;
   const chosen = flags.shard ? selectShard(whole, flags.shard, loaded.sources) : whole;
-  // If loading was interrupted, an empty selection is no error: the unread files may match.
+  // Allow an empty selection if loading was interrupted, since the unread files might have matched.
   return flags.passWithNoTests || loaded.unread.length > 0 ? allowEmptySelection(chosen) : chosen;
 }
 

@@ -1,6 +1,6 @@
 /**
- * `--verify-determinism`: runs a scenario and seed with every executor and window size. If two traces
- * differ, repeats both runs with full traces and shows the first event that differs.
+ * `--verify-determinism`: reruns a scenario and seed with every executor and look-ahead window size. If two
+ * trace hashes differ, repeats both runs with full traces and shows the first event that differs.
  */
 
 import { execFile } from 'node:child_process';
@@ -26,7 +26,7 @@ type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows
 
 interface Variant {
   readonly name: string;
-  /** Undefined: in a separate process. */
+  /** How the run is executed. Undefined if it runs in a separate Node process. */
   readonly execution: Execution | undefined;
 }
 
@@ -60,7 +60,7 @@ export async function verifyDeterminism(
   for (const variant of variants(run.scenario, run.seed)) {
     const { result: other } = await runVariant(run, variant.execution, pool, false);
     if (other.interrupted) return { ...first, passed: false, interrupted: true };
-    // The run crashed. Its error is more useful than a trace mismatch.
+    // If the run crashed, report its error, which is more useful than a trace mismatch.
     if (other.traceHash === '') return { ...first, passed: false, failure: other.failure };
     hashes.push({ name: variant.name, traceHash: other.traceHash });
     if (other.traceHash === traceHash) continue;
@@ -149,7 +149,7 @@ function originOfEvent(
   return `\`${event.process}\`${of} on ${event.host}`;
 }
 
-/** Program -> the plugin that provides it. */
+/** Maps each role and command to the plugin that provides it. */
 async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string, string>> {
   const { roles, commands } = await loadClusterRegistry({ cluster }, IMPORT_SOURCE);
   const owners = [...roles, ...commands].map(([name, { plugin }]) => [name, plugin] as const);

@@ -1,4 +1,4 @@
-/** `--last-failed`: stores which runs failed. Entries of runs that are not repeated are kept. */
+/** `--last-failed`: records which runs failed. An entry stays until its run is repeated and passes. */
 
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -59,7 +59,7 @@ export class LastFailedStore {
     let after = before;
     for (const [at, { passed, interrupted, seed }] of reports.entries()) {
       const run = runs[at]!;
-      // A partial run that passes does not prove that the scenario passes.
+      // Do not record an interrupted run, or a pass of a truncated run: neither shows that the scenario passes.
       if (interrupted || (passed && run.cut)) continue;
       after = after.filter((failedRun) => failedRun.seed !== seed || !this.matches(failedRun, run));
       const { file, name } = run.scenario;
@@ -92,7 +92,7 @@ export class LastFailedStore {
       if (folder.endsWith('.quorate')) replaceFile(join(folder, '.gitignore'), '*\n');
       replaceFile(this.file, `${JSON.stringify({ version: VERSION, failed }, undefined, 2)}\n`);
     } catch {
-      // Ignored: a read-only project only loses this feature.
+      // Ignore the write error. In a read-only project, only `--last-failed` stops working.
     }
   }
 }

@@ -52,7 +52,7 @@ export class ProgressLine {
     this.terminal.write(CLEAR_LINE);
   }
 
-  /** Shows the run that has run longest. */
+  /** Shows the progress of the oldest active run. */
   private show(): void {
     const [oldest] = this.active.values();
     if (!oldest) return;

@@ -8,7 +8,7 @@ import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts'
 import type { Selection } from '../../selection/selection.ts';
 
 /**
- * Nothing runs if any scenario uses a feature that real hosts do not support.
+ * Validates the selected scenarios and installs the software. Runs none if any uses a simulation-only feature.
  * @throws QuorateError real/missing, and other errors of installing the software
  */
 export async function prepareRealSelection(

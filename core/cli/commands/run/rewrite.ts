@@ -9,7 +9,7 @@ import { readYaml } from '../../../scenario/load/read-yaml.ts';
 import type { LoadedFiles } from '../../../scenario/load-files.ts';
 import type { Rewrite } from '../../../scenario/result.ts';
 
-/** Reports on stderr, since stdout may carry a machine-readable report. */
+/** Rewrites outdated transcripts. Logs to stderr, since stdout may carry a machine-readable report. */
 export function updateTranscripts(
   reports: readonly ScenarioReport[],
   { problems, sources }: LoadedFiles,
@@ -28,7 +28,7 @@ export function updateTranscripts(
   process.stderr.write(updated + refused);
 }
 
-/** Returns the lines of the updated commands, or the reason why nothing was updated. */
+/** Updates one file. Returns the line numbers of the updated commands, or the reason why nothing was updated. */
 function rewriteFile(
   file: string,
   rewrites: readonly Rewrite[],
@@ -56,11 +56,11 @@ function rewriteFile(
   return [...places.keys()].sort((a, b) => a - b);
 }
 
-/** Replaces pasted output in the text. Returns undefined if the old lines are not found. */
+/** Replaces the expected command output in a scenario's text. Returns undefined if the old output is not found. */
 export function rewriteText(text: string, rewrites: readonly Rewrite[]): string | undefined {
   const lines = text.split('\n');
   const ending = text.includes('\r\n') ? '\r' : '';
-  // From last to first, so that earlier line numbers stay valid.
+  // Edit from the bottom up, so that earlier line numbers stay valid.
   for (const { line, indent, before, after } of [...rewrites].sort((a, b) => b.line - a.line)) {
     const blanks = (lines[line - 1] ?? '').slice(0, indent);
     if (blanks.trim() !== '') return undefined;

@@ -47,7 +47,7 @@ export async function executeRuns(
     pool.stopAll();
   };
   const reports: ScenarioReport[] = [];
-  // Checks across seeds are left to `merge-reports` if this is only a shard.
+  // In a sharded run, leave the cross-seed checks to `merge-reports`.
   const checker = new SweepChecker(info.shard ? [] : settings.sweep);
   for (const [at, planned] of runs.entries()) {
     const task = scheduler.take(at);

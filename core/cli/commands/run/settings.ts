@@ -8,7 +8,7 @@ import type { RunFlags } from '../../flags/run-flags.ts';
 
 export interface RunSettings {
   readonly seed: number | undefined;
-  /** The seeds from `--seeds` or `--seed`. Undefined: the seed of each scenario. */
+  /** The seeds from `--seeds` or `--seed`. If undefined, each scenario uses its own seed. */
   readonly seeds: readonly number[] | undefined;
   /** The seeds of a sweep; every scenario runs with each. Empty without a sweep. */
   readonly sweep: readonly number[];
@@ -17,7 +17,7 @@ export interface RunSettings {
   readonly bail: boolean;
   /** Wall-clock limit of one run. */
   readonly timeoutMs: number | undefined;
-  /** `{seed}` is replaced by the seed. */
+  /** The path to write the trace to. `{seed}` in it is replaced by the run's seed. */
   readonly traceFile: string | undefined;
   readonly verifyDeterminism: boolean;
   readonly update: boolean;

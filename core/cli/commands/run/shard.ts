@@ -16,7 +16,7 @@ export function selectShard(
   const hash = createHash('sha256');
   for (const run of whole.runs)
     hash.update(JSON.stringify([run.scenario.name, replayArguments(run)]));
-  // A checkout on Windows may have different line endings.
+  // Normalize line endings, so that a Windows checkout gives the same hash.
   const texts = [...sources.values()].map((text) => text.replaceAll('\r\n', '\n'));
   for (const text of texts.sort()) hash.update(text);
   const sweepId = hash.digest('hex').slice(0, 16);

@@ -19,7 +19,7 @@ interface SchemaFlags extends SharedFlags {
   readonly out?: string;
 }
 
-/** Returns the exit code. `first` is a kind, or with `--out` the first path. */
+/** Returns the exit code. `first` is the kind of schema to print or, with `--out`, the first path argument. */
 export async function schemaCommand(
   first: string | undefined,
   others: readonly string[],

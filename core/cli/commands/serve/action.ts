@@ -34,7 +34,7 @@ interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserSto
   readonly neighbour?: Readonly<Record<string, PortMap>>;
   readonly web?: boolean;
   readonly json?: boolean;
-  /** `--control 8080`, `--no-control`; undefined: a free port. */
+  /** The control port. False with `--no-control`. If undefined, a free port is used. */
   readonly control?: number | false;
   readonly token?: string;
   readonly record?: string;
@@ -67,7 +67,7 @@ class Service {
   private hasEnded = false;
   /** Number of top-level steps of the timeline that have not ended. */
   private remainingSteps: number;
-  /** Queues output, so that it stays in order and comes after the addresses. */
+  /** Chains pending output, so that it is printed in order and after the server's addresses. */
   private printed: Promise<void>;
   private unblockOutput: () => void = () => {};
   /** Number of web ports that have been printed. */
@@ -166,13 +166,13 @@ class Service {
     const readFile = fileReader(this.loaded.sources);
     const reported = this.withReplay(result);
     const lines = await formatServeResult(reported, { ...this.format, readFile });
-    // `--json` prints exactly one line on stdout.
+    // With `--json`, keep stdout to the one JSON line, and send failures to stderr.
     if (!this.flags.json) this.page.print(lines);
     else if (result.failure) process.stderr.write(`${lines.join('\n')}\n`);
     return result.failure?.exit ?? 0;
   }
 
-  /** Adds the replay command. Only a recording contains the actions of clients. */
+  /** Points a failure's replay command at the recording, since only the recording has the external clients' actions. */
   private withReplay(result: ScenarioResult): ScenarioResult {
     const { failure } = result;
     const { record } = this.flags;

@@ -23,7 +23,7 @@ export interface ServeInfo {
   readonly seed: number;
   readonly endpoints: Endpoints;
   readonly web: readonly WebEndpoint[];
-  /** Files for clients with TLS. */
+  /** The certificate files that TLS clients need. */
   readonly certificates: ServedTls['files'] | undefined;
   /** The URL of the control endpoint; undefined if it is disabled. */
   readonly control: string | undefined;

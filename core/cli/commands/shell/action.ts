@@ -27,7 +27,7 @@ import { openShellIO } from '../../terminal/terminal-io.ts';
 export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
   readonly start?: string;
   readonly executor: 'threads' | 'inline';
-  /** The control URL of a served cluster. */
+  /** The control URL of a running `quorate serve` to attach to. */
   readonly attach?: string;
   readonly token?: string;
 }

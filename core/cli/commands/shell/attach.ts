@@ -1,4 +1,4 @@
-/** Implements `quorate shell --attach`: connects to a served cluster until the user leaves. */
+/** Implements `quorate shell --attach`: opens a shell on a running `quorate serve`. */
 
 import { AttachedSession } from '../../../interactive/shell/attached-session.ts';
 import { ControlClient } from '../../../interactive/shell/control-client.ts';
@@ -39,7 +39,7 @@ function greeting(url: string, { hosts, place }: ShellState, style: Style): stri
   ];
 }
 
-/** Rejects flags that define the cluster, since the server has defined it. */
+/** Rejects `--start`, `--seed` and `--param`, since the server has already set up the cluster. */
 function checkConflicts(flags: ShellFlags): void {
   for (const flag of ['start', 'seed', 'param'] as const) {
     if (flags[flag] === undefined) continue;

@@ -8,7 +8,7 @@ import { packageRoot, relativeToCwd } from '../../scaffold.ts';
 
 type Row = Omit<Trouble, 'name' | 'file' | 'title'>;
 
-/** Returns the troubles that have an exercise, followed by the entries of log-lines.json. */
+/** Returns all known error messages: first those that have an exercise, then those in log-lines.json. */
 export function allTroubles(): readonly Trouble[] {
   const path = join(packageRoot(), 'clusters', 'troubles', 'log-lines.json');
   const table: Record<string, Row> = JSON.parse(readFileSync(path, 'utf8'));

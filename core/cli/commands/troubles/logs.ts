@@ -8,7 +8,7 @@ import type { Log } from './scan.ts';
 
 const LOG_FILE_NAME = /^\S+\.(log|out|txt)(\.[\d-]+)?(\.gz)?$/;
 
-/** Returns no logs if the arguments are a message. Without arguments, reads stdin if it is redirected. */
+/** Opens the log files that `words` name, or redirected stdin. Returns none if `words` are an error message. */
 export function openLogs(words: readonly string[]): Log[] {
   const isLog = (word: string) =>
     word === '-' || LOG_FILE_NAME.test(word) || (existsSync(word) && !statSync(word).isDirectory());
@@ -34,7 +34,7 @@ async function* linesOf(path: string): AsyncGenerator<string> {
     const input = path.endsWith('.gz') ? pipeline(file, createGunzip(), () => {}) : file;
     for await (const chunk of input) {
       const bytes = Buffer.from(chunk);
-      // PowerShell's `>` writes UTF-16.
+      // Detect UTF-16 by its byte order mark, since PowerShell's `>` writes that encoding.
       decoder ??= new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8');
       const lines = decoder.decode(bytes, { stream: true }).split('\n');
       lines[0] = rest + lines[0];

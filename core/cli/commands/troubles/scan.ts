@@ -1,4 +1,4 @@
-/** Finds known troubles in whole logs, and counts them. */
+/** Scans log files for known error messages, and counts the matches. */
 
 import { type LogEntry, LogEntryReader } from '../../../interactive/troubles/log-entries.ts';
 import { TroubleMatcher } from '../../../interactive/troubles/match.ts';
@@ -21,11 +21,11 @@ export interface FoundTrouble extends Trouble {
   readonly first: LogOccurrence;
   /** The number of matching lines. */
   readonly count: number;
-  /** True if other troubles have the same message, and the log does not tell them apart. */
+  /** True if the match is ambiguous: several troubles share this message, and the log does not tell them apart. */
   readonly isCandidate: boolean;
 }
 
-/** Returns the troubles by time if all have a timestamp, and otherwise in the order of the logs. */
+/** Returns the troubles found, sorted by timestamp if all have one, and otherwise in log order. */
 export async function scanLogs(
   logs: readonly Log[],
   troubles: readonly Trouble[],
@@ -35,7 +35,7 @@ export async function scanLogs(
   const record = (log: string, entry: LogEntry) => {
     for (const { trouble, line, isCandidate } of matcher.inEntry(entry)) {
       const known = found.get(trouble);
-      // Confirmed matches replace candidates.
+      // Skip an ambiguous match if the same trouble already has a confirmed match.
       if (isCandidate && known?.isCandidate === false) continue;
       const here = { log, line: line.number, time: line.time, text: line.text.trim() };
       const { first = here, count = 0 } = known?.isCandidate === isCandidate ? known : {};

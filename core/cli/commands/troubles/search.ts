@@ -20,7 +20,7 @@ const STOP_WORDS =
   /\b(?:java|javax|org|apache|hadoop|zookeeper|io|ipc|ioexception|remoteexception|exception|error|warn|info|fatal)\b/g;
 
 export interface TroubleResult extends Trouble {
-  /** True if the text does not confirm this trouble. */
+  /** True if the match is ambiguous, because the query lacks the context that would confirm it. */
   readonly isCandidate: boolean;
 }
 
@@ -74,7 +74,7 @@ function similarTo(text: string, troubles: readonly Trouble[]): readonly Trouble
   });
   found.sort((a, b) => b.score - a.score);
   const best = found.filter(({ score }) => score >= MIN_RELATIVE_SCORE * found[0]!.score);
-  // Candidates that share a message are all kept, even beyond the limit.
+  // Keep every trouble that shares an ambiguous message, even beyond MAX_FOUND.
   return [...new Set(best.map(({ trouble }) => trouble))].filter(
     ({ context }, at) => at < MAX_FOUND || context !== undefined,
   );

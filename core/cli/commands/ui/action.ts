@@ -50,7 +50,7 @@ async function exportSite(
   const head = readFileHead(file);
   if (head !== '' && !hasOutputMark(head))
     throw new QuorateError('command-line/not-our-file', { path: file });
-  // Reduce the sources before removing the solutions, which may need values that nothing else reads.
+  // Trim the sources first. Once the solutions are removed, values that only they read would look unused.
   const reduced = reduceSources(original.loaded, { cwd: folder.folder });
   const texts = new Map(reduced.files);
   if (homework)

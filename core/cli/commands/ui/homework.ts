@@ -7,7 +7,7 @@ import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../../scenario/exercise.ts
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 
-/** File -> its text without the solution. @throws QuorateError exercise/no-homework */
+/** Maps each exercise file to its text without the solution. @throws QuorateError exercise/no-homework */
 export function removeSolutions({ scenarios, sources }: LoadedFiles): ReadonlyMap<string, string> {
   const exercises = scenarios.filter(({ exercise }) => exercise !== undefined);
   return new Map(
@@ -37,7 +37,7 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
     if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);
   }
   document.delete('note');
-  // The scenario's name would usually reveal the answer.
+  // Rename the scenario after its error message or task, since the original name would usually reveal the answer.
   const { message, task } = scenario.exercise!;
   document.set('name', message?.split('\n')[0] ?? task);
   document.commentBefore = null;

@@ -14,7 +14,7 @@ import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 export interface PageFiles {
   readonly loaded: LoadedFiles;
   readonly course: Course | undefined;
-  /** Name -> text. */
+  /** The text of each file, keyed by file name. */
   readonly files: Readonly<Record<string, string>>;
   /** One sentence for each file that is missing, with the reason. */
   readonly problems: readonly string[];
@@ -50,7 +50,7 @@ export class PageFolder {
       if (this.isAllowed(name)) files[name] = text;
       else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
     }
-    // A course's page does not validate files, so it would silently omit a broken lesson.
+    // Report load problems of a course here, since its web page would silently omit a broken lesson.
     for (const { message, at } of courseFiles.length > 0 ? loaded.problems : []) {
       problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
     }

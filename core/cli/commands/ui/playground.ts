@@ -10,7 +10,7 @@ import { builtInTroubles } from '../../exercises/find-exercises.ts';
 import type { PageFiles } from './page-files.ts';
 
 type PlaygroundOptions = Pick<PageData, 'mode' | 'live' | 'links' | 'isReduced'> & {
-  /** Default: the name of the opened scenario, of the only cluster, or of the folder. */
+  /** The page title. Defaults to the name of the opened scenario, the only cluster, or the folder. */
   readonly title?: string;
   readonly isHomework?: boolean | undefined;
 };

@@ -15,7 +15,7 @@ export class WatchedFiles {
   private codeFolders: readonly string[] = [];
   private timer: NodeJS.Timeout | undefined;
 
-  /** `paths`: from the command line. New scenarios in these folders are detected too. */
+  /** `paths` are the command line's path arguments. New scenario files in those folders also count as changes. */
   constructor(
     paths: readonly string[],
     private readonly onChange: (files: readonly string[]) => void,
@@ -63,7 +63,7 @@ export class WatchedFiles {
   }
 }
 
-/** The path relative to its watched root. Hidden folders above the root are not ignored. */
+/** Returns the path relative to its watched root, so that a hidden folder above the root does not exclude it. */
 function belowRoot(path: string, roots: readonly string[]): string {
   const root = roots.find((candidate) => path.startsWith(candidate));
   return root === undefined ? '' : path.slice(root.length);

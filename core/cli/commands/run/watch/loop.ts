@@ -1,4 +1,4 @@
-/** `run --watch`: runs again after a change or a key. Each round is a separate process. */
+/** `run --watch`: reruns after a file change or a key press. Each rerun is a separate process. */
 
 import { relative } from 'node:path';
 import { QuorateError } from '../../../../errors/quorate-error.ts';
@@ -18,7 +18,7 @@ export async function watchCommand(words: readonly string[], flags: RunFlags): P
 }
 
 const KEYS = 'a all   f failed   r or Enter again   s next seed   q quit';
-/** An ordinary key in raw mode. */
+/** In raw mode, Ctrl-C arrives as this character instead of as SIGINT. */
 const CTRL_C = '\u0003';
 
 class Watch {
@@ -65,7 +65,7 @@ class Watch {
     return this.exitCode;
   }
 
-  /** Resolves when a new round is requested. */
+  /** Resolves when a file change or a key press requests a rerun. */
   private idle(): Promise<void> {
     this.printStatus(`watching ${pluralize(this.files.count, 'file')}   ${KEYS}`);
     return new Promise((resolve) => {

@@ -9,7 +9,7 @@ export interface WatchList {
   readonly codeFolders: readonly string[];
 }
 
-/** Set in the environment of a round, so that it reports its files over the IPC channel. */
+/** The environment variable that tells a `--watch` child process to send its watch list over IPC. */
 const CHILD_VARIABLE = 'QUORATE_WATCHED_ROUND';
 
 export class WatchRun {
