@@ -206,7 +206,7 @@ function changedKey(
   };
 }
 
-/** Returns a function that measures the longest pause a role tolerates, before and after the changes. Cached by role. */
+/** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */
 function costMeter({ plan, changed }: Solution, baseline: Baseline) {
   const measured = new Map<string, Promise<NonNullable<Change['pauses']>>>();
   const measure = async (role: string) => {

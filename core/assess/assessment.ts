@@ -58,7 +58,7 @@ export interface SimulatedRelease {
 export interface NewerDefault extends Pick<SimulatedRelease, 'product' | 'title' | 'version'> {
   readonly key: string;
   readonly value: string;
-  /** True if the default comes from a bundled client library. It then applies only if the user specifies the release. */
+  /** True if the default comes from a bundled client library. It then applies only if the user names the release. */
   readonly isOfBundledClient?: boolean;
 }
 

@@ -201,7 +201,7 @@ export class RowTrial {
     });
   }
 
-  /** Picks the next run of `similar` to repeat: the worst that has a new injection, may worsen a cell or fills MIN_RUNS. */
+  /** Picks the worst run of `similar` that has an untried injection, may worsen a cell, or is needed for MIN_RUNS. */
   private nextAttemptLike(similar: RowTrial): Attempt | undefined {
     const injectionFor = ({ injection }: Attempt) =>
       this.failure.injections[similar.failure.injections.indexOf(injection)]!;
@@ -217,7 +217,7 @@ export class RowTrial {
     return next && { ...next.attempt, injection: injectionFor(next.attempt) };
   }
 
-  /** Reruns truncated runs at full length. Only one per service and time-out is rerun, since the rest would match it. */
+  /** Reruns truncated runs at full length, but only one per service and time-out, since the rest would match it. */
   private async waitForRecovery(): Promise<void> {
     const seen = new Set<string>();
     const isNew = (sample: AttemptResult) => {

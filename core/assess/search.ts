@@ -212,7 +212,7 @@ export class KeyChangeSearch {
     return true;
   }
 
-  /** Returns round candidate values between the key's floor and its current value. Skips time-outs at or over target. */
+  /** Returns round candidates between the key's floor and its current value. Time-outs must be below the target. */
   private milderValues(edit: PlannedKeyChange): number[] {
     const [first] = edit.keys;
     if (!first?.floor) return [];

@@ -84,7 +84,7 @@ function isPlausible({ oldest, covered }: Product, version: string): boolean {
   return compareVersions(version, oldest) >= 0 && versionNumbers(version)[0] <= nextMajor;
 }
 
-/** Finds the version in the product's own image. Skips images like `spark:3.5.0-hadoop3.2`, which have only a client. */
+/** Finds the version in the product's own image. Skips images like `spark:3.5.0-hadoop3.2` that have only a client. */
 function inImage({ name }: Product, image: string): Evidence[] {
   const [, repository = '', tag = ''] = /([^/:@]+):([^/:@]+)(?:@.*)?$/.exec(image) ?? [];
   const isOwn = new RegExp(`^(apache-|docker-)?${name}`).test(repository);

@@ -71,7 +71,7 @@ export class ConfLayers {
     return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
   }
 
-  /** Returns a host's layers. Repeats the assumed keys for a host-specific file, since it replaces the shared layers. */
+  /** Returns a host's layers. Repeats the assumed keys for a host-specific file, which replaces the shared layers. */
   ofHost(host: string): ConfLayer[] {
     const own = this.#own.get(host) ?? new Map<string, ConfFile>();
     const repeated = this.assumed.flatMap(({ conf, host: only }) => {

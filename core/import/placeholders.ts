@@ -265,7 +265,7 @@ class PlaceholderFiller {
     return uniqueBy(found, ({ placeholder }) => placeholder);
   }
 
-  /** Returns the values that must have no placeholder: a host list's lines, or template statements and required keys. */
+  /** Returns the values to check for placeholders: a host list's lines, or template statements and required keys. */
   #placesToCheck(text: string, body: string): { value: string; line: number }[] {
     const { systems } = this;
     const { name } = this.copy;

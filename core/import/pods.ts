@@ -8,7 +8,7 @@ export interface Pod {
   readonly resolvesWhenReady: boolean;
   /** True if the pod has no persistent volume, so in production its replacement starts without data. */
   readonly isEphemeral: boolean;
-  /** Set for a StatefulSet's pod. Rolling updates go from the highest ordinal down, waiting `minReadyMs` per ready pod. */
+  /** Set for a StatefulSet's pod. A rolling update starts at the highest ordinal, and waits `minReadyMs` per pod. */
   readonly statefulSet?: {
     readonly name: string;
     readonly ordinal: number;

@@ -127,7 +127,7 @@ export class PluginCatalog {
     return !read || ('includes' in read && read.includes.length === 0);
   }
 
-  /** Parses a file's keys with their line numbers, replacing deprecated names. Returns no keys if the text is invalid. */
+  /** Parses a file's keys with their line numbers, replacing deprecated names. Empty if the text is invalid. */
   keysIn(file: string, text: string): { key: string; value: string; line: number }[] {
     const { format, renamed = {} } = this.files.get(file) ?? {};
     if (format === 'properties') return readProperties(text);

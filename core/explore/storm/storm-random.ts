@@ -17,7 +17,7 @@ export interface TargetRole {
   readonly role: string;
   /** The hosts on which faults may hit this role. */
   readonly hosts: readonly string[];
-  /** The states that a fault may select this role by. Empty if any of its hosts is off limits, as a state could pick it. */
+  /** The states that a fault may select this role by. Empty if a selector could hit a host that is off limits. */
   readonly states: readonly string[];
   readonly leads: string | undefined;
   /** If false, several hosts can be leaders at once, so a selector for the leader needs the keyword `any`. */

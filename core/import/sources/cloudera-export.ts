@@ -271,7 +271,7 @@ class Settings {
     return value !== undefined && /\{\{|^<[\w ]+>$/.test(value) ? undefined : value;
   }
 
-  /** Parses a safety valve's keys. Each key goes to the file that declares it, or else to the file in the valve's name. */
+  /** Parses a safety valve's keys. Each goes to the file that declares it, or else to the file the valve names. */
   #inValve(valve: string, text: string): Key[] {
     const { systems } = this;
     const files = [...systems.files];

@@ -249,7 +249,7 @@ function extraHosts(service: ComposeField): { name: string; address: string }[] 
   });
 }
 
-/** Reports unsupported fields and missing files. Returns the missing files that another file in the folder may replace. */
+/** Reports unsupported fields and missing files. Returns the missing files that may have a substitute in the folder. */
 function checkService(model: ComposeModel, { field, container }: Service): string[] {
   const { input } = model;
   checkFields(input, field);

@@ -155,7 +155,7 @@ export function containerFiles(
   return [...mounted.filter(({ name }) => !files.has(name)), ...fromVariables];
 }
 
-/** Edits `key=value` in a variable that lists several pairs, such as `ZOO_CFG_EXTRA`. False if no variable has the key. */
+/** Edits `key=value` in a variable that lists several pairs, such as `ZOO_CFG_EXTRA`. Returns false if not found. */
 function editInList(
   files: EditedFiles,
   variables: ContainerSpec['variables'],

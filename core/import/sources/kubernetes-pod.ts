@@ -135,7 +135,7 @@ export class PodReader {
     return store ? readStoreEntries(store) : [];
   }
 
-  /** Reads a volume mount. Each file's name is its ConfigMap key, its item's `path`, or with `subPath` the mount path. */
+  /** Reads a volume mount. A file is named after its ConfigMap key, its item's `path`, or a `subPath` mount's path. */
   #mount(mount: DocumentNode, variables: ReadonlyMap<string, Variable>): Mount {
     const target = mount.get('mountPath').text ?? '';
     const part =

@@ -117,7 +117,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const beside = readFolder(input, systems, otherPaths);
   checkKustomizations(input);
   const missing = ours.flatMap((workload) => workload.missing);
-  // Report a missing ConfigMap only if no configuration files are next to the manifests, as it is often built from them.
+  // Ignore a missing ConfigMap if configuration files are next to the manifests, since it is often built from them.
   for (const { kind, name, isConfiguration } of beside.copies.length > 0 ? [] : missing) {
     if (kind === 'ConfigMap' && isConfiguration)
       input.report('import/missing-config-map', { name: name.text ?? '' }, name.at());

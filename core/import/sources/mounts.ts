@@ -6,7 +6,7 @@ import type { ContainerSpec } from './container.ts';
 
 export interface Mount {
   readonly target: string;
-  /** The mounted files, with paths relative to `target` ('' for a single file). If absent, the mount only hides files. */
+  /** The mounted files, by path below `target` ('' for a single file). If absent, the mount only hides other files. */
   readonly files?: readonly { readonly path: string; readonly copy: ConfFile }[];
 }
 

@@ -74,7 +74,7 @@ export class ControlClient {
   }
 
   /**
-   * Sends a request and parses the JSON response. Avoids `fetch`, which times out after 5 minutes and blocks some ports.
+   * Sends a request and parses the JSON reply. Avoids `fetch`, which times out after 5 minutes and blocks some ports.
    * @throws QuorateError serve/not-reached, also if the response is not JSON
    */
   async #fetchJson(path: string, body?: string): Promise<{ status?: number; answer: unknown }> {

@@ -340,7 +340,7 @@ export class LiveSession implements InteractiveClient {
     }
   }
 
-  /** Quits the session. Lets the run finish normally at the end of the file or after a failure, and otherwise aborts it. */
+  /** Quits the session. Aborts the run, unless it is at the end of the file or has failed, and so ends normally. */
   private quit(place: PauseState): InteractiveRequest {
     if (place.why === 'end' || place.why === 'failure') return { kind: 'continue' };
     this.journal.stop();
