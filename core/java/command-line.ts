@@ -16,8 +16,8 @@ export type OptionTable = Readonly<Record<string, string>>;
 
 export interface CommandSyntax {
   /**
-   * `basic` takes whole names only. `gnu` also takes `-name=value` and `-vVALUE`. `default` also takes
-   * joined letters (`-sw`) and a prefix of a long name.
+   * The Commons CLI parser. `basic` accepts only full option names. `gnu` also accepts `-name=value` and
+   * `-vVALUE`. `default` also accepts combined short options (`-sw`) and prefixes of long names.
    */
   readonly parser: 'basic' | 'gnu' | 'default';
   readonly options: OptionTable | readonly string[];
@@ -36,7 +36,7 @@ interface Option {
   readonly isList: boolean;
 }
 
-/** The options in one word, and a value that is attached to the last of them. */
+/** The options in a single argument (`-sw` has two), and the value attached to the last option. */
 interface ParsedWord {
   readonly options: readonly Option[];
   readonly value?: string | undefined;
@@ -45,7 +45,7 @@ interface ParsedWord {
 export class CommandLine {
   constructor(
     private readonly found: ReadonlyMap<string, readonly string[]>,
-    /** Words that belong to no option. */
+    /** The positional arguments. */
     readonly args: readonly string[],
   ) {}
 
@@ -57,7 +57,7 @@ export class CommandLine {
     return [...this.found.keys()].some((name) => !names.includes(name));
   }
 
-  /** The first value, also if the option is repeated. */
+  /** Returns the option's first value, even if the option is repeated. */
   get(name: string): string | undefined {
     return this.found.get(name)?.[0];
   }
@@ -105,7 +105,7 @@ export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]
       }
       const { name, least: minValues, most: maxValues, isList } = reading.options.at(-1)!;
       const values = reading.value === undefined ? [] : [reading.value];
-      // Anything but a known option is a value, such as `-1`.
+      // Any argument that is not a known option counts as a value, even `-1`.
       while (values.length < maxValues && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
         values.push(left.shift()!.replace(/^"([^"]*)"$/, '$1'));
       }
@@ -153,7 +153,7 @@ function optionsOf(table: CommandSyntax['options']): Option[] {
   });
 }
 
-/** Undefined for a word that names no option. @throws JavaException if it could name several */
+/** Returns undefined if the argument is not an option. @throws JavaException if it is ambiguous */
 function readWord(
   parser: CommandSyntax['parser'],
   options: readonly Option[],
@@ -176,7 +176,7 @@ function readWord(
   if (parser === 'default' && isLongForm && !whole?.long) return undefined;
   if (whole) return value === undefined || whole.most > 0 ? { options: [whole], value } : undefined;
   if (parser === 'basic' || dashes === '--') return undefined;
-  // Read joined letters up to the first option that takes a value. The rest of the word is that value.
+  // Read combined short options up to the first that takes a value. The rest of the argument is that value.
   const letters = [...text].map(named);
   const last = letters.findIndex((letter) => letter === undefined || letter.most > 0);
   const joined = last < 0 ? letters : letters.slice(0, last + 1);
@@ -185,7 +185,7 @@ function readWord(
   return { options: joined, value: [...text].slice(joined.length).join('') || undefined };
 }
 
-/** A line for each option, sorted by name. */
+/** Formats the help text: one line per option, sorted by name. */
 export function optionHelp(options: OptionTable): string {
   const key = (form: string) => form.replace(/^-+/, '').toLowerCase();
   const forms = Object.keys(options).sort((a, b) => (key(a) < key(b) ? -1 : 1));

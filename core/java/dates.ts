@@ -12,10 +12,10 @@ export function httpDate(epochMs: number): string {
   return formatTime(epochMs, '%a, %d %b %Y %T GMT');
 }
 
-/** The years for which `toISOString` prints four digits. */
+/** The range of times for which `toISOString` prints a four-digit year. */
 const FOUR_DIGITS = { from: Date.UTC(1000, 0), to: Date.UTC(10_000, 0) } as const;
 
-/** Caches the last formatted second, because most log lines fall into the same one. */
+/** Caches the last formatted second, because consecutive log lines usually share it. */
 let lastSecond = { from: 0, text: '1970-01-01 00:00:00' };
 
 /** Logback's ISO8601: `2026-11-22 01:28:10,123`. Called for every line of every log. */

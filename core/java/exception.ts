@@ -1,6 +1,6 @@
 /**
- * A Java exception, thrown here or sent over RPC.
- * If it is not caught, it ends the process with exit code 1.
+ * A Java exception, thrown locally or received over RPC.
+ * If it is not caught, the process exits with code 1.
  */
 
 import { ProgramError } from '../machine/system.ts';
@@ -29,11 +29,11 @@ export const JAVA = {
 } as const;
 
 export class JavaException extends ProgramError {
-  /** Thrown by a server and passed to the caller (`RemoteException`). */
+  /** True if a server threw the exception and returned it over RPC (`RemoteException`). */
   readonly remote: boolean;
   /** The class of the wrapped exception, or this exception's own class. */
   readonly rootClass: string;
-  /** Java distinguishes an empty message from null. */
+  /** False if the Java message is null, which prints differently from an empty message. */
   readonly hasMessage: boolean;
 
   constructor(

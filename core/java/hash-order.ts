@@ -1,6 +1,6 @@
 /**
- * The order in which Java's hash tables list their keys, which clients see in lists of znodes, files
- * and reports: by bucket, and in a bucket by insertion. A table doubles when it is three quarters full.
+ * Reproduces the iteration order of Java's hash tables, which clients see in listings of znodes and files.
+ * Keys are ordered by bucket, then by insertion. A table doubles when it is three quarters full.
  */
 
 const FIRST_CAPACITY = 16;
@@ -38,8 +38,8 @@ export function hashMapOrder(keys: readonly bigint[]): bigint[] {
 }
 
 /**
- * Distinct keys in the iteration order of `ConcurrentHashMap` and `Properties`. Unlike in `HashMap`,
- * a resize reverses the keys that are followed in their bucket by a key that moves elsewhere.
+ * Returns the distinct keys in the iteration order of `ConcurrentHashMap` and `Properties`. Unlike `HashMap`, these
+ * reverse a bucket's keys on resize, except for the trailing run of keys that all move to the same new bucket.
  */
 export function concurrentMapOrder(keys: readonly string[]): string[] {
   let order: string[] = [];
@@ -56,7 +56,7 @@ export function concurrentMapOrder(keys: readonly string[]): string[] {
   return inHashOrder(order, javaHash, capacity);
 }
 
-/** A `HashSet` of strings. Its table does not shrink when members leave. */
+/** A Java `HashSet` of strings. As in Java, the table does not shrink when members are removed. */
 export class JavaStringSet {
   private readonly members = new Map<string, number>();
   private listed: readonly string[] | undefined;
@@ -64,7 +64,7 @@ export class JavaStringSet {
   /** @param capacity as in the Java constructor: a power of two */
   constructor(private capacity = FIRST_CAPACITY) {}
 
-  /** `HashSet.clone`: the new table has the minimum size, whatever the size of the source. */
+  /** `HashSet.clone`: the new table is sized for the current members, regardless of the source's capacity. */
   static cloneOf(source: JavaStringSet): JavaStringSet {
     if (source.size === 0) return new JavaStringSet();
     const minCapacity = Math.floor(source.size / LOAD_FACTOR + 1);

@@ -12,7 +12,7 @@ function bytesOf(flag: string): number | undefined {
   return digits ? Number(digits) * 1_024 ** UNITS.indexOf(unit.toLowerCase()) : undefined;
 }
 
-/** Reports a caveat for a heap that even a small cluster may exhaust: memory is not modelled. */
+/** Reports a caveat if `-Xmx` is so small that a real JVM could run out of memory, which is not modelled. */
 export function reportSmallHeap(sys: System, options: string): void {
   const flag = options.split(/\s+/).findLast((word) => word.startsWith('-Xmx'));
   if (flag !== undefined && (bytesOf(flag) ?? Infinity) < SMALL_HEAP_BYTES)
@@ -22,7 +22,7 @@ export function reportSmallHeap(sys: System, options: string): void {
     });
 }
 
-/** @returns the JVM's error message if its blank-separated `options` have an invalid heap size */
+/** @returns the JVM's error message if the space-separated `options` set an invalid heap size */
 export function heapFlagError(options: string): string | undefined {
   const bytes = { maximum: Infinity, initial: 0 };
   for (const flag of options.split(/\s+/).filter((word) => /^-Xm[sx]/.test(word))) {

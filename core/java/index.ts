@@ -1,5 +1,5 @@
 /**
- * Behaviour of Java and its common libraries that shows in the output of ZooKeeper, Hadoop and HBase.
+ * The behaviour of Java and its common libraries that is visible in the output of ZooKeeper, Hadoop and HBase.
  * For core and the built-in plugins; not part of the public API.
  */
 

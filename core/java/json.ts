@@ -1,4 +1,4 @@
-/** JSON as Java's libraries write it: with Java's numbers, and names that may repeat. */
+/** Writes JSON as Java libraries do, with Java's number formats and with duplicate keys allowed. */
 
 import { doubleText, floatText } from './numbers.ts';
 
@@ -21,7 +21,7 @@ export type Json =
   | readonly Json[]
   | ReadonlyMap<string, Json>;
 
-/** Several values that are written as members with the same name. */
+/** Values that are each written under the same key, producing duplicate keys in the JSON object. */
 class Repeated {
   constructor(readonly values: readonly unknown[]) {}
 }
@@ -44,7 +44,7 @@ export function json(value: unknown): string {
   return `{${pairs.join(',')}}`;
 }
 
-/** In the layout of Jackson's `DefaultPrettyPrinter`. */
+/** Formats JSON like Jackson's `DefaultPrettyPrinter`. */
 export function prettyJson(value: unknown, indent = ''): string {
   if (value instanceof RawJson || typeof value === 'bigint') return `${value}`;
   if (Array.isArray(value)) {
@@ -59,7 +59,7 @@ export function prettyJson(value: unknown, indent = ''): string {
   return lines.length === 0 ? '{ }' : `{\n${lines.join(',\n')}\n${indent}}`;
 }
 
-/** The members of an object or a map, without undefined ones and with repeated ones expanded. */
+/** Returns the entries of an object or map. Skips undefined values, and expands `Repeated` into one entry each. */
 export function jsonMembers(value: object): [name: string, value: unknown][] {
   const entries: [string, unknown][] = value instanceof Map ? [...value] : Object.entries(value);
   return entries.flatMap(([name, member]): [string, unknown][] => {

@@ -7,7 +7,7 @@ export function hex(value: bigint): string {
   return BigInt.asUintN(64, value).toString(16);
 }
 
-/** Session ids and zxids (which may be -1) as the real server prints them: `0x10000185e840000`. */
+/** Formats a session id or zxid (which may be -1) as ZooKeeper does: `0x10000185e840000`. */
 export function hexId(id: bigint): string {
   return `0x${hex(id)}`;
 }
@@ -53,7 +53,7 @@ export function parseJavaLong(text: string): number {
   return Number(value);
 }
 
-/** `Double.toString`: `0.0`, `5.9429`, and an exponent below 10^-3 and from 10^7: `5.0E-4`. */
+/** `Double.toString`: `0.0`, `5.9429`. Uses scientific notation (`5.0E-4`) below 10^-3 and from 10^7 up. */
 export function doubleText(value: number): string {
   if (!Number.isFinite(value)) return String(value);
   const size = Math.abs(value);
@@ -63,7 +63,7 @@ export function doubleText(value: number): string {
   return `${digits}${fraction}${isPlain ? '' : `E${Number(exponent)}`}`;
 }
 
-/** `Float.toString`: the fewest digits that give the same single-precision number. */
+/** `Float.toString`: prints the fewest digits that parse back to the same single-precision number. */
 export function floatText(value: number): string {
   const single = Math.fround(value);
   for (let digits = 1; digits <= 9; digits++) {

@@ -2,7 +2,7 @@
 
 import type { System } from '../machine/system.ts';
 
-/** On average, this much of a pause overlaps the monitor's own sleep and is not measured. */
+/** Subtracted from each pause: on average, this much of it overlaps the monitor's sleep and goes unmeasured. */
 const UNNOTICED_MS = 250;
 
 export function watchPauses(

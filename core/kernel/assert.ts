@@ -5,7 +5,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 /** The latest failed assertion. Lanes check it after each event, since a simulated program may catch the error. */
 export let lastViolation: QuorateError | undefined;
 
-/** In hot paths, pass a constant `message`: it is evaluated on every call. */
+/** Throws if `condition` is falsy. In hot paths, pass a constant `message` rather than building it on every call. */
 export function assert(condition: unknown, message: string): asserts condition {
   if (condition) return;
   const { stack } = new Error(message);

@@ -8,7 +8,7 @@ import { type PlainValue, TYPE_TAG } from './plain-value.ts';
 export { Decoder } from './decoder.ts';
 export type { PlainValue } from './plain-value.ts';
 
-/** From this length on, `TextEncoder` is faster than the loop in `string`. */
+/** For strings of at least this length, `TextEncoder` is faster than the loop in `string()`. */
 const MIN_NATIVE_LENGTH = 1_000;
 
 /** `cut` allocates a new buffer of `SHARED_BYTES` once the current one has less than `SPARE_BYTES` free. */
@@ -59,7 +59,7 @@ export class Encoder {
     return this.length;
   }
 
-  /** Writes the number of bytes since `start` into the space reserved before it. */
+  /** Back-patches the 4-byte length prefix before `start` with the number of bytes written since `start`. */
   patchLength(start: number): void {
     this.view.setUint32(start - 4, this.length - start, true);
   }
@@ -69,7 +69,7 @@ export class Encoder {
     this.bytes[this.length++] = value;
   }
 
-  /** An integer from 0 to 2^53 - 1. */
+  /** Writes a variable-length integer between 0 and 2^53 - 1. */
   varint(value: number): void {
     this.ensureCapacity(8);
     let rest = value;
@@ -78,7 +78,7 @@ export class Encoder {
       this.bytes[this.length++] = (rest - next * 0x80) | 0x80;
       rest = next;
     }
-    // Bitwise operations are faster, but work only on 31 bits.
+    // The remainder fits in 31 bits, so the faster bitwise operators can be used.
     while (rest >= 0x80) {
       this.bytes[this.length++] = (rest & 0x7f) | 0x80;
       rest >>= 7;
@@ -132,14 +132,14 @@ export class Encoder {
     }
   }
 
-  /** Begins a map whose entries are counted while they are written. */
+  /** Writes a map header with a placeholder for the entry count, which `patchMap` fills in. */
   protected reserveMap(): number {
     this.byte(TYPE_TAG.map);
     this.byte(0);
     return this.length;
   }
 
-  /** Writes the count. Returns false, and discards the map, if the count needs more than one byte. */
+  /** Fills in a map's entry count. Returns false, and discards the map, if the count needs more than one byte. */
   protected patchMap(start: number, count: number): boolean {
     const fits = count < 0x80;
     if (fits) this.bytes[start - 1] = count;

@@ -1,8 +1,8 @@
 /**
- * Advances all lanes in windows (conservative look-ahead, as in Shadow): a message takes at least
- * one look-ahead, so lanes can run in parallel until another could reach them. The timeline
- * observes and acts one look-ahead later. Windows do not affect the trace; `windows` exists to test
- * this.
+ * Advances all lanes in time windows (conservative parallel simulation, as in Shadow). The look-ahead is the minimum
+ * message delay, so a lane can run in parallel until the earliest time at which another lane's message could arrive.
+ * The timeline observes and acts with a delay of one look-ahead. The window size never affects the trace; the
+ * `windows` option exists to test this.
  */
 
 import { assert } from './assert.ts';
@@ -14,13 +14,13 @@ import type { Message } from './message.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { TraceLog } from './trace-log.ts';
 
-/** `reach`: the longest safe windows. A number: their length in microseconds. `heap`: no windows. */
+/** The window size: `reach` for the longest safe windows, a length in microseconds, or `heap` for event by event. */
 export type WindowMode = 'reach' | 'heap' | number;
 
 export interface Timeline {
   readonly lane: Lane;
   observes(kind: string): boolean;
-  /** Called in an event of lane 0, one look-ahead after the observed event. */
+  /** Passes a host's trace record to the timeline. Runs on lane 0, one look-ahead after the recorded event. */
   observe(record: TraceRecord): void;
   /** The time at which the run ended. Events from this time on do not count. */
   readonly endedAt: number | undefined;
@@ -33,7 +33,7 @@ export interface Timeline {
 export interface Pacer {
   /** The latest virtual time at which events may run now. Read it after calling `due`. */
   readonly horizon: number;
-  /** Returns new messages in time order. No lane has run beyond `executed`; `next` is the first pending event. */
+  /** Returns new messages in time order. No lane has run beyond `executed`; `next` is the time of the next event. */
   take(executed: number, next: number): readonly Message[];
   /** Resolves when an event at `next` may be due or a message arrives. Returns undefined if it is due now. */
   due(next: number): Promise<void> | undefined;
@@ -45,12 +45,12 @@ export interface CoordinatorOptions {
   readonly windows: WindowMode;
   /** Number of records to keep per lane: 0 for none, Infinity for all. */
   readonly keepTrace: number;
-  /** If unset, the run is as fast as possible. */
+  /** Ties virtual time to a clock. If unset, the run goes as fast as possible. */
   readonly pace?: Pacer | undefined;
   readonly inputs?: readonly Message[] | undefined;
   /** Called between windows with the start time of the next one. Returning true ends the run there. */
   readonly interrupted: (time: number) => boolean;
-  /** Called between windows, so that a thread that also runs the hosts can receive messages. */
+  /** Called between windows, so that the thread can still receive messages when it also runs the hosts. */
   readonly yieldToEventLoop?: (() => Promise<void> | undefined) | undefined;
 }
 
@@ -120,12 +120,12 @@ export class Coordinator {
     }
   }
 
-  /** The last sealed records in merged order, and the number of records before them. */
+  /** Returns the most recent finalized trace records in merged order, and the number of records before them. */
   tail(): { readonly before: number; readonly records: readonly TraceRecord[] } {
     return this.log.tail();
   }
 
-  /** The records that are visible to the timeline: those at least one look-ahead old. */
+  /** Returns the records that the timeline can see, which are at least one look-ahead old. */
   visibleRecords(wants?: (kind: string) => boolean): TraceRecord[] {
     return this.log.before(this.timeline.lane.now - this.options.lookahead + 1, wants);
   }

@@ -9,7 +9,7 @@ export class Decoder {
   protected bytes: Uint8Array = NO_BYTES;
   at = 0;
 
-  /** To start in mid-stream, pass the stream's interned `names` and the number `known` at that position. */
+  /** To start in mid-stream, pass the stream's interned `names` and how many were `known` at that position. */
   constructor(
     private readonly names: string[] = [],
     private known = names.length,
@@ -33,7 +33,7 @@ export class Decoder {
     return (low | (this.byte() << 16) | (this.byte() << 24)) >>> 0;
   }
 
-  /** Skips the next eight bytes and returns a view of them. Few values need a view, so none is kept. */
+  /** Consumes the next eight bytes and returns them as a `DataView`. The view is rarely needed, so it is not cached. */
   private nextWord(): DataView {
     this.at += 8;
     return new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at - 8, 8);

@@ -20,7 +20,7 @@ export interface WindowResult {
 }
 
 export interface Executor {
-  /** Builds the hosts. Each lane reports the time of its first event. */
+  /** Builds the hosts. Returns one result per lane, with the time of its first event. */
   start(): Promise<readonly WindowResult[]>;
   window(
     requests: readonly WindowRequest[],

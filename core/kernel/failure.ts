@@ -4,7 +4,7 @@ import { type ErrorParameters, QuorateError } from '../errors/quorate-error.ts';
 import type { ErrorCode } from '../errors/table.ts';
 import type { PlainValue } from './codec.ts';
 
-/** A lane fires no more events after this one. The run ends one look-ahead later. */
+/** The event kind of a fatal error. The lane fires no further events, and the run ends one look-ahead later. */
 export const FAILED_EVENT = 'kernel/failed';
 
 export function errorOfFailedEvent(data: { readonly [key: string]: PlainValue }): QuorateError {

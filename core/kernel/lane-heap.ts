@@ -32,12 +32,12 @@ export class LaneHeap {
     return this.times[this.heap[0]!]!;
   }
 
-  /** The earliest event time among all lanes except the one that is due first. */
+  /** The second-earliest of the lanes' next event times. */
   get second(): number {
     return Math.min(this.timeAt(1), this.timeAt(2));
   }
 
-  /** The lanes with an event before `end`, ascending. */
+  /** Returns the lanes that have an event before `end`, in ascending order. */
   before(end: number): number[] {
     const due: number[] = [];
     this.collect(0, end, due);

@@ -51,14 +51,14 @@ export class Lane {
   readonly lookahead: number;
   now = 0;
   cause: Cause | undefined;
-  /** The running process. No other process may make system calls. */
+  /** The process that is executing now. Only this process may make system calls. */
   current: { readonly pid: number; readonly title: string } | undefined;
   receive: (message: Message) => void = () => {};
-  /** Called when an event throws. The machine determines which code is at fault. */
+  /** Called when an event throws. The host's `Machine` replaces it to attribute the error to a process. */
   onThrow: (error: unknown) => void = (error) => {
     throw error;
   };
-  /** Called at the end of every event, as part of it. Set only while there is an observer. */
+  /** Called at the end of every event, as part of that event. Unset unless something is observing the lane. */
   afterEvent: (() => void) | undefined;
   progress: ProgressListener | undefined;
   frozen = false;
@@ -112,7 +112,7 @@ export class Lane {
   cancel(event: LaneEvent): void {
     if (event.cancelled) return;
     event.cancelled = true;
-    // The event stays in the queue for a while, so drop its closure to free memory.
+    // A cancelled event stays in the queue until it is popped or purged, so drop its closure to free memory.
     event.run = noop;
     this.cancelled++;
     if (this.cancelled > 32 && this.cancelled * 2 > this.queue.length) this.removeCancelled();
@@ -156,7 +156,7 @@ export class Lane {
     return ref;
   }
 
-  /** Attaches an annotation to the trace, unless one with this topic exists. */
+  /** Adds an annotation to the trace, at most once per topic. */
   annotateOnce(topic: string, words: readonly string[]): void {
     if (this.topics.has(topic)) return;
     this.topics.add(topic);
@@ -174,7 +174,7 @@ export class Lane {
     this.resolved = true;
   }
 
-  /** Stops virtual time until a promise of the real world settles, such as a user's input. */
+  /** Freezes virtual time until a promise from outside the simulation settles, such as a wait for user input. */
   hold<T>(promise: Promise<T>): Promise<T> {
     this.resolved = true;
     this.held.push(promise.catch(() => {}));
@@ -195,7 +195,7 @@ export class Lane {
     return this.queue.peek()?.time ?? Number.POSITIVE_INFINITY;
   }
 
-  /** Fires all events before `end`, or fewer if other lanes could reply earlier. */
+  /** Fires the events before `end`. Stops sooner if a reply from another lane could arrive before then. */
   run(end: number): void | Promise<void> {
     this.limit = end;
     while (this.next < this.limit) {
@@ -221,7 +221,7 @@ export class Lane {
     return this.trace.take();
   }
 
-  /** Waits for the woken code to finish, then fires the remaining events of the window. */
+  /** Waits for pending promise continuations to finish, then fires the remaining events of the window. */
   private async runAsync(): Promise<void> {
     for (;;) {
       while (this.resolved) {
@@ -249,7 +249,7 @@ export class Lane {
   }
 
   private finish(): void {
-    // Fail if an assertion failed in this event. The timeline (lane 0) runs concurrently and reports its errors.
+    // Fail the lane if an assertion failed during this event. The timeline (lane 0) reports its errors itself.
     if (lastViolation && lastViolation !== this.violationBeforeEvent && this.index !== 0) {
       this.fail(lastViolation.code, lastViolation.parameters, lastViolation.detail);
     }

@@ -3,7 +3,7 @@
 import type { PlainValue } from './codec.ts';
 import type { Cause } from './trace.ts';
 
-/** `body` must not be modified after sending. */
+/** A message from one lane to another. `body` must not be modified after sending. */
 export interface Message {
   readonly to: number;
   /** Arrival time, microseconds. */

@@ -1,6 +1,6 @@
 /** Drains the microtask queue, so that promise continuations finish before a lane's next event. */
 
-// Saved before the global is trapped.
+// Save `setImmediate` before the global is replaced with a trap.
 const realSetImmediate = setImmediate;
 
 const { _tickCallback } = process as { _tickCallback?: () => void };
@@ -9,7 +9,7 @@ const { _tickCallback } = process as { _tickCallback?: () => void };
  * drain many times. Undefined in browsers, and if Node has wrapped it to print a deprecation warning.
  */
 const drain = _tickCallback?.name === 'runNextTicks' ? _tickCallback : undefined;
-/** Maximum drains per event loop iteration. The loop must keep running for the thread to receive messages. */
+/** Maximum drains per event loop iteration. The limit lets the loop advance, so the thread still receives messages. */
 const TURNS = 32;
 const CALLBACKS = drain ? 1 : TURNS;
 
@@ -17,7 +17,7 @@ let scheduledCallbacks = 0;
 let next: Promise<void> | undefined;
 let resolveNext = () => {};
 
-/** Resolves when all pending microtasks have run, as after one turn of the real event loop. */
+/** Resolves when all pending microtasks have run, as they would after one iteration of Node's event loop. */
 export function drainMicrotasks(): Promise<void> {
   next ??= new Promise((resolve) => {
     resolveNext = resolve;

@@ -52,13 +52,13 @@ export class RandomStream {
   bytes(length: number): Uint8Array {
     const { generator } = this;
     const bytes = new Uint8Array(length);
-    // Keeps the lowest byte of each number, which equals `int(0, 255)`.
+    // Storing into the byte array keeps the low 8 bits, which gives the same value as `int(0, 255)`.
     for (let at = 0; at < length; at++) bytes[at] = generator.next();
     return bytes;
   }
 }
 
-/** Hashes `identity` (integers below 2^31) with MurmurHash3's finalizer to 0 … `bound - 1`. */
+/** Hashes `identity` (integers below 2^31) to an integer in [0, `bound`), using MurmurHash3's finalizer. */
 export function hashToInt(bound: number, ...identity: number[]): number {
   let mixed = 0x9747b28c;
   for (const part of identity) {

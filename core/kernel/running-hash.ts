@@ -1,4 +1,4 @@
-/** SHA-256 of many short pieces. They are buffered, because each call of `update` is expensive. */
+/** An incremental SHA-256 that buffers short inputs, because each call to `Hash.update` is expensive. */
 
 import { createHash } from 'node:crypto';
 

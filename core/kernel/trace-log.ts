@@ -28,7 +28,7 @@ export class TraceLog {
     return log.push(chunk, wants);
   }
 
-  /** Declares that no event before `time` will be added or dropped. */
+  /** Finalizes the trace up to `time`: no earlier event will be added or dropped. */
   seal(time: number): void {
     this.sealedUntil = Math.max(this.sealedUntil, time);
     if (this.open.length === 0) return;
@@ -36,7 +36,7 @@ export class TraceLog {
     this.open = this.open.filter((lane) => lane.isOpen);
   }
 
-  /** Ends the trace at `time`. The timeline sorts first, so its events at `time` still count. */
+  /** Ends the trace at `time`. Timeline events at exactly `time` are included, because lane 0 sorts first. */
   close(time: number): void {
     this.seal(time);
     this.lanes[0]!.seal(time + 1);
@@ -59,13 +59,13 @@ export class TraceLog {
     return all.filter((annotation) => annotation.time < time).sort((a, b) => a.time - b.time);
   }
 
-  /** All kept records before `time` in merged order, sealed or not. */
+  /** Returns all retained records before `time` in merged order, including records that are not yet final. */
   before(time: number, wants: KindFilter = ALL_KINDS): TraceRecord[] {
     const all = this.lanes.flatMap((lane) => lane.records(wants));
     return inOrder(all.filter((record) => record.time < time));
   }
 
-  /** The kept sealed records in merged order: `(time, lane, sequence)`. */
+  /** Returns the final (sealed) records that are still retained, ordered by `(time, lane, sequence)`. */
   merged(wants: KindFilter = ALL_KINDS): TraceRecord[] {
     return inOrder(this.lanes.flatMap((lane) => lane.records(wants, lane.sealed)));
   }
@@ -127,7 +127,7 @@ class LaneLog {
     if (whole > 0) this.pending.splice(0, whole);
   }
 
-  /** Decodes the kept records whose sequence number is below `end`. */
+  /** Decodes the retained records whose sequence number is below `end`. */
   records(wants: KindFilter, end = Number.POSITIVE_INFINITY): TraceRecord[] {
     return this.blocks.flatMap(({ from, written }) => {
       const reader = new TraceReader(this.lane, this.reader.names, from);
@@ -156,7 +156,7 @@ class LaneLog {
     pending.sealed = end;
   }
 
-  /** Returns the last block, or a new one if it is full. Drops the oldest blocks beyond `keep`. */
+  /** Returns the last block if it has room, or else a new block. Drops old blocks that exceed the `keep` limit. */
   private blockFor(length: number): Block {
     const last = this.blocks.at(-1);
     if (last?.hasRoom(length)) return last;

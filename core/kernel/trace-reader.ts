@@ -1,4 +1,4 @@
-/** Reads the records of a lane. Most are only hashed and stored, so their data is decoded on demand. */
+/** Reads a lane's trace records. Most records are only hashed and stored, so their data is decoded on demand. */
 
 import { assert } from './assert.ts';
 import { Decoder } from './codec.ts';
@@ -9,7 +9,7 @@ export interface RecordSpan {
   readonly time: number;
   readonly begin: number;
   readonly end: number;
-  /** Undefined if its kind was filtered out. */
+  /** Undefined if the record's kind was filtered out. */
   readonly record: TraceRecord | undefined;
 }
 

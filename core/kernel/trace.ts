@@ -12,7 +12,7 @@ export interface EventRef {
 
 /** The event that caused another, with an optional earlier event that explains a failure. */
 export interface Cause extends EventRef {
-  /** E.g. for a refused connection, the exit of the listener. Propagates until the next trace event. */
+  /** Explains a failure, e.g. the listener's exit for a refused connection. Carried along until the next trace event. */
   readonly reason?: EventRef;
 }
 
@@ -32,7 +32,7 @@ export interface TraceRecord {
   readonly time: number;
   readonly lane: number;
   readonly sequence: number;
-  /** 0: the host itself, or the timeline. */
+  /** The process that emitted the record, or 0 for the host itself or the timeline. */
   readonly pid: number;
   readonly kind: string;
   readonly data: EventData;
@@ -49,8 +49,9 @@ export interface Annotation {
 }
 
 /**
- * Encodes a lane's records: length, time delta, pid, kind, cause, data. Two parts are not hashed: `reason` and
- * `awaits` (before the record, marked by length 0), and a chunk's first byte (1 if it defines interned names).
+ * Encodes a lane's records as: length, time delta, pid, kind, cause, data. Two things are excluded from the hash:
+ * - `reason` and `awaits`, which precede their record and are marked by a length of 0;
+ * - the first byte of each chunk, which is 1 if the chunk defines interned names.
  */
 export class TraceWriter {
   private readonly encoder = new Encoder();

@@ -2,13 +2,13 @@
 
 const POOL_BYTES = 4096;
 const MAX_POOLED_BYTES = 1024;
-/** A UTF-16 code unit takes up to three bytes. */
+/** One UTF-16 code unit encodes to at most three UTF-8 bytes. */
 const MAX_PER_CHARACTER = 3;
 
 const encoder = new TextEncoder();
 let free = new Uint8Array(POOL_BYTES);
 
-/** Short strings share a buffer, because allocation is slow. The caller must not modify the result. */
+/** Encodes short strings into a shared buffer, because allocation is slow. The caller must not modify the result. */
 export function encodeUtf8(text: string): Uint8Array {
   const maxBytes = text.length * MAX_PER_CHARACTER;
   if (maxBytes > MAX_POOLED_BYTES) return encoder.encode(text);

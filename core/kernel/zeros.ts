@@ -1,9 +1,9 @@
 /**
- * Large files in scenarios are mostly zeros. A new array takes no memory until it is written to, so
- * code that copies large data skips zeros.
+ * Helpers that avoid copying all-zero data, which large files in scenarios mostly consist of.
+ * A new array takes no physical memory until it is written to, so skipping zeros saves memory.
  */
 
-/** Shorter arrays are cheaper to copy than to examine. */
+/** Arrays shorter than this are cheaper to copy than to scan for zeros. */
 const MIN_SCANNED_BYTES = 512;
 const STEP_BYTES = 65_536;
 
@@ -20,7 +20,7 @@ export function isZeros(bytes: Uint8Array): boolean {
   return true;
 }
 
-/** Returns a copy that must not be modified. All copies of zeros share one buffer. */
+/** Returns a copy that must not be modified, because all-zero copies share one buffer. */
 export function immutableCopy(bytes: Uint8Array): Uint8Array {
   if (!isZeros(bytes)) return bytes.slice();
   if (sharedZeros.length < bytes.length) sharedZeros = new Uint8Array(bytes.length);

@@ -1,4 +1,4 @@
-/** Faults that the host itself fires at the nth system call or event of a process, so they have no latency. */
+/** Faults stored on a host in advance, so that they fire exactly at the nth system call or event of a process. */
 
 import type { ArmedFault } from './control.ts';
 import type { Process } from './process.ts';

@@ -23,7 +23,7 @@ const DAY_MS = 86_400_000;
 /** The Gregorian calendar, weekdays included, repeats every 400 years. */
 const ERA_MS = 146_097 * DAY_MS;
 
-/** `ms` since 1970. Whole eras are added afterwards, because `Date` has a limited range. */
+/** Splits epoch milliseconds into date fields. Handles 400-year cycles separately, since `Date`'s range is limited. */
 function civilTime(ms: number): CivilTime {
   const eras = Math.floor(ms / ERA_MS);
   const inEra = ms - eras * ERA_MS;

@@ -2,9 +2,9 @@
 
 import { english, msg, type Text } from '../errors/message.ts';
 
-/** A defect of the modelled release that Quorate does not copy. */
+/** A bug in the modelled release that Quorate does not reproduce. */
 export interface KnownBug {
-  /** Its name in the project's tracker, `HDFS-16689`, or a short name if it has none. */
+  /** The issue id, such as `HDFS-16689`, or a short name if the bug has no issue. */
   readonly bug: string;
   readonly release: string;
   /** The behaviour of the real software, as a clause: `the NameNode stays standby`. */
@@ -13,19 +13,19 @@ export interface KnownBug {
   readonly isPossible?: boolean;
 }
 
-/** Something that has an effect in the real software and none here. */
+/** A feature that has an effect in the real software but none in the simulation. */
 export interface NotModelled {
   /** The key, option or feature: `-refreshServiceAcl`. */
   readonly notModelled: Text;
-  /** What the run does instead, or cannot know, as a clause. */
+  /** What the simulation does instead, or cannot determine, as a clause. */
   readonly what: Text;
-  /** True if the program fails because of this gap. That does not satisfy a step that expects a failure. */
+  /** True if the program fails because the feature is missing. Such a failure never counts as an expected failure. */
   readonly isRefused?: boolean;
 }
 
 export type Caveat = KnownBug | NotModelled;
 
-/** Marks the annotation of a bug that the real release is certain to hit here. */
+/** Tags a known-bug annotation when the real release would certainly, not just possibly, hit the bug. */
 export const CERTAIN_BUG = 'certain';
 
 export function describeCaveat(caveat: Caveat): readonly [string, string, Text] {
@@ -43,7 +43,7 @@ export function describeCaveat(caveat: Caveat): readonly [string, string, Text] 
   ];
 }
 
-/** Appears in every refusal message. A step accepts a refusal only if it expects this text. */
+/** Part of every error message about an unmodelled feature. A step passes on such an error only if it expects this. */
 export const NOT_MODELLED = 'not modelled';
 
 const REFUSED_EXIT_CODE = 2;
@@ -68,7 +68,7 @@ export function recordRefusal(
   return `${tool}: ${NOT_MODELLED}: ${feature}${hint === undefined ? '' : `; ${hint}`}`;
 }
 
-/** Records a refusal and prints it. @returns the exit code */
+/** Rejects an unmodelled feature: records the caveat and prints the error. @returns the exit code */
 export function refuse(sys: RefusingSystem, tool: string, feature: string, hint?: string): number {
   return sys.fail(REFUSED_EXIT_CODE, recordRefusal(sys, tool, feature, hint));
 }

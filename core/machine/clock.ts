@@ -29,7 +29,7 @@ export class HostClock {
     return this.monotonicBase + this.elapsed(now);
   }
 
-  /** The run time at which the monotonic clock reaches `deadline`, rounded up. */
+  /** Returns the virtual time at which the host's monotonic clock reaches `deadline`, rounded up. */
   runTimeOfDeadline(deadline: number): number {
     const ahead = deadline - this.monotonicBase;
     if (this.ratePpm === 0) return this.since + ahead;
@@ -44,7 +44,7 @@ export class HostClock {
     assert(this.ratePpm > -MILLION, 'a clock runs forward');
   }
 
-  /** Restarts the monotonic clock. The wall clock continues, as it is battery-backed. */
+  /** Resets the monotonic clock. The wall clock keeps running, like a battery-backed hardware clock. */
   boot(now: number): void {
     this.rebase(now);
     this.monotonicBase = 0;

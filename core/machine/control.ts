@@ -19,7 +19,7 @@ export type HostCommand =
       readonly env: { readonly [name: string]: string };
       readonly dir: string | null;
     }
-  /** Input while a command runs: a line or a key for the foreground program. */
+  /** Sends a line or a control key to the foreground program while a command is running. */
   | {
       readonly verb: 'input';
       readonly terminal: string;
@@ -33,7 +33,7 @@ export type HostCommand =
       readonly content: string;
       readonly append: boolean;
     }
-  /** Starts a program as a service. Its output is discarded. */
+  /** Starts a program as a background daemon, and discards its output. */
   | { readonly verb: 'start'; readonly program: string; readonly argv: readonly string[] }
   /** Sets the start-up time for future processes of a program. */
   | {

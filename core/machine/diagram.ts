@@ -1,4 +1,4 @@
-/** Messages and locks for the browser's diagram of the hosts. They are annotations, and are not hashed. */
+/** Messages and locks to draw in the browser's host diagram. They are stored as trace annotations, and not hashed. */
 
 import { messageToNotes, type Text } from '../errors/message.ts';
 
@@ -15,7 +15,7 @@ export type Shown =
 
 export const DIAGRAM_TAG = 'picture';
 
-/** Limit per host, because annotations are never dropped. A final `full` annotation marks the overflow. */
+/** A per-host limit, needed because annotations are never dropped. On overflow, a last `full` annotation is added. */
 export const MAX_DIAGRAM_ANNOTATIONS = 10_000;
 
 export type DiagramAnnotation = readonly [

@@ -73,7 +73,7 @@ export class HostControl {
     }
   }
 
-  /** Annotates the trace with a caveat. Also emits an event for a refusal, so that steps can detect it. */
+  /** Annotates the trace with a caveat. If a program rejected the feature, also emits an event that steps can detect. */
   recordCaveat(process: Process, caveat: Caveat): void {
     const { lane } = this.machine;
     const [kind, name, text] = describeCaveat(caveat);
@@ -117,7 +117,7 @@ export class HostControl {
 
   private setDiskFault({ fault, directory }: Extract<HostCommand, { verb: 'disk' }>): void {
     const { disk, lane } = this.machine;
-    // Reject a missing directory, or a mistyped path would look like a fault that the cluster survived.
+    // Reject a missing directory. Otherwise a mistyped path would look like a fault that the cluster survived.
     if (fault && directory !== undefined && !disk.exists(directory)) {
       lane.fail('machine/no-such-directory', { host: lane.name, directory });
     }
@@ -141,7 +141,7 @@ export class HostControl {
     for (const action of trap.actions) this.execute(action);
   }
 
-  /** Answers a probe from the host's current state. Runs between events, and emits none. */
+  /** Answers a probe from the host's current state. Runs between events and adds nothing to the trace. */
   answer(probe: HostProbe): PlainValue {
     const { powered, table } = this.machine;
     if (probe.kind === 'all-complaints') return this.machine.logWarnings.all;

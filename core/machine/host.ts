@@ -1,4 +1,4 @@
-/** The parts of a machine that processes, terminals and controls share. */
+/** The interfaces through which processes, terminals and timeline commands access their machine. */
 
 import type { Lane } from '../kernel/lane.ts';
 import type { RandomStream } from '../kernel/random.ts';
@@ -45,7 +45,7 @@ export interface ShellTerminal {
 export interface StartOptions {
   readonly java?: readonly string[] | undefined;
   readonly ppid: number;
-  /** `root` if it is not set. */
+  /** Default: `root`. */
   readonly user?: string;
   readonly env: ReadonlyMap<string, string>;
   readonly cwd: string;
@@ -55,14 +55,14 @@ export interface StartOptions {
 
 export interface HostProcesses {
   readonly living: ReadonlyMap<number, Process>;
-  /** The last log file of each program, for `log` checks on processes that have ended. */
+  /** The last log file of each program, for `log` checks on processes that have exited. */
   readonly logs: Map<string, string>;
   /** Start-up times by program name. They override `MachineOptions.startup`. */
   readonly startTimes: Map<string, Program['startup']>;
   start(name: string, argv: readonly string[], options: StartOptions): Process;
   /** Starts a process without a parent, and discards its output. */
   startService(program: string, argv: readonly string[]): void;
-  /** Opens or closes a hook in all running and future processes of a program. */
+  /** Enables or disables a fault injection hook in all running and future processes of a program. */
   setHook(program: string, hook: string, open: boolean): void;
   end(process: Process, status: ExitStatus): void;
   /** Delivers a signal in a separate event. */
@@ -99,7 +99,7 @@ export interface Host {
     process: Process,
     start: (resolve: (value: T) => void, reject: (error: Error) => void) => void,
   ): Promise<T>;
-  /** Handles an uncaught error. An expected failure ends the process; any other error is a bug. */
+  /** Handles an uncaught error. An expected failure terminates the process; any other error is a bug. */
   handleError(process: Process | undefined, error: unknown): void;
   checkDiskLimit(): void;
 }

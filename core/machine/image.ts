@@ -13,7 +13,7 @@ export type FileContent =
       readonly owner?: string;
       readonly mode?: number;
     }
-  /** `owner` is root by default. `shared`: all users may create files there, as in /tmp. */
+  /** A directory. `owner` defaults to root. If `shared` is set, all users may create files in it, as in /tmp. */
   | {
       readonly directory: true;
       readonly owner?: string;

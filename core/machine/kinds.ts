@@ -18,11 +18,11 @@ export const EVENT_KIND = {
   state: 'role/state',
   /** `{ label, key, ms }`: a time-out expired. Its cause is the event that armed it. */
   timeout: 'process/timed-out',
-  /** `{ name, terminal }`: something not modelled was refused. `terminal` is empty for a daemon. */
+  /** `{ name, terminal }`: a program rejected an unmodelled feature. `terminal` is empty for a daemon. */
   refused: 'process/refused',
   /** `{ terminal, id, stream, text }`: output, or a typed line (`typed`) with its `prompt`. */
   output: 'terminal/output',
-  /** `{ terminal, id, program }`: a program reads the keyboard while there is no input. */
+  /** `{ terminal, id, program }`: a program is blocked waiting for keyboard input. */
   waits: 'terminal/waits',
   /** `{ terminal, id, code, prompt }`: a command line finished. `prompt` is set if the shell still runs. */
   lineEnded: 'terminal/line-ended',
@@ -32,6 +32,6 @@ export const EVENT_KIND = {
   answered: 'probe/answered',
   /** `{ id }`: an armed fault fired. */
   fired: 'fault/fired',
-  /** `{ what }`: a control step changed this host (link, disk, clock). */
+  /** `{ what }`: a timeline command changed this host's links, disk or clock. */
   altered: 'host/altered',
 } as const;

@@ -1,10 +1,10 @@
 /** The latest warnings and errors in the logs of a host, which failure reports quote. */
 
-/** Time in microseconds, and the text as written. */
+/** The time in microseconds, and the logged text. */
 export type LogWarning = readonly [time: number, text: string];
 
 const MAX_KEPT = 20;
-/** A larger write is file content, not a log entry. */
+/** Writes larger than this are treated as file content, not as log entries. */
 const MAX_ENTRY_BYTES = 65_536;
 export const WARNING_LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
 const MAX_ERRORS = 200;
@@ -21,7 +21,7 @@ export class LogWarnings {
     if (typeof data !== 'string' && data.length > MAX_ENTRY_BYTES) return;
     const text = typeof data === 'string' ? data : this.decoder.decode(data);
     const entries = this.byFile.get(file) ?? [];
-    // Also keep stack traces: they have no log level, and are written at the same time as their error.
+    // Also keep stack traces, recognized by having the same timestamp as the previous entry and no lower log level.
     const isException = entries.at(-1)?.[0] === time && !BELOW_WARN.test(text);
     if (WARNING_LEVEL.test(text) || isException) this.keep(file, time, text);
   }

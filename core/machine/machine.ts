@@ -36,7 +36,7 @@ export class Machine implements Host {
   powered = false;
   private readonly randomStreams = new Map<string, RandomStream>();
 
-  /** @param image the files of its disk; later trees override earlier ones */
+  /** @param image the initial files on the disk; later trees override earlier trees */
   constructor(
     readonly options: MachineOptions,
     image: readonly FileTree[],

@@ -1,6 +1,6 @@
 /**
- * Represents all real programs as one simulated host, with a network stack and a lane. Their actions arrive as
- * timed inputs, and replies go to an `OutsideGateway`. The same inputs give the same trace, with or without a gate.
+ * Represents all external (non-simulated) programs as one host with a network stack and a lane. Their actions arrive
+ * as timed inputs, and replies go to an `OutsideGateway`. The same inputs give the same trace, even without a gateway.
  */
 
 import type { PlainValue } from '../kernel/codec.ts';
@@ -13,9 +13,9 @@ import { NetworkStack } from './network/stack.ts';
 import { Process } from './process.ts';
 import type { Program } from './system.ts';
 
-/** An action of a real program. Each side numbers the connections that it opens. */
+/** An action of an external program. Each side numbers the connections that it opens. */
 export type OutsideInput =
-  /** `from`: the real port of the client, which the server also sees. */
+  /** Opens a connection. `from` is the client's actual source port, which the simulated server also sees. */
   | {
       readonly kind: 'open';
       readonly connection: number;
@@ -23,41 +23,41 @@ export type OutsideInput =
       readonly port: number;
       readonly from: number;
     }
-  /** A real program's answer to a connection request from a simulated host. */
+  /** An external program's answer to a connection request from a simulated host. */
   | { readonly kind: 'accepted'; readonly connection: number }
   | { readonly kind: 'refused'; readonly connection: number }
   | { readonly kind: 'data'; readonly connection: number; readonly bytes: Uint8Array }
-  /** End of stream. The program still reads. */
+  /** A half-close: the program has finished writing, but still reads. */
   | { readonly kind: 'end'; readonly connection: number }
   | { readonly kind: 'close'; readonly connection: number }
   | { readonly kind: 'reset'; readonly connection: number }
-  /** The program stops reading, or continues. */
+  /** Back-pressure: the program stops reading (`full`) or resumes (`ready`). */
   | { readonly kind: 'full'; readonly connection: number }
   | { readonly kind: 'ready'; readonly connection: number }
-  /** Sent when the run ends, so that every open connection is reported as ended. */
+  /** Sent when the run ends, so that every open connection is reported as closed. */
   | { readonly kind: 'stop' };
 
-/** The interface to real programs. Their replies arrive only as inputs. */
+/** Delivers output to external programs. Their replies come back only as `OutsideInput`. */
 export interface OutsideGateway {
-  /** Reports a host's listening ports. A host without power cannot refuse connections. */
+  /** Reports a host's listening ports, and whether it has power: a host that is off cannot refuse connections. */
   listening(host: string, powered: boolean, ports: readonly number[]): void;
   dial(connection: number, port: number): void;
   data(connection: number, bytes: Uint8Array): void;
   ended(connection: number): void;
   failed(connection: number): void;
-  /** True when too much data waits for the simulated network, false when it has drained. */
+  /** Signals back-pressure: `congested` is true while too much data is queued for the simulated network. */
   congested(connection: number, congested: boolean): void;
 }
 
 export const OUTSIDE_KIND = {
   connected: 'outside/connected',
-  /** `{ connection, port, from }`: a host connected to a real program. */
+  /** `{ connection, port, from }`: a simulated host connected to an external program. */
   reached: 'outside/reached',
   /** `{ connection, how, sent, received, sum }`: byte counts, and a checksum of received data. */
   closed: 'outside/closed',
 } as const;
 
-/** Above this amount of unsent data for a server, the real client must wait. */
+/** An external client is throttled while more than this many bytes are queued for its server. */
 const MAX_PENDING_BYTES = 256 * 1024;
 const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
 
@@ -93,7 +93,7 @@ export class OutsideHost {
       readonly network: NetworkOptions;
       readonly lookahead: number;
       readonly ports: readonly number[];
-      /** Whether real programs and hosts share a machine and its loopback interface (mixed ensembles). */
+      /** Whether external programs and simulated hosts share one loopback interface, as in a mixed ensemble. */
       readonly isLocal: boolean;
       readonly gate: OutsideGateway | undefined;
     },
@@ -151,7 +151,7 @@ export class OutsideHost {
     this.track(connection, this.net.connect(this.owner, host, port, {}, from));
   }
 
-  /** Forwards a connection request to the real program if its port is in `ports`, and refuses it otherwise. */
+  /** Forwards a SYN to the external program if its port is in `ports`, and refuses the connection otherwise. */
   private dial(syn: Packet, ports: readonly number[]): void {
     if (!ports.includes(syn.port)) return this.net.refuse(syn);
     const connection = this.dialled++;
@@ -187,7 +187,7 @@ export class OutsideHost {
       this.closed(connection, code);
     };
     socket.onDrain = () => this.setCongested(connection, entry, false);
-    // Data written during the handshake is sent at once, so `onDrain` is not called for it.
+    // Clear congestion here, because `onDrain` is not called for data that was written during the handshake.
     socket.onOpen = () => {
       if (socket.pendingBytes === 0) this.setCongested(connection, entry, false);
     };
@@ -216,7 +216,7 @@ export class OutsideHost {
   }
 }
 
-/** A checksum, so that traces with different data nearly always differ. */
+/** Adds bytes to a rolling checksum, so that runs with different payloads almost always have different traces. */
 function updateChecksum(before: number, bytes: Uint8Array): number {
   let sum = before;
   for (let at = 0; at < bytes.length; at++) sum = (Math.imul(sum, 31) + bytes[at]!) | 0;

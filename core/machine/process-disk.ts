@@ -1,6 +1,6 @@
 /**
- * The disk interface of a process: every operation is a system call with the rights of its user, and
- * completions wake it.
+ * The disk interface of a process. Every operation is a system call that runs with the permissions of the
+ * process's user. Asynchronous operations wake the process when they complete.
  */
 
 import { DiskAccess, ROOT } from './disk/access.ts';
@@ -136,7 +136,7 @@ export class ProcessDisk implements Disk {
     this.afterCall(name);
   }
 
-  /** A call that takes time and completes in a new event. */
+  /** Makes a system call that takes virtual time and completes in a new event. */
   private asyncCall(
     name: string,
     done: DiskCallback | undefined,

@@ -50,10 +50,10 @@ export class ProcessSystem implements System {
   readonly stdout: ProcessOutput;
   readonly stderr: ProcessOutput;
   readonly terminal: Terminal | undefined;
-  /** Never settles. {@link forever} returns it, and a `main` that returns it is event-driven. */
+  /** The never-settling promise that {@link forever} returns. A `main` that returns it is treated as event-driven. */
   readonly never: Promise<never> = new Promise(() => {});
   readonly streams: ProcessStreams;
-  /** Only threads with tasks are kept, because a program may create one for each file that it writes. */
+  /** Holds only threads that have tasks, because a program may create a thread for every file that it writes. */
   private readonly threads = new Map<string, ProcessThread>();
   private readonly locks = new Map<string, ProcessLock>();
   private readonly sleepers = new PromiseWaiters();

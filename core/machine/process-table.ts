@@ -85,7 +85,7 @@ export class ProcessTable implements HostProcesses {
     });
   }
 
-  /** @param cause the signal, or `POWER` */
+  /** @param cause the signal that killed the process, or `POWER` for a power loss */
   end(process: Process, status: ExitStatus, cause: string = status.signal ?? ''): void {
     if (!process.alive) return;
     const { lane, net } = this.machine;
@@ -124,7 +124,7 @@ export class ProcessTable implements HostProcesses {
     else this.end(process, { code, signal });
   }
 
-  /** `kill(2)`: immediate for the caller itself, else in a separate event. @throws SystemError */
+  /** `kill(2)`. A signal to the caller itself is delivered at once, any other in a new event. @throws SystemError */
   kill(caller: Process, pid: number, signal: Signal): void {
     const target = this.living.get(pid);
     if (!target) throw new SystemError('ESRCH', `(${pid})`);

@@ -1,4 +1,4 @@
-/** Timers of a process. They follow the host's monotonic clock and end with the process. */
+/** Timers of a process. They use the host's monotonic clock, and are cancelled when the process exits. */
 
 import { millisToMicros } from '../kernel/time.ts';
 import type { Host } from './host.ts';
@@ -15,7 +15,7 @@ export function armTimer(
   origin?: TimerOrigin,
 ): Timer {
   const { lane, clock } = machine;
-  // Shorter delays become one clock tick, so that a program cannot loop without time passing.
+  // Round tiny positive delays up to 1 µs, so that a program cannot loop without time passing.
   const delay = Math.max(ms > 0 ? 1 : 0, millisToMicros(ms));
   const deadline = clock.monotonicMicros(lane.now) + delay;
   const due = () => {
@@ -25,7 +25,7 @@ export function armTimer(
       return fire();
     });
   };
-  // Drop the cause's `reason`: it does not explain the timer.
+  // Drop the cause's `reason`, which explains the current event and not the timer's expiry.
   const cause = lane.cause && { lane: lane.cause.lane, sequence: lane.cause.sequence };
   const event = lane.at(clock.runTimeOfDeadline(deadline), due, cause, deadline);
   process.timers.add(event);

@@ -56,7 +56,7 @@ export class Process {
   readonly deferred: { readonly run: () => void; readonly cause: Cause | undefined }[] = [];
   /** The file that receives standard output. Read by `log` checks. */
   logFile: string | undefined;
-  /** Frees resources of the real machine, if the run ends before the process does. */
+  /** Frees resources outside the simulation if the run ends while the process is still alive. */
   release: (() => void) | undefined;
   lastCall = 'none';
   lastStateEvent: EventRef | undefined;
@@ -64,7 +64,7 @@ export class Process {
   writeStderr: (text: string) => void = () => {};
 
   /**
-   * Called by every system call. May end the process (armed faults).
+   * Called by every system call. An armed fault may kill the process at this point.
    * @throws ProcessEnded if this process is dead or is not the running process
    */
   enterSyscall: (call: string) => void = () => {};

@@ -1,6 +1,6 @@
 /**
- * Sleeps that end when a promise settles. A promise retains every callback given to `then`, so a
- * long-lived one, such as the end of a server, gets a single callback for all sleeps.
+ * Sleeps that end when a promise settles. All sleeps on a promise share a single `then` callback, because a
+ * long-lived promise, such as a server's shutdown, would otherwise retain one callback for every sleep.
  */
 
 type Wake = () => void;

@@ -1,15 +1,15 @@
 /** The release of the software that a program simulates, and the comparison of versions. */
 
-/** How the releases that a cluster specifies differ from the modelled releases. Empty if it specifies none. */
+/** How the software versions that a cluster selects differ from the modelled versions. Empty if it selects none. */
 export interface Release {
-  /** Product -> its version, if the cluster names one. */
+  /** The version of each product for which the cluster specifies a version. */
   readonly versions: Readonly<Record<string, string>>;
   readonly defaults: Readonly<Record<string, string>>;
   /** Keys that were added in a later release. They keep their default, even if a file sets them. */
   readonly missingKeys: readonly string[];
   /** Names of behaviours and bugs that the modelled release does not have. */
   readonly behaviours: readonly string[];
-  /** Names of known bugs of the modelled release that are fixed. */
+  /** Known bugs of the modelled release that the selected release does not have, by name. */
   readonly fixedBugs: readonly string[];
 }
 
@@ -21,7 +21,7 @@ export const MODELLED_RELEASE: Release = {
   fixedBugs: [],
 };
 
-/** `3.4.2-hadoop3` gives 3, 4 and 2. Missing numbers are 0. */
+/** Parses a version: `3.4.2-hadoop3` gives `[3, 4, 2]`. A missing component is 0. */
 export function versionNumbers(version: string): [major: number, minor: number, patch: number] {
   const [, major = 0, minor = 0, patch = 0] = /^(\d+)\.(\d+)(?:\.(\d+))?/.exec(version) ?? [];
   return [Number(major), Number(minor), Number(patch)];

@@ -133,7 +133,7 @@ export class ProcessInput implements InputStream {
   }
 
   private rest(): string | undefined {
-    // Typing may continue after Ctrl-D. A file has no data after its end.
+    // On a terminal, more input may follow Ctrl-D, so EOF is final only for non-interactive input.
     this.ended = !this.interactive;
     if (this.buffered.length === 0) return undefined;
     const line = fromUtf8.decode(this.buffered);
@@ -186,7 +186,7 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   return parts.length === 1 ? parts[0]! : joinBytes(parts);
 }
 
-/** Always returns a new array. */
+/** Concatenates the parts. Always returns a new array, even for a single part. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;

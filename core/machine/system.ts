@@ -100,9 +100,9 @@ export interface TimerOrigin {
   readonly label: Text;
   /** The configuration key that sets the delay: `syncLimit * tickTime`. */
   readonly key?: string;
-  /** The full delay of the key, if the timer covers only a part of it. 0: no limit. */
+  /** The total time-out that the key configures, if this timer covers only part of it. 0 means no limit. */
   readonly limitMs?: number;
-  /** The peers that it waits for. Failure reports look for a fault that made them silent. */
+  /** The peers that the timer waits for. Failure reports look for a fault that explains their silence. */
   readonly awaits?: AwaitedPeer | readonly AwaitedPeer[];
 }
 
@@ -157,7 +157,7 @@ export interface Connection {
   readonly local: SocketAddress;
   /** The other end. */
   readonly remote: SocketAddress;
-  /** An accepted connection begins as `open`. */
+  /** The connection state. Accepted connections start as `open`. */
   readonly state: 'connecting' | 'open' | 'closed';
   /** Bytes accepted by {@link write} but not yet sent. */
   readonly pendingBytes: number;
@@ -170,7 +170,7 @@ export interface Connection {
   onError: ((error: SystemError) => void) | undefined;
   /** Called when `pendingBytes` returns to 0. */
   onDrain: (() => void) | undefined;
-  /** Queues all bytes without blocking; a text as UTF-8. Do not modify the array afterwards. */
+  /** Queues all data without blocking. Strings are encoded as UTF-8. Do not modify the array afterwards. */
   write(data: Uint8Array | string): void;
   /** `close(2)`: sends the written data, then end of stream. No more handlers are called. */
   close(): void;
@@ -178,7 +178,7 @@ export interface Connection {
   reset(): void;
   /** Stops the delivery of data to `onData` until {@link resume} (back-pressure). */
   pause(): void;
-  /** Ends a `pause`. */
+  /** Resumes the delivery of data after {@link pause}. */
   resume(): void;
 }
 
@@ -240,7 +240,7 @@ export interface FileStat {
   readonly size: number;
   /** Wall clock of the host, milliseconds. */
   readonly modifiedMs: number;
-  /** Whether it can be run. */
+  /** Whether the file is executable. */
   readonly executable: boolean;
   /** The name of the owning user. */
   readonly owner: string;
@@ -285,7 +285,7 @@ export interface Disk {
   mkdir(path: string, options?: { parents?: boolean }): void;
   /** Creates a symbolic link. All calls except `remove` and `rename` follow it. @throws SystemError EEXIST */
   symlink(target: string, path: string): void;
-  /** The symbolic link at this path; undefined if it is something else. */
+  /** Returns the symbolic link at this path, or undefined if the path is not a link. */
   readLink(path: string): SymbolicLink | undefined;
   /** @throws SystemError ENOENT, ENOTEMPTY, EISDIR */
   remove(path: string, options?: { recursive?: boolean }): void;
@@ -294,7 +294,7 @@ export interface Disk {
   /** Atomic. Replaces the target, and is durable when it completes. */
   rename(from: string, to: string): Promise<void>;
   rename(from: string, to: string, done: (error?: SystemError) => void): void;
-  /** Free space on the disk, or at `path` if given, because a fault can fill a single directory. */
+  /** Returns the free space on the disk. Pass `path` to account for a fault that fills only one directory. */
   freeBytes(path?: string): number;
   /** The size of the file system, including free space. */
   totalBytes(): number;
@@ -307,26 +307,26 @@ export type Signal = 'TERM' | 'KILL' | 'INT' | 'HUP' | 'STOP' | 'CONT';
 export interface ExitStatus {
   /** 128 + n after signal n, as in a shell. */
   readonly code: number;
-  /** The signal that ended it, if any. */
+  /** The signal that terminated the process, if any. */
   readonly signal?: Signal;
 }
 
 export interface ProcessInfo {
   /** The id of the process. */
   readonly pid: number;
-  /** The id of its parent. */
+  /** The pid of the parent process. */
   readonly ppid: number;
   /** Program name, e.g. `QuorumPeerMain`, `bash`, `cat`. */
   readonly program: string;
   /** True if `jps` lists it (as `program`). */
   readonly jvm: boolean;
-  /** Its command line. */
+  /** The command line. */
   readonly argv: readonly string[];
   /** `java` and its options, if the process was started with them. */
   readonly java?: readonly string[];
-  /** True while it is paused. */
+  /** True while the process is suspended by SIGSTOP. */
   readonly stopped: boolean;
-  /** The user that runs it. */
+  /** The user that the process runs as. */
   readonly user: string;
 }
 
@@ -383,11 +383,11 @@ export interface SpawnOptions {
   readonly stdout?: StreamTarget;
   /** The target of its standard error. */
   readonly stderr?: StreamTarget;
-  /** Another user to run the child; only root may do this. */
+  /** The user to run the child as. Only root may set it. */
   readonly user?: string;
   /**
-   * `java` and its options, as `ps` shows them before the class. Only some system properties have an
-   * effect.
+   * The `java` command and its options, as `ps` shows them before the main class. The options have no effect, except
+   * for some system properties.
    */
   readonly java?: readonly string[];
   /** The child survives its parent and its terminal (`nohup … &`, setsid). */
@@ -395,9 +395,9 @@ export interface SpawnOptions {
 }
 
 export interface Child {
-  /** For `kill`. */
+  /** The child's process id. */
   readonly pid: number;
-  /** Resolves when the child has ended. */
+  /** Resolves when the child has exited. */
   readonly exited: Promise<ExitStatus>;
 }
 
@@ -406,7 +406,7 @@ export interface System {
   readonly host: HostIdentity;
   /** The id of this process. */
   readonly pid: number;
-  /** The id of its parent. */
+  /** The pid of the parent process. */
   readonly ppid: number;
   /** The name of the user that runs this process. */
   readonly user: string;
@@ -414,12 +414,12 @@ export interface System {
   readonly argv: readonly string[];
   /** The environment. Children inherit it. */
   readonly env: Map<string, string>;
-  /** Absolute path. Base of the command's relative paths. Assignable (`cd`). */
+  /** The working directory, as an absolute path. Assign to it to change directory. */
   cwd: string;
 
   /** The clocks of the host. */
   readonly clock: Clock;
-  /** Sockets and names. */
+  /** Sockets and name resolution. */
   readonly net: Network;
   /** The file system of the host. */
   readonly disk: Disk;
@@ -436,7 +436,7 @@ export interface System {
   timer(delayMs: number, fire: () => void, origin?: TimerOrigin): Timer;
   /** Runs `task` in a new event at the current time, after the events already due. */
   soon(task: () => void): void;
-  /** Creates a kernel promise, to convert callbacks for `await`. */
+  /** Creates a promise that the simulator schedules. Use it to `await` a callback-based API. */
   promise<T>(
     start: (resolve: (value: T) => void, reject: (error: Error) => void) => void,
   ): Promise<T>;
@@ -461,7 +461,7 @@ export interface System {
 
   /**
    * Adds an event to the trace. `kind` is an event of the plugin, or the full name `plugin/event`.
-   * The plugin declares the data. `awaits` names the peers that the process waited for in vain, such as `m1:8485`.
+   * The plugin declares the data. `awaits` names the peers that did not respond, such as `m1:8485`.
    * Failure reports look for a fault on those peers.
    */
   observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
@@ -480,22 +480,22 @@ export interface System {
    * in a selector (the leader of the highest epoch wins).
    */
   state(name: string, rank?: number): void;
-  /** A read-only view for probes (`znode`), called between events. It must not call `sys`. */
+  /** Registers a read-only view for probes, such as `znode`. `read` runs between events and must not call `sys`. */
   expose(view: string, read: (argument: string) => TraceValue): void;
-  /** Registers a command for faults (`expire-session`). It runs in a separate event. */
+  /** Registers a command that faults can send, such as `expire-session`. The handler runs in a separate event. */
   onCommand(name: string, handler: (argument: TraceValue) => void): void;
-  /** True if a plugin's fault has opened this hook of the role. */
+  /** Whether a plugin's fault has enabled the named fault injection hook of this role. */
   hook(name: string): boolean;
   /** How [the release](releases.md) of this program differs from the modelled one. */
   readonly release: Release;
 
-  /** The terminal that this shell serves; undefined for other programs. */
+  /** For a shell, the terminal that it is attached to. Undefined for other programs. */
   readonly terminal: Terminal | undefined;
 
   onSignal(signal: 'TERM' | 'INT' | 'HUP', handler: () => void): void;
   /** When the process resumes after SIGSTOP, calls `handler` with the pause's length before any other code. */
   onPause(handler: (pausedMs: number) => void): void;
-  /** Ends this process. Never returns. */
+  /** Terminates this process. Never returns. */
   exit(code: number): never;
   /**
    * Starts a child. `argv[0]` is a path, or a name that is looked up in the `PATH` of the child's
@@ -526,9 +526,9 @@ export interface TypedLine {
 export interface Terminal {
   readonly name: string;
   next(): Promise<TypedLine>;
-  /** Reports that a command of the line starts. `prompt` and `text` are shown before its output. */
+  /** Reports that one of the line's commands is starting. `prompt` and `text` are echoed before its output. */
   typed(line: TypedLine, prompt: string, text: string): void;
-  /** Reports that the line has ended. `prompt` is the new prompt on the screen. */
+  /** Reports that the command line has finished. `prompt` is the next prompt to display. */
   ended(line: TypedLine, exitCode: number, prompt: string): void;
 }
 
@@ -545,7 +545,7 @@ export interface Program {
   readonly jvm: boolean;
   /** Whether it caches name look-ups as a JVM does. Default: `jvm`. */
   readonly cachesDns?: boolean;
-  /** Range of the time from process start to the first instruction, drawn from the seed. */
+  /** The start-up time before `main` runs. Each process draws a random value from this range. */
   readonly startup: { readonly minMs: number; readonly maxMs: number };
   /** True if it may start processes as any user, like `sudo`. */
   readonly setuid?: boolean;
@@ -560,7 +560,7 @@ export interface Program {
   ) => Readonly<Record<string, unknown>>;
   /**
    * Runs in its own process. Returns the exit code, or a promise of it (undefined is 0). It may
-   * throw only {@link ProgramError}, which ends the process with 1 and the text on stderr. Any
+   * throw only {@link ProgramError}, which prints its message to stderr and exits with code 1. Any
    * other error is a bug and ends the run.
    */
   main(

@@ -20,7 +20,7 @@ export class HostTerminal implements ShellTerminal {
   private keyboard = this.newKeyboard();
   private lines: TypedLine[] = [];
   private current: TypedLine | undefined;
-  /** Id of the last typed input, for the shell or a program. All output is attributed to it. */
+  /** The id of the latest input, whether to the shell or to a program. Output is attributed to this id. */
   private lastTyped = 0;
   private lastScreenLine = '';
   /** The last line of the screen when a program began to wait for input. */
@@ -95,7 +95,7 @@ export class HostTerminal implements ShellTerminal {
     };
   }
 
-  /** The shell died: reports the end of the current line and of all waiting ones. */
+  /** Handles the shell's exit by reporting the current and all queued command lines as finished. */
   shellEnded(code: number): void {
     const lost = this.lines.map(({ id }) => id);
     if (this.current) lost.unshift(this.lastTyped);
@@ -106,7 +106,7 @@ export class HostTerminal implements ShellTerminal {
     for (const id of lost) this.emitLineEnded(id, code);
   }
 
-  /** Enforces the limit on printed zero bytes, which use memory in the trace. @throws ProgramError */
+  /** Limits how many NUL bytes a command may print, because the trace keeps them in memory. @throws ProgramError */
   private countZeros(bytes: number): void {
     this.printedZeros += bytes;
     const exceeded = pastLimit('printedZeros', this.printedZeros);

@@ -1,4 +1,4 @@
-/** Java threads and locks for roles. They prevent the interleaving that `await` allows. */
+/** Simulated Java threads and locks. Daemons use them to serialize tasks that would otherwise interleave at `await`. */
 
 import type { Host } from './host.ts';
 import type { Process } from './process.ts';

@@ -11,7 +11,7 @@ export interface Ticket {
   readonly tickets?: readonly ServiceTicket[];
 }
 
-/** @param cache `FILE:/tmp/krb5cc_0`; the type is optional */
+/** @param cache the name of the ticket cache, such as `FILE:/tmp/krb5cc_0`; the `FILE:` prefix is optional */
 export function ticketPath(sys: System, cache = sys.env.get('KRB5CCNAME')): string {
   const path = cache?.replace(/^FILE:/, '') || `/tmp/krb5cc_${userId(sys)}`;
   return path.startsWith('/') ? path : `${sys.cwd}/${path}`;
@@ -27,7 +27,7 @@ export function readTicketCache(sys: System, path = ticketPath(sys)): Ticket | u
   try {
     const text = sys.disk.readText(path);
     const ticket = text.startsWith('{') ? (JSON.parse(text) as Partial<Ticket>) : {};
-    // A keytab is JSON too, but has no `endsMs`.
+    // Reject a keytab, which also parses as JSON but has no `endsMs`.
     return ticket.endsMs === undefined ? undefined : (ticket as Ticket);
   } catch (error) {
     // The file is missing, unreadable or corrupt.

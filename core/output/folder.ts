@@ -20,7 +20,7 @@ export function isGeneratedFolder(folder: string): boolean {
 }
 
 function isOutputFolder(folder: string): boolean {
-  // Earlier releases wrote no manifest, so also look for the cluster file that they saved.
+  // Older versions of Quorate wrote no manifest, so also recognize a folder by its generated cluster.yaml.
   const hasSavedCluster = readFileHead(join(folder, 'cluster.yaml')).startsWith(
     '# The cluster that `quo',
   );
@@ -76,7 +76,7 @@ function ownFiles(folder: string): string[] {
   return present.filter((name) => listed.has(name));
 }
 
-/** Does not follow links, so that nothing outside the folder is ever removed. */
+/** Lists files recursively. Does not follow symlinks, so that nothing outside the folder is ever removed. */
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     if (!entry.isDirectory()) return entry.isFile() ? [entry.name] : [];

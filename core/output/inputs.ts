@@ -1,4 +1,4 @@
-/** Remembers the files that a command has read, so that no output replaces one of them. */
+/** Tracks the files that a command has read, so that its output never overwrites an input file. */
 
 import { statSync } from 'node:fs';
 

@@ -12,7 +12,7 @@ const MARKS: readonly RegExp[] = [
   /^\{"scenario":".*?","time":\d+,"host":/,
   /^\{\s*"\$schema":[^,]+,\s*("\$id": "[^"]*\/quorate\/schemas\/|"title": "Quorate )/,
   /^<\?xml[^>]*>\s*<testsuites name="quorate[ "]/,
-  // Pages: the generator tag, or the last tags in the head of older pages.
+  // HTML pages: the generator tag, or for pages from older versions, the last tags in `<head>`.
   /<meta name="generator" content="Quorate">|resizes-content">\n<meta name="color-scheme"/,
   /^## \S+ Cluster .*: /,
   // Generated YAML and patches.
@@ -31,7 +31,7 @@ export function hasOutputMark(head: string): boolean {
   return MARKS.some((mark) => mark.test(head));
 }
 
-/** Like `hasOutputMark`, but also guesses at plain-text reports. Use it to skip a file, never to replace it. */
+/** Like `hasOutputMark`, but also detects text reports by heuristic. Use it to skip a file, never to overwrite one. */
 export function looksLikeOutput(path: string): boolean {
   return (
     hasOutputMark(readFileHead(path)) ||

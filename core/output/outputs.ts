@@ -19,7 +19,7 @@ import {
   withWriteErrors,
 } from './write-file.ts';
 
-/** The names of configuration files and code. No report has such a name. */
+/** Matches the extensions of configuration and source files, which a report never has. */
 const SOURCE_NAME = /\.(ya?ml|cfg|conf|properties|env|sh|py|[cm]?[jt]s)$/i;
 /** Matches the start of JSON, XML or HTML. Such a file is overwritten only if it has Quorate's mark. */
 const DOCUMENT = /^\s*(\{\s*"|\[\s*[{"]|<[?!a-z])/i;
@@ -32,7 +32,7 @@ export interface OutputOptions {
 interface Output {
   readonly path: string;
   readonly isStream: boolean;
-  /** Kept in memory, so that a process that is killed leaves no temporary file. */
+  /** Output is buffered in memory, so that a killed process leaves no temporary file behind. */
   readonly chunks: Uint8Array[];
   /** Streams only. Kept open between writes, because closing it would send EOF to a pipe's reader. */
   descriptor?: number;
@@ -85,7 +85,7 @@ export function checkOutput(path: string, { isCustom = false }: OutputOptions = 
   withWriteErrors(path, () => rmSync(createTempFile(path)));
 }
 
-/** The path to which another thread must append for the open output `path`. */
+/** Returns the file that other threads must append to in order to write to the open output `path`. */
 export function pathForAppending(path: string): string {
   const output = outputs.find((other) => other.path === path);
   if (!output || output.isStream) return path;
@@ -94,7 +94,7 @@ export function pathForAppending(path: string): string {
   return output.draft;
 }
 
-/** Records that another thread could not append. */
+/** Records that another thread failed to append to the output `path`. */
 export function failOutput(path: string, error: unknown): void {
   const output = outputs.find((other) => other.path === path);
   if (output) output.error ??= error;
@@ -137,7 +137,7 @@ function isSameFile(output: Output, path: string): boolean {
 function writeStream(output: Output, content: string | Uint8Array): void {
   if (output.error !== undefined) return;
   try {
-    // Use the existing streams: under systemd or Node they may be sockets, which cannot be opened by path.
+    // Write through `process.stdout` and `process.stderr`, which may be sockets that cannot be opened by path.
     if (resolve(output.path) === '/dev/stdout') process.stdout.write(content);
     else if (resolve(output.path) === '/dev/stderr') process.stderr.write(content);
     else {

@@ -18,7 +18,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { describeFileError } from '../errors/file-reason.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 
-/** Names of open descriptors, which may lead to a regular file that the shell has opened. */
+/** Matches paths that name an open file descriptor, which may refer to a regular file after a shell redirection. */
 const DESCRIPTOR = /^\/(dev\/(stdout$|stderr$|fd\/)|proc\/\w+\/fd\/)/;
 
 /**
@@ -63,7 +63,7 @@ export function commitTempFile(draft: string, path: string): void {
   try {
     renameSync(draft, target);
   } catch (error) {
-    // A file that is mounted into a container cannot be renamed over.
+    // Renaming over a file that is bind-mounted into a container fails with EBUSY, so fall back to copying.
     if ((error as NodeJS.ErrnoException).code !== 'EBUSY') throw error;
     copyFileSync(draft, target);
   }

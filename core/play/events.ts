@@ -32,7 +32,7 @@ type PluginEvents<P> = P extends {
 
 type DeclaredEvents<E> = Extract<E, EventDefinitions>;
 
-/** A key with a `/` is already the full name. */
+/** Prefixes an event key with its plugin's name, unless the key already contains a `/`. */
 type FullName<N extends string, K extends string> = K extends `${string}/${string}`
   ? K
   : `${N}/${K}`;

@@ -11,7 +11,7 @@ const PREFIX = 'given:';
 
 /**
  * Returns a plugin source that prefers these objects to installed plugins.
- * @throws QuorateError if one of them is invalid
+ * @throws QuorateError if a plugin object is invalid
  */
 export function objectPluginSource(plugins: readonly unknown[]): PluginSource {
   const byName = new Map<string, PluginDefinition>();

@@ -14,8 +14,8 @@ export interface SharedOptions {
 }
 
 /**
- * `known`: the names of all options.
- * @throws RangeError for an unknown option or an invalid value, for callers without type checks
+ * Validates options at run time, for callers without type checking. `known` lists the valid option names.
+ * @throws RangeError for an unknown option or an invalid value
  */
 export function checkOptions(options: SharedOptions, known: Readonly<Record<string, true>>): void {
   const names = Object.keys(known);

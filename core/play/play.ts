@@ -37,7 +37,7 @@ export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []
   readonly executor?: 'inline' | 'threads';
   /** The name of the scenario, if the file has several. */
   readonly name?: string;
-  /** The wall-clock limit of each run. Only `threads` can end a program that never returns. */
+  /** The wall-clock time limit of each run. Only the `threads` executor can interrupt an infinite loop. */
   readonly timeoutMs?: number;
 }
 
@@ -133,7 +133,7 @@ function pluginSourceFor(pluginObjects: readonly PluginDefinition[]): PluginSour
   }
 }
 
-/** Resolves at the end of the last inline run of this thread. */
+/** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */
 let lastInlineRun: Promise<unknown> = Promise.resolve();
 
 async function runOne<P extends readonly PluginDefinition[]>(
@@ -170,7 +170,7 @@ async function runWithTimeout(
   const startedAt = performance.now();
   const steps: StepResult[] = [];
   const abort = new AbortController();
-  // Every host thread adds a listener to the signal.
+  // Lift the listener limit, because every host thread adds a listener to the signal.
   setMaxListeners(0, abort.signal);
   const deadline = new Deadline(timeoutMs, () => abort.abort());
   try {

@@ -57,7 +57,7 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
     return this.result.passed;
   }
 
-  /** The reason if the scenario was skipped (`skip`). */
+  /** The reason given under `skip`, if the scenario was skipped. */
   get skipped(): string | undefined {
     return this.result.skipped;
   }
@@ -70,7 +70,7 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
     return this.result.seed;
   }
 
-  /** Identical for the same files and seed, on any machine and with any executor. */
+  /** The hash of the trace. It is identical for the same files and seed, on any machine and with any executor. */
   get traceHash(): string {
     return this.result.traceHash;
   }

@@ -1,6 +1,6 @@
 /**
- * Serves a cluster to the real clients of a test: in its own thread, in real time, on free ports of
- * 127.0.0.1, so that tests can run in parallel.
+ * Runs a simulated cluster that a test's real clients can connect to. It runs in its own thread at wall-clock speed,
+ * and listens on free ports of 127.0.0.1, so that tests can run in parallel.
  * ```ts
  * await using cluster = await serve('cluster.yaml');
  * const client = connect(cluster.connectString);
@@ -21,17 +21,17 @@ import { ServedCluster } from './served-cluster.ts';
 import { INLINE_NAME, readSource, type ScenarioSource } from './source.ts';
 
 export interface ServeOptions extends ForwardingOptions, SharedOptions, UserStores {
-  /** A scenario of this cluster. Its timeline runs in real time. */
+  /** A scenario to run against this cluster, at wall-clock speed. */
   readonly timeline?: ScenarioSource;
   /** The initial state of the cluster. Default: `running`. */
   readonly start?: string;
-  /** The port of the first host (others follow), or a port per host name. Default: free ports. */
+  /** The first host's port (later hosts count up from it), or a port per host name. Default: free ports. */
   readonly ports?: number | Readonly<Record<string, number>>;
   /** Opens the web ports of all daemons: `cluster.web.NameNode.m1`. */
   readonly web?: boolean;
   /** A file that records what clients send, for `quorate run --replay`. */
   readonly record?: string;
-  /** `inline`: all hosts in one thread, not the test's. `threads`: one thread per host. */
+  /** `inline`: all hosts share one worker thread. `threads`: one thread per host. */
   readonly executor?: 'inline' | 'threads';
 }
 

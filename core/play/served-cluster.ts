@@ -1,4 +1,4 @@
-/** A cluster that is served to a test: its addresses, and operations on it. */
+/** The handle that `serve` returns to a test: the cluster's addresses, and methods to control the cluster. */
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import type { RoleServing } from '../plugin/role.ts';
@@ -29,7 +29,7 @@ import { StepQueue, type StepTarget } from '../serve/step-queue.ts';
 import { UnexpectedResult } from './run.ts';
 import { formatSessionId } from './session-id.ts';
 
-/** For plugins that set `isServed` without `serving`. */
+/** Defaults for roles that set `isServed` but not `serving`. */
 const DEFAULT_SERVING: Omit<RoleServing, 'rewriteReplies'> = {
   process: 'zookeeper',
   start: 'zkServer.sh start',
@@ -40,7 +40,7 @@ const DEFAULT_SERVING: Omit<RoleServing, 'rewriteReplies'> = {
 /** A step as a JavaScript object: `{ fault: 'kill', process: 'leader of zookeeper' }`. */
 export type PlainStep = Readonly<Record<string, unknown>>;
 
-/** Hosts as in a scenario: `m1`, `leader of zookeeper`, `rest`, or several. */
+/** A host selector as in a scenario, such as `m1`, `leader of zookeeper` or `rest`, or a list of selectors. */
 export type Hosts = string | readonly string[];
 
 export interface ServedClusterOptions extends StepTarget {
@@ -97,7 +97,7 @@ export class ServedCluster implements AsyncDisposable {
   readonly seed: number;
   readonly #parts: ServedClusterOptions;
   readonly #intake: StepQueue;
-  /** The name of an active fault -> the call that started it, such as `pause m1`. */
+  /** Maps the name of each active fault to the call that started it, such as `pause m1`. */
   readonly #activeFaults = new Map<string, string>();
   #faultCount = 0;
   #closed: Promise<void> | undefined;
@@ -116,19 +116,19 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   /**
-   * Kills processes (SIGKILL): `leader of zookeeper`, `each NameNode`, or a host name for its
-   * served process. Returns the hosts of the processes. @throws StepFailed
+   * Kills processes with SIGKILL. `what` is a selector (`leader of zookeeper`, `each NameNode`), or a host name to
+   * select that host's client-facing server. Returns the hosts of the processes. @throws StepFailed
    */
   async kill(what: string): Promise<readonly string[]> {
     return (await this.step({ fault: 'kill', ...this.#process(what) })).hosts;
   }
 
-  /** Starts the served role on these hosts, as with `zkServer.sh start`. @throws StepFailed */
+  /** Starts the client-facing server on these hosts, e.g. with `zkServer.sh start`. @throws StepFailed */
   async start(hosts: Hosts): Promise<readonly string[]> {
     return this.#runOnHosts(hosts, this.#serving.start);
   }
 
-  /** Stops the served role on these hosts, as with `zkServer.sh stop`. @throws StepFailed */
+  /** Stops the client-facing server on these hosts, e.g. with `zkServer.sh stop`. @throws StepFailed */
   async stop(hosts: Hosts): Promise<readonly string[]> {
     return this.#runOnHosts(hosts, this.#serving.stop);
   }
@@ -215,7 +215,7 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   /**
-   * Ends the cluster, closes all ports and ends its thread.
+   * Shuts down the cluster, closes all ports and terminates its thread.
    * @throws UnexpectedResult if a step of the timeline failed or an invariant was broken
    */
   close(): Promise<void> {
@@ -242,7 +242,7 @@ export class ServedCluster implements AsyncDisposable {
     return servingDeclaration(this.#parts.registry) ?? DEFAULT_SERVING;
   }
 
-  /** A host name selects the served process of that host. */
+  /** Converts `what` to step options that select processes. A host name selects that host's client-facing server. */
   #process(what: string): PlainStep {
     const isHost = this.#parts.cluster.hosts.some(({ name }) => name === what);
     return isHost ? { process: this.#serving.process, host: what } : { process: what };
@@ -266,7 +266,7 @@ export class ServedCluster implements AsyncDisposable {
     await this.step({ heal: name });
   }
 
-  /** Ends all faults that this call started. There may be several, e.g. after pausing two successive leaders. */
+  /** Heals all faults that `call` started. There may be several, e.g. after pausing two successive leaders. */
   async #heal(call: string): Promise<void> {
     const faults = [...this.#activeFaults].filter(([, startedBy]) => startedBy === call);
     if (faults.length === 0) throw new QuorateError('serve/not-lasting', { asked: call });

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { NamedFile } from '../interactive/load-served.ts';
 import { WrongScenario } from './problems.ts';
 
-/** A path, a URL, YAML text of several lines, or its content as an object. */
+/** A path, a URL, multi-line YAML text, or the equivalent JavaScript object. */
 export type ScenarioSource = string | URL | Readonly<Record<string, unknown>>;
 
 /** The file name in reports for a scenario without a file. */
@@ -32,7 +32,7 @@ export async function readSource(
   return { name: INLINE_NAME, text };
 }
 
-/** Appends the cluster after the scenario, so that line numbers do not change. */
+/** Appends the `cluster:` key to the end of the scenario text, so that existing line numbers do not change. */
 function withCluster({ name, text }: NamedFile, cluster: unknown, folder: string): NamedFile {
   if (cluster === undefined) return { name, text };
   rejectUnsafeIntegers(cluster, 'cluster');
@@ -52,7 +52,7 @@ function rejectUnsafeIntegers(value: unknown, path: string): void {
   }
 }
 
-/** Removes the indentation of the surrounding code and the first line break. */
+/** Strips the common indentation and the leading line break from a template literal. */
 function dedented(text: string): string {
   const lines = text.replace(/^[ \t]*\n/, '').split('\n');
   const filled = lines.filter((line) => line.trim() !== '');

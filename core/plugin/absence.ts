@@ -24,7 +24,7 @@ export class Absence {
     this.takeover = isOther ? { ...gap, before: lastHolder, after: who } : undefined;
   }
 
-  /** Records that `who` has lost the role. No effect if it did not hold it. */
+  /** Records that `who` has lost the role. Does nothing if `who` was not a holder. */
   went(who: string, time: number): void {
     if (!this.holders.delete(who) || this.holders.size > 0) return;
     this.since = time;
@@ -43,7 +43,7 @@ export class Absence {
     return Math.max(0, ...parts);
   }
 
-  /** {@link longest} as a measure. It is a lower bound if the longest gap has not ended. */
+  /** Returns {@link longest} as a measure value, marked as a lower bound if the longest gap is still open. */
   measure(periods: readonly Period[], now: number): MeasureValue {
     const longest = this.longest(periods);
     const last = periods.at(-1);

@@ -16,13 +16,13 @@ export interface AdviceDefinition {
 export interface Advice {
   /** The problem and its consequence, without a full stop. */
   readonly reason: string;
-  /** The id of the failure mode that it leads to: `hdfs-ha/stale-read`. */
+  /** The id of the failure mode that this problem can cause, such as `hdfs-ha/stale-read`. */
   readonly mode?: string;
   /** How to fix it: one sentence. Default: the fix of `mode`. */
   readonly fix?: string;
   /** @deprecated Use `fix`. */
   readonly cure?: string;
-  /** The location; default: the cluster as a whole. */
+  /** Where the problem is in the configuration. Default: the cluster as a whole. */
   readonly at?: AdvicePlace;
 }
 

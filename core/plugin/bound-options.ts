@@ -39,7 +39,7 @@ export function resolveComparison(matcher: ComparisonMatcher, value: NameResolve
 
 /**
  * Expands `${{ … }}` in string options and in comparisons when a step begins. Text matchers are not expanded
- * here, because they must match the substituted values literally. @throws BoundNumberError
+ * here, because they must match the substituted values literally. @throws PlaceholderNumberError
  */
 export function fillOptions<T extends Readonly<Record<string, unknown>>>(
   options: T,
@@ -54,7 +54,7 @@ function fillOption(option: unknown, value: NameResolver): unknown {
   return fillNumbers(option, value);
 }
 
-/** Fills in the comparisons at any depth of a value. @throws PlaceholderNumberError */
+/** Recursively expands the placeholders in every comparison within an option. @throws PlaceholderNumberError */
 function fillNumbers(option: unknown, value: NameResolver): unknown {
   if (Array.isArray(option)) return option.map((item) => fillNumbers(item, value));
   if (!option || Object.getPrototypeOf(option) !== Object.prototype) return option;

@@ -2,7 +2,7 @@
 
 import type { Release } from '../machine/release.ts';
 
-/** File name -> the keys that the cluster file sets, for all hosts or for some. */
+/** Maps each configuration file name to the keys that the cluster file sets explicitly, on any host. */
 export type WrittenKeys = Readonly<Record<string, readonly string[]>>;
 
 /** A configuration file of one host, after all layers are merged. */
@@ -18,19 +18,19 @@ export interface ConfPlan {
 }
 
 export interface HostPlan {
-  /** As in the cluster file. */
+  /** The host name, as written in the cluster file. */
   readonly name: string;
   /** IPv4 address. */
   readonly address: string;
   /** Other names of the host in `/etc/hosts`. */
   readonly aliases?: readonly string[];
-  /** Starts at 1, in file order; 0 is the timeline. */
+  /** The host's 1-based position in the cluster file. Index 0 is reserved for the timeline. */
   readonly index: number;
   /** Configuration files, after all layers are merged. */
   readonly conf: Readonly<Record<string, ConfPlan>>;
   /** Roles that the configuration assigns to this host. */
   readonly roles: readonly string[];
-  /** How the releases under `software:` differ from the modelled releases. Unset without that key. */
+  /** How the releases under `software:` differ from the modelled releases. Unset if the cluster has no `software:`. */
   readonly release?: Release;
 }
 
@@ -40,9 +40,9 @@ export function isNamed(host: Omit<HostPlan, 'roles' | 'conf' | 'index'>, text: 
   return wanted === host.address || namesOf(host).some((name) => name.toLowerCase() === wanted);
 }
 
-/** All names of a host, as `/etc/hosts` lists them: the full one first. */
+/** Returns all names of a host in `/etc/hosts` order, starting with the full name. */
 export function namesOf({ name, aliases = [] }: Pick<HostPlan, 'name' | 'aliases'>): string[] {
-  // Fast path: this is called for each pair of hosts.
+  // A fast path, because this function is called for every pair of hosts.
   if (aliases.length === 0 && !name.includes('.')) return [name];
   const short = name.split('.')[0] ?? name;
   return [...new Set([name, short, ...aliases])];
@@ -51,13 +51,13 @@ export function namesOf({ name, aliases = [] }: Pick<HostPlan, 'name' | 'aliases
 export interface ClusterPlan {
   /** The name of the cluster. */
   readonly name: string;
-  /** In file order. */
+  /** The hosts, in the order of the cluster file. */
   readonly hosts: readonly HostPlan[];
 }
 
-/** The roles of all hosts, for values derived from them (`from` of a configuration key). */
+/** Looks up hosts by role. Passed to a configuration key's `from` function to derive the key's value. */
 export interface ClusterView extends ClusterPlan {
-  /** `m1:2181,m2:2181`: the client addresses of a role on all its hosts. */
+  /** Returns the client addresses of all hosts with this role: `m1:2181,m2:2181`. */
   clients(role: string): string;
   /** Names of the hosts with a role, in file order. */
   hostsOf(role: string): readonly string[];

@@ -13,8 +13,8 @@ export interface DocumentSpec {
 }
 
 /**
- * A configuration file, declared in full, by its JSON Schema, or only by its keys. With keys only,
- * the name determines the format, the path is `/etc/<plugin>/<name>`, and `from` gives the values.
+ * A configuration file, declared in full, by its JSON Schema, or only by its keys. In the keys-only form, the file
+ * name determines the format, the path is `/etc/<plugin>/<name>`, and each key's `from` function supplies its value.
  */
 export type ConfigurationSpec = ConfigurationFile | DocumentSpec | Options;
 
@@ -25,12 +25,12 @@ export interface ConfigurationFile {
   readonly path: string;
   /** Key (or a pattern with `*`, as `server.*`) -> its type, default, unit and help. */
   readonly keys: Readonly<Record<string, Type<unknown>>>;
-  /** Files of the same plugin that are read with this one. Their keys are also valid here. */
+  /** Other files of this plugin that are loaded together with this file. Their keys are also valid here. */
   readonly readWith?: readonly string[];
   /** Deprecated key -> current name. Deprecated keys cause a warning. */
   readonly renamed?: Readonly<Record<string, string>>;
   /**
-   * Names (with `*` for any part) that the real software accepts. If set, undeclared keys cause a
+   * Returns the keys that the real software accepts (`*` is a wildcard). If this is set, undeclared keys cause a
    * warning.
    */
   readonly known?: () => readonly string[];
@@ -49,7 +49,7 @@ export interface ConfigurationFile {
   readonly contents?: DocumentSpec['contents'];
   /** If true, undeclared keys are errors. Otherwise they are ignored. */
   readonly closed?: boolean;
-  /** Returns problems of the whole file, as sentences. */
+  /** Validates the file as a whole. Returns one sentence per problem. */
   check?(keys: ReadonlyMap<string, string>): readonly string[];
   /** Returns extra files that are derived from this file, such as `myid`: path -> text. */
   beside?(host: HostPlan): Readonly<Record<string, string>>;

@@ -5,7 +5,7 @@ import type { ConfigurationFile, ConfigurationSpec } from './configuration-file.
 import { documentFile, isDocument } from './document.ts';
 import type { Options, Type } from './type.ts';
 
-/** Names of files with `key=value` lines. */
+/** Matches the extensions of files in `key=value` format. */
 const PROPERTIES = /\.(properties|cfg|conf|ini|env)$/;
 
 /** `quorate assess` substitutes this for the value of every key that no program reads. */
@@ -31,7 +31,7 @@ export function expandConfigurationSpec(
   return { format: 'properties', path: `/etc/${plugin}/${name}`, keys: spec, closed: true };
 }
 
-/** Finds a type by exact name, or by a pattern such as `server.*`. */
+/** Returns a key's declared type, matching the exact key first and then patterns such as `server.*`. */
 export function typeOfKey(file: ConfigurationFile, key: string): Type<unknown> | undefined {
   if (Object.hasOwn(file.keys, key)) return file.keys[key];
   for (const [pattern, type] of Object.entries(file.keys)) {
@@ -40,14 +40,14 @@ export function typeOfKey(file: ConfigurationFile, key: string): Type<unknown> |
   return undefined;
 }
 
-/** Whether a name matches a pattern, in which one `*` matches any part. */
+/** Whether a name matches a pattern with at most one `*` wildcard. */
 export function matchesNamePattern(pattern: string, name: string): boolean {
   const [before = '', after] = pattern.split('*');
   if (after === undefined) return pattern === name;
   return name.startsWith(before) && name.endsWith(after) && name.length > pattern.length - 1;
 }
 
-/** The keys of a file whose values derive from roles. Keys of unassigned roles are omitted. */
+/** Computes the values that are derived from the hosts' roles. Omits keys that depend on a role that no host has. */
 export function derivedKeys(
   file: ConfigurationFile,
   view: ClusterView,

@@ -44,7 +44,7 @@ export type { Options } from './type.ts';
 export type * from './world.ts';
 
 export interface PluginDefinition {
-  /** Lower-case letters, digits and `-`. It is the prefix of its faults, events and so on. */
+  /** Lower-case letters, digits and `-`. The name prefixes the plugin's faults, events and other definitions. */
   readonly name: string;
   /** One sentence without a full stop. */
   readonly summary: string;
@@ -54,7 +54,7 @@ export interface PluginDefinition {
   readonly requires?: Readonly<Record<string, string>>;
   /** File name -> its keys, or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
-  /** Returns the hosts that its configuration files mention, for [an import](import.md). */
+  /** Returns the hosts that the plugin's configuration files mention, for [an import](import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
   /** Returns the settings that [an import](import.md) must assume, because the files lack them. */
   missingConf?(
@@ -62,17 +62,17 @@ export interface PluginDefinition {
     texts: ReadonlyMap<string, string>,
     source: ImportSource,
   ): readonly MissingConf[];
-  /** More hints for an import: the names of its daemons, and the variables of its images. */
+  /** Further hints for an import: the plugin's daemon names, and its container images' environment variables. */
   readonly importing?: ImportHints;
-  /** How [other releases](releases.md) of its software differ. Only built-in plugins have it. */
+  /** How [other releases](releases.md) of the simulated software differ. Built-in plugins only. */
   readonly releases?: ReleaseTable;
-  /** Trace events of its programs, created with `t.event`. */
+  /** The trace events that the plugin's programs emit, declared with `t.event`. */
   readonly events?: Readonly<Record<string, EventDefinition>>;
   /** Daemons, by the name that `jps` prints. */
   readonly roles?: Readonly<Record<string, RoleDefinition>>;
-  /** Turns a script under `programs:` of a cluster into a role. Only the plugin `node` has it. */
+  /** Turns a script listed under a cluster's `programs:` into a role. Only the `node` plugin implements this. */
   roleOf?(program: ProgramPlan): RoleDefinition;
-  /** Returns the workload and service of these scripts. Only the plugin `node` has it. */
+  /** Returns the workloads and service definition for these scripts. Only the `node` plugin implements this. */
   serviceOf?(programs: readonly ProgramPlan[]): Pick<PluginDefinition, 'workloads' | 'service'>;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
@@ -86,13 +86,13 @@ export interface PluginDefinition {
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Numbers computed from the trace, for `measure: plugin.name`. */
   readonly measures?: Readonly<Record<string, MeasureDefinition>>;
-  /** Describes its clients and masters to `quorate assess`. */
+  /** Describes the plugin's clients and master daemons to `quorate assess`. */
   readonly service?: ServiceDefinition;
   /** Adds clients, operator commands and settings to the storms of `quorate explore`. */
   readonly storms?: StormsDefinition;
   /** Role -> how `quorate rehearse` restarts, adds and removes its daemons. Roles restart in this order. */
   readonly procedures?: Readonly<Record<string, Procedure>>;
-  /** The known ways in which it fails, each with its fix. Their ids are `plugin/key`. */
+  /** The known ways in which the software fails, each with its fix. Their ids are `plugin/key`. */
   readonly failureModes?: Readonly<Record<string, FailureMode>>;
   /** Warnings about valid but probably wrong clusters, named `plugin/rule`. */
   readonly advice?: Readonly<Record<string, AdviceDefinition>>;
@@ -114,9 +114,9 @@ export interface PluginDefinition {
     cluster: ClusterPlan,
     written: WrittenKeys,
   ): Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Steps in the scenario language that lead from `configured` to `formatted`. */
+  /** Returns the scenario steps that take a cluster from the `configured` stage to `formatted`. */
   formatted?(cluster: ClusterPlan): readonly unknown[];
-  /** Steps in the scenario language from `formatted` to `running`. Default: starts each role. */
+  /** Returns the scenario steps that take a cluster from `formatted` to `running`. Default: starts each role. */
   running?(cluster: ClusterPlan): readonly unknown[];
 }
 
@@ -127,21 +127,21 @@ export interface EventDefinition extends EventHints {
   readonly fields: Readonly<Record<string, Type<unknown>>>;
   /** Formats the event for reports. */
   sentence(data: never, cluster?: ClusterPlan): string;
-  /** Values that translations of the sentence show in place of fields, such as a host for an id. */
+  /** Returns values that translations of `sentence` show instead of raw fields, such as a host name for an id. */
   facts?(data: never, cluster: ClusterPlan): Readonly<Record<string, string>>;
 }
 
 // --- faults ----------------------------------------------------------------------------------
 
-/** A fault. With `end`, it lasts until `for` expires or `heal`; without, it is instantaneous. */
+/** A fault. If it defines `end`, it lasts until `for` expires or a `heal` step. Otherwise it is instantaneous. */
 export interface FaultDefinition<O extends Options = Options> {
   /** One sentence without a full stop. */
   readonly summary: string;
-  /** Options next to `fault:` in a step. */
+  /** The options that a step can set alongside `fault:`. */
   readonly options: O;
   /** An example step, with `fault` first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Event kinds that `tookEffect` reads; default: those of its plugin. */
+  /** The event kinds that `tookEffect` reads. Default: all events of the fault's plugin. */
   readonly kinds?: readonly string[];
   /**
    * Returns why the fault would have no effect in the current state (host already down, nothing to
@@ -174,13 +174,13 @@ export function faultLasts(fault: FaultDefinition): boolean {
 export interface ExpectationDefinition<O extends Options = Options> {
   /** One sentence without a full stop. */
   readonly summary: string;
-  /** The first key of a check is its subject: the option with the name of the expectation. */
+  /** The check's options. The option named after the expectation is the subject, and is written first. */
   readonly options: O;
   /** An example check, with its subject first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Event kinds that this check reads, given its options; default: those of its plugin. */
+  /** Returns the event kinds that this check reads. Default: all events of the check's plugin. */
   kinds?(options: Values<O>): readonly string[];
-  /** Queries to hosts, repeated whenever the answer may have changed. */
+  /** Returns the queries to send to hosts. Each query is repeated whenever its answer may have changed. */
   probes?(options: BoundValues<O>, world: CheckWorld): readonly Probe[];
   /** Returns whether the check holds now, and the observed value. Must have no side effects. */
   check(options: BoundValues<O>, world: CheckWorld, answers: readonly TraceValue[]): Verdict;

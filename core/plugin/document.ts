@@ -13,7 +13,7 @@ let parseYaml: ((text: string) => unknown) | undefined;
 
 export function isDocument(spec: ConfigurationSpec): spec is DocumentSpec {
   const { schema } = spec as Partial<DocumentSpec>;
-  // In a file that is declared by its keys, `schema` may be a key, whose value is a `t.*` type.
+  // Rule out a keys-only declaration with a key called `schema`, whose value would be a `t.*` type.
   return typeof schema === 'string' || (typeof schema === 'object' && !('read' in schema));
 }
 

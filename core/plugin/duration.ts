@@ -116,7 +116,7 @@ export function parseDurationRange(
   return { value: { min: first, max: second } };
 }
 
-/** `1m30s` for 90 000 000. The inverse of {@link parseDuration}. */
+/** Formats microseconds, e.g. 90 000 000 as `1m30s`. The inverse of {@link parseDuration}. */
 export function formatDuration(micros: number): string {
   if (micros === 0) return '0s';
   let rest = Math.abs(micros);

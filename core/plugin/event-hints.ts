@@ -8,10 +8,10 @@ export interface EventHints {
   /** @deprecated Use `importance`. */
   readonly teaches?: 'much' | 'little';
   /**
-   * The field that names a resource which the process now holds, such as a session. A wait for that
-   * resource is explained as a wait for this process.
+   * The name of the event field that identifies a resource which the process now holds, such as a session. Reports
+   * explain a wait for that resource as a wait for this process.
    */
   readonly holds?: string;
-  /** The field that names a session which has ended. Its locks are released. */
+  /** The name of the event field that identifies an ended session. The session's locks count as released. */
   readonly ends?: string;
 }

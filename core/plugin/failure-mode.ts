@@ -3,13 +3,13 @@
 import type { ClusterPlan } from './cluster-plan.ts';
 
 /**
- * A mode explains a failed run if `matches` returns true and the run no longer fails that way with `change`
- * applied. If it has no `change`, the storm must pass after removing the faults that `needs` selects.
+ * A failure mode explains a failed run if `matches` returns true and applying `change` prevents that failure.
+ * For a mode without `change`, the run must instead pass once the faults that `needs` selects are removed.
  */
 export interface FailureMode {
   /** Whether a failure looks like this mode. */
   matches(facts: FailureFacts): boolean;
-  /** Whether this fault can trigger it. Default: any fault. */
+  /** Whether this fault can trigger the failure mode. Default: any fault can. */
   needs?(fault: FaultFacts): boolean;
   /** What happens, in one or two sentences. */
   readonly why: string;
@@ -19,29 +19,29 @@ export interface FailureMode {
   readonly cost?: string;
   /** A safe alternative, if `change` weakens safety. `assess` then leaves the decision to the user. */
   readonly saferFix?: string;
-  /** The role that has too few processes in this mode. If an import guessed the count, the verdict is unknown. */
+  /** The role whose shortage of processes causes this failure. If an import guessed the count, the verdict is unknown. */
   readonly tooFew?: string;
-  /** The keys that the fix sets on all hosts. Empty if the mode cannot occur in this cluster. */
+  /** Returns the keys that the fix sets on all hosts, or none if the failure cannot occur in this cluster. */
   change?(cluster: ClusterPlan): readonly KeyChange[];
 }
 
 export interface KeyChange {
-  /** As under `conf:`, such as `hdfs-site.xml`. */
+  /** The configuration file, as named under `conf:`, such as `hdfs-site.xml`. */
   readonly file: string;
   /** The name of the key. */
   readonly key: string;
-  /** The new value. With `floor`, it is the lowest sensible value, as a number. */
+  /** The new value. If `floor` is set, this is the lowest sensible value, and must be numeric. */
   readonly value: string;
   /** Whether clients, daemons or both read the key. */
   readonly readers?: 'clients' | 'daemons' | 'both';
   /** The roles that must be restarted to apply the change. */
   readonly restart?: readonly string[];
-  /** Set if the change lowers a limit. `assess` searches for the highest value that is low enough. */
+  /** Set if the change lowers a limit. `assess` then searches for the highest value that still fixes the failure. */
   readonly floor?: KeyFloor;
 }
 
 export interface KeyFloor {
-  /** The current value in the cluster. `Infinity` if it sets no limit. */
+  /** The key's current value in the cluster, or `Infinity` if there is no limit. */
   readonly present: number;
   /** The unit of the value: milliseconds, or a number of attempts or ticks. */
   readonly unit: 'ms' | 'count';
@@ -49,17 +49,17 @@ export interface KeyFloor {
   readonly reason: string;
   /** The source that recommends the floor value. */
   readonly source: string;
-  /** The roles that tolerate only shorter pauses when the value is lowered. */
+  /** The roles that become more sensitive to process pauses when the value is lowered. */
   readonly pauses?: readonly string[];
 }
 
 /** What is known about a failed run, or about one service in it. */
 export interface FailureFacts {
-  /** The column of `assess`: `HDFS`. Undefined in a storm. */
+  /** The service's column name in the `assess` table, such as `HDFS`. Undefined in `explore`. */
   readonly service: string | undefined;
   /** The phase in which clients or daemons failed to recover. Undefined if they recovered. */
   readonly noRecovery: 'before-faults' | 'during-fault' | 'after-healing' | undefined;
-  /** An outage was longer than the limit of `assess`. */
+  /** True if an outage lasted longer than the limit given to `assess`. */
   readonly isOverLimit: boolean;
   /** The workload that waited, lost data or could not verify it: `hbase/rows`. */
   readonly workload: string | undefined;
@@ -67,7 +67,7 @@ export interface FailureFacts {
   readonly daemon: { readonly role: string; readonly state: string } | undefined;
   /** The roles without a leader. */
   readonly leaderless: readonly string[];
-  /** The measures that count lost or wrong data, if above 0: `lost`, `hdfs-ha.stale-reads`. */
+  /** The names of the non-zero measures that count lost or wrong data, such as `lost` or `hdfs-ha.stale-reads`. */
   readonly harms: readonly string[];
   /** The workload could not read its data back. */
   readonly isUnverified: boolean;
@@ -75,11 +75,11 @@ export interface FailureFacts {
   readonly invariant: string | undefined;
   /** The `name` of the step that failed. */
   readonly step: string | undefined;
-  /** The measures of plugins. */
+  /** The values of the plugins' measures, by name. */
   readonly measures: Readonly<Record<string, number>>;
   /** The configuration keys of the time-outs that elapsed. */
   readonly timeouts: readonly string[];
-  /** The part of the outage that no time-out explains: pauses between retries, and work. */
+  /** The part of the outage that no time-out accounts for, such as retry back-off and recovery work. */
   readonly untimedMs: number;
   /** The programs in the chain of causes. */
   readonly programs: readonly string[];
@@ -90,7 +90,7 @@ export interface FailureFacts {
 }
 
 export interface FaultFacts {
-  /** `power-off`, or the `kind` of an operator's command. */
+  /** The fault's name, such as `power-off`, or the `kind` of an operator command. */
   readonly kind: string;
   /** The value of the fault's option `is`, such as `full` for a disk. */
   readonly variant: string | undefined;

@@ -1,4 +1,4 @@
-/** Evaluates a user's plugin again for each process, so that module state cannot outlive it. */
+/** Re-evaluates a user's plugin for each simulated process, so that module state cannot outlive the process. */
 
 import type { PluginDefinition } from './define.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
@@ -7,7 +7,7 @@ type Evaluate = () => { readonly default?: unknown };
 
 const evaluators = new WeakMap<object, Evaluate>();
 
-/** Registers the function that evaluates the modules of a loaded plugin again. */
+/** Registers the function that re-evaluates the modules of a loaded plugin. */
 export function registerReloader(plugin: PluginDefinition, evaluate: Evaluate): PluginDefinition {
   evaluators.set(plugin, evaluate);
   return plugin;

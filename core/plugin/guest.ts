@@ -1,5 +1,5 @@
 /**
- * Extra system calls with which the plugin `node` runs programs written for a real machine. They
+ * Extra system calls that the `node` plugin uses to run ordinary Node.js programs in the simulation. They
  * are not public, because each of them can break determinism.
  */
 
@@ -47,7 +47,7 @@ export class GuestSystem {
     return this.process.alive;
   }
 
-  /** Extends the current event until `work` settles, which may take turns of the real event loop. */
+  /** Extends the current event until `work` settles, which may take several iterations of Node's event loop. */
   hold(work: Promise<void>): void {
     void this.machine.lane.hold(
       work.catch((error) => this.machine.handleError(this.process, error)),
@@ -63,7 +63,7 @@ export class GuestSystem {
     return () => this.releases.delete(release);
   }
 
-  /** Removes the handler of `sys.onSignal`, so that the signal ends the process again. */
+  /** Removes a handler installed with `sys.onSignal`, so that the signal terminates the process again. */
   offSignal(signal: string): void {
     this.process.handlers.delete(signal);
   }
@@ -77,7 +77,7 @@ export class GuestSystem {
     return this.machine.net.datagrams;
   }
 
-  /** The socket is closed when the process ends. @throws SystemError EADDRINUSE, EADDRNOTAVAIL */
+  /** Binds a UDP socket, which is closed when the process exits. @throws SystemError EADDRINUSE, EADDRNOTAVAIL */
   bindDatagrams(wanted: Omit<Parameters<Datagrams['bind']>[0], 'owner'>): DatagramSocket {
     this.process.enterSyscall('listen');
     return this.datagrams.bind({ ...wanted, owner: this.process });

@@ -20,7 +20,7 @@ export interface CheckResult<Input = unknown, Output = unknown> {
   readonly linearizable: boolean | undefined;
   /** The search cost. A step is about one call of the model; a call on a large state counts as several. */
   readonly steps: number;
-  /** Set if `linearizable` is false. With several keys, it is for the key that failed first. */
+  /** Set if `linearizable` is false. If several keys fail, it describes the key that failed first. */
   readonly counterexample?: Counterexample<Input, Output>;
 }
 

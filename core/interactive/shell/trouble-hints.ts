@@ -1,4 +1,4 @@
-/** Matches the output of a failed command to a known trouble, and explains it on `:hint`. */
+/** Matches the output of a failed command to a known error (a trouble), which `:hint` then explains. */
 
 import { msg, type Text } from '../../errors/message.ts';
 import { bilingual, type Trouble } from '../../scenario/exercise.ts';
@@ -8,7 +8,7 @@ export class TroubleHints {
   private troubles: readonly Trouble[] | undefined;
   private offered: Trouble | undefined;
 
-  /** `load` is called at the first failure, since it reads many files. */
+  /** `load` reads many files, so it is not called until the first command fails. */
   constructor(private readonly load: () => readonly Trouble[]) {}
 
   /** Returns a one-line notice if the error output matches a known trouble. */
@@ -31,11 +31,11 @@ export class TroubleHints {
   }
 }
 
-/** Returns the last match, which is the root cause: `Caused by` and logs follow the first error. */
+/** Returns the trouble that matches last. That is the root cause, since `Caused by` lines follow the first error. */
 function findTrouble(text: string, troubles: readonly Trouble[]): Trouble | undefined {
   const matches = new TroubleMatcher(troubles)
     .inText(text)
     .filter(({ isCandidate }) => !isCandidate);
-  // A message that is repeated after its cause keeps its first position.
+  // The set keeps first occurrences, so a message repeated after its cause does not count as the last match.
   return [...new Set(matches.map(({ trouble }) => trouble))].at(-1);
 }

@@ -1,4 +1,4 @@
-/** Tab completion of commands, files and hosts, and at the prompts that plugins declare. */
+/** Tab completion of commands, files and hosts in the shell, and at the prompts of plugins' interactive programs. */
 
 import type { PlainValue } from '../../kernel/codec.ts';
 import type { HostProbe } from '../../machine/control.ts';
@@ -42,7 +42,7 @@ function withSpace(words: readonly string[]): string[] {
   return words.map((word) => `${word} `);
 }
 
-/** Lists the folder part of `word`, which may be relative or start with `~`. */
+/** Lists the directory that `word` points into. The path may be relative or start with `~`. */
 async function entries(word: string, seat: ShellLocation, context: ColonContext, probe: ProbeHost) {
   const folder = word.slice(0, word.lastIndexOf('/') + 1);
   const path = absoluteHostPath(folder, seat, context);
@@ -70,7 +70,7 @@ export function absoluteHostPath(
   return `/${parts.join('/')}`;
 }
 
-/** Completes a path in a program's own namespace, from the first host that answers. */
+/** Completes a path inside an interactive program, such as a znode. Uses the first host that answers. */
 async function replPaths(
   word: string,
   { role, view }: NonNullable<ReplDefinition['paths']>,

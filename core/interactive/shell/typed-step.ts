@@ -1,4 +1,4 @@
-/** Checks typed steps like the steps of a file. */
+/** Validates steps entered at the prompt in the same way as steps in a scenario file. */
 
 import type { Registry } from '../../plugin/registry.ts';
 import { readStandaloneStep } from '../../scenario/check/standalone-step.ts';
@@ -20,12 +20,12 @@ export function parseTypedStep(
   throw new InputError(read);
 }
 
-/** The exit code of a typed command is displayed, not checked, unless the step expects an outcome. */
+/** Lets a command entered at the prompt exit with any code, unless the step specifies an expected outcome. */
 export function acceptingAnyExit(plain: PlainStep): PlainStep {
   return hasExpectedOutcome(plain) ? plain : { ...plain, exit: 'any' };
 }
 
-/** True for steps that are not commands, and for commands with an expected exit. */
+/** True if the step is not a command, or is a command with an `exit` or `expect` key. */
 export function hasExpectedOutcome(plain: PlainStep): boolean {
   return plain.run === undefined || plain.exit !== undefined || plain.expect !== undefined;
 }

@@ -1,4 +1,4 @@
-/** Splits a log into entries: a line with a level, and the exception and stack trace below it. */
+/** Splits a log into entries. An entry is a line with a log level, plus any exception and stack trace below it. */
 
 export interface LogLine {
   /** Starts at 1. */
@@ -17,7 +17,7 @@ export interface LogEntry {
 /** Lines are truncated, since class paths and dumps can be megabytes long. */
 const MAX_LINE_LENGTH = 2_000;
 const MAX_ENTRY_LINES = 200;
-/** Log4j's and logback's usual date, and the short one of Hadoop's older clients. */
+/** Matches the default timestamp of Log4j and Logback, and the `yy/MM/dd` form of older Hadoop clients. */
 const TIME =
   /^.{0,40}?(?:(\d{4}-\d\d-\d\d)|\b(\d\d)\/(\d\d)\/(\d\d))[ T](\d\d:\d\d:\d\d)(?:[,.](\d{3}))?/;
 /** A log level followed by a thread or a logger. Does not match the `ERROR: text` of scripts. */

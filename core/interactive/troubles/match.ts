@@ -9,7 +9,7 @@ import { type LogEntry, LogEntryReader, type LogLine, startsLogEntry } from './l
 export interface TroubleMatch {
   readonly trouble: Trouble;
   readonly line: LogLine;
-  /** True if the match is only possible. The trouble's `when` tells the user how to confirm it. */
+  /** True if the match is uncertain. The trouble's `when` field tells the user how to confirm it. */
   readonly isCandidate: boolean;
 }
 
@@ -54,7 +54,7 @@ export class TroubleMatcher {
   private inLine(line: LogLine, { lines, previous }: LogEntry): TroubleMatch[] {
     const lengthOf = ({ message }: Rule) => message.exec(line.text)?.[0].length ?? 0;
     const hasPattern = ({ trouble }: Rule) => Number(trouble.pattern !== undefined);
-    // Prefer the longest match, then a trouble with its own pattern: messages can contain each other.
+    // One message can contain another, so prefer the longest match, then a trouble with an explicit `pattern`.
     const rules = this.rules
       .filter(({ message }) => message.test(line.text))
       .sort((a, b) => lengthOf(b) - lengthOf(a) || hasPattern(b) - hasPattern(a));
@@ -63,7 +63,7 @@ export class TroubleMatcher {
     const confirmedBy = (around: readonly LogLine[]) =>
       rules.filter(({ context }) => around.some(({ text }) => context?.test(text)));
 
-    // The nearest context wins. If this entry has a port, the previous entry is unrelated.
+    // Look for context in this line, then this entry, then the previous entry (only if this entry names no port).
     const hasPort = lines.some(({ text }) => PORT.test(text));
     const confirmed = [[line], lines, hasPort ? [] : previous]
       .map(confirmedBy)
@@ -74,7 +74,7 @@ export class TroubleMatcher {
       return matchesOf([specific]);
     if (confirmed) return matchesOf(confirmed);
 
-    // If the entry has a logger or port that fits no trouble's context, drop all troubles that need a context.
+    // No context matched. Keep context-dependent troubles as candidates only if the entry names no logger or port.
     const namesOrigin = hasPort || startsLogEntry(lines[0]!.text);
     const possible = namesOrigin ? [] : rules.filter(({ context }) => context !== undefined);
     return possible.length > 0 ? matchesOf(possible, true) : matchesOf(unconditional.slice(0, 1));

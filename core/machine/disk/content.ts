@@ -12,12 +12,12 @@ export type FileWrite =
 
 export class PagedContent {
   size = 0;
-  /** Missing pages, and the missing end of a short page, read as zeros. */
+  /** Missing pages, and bytes past the end of a short page, read as zeros. */
   private pages: (Uint8Array | undefined)[] = [];
   /** The only page that may be modified in place. All other pages are copy-on-write. */
   private writablePage: Uint8Array | undefined;
 
-  /** Keeps the bytes of the write without copying them, so the caller must not modify them. */
+  /** Applies a write without copying its bytes, so the caller must not modify them afterwards. */
   apply(write: FileWrite): void {
     const position = write.kind === 'size' ? write.size : write.offset;
     assert(Number.isSafeInteger(position) && position >= 0, 'a file position is a natural number');

@@ -38,16 +38,16 @@ export interface Inode {
 /** The state of the host's disk, or of the separate device that a directory gets while it has a fault. */
 interface Device {
   fault?: DiskFault | undefined;
-  /** The space that is left while the fault is `full`. */
+  /** The remaining free space during a `full` fault. */
   freeBytes?: number | undefined;
   busyUntil: number;
-  /** Operations that wait while it is hung. */
+  /** Operations that are blocked while the device is hung. */
   waiting: (() => void)[];
 }
 
 export type DiskCallback = (error?: SystemError) => void;
 
-/** The fixed total size that is charged for the system's programs and account files. */
+/** The fixed disk usage counted for the OS binaries, `/etc/passwd` and `/etc/group` together. */
 const SYSTEM_BYTES = 1292;
 const SYSTEM_PATH = /^\/((usr\/)?s?bin\/|etc\/(passwd|group)$)/;
 
@@ -120,7 +120,7 @@ export class DiskDevice {
     return this.deviceOf(path).freeBytes ?? this.options.capacityBytes - this.used;
   }
 
-  /** Like {@link freeBytes}, for a process: a fault becomes the `reason` of its next event. */
+  /** {@link freeBytes} for calls from a process: also records the disk fault as the `reason` of its next event. */
   statFree(path?: string): number {
     this.attachFaultReason();
     return this.freeBytes(path);
@@ -179,7 +179,7 @@ export class DiskDevice {
     this.inodeData(node).accessedMs = accessedMs;
   }
 
-  /** Creates a hard link. It is charged as a copy, because `remove` frees the file's size for each name. */
+  /** Creates a hard link. It uses as much space as a copy, because `remove` frees the file's size for each name. */
   link(from: string, to: string): void {
     const file = this.tree.get(from);
     if (!(file instanceof File)) throw new SystemError('EPERM', from);
@@ -234,7 +234,7 @@ export class DiskDevice {
     this.append(path, content);
   }
 
-  /** @param reserved for process output: ignores a `full` fault, and keeps `content` without copying it */
+  /** @param reserved true for process output, which ignores a `full` fault and stores `content` without copying */
   append(path: string, content: Uint8Array | string, reserved = false): void {
     const file = this.tree.create(path);
     let bytes = typeof content === 'string' ? encodeUtf8(content) : content;

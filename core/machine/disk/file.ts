@@ -19,19 +19,19 @@ export class File {
   private durableSize: number;
   /** The content on disk. Unset while it is a prefix of the cached content, as in an append-only file. */
   private durable: PagedContent | undefined;
-  /** True after a failed fsync: the disk then lacks data that is no longer dirty. */
+  /** True after a failed fsync, which marks pages clean although their data never reached the disk. */
   private hasLost = false;
-  /** The unsynced writes, while `durable` is set. */
+  /** The unsynced writes. Used only while `durable` is set. */
   private dirty: FileWrite[] = [];
   /** While `durable` is unset: the file size after each unsynced append, or `~size` for a no-op truncate. */
   private sizes: number[] = [];
   owner = 'root';
   group = 'root';
   mode = 0o644;
-  /** True for a program of the operating system, whose size is not charged to the disk. */
+  /** True for an operating system binary, whose size does not count towards disk usage. */
   isSystem = false;
   modifiedMs = 0;
-  /** How often the content has changed. */
+  /** A counter that is incremented whenever the content changes. */
   changes = 0;
   private cachedText: { readonly changes: number; readonly text: string } | undefined;
 
@@ -105,7 +105,7 @@ export class File {
     this.durableSize = this.cached.size;
   }
 
-  /** Failed fsync: the pages become clean, but their content never reaches the disk. */
+  /** Simulates a failed fsync: marks pages clean without writing them to disk. */
   discardDirty(count: number): void {
     this.separateDurable();
     this.hasLost = true;

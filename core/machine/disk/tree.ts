@@ -1,4 +1,4 @@
-/** The directory tree of a disk, with the errors of POSIX. */
+/** The directory tree of a disk. Operations fail with POSIX error codes. */
 
 import { type Errno, type SymbolicLink, SystemError } from '../system.ts';
 import { File } from './file.ts';
@@ -10,7 +10,7 @@ class Link implements SymbolicLink {
   ) {}
 }
 
-/** A compact form for files of the disk image that have not been opened, which is most of them. */
+/** A compact representation of a disk image file that has not been opened yet. Most files never are. */
 export class ImageFile {
   constructor(
     readonly bytes: Uint8Array,
@@ -33,7 +33,7 @@ export class Directory {
   mode = 0o755;
 }
 
-/** The parent directory and name of a path, which need not exist. */
+/** The parent directory and base name of a path. The entry itself need not exist. */
 interface Location {
   readonly parent: Directory;
   readonly name: string;
@@ -45,7 +45,7 @@ export class DirectoryTree {
   /** Caches path look-ups. Cleared when a directory or a link is removed or replaced. */
   private readonly locations = new Map<string, Location>();
 
-  /** @param wallMs the clock for modification times; files of the disk image get the time of construction */
+  /** @param wallMs the clock for modification times; disk image files get the time at which the tree was created */
   constructor(private readonly wallMs: () => number) {
     this.imageMs = wallMs();
     this.root = this.newDirectory();
@@ -223,7 +223,7 @@ export class DirectoryTree {
   }
 }
 
-/** As in Linux, a longer chain of symbolic links counts as a loop. */
+/** As in Linux, a chain of more symbolic links than this is treated as a loop. */
 const MAX_LINKS = 40;
 const MAX_CACHED_LOCATIONS = 2_000;
 

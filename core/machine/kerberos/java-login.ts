@@ -10,7 +10,7 @@ import { type KdcRequest, MAX_SKEW_MS, type ServiceTicket } from './messages.ts'
 const NO_KEY =
   'Invalid argument (400) - Cannot find key of appropriate type to decrypt AP-REQ - AES256 CTS mode with HMAC SHA1-96';
 
-/** The message of a `LoginException`, or of a `GSSException`. */
+/** Carries the message of a Java `LoginException` or `GSSException`. */
 export class JavaLoginError extends Error {}
 
 export class JavaLogin {
@@ -20,7 +20,7 @@ export class JavaLogin {
     private readonly sys: System,
     readonly principal: string,
     private granting: ServiceTicket | undefined,
-    /** Undefined for a login with the ticket cache. */
+    /** The keytab's path. Undefined if the login uses the ticket cache. */
     private readonly keytab: string | undefined,
   ) {}
 

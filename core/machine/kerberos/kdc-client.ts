@@ -1,4 +1,4 @@
-/** Asks the KDCs of a realm for a ticket, one after the other. */
+/** Requests a ticket from the KDCs of a realm, trying each in turn. */
 
 import { msg } from '../../errors/message.ts';
 import { ERRNO_TEXT, type System, type SystemError, type Timer } from '../system.ts';
@@ -15,25 +15,25 @@ import {
 
 export class KerberosError extends Error {
   constructor(
-    /** `unreachable`: no KDC answered; `unknown-realm`: the configuration names none. */
+    /** `unreachable`: no KDC answered. `unknown-realm`: the configuration lists no KDC for the realm. */
     readonly reason: KdcError | 'unreachable' | 'unknown-realm',
-    /** The message in MIT's tools. */
+    /** The error message that the MIT Kerberos tools print. */
     readonly mit: string,
-    /** The message in Java. */
+    /** The error message that Java prints. */
     readonly java = mit,
   ) {
     super(mit);
   }
 }
 
-/** How long a client waits for one KDC, and how often it tries each. */
+/** The time-outs and the number of attempts that a client uses for each KDC. */
 export interface KdcTimeouts {
   readonly connectMs: number;
   readonly answerMs?: number;
   readonly attempts: number;
 }
 
-/** `kdc_timeout` and `max_retries` of Java. */
+/** Java's defaults for `kdc_timeout` and `max_retries`. */
 export const JAVA_KDC_TIMEOUTS: KdcTimeouts = { connectMs: 30_000, answerMs: 30_000, attempts: 3 };
 export const MIT_KDC_TIMEOUTS: KdcTimeouts = { connectMs: 10_000, attempts: 1 };
 
@@ -69,7 +69,7 @@ function throwIfError(reply: KdcReply, { client, ticket, server }: KdcRequest) {
   throw new KerberosError(reply.error, mit.replace('%', about), java);
 }
 
-/** Sends one request. Returns the reply, or Java's error message if there is none. */
+/** Sends one request. Returns the reply, or Java's error message if no reply arrives. */
 function exchange(
   sys: System,
   kdc: string,

@@ -6,7 +6,7 @@ import type { Disk } from '../system.ts';
 export interface KeytabEntry {
   /** For example `nn/m1@LAB`. */
   readonly principal: string;
-  /** The version of the key: each change of the password or the key adds 1. */
+  /** The key version number, incremented whenever the password or key changes. */
   readonly kvno: number;
   readonly key: string;
   readonly writtenMs: number;
@@ -16,7 +16,7 @@ export function formatKeytab(entries: readonly KeytabEntry[]): string {
   return entries.map((entry) => `${JSON.stringify(entry)}\n`).join('');
 }
 
-/** Empty if the file is not a keytab. @throws SystemError */
+/** Returns no entries if the file is not a keytab. @throws SystemError */
 export function readKeytab(disk: Disk, path: string): readonly KeytabEntry[] {
   return parseJsonLines<KeytabEntry>(disk.readText(path)).filter(({ principal }) => principal);
 }

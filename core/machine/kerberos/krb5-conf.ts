@@ -3,23 +3,23 @@
 import { type Disk, SystemError } from '../system.ts';
 
 export const KRB5_CONF = '/etc/krb5.conf';
-/** Exists on all hosts of a cluster that has a KDC. Without it, logins are not checked. */
+/** This file exists on every host if the cluster has a KDC. If it is missing, logins are not checked. */
 export const REALM_FILE = '/etc/krb5.conf.d/realm.conf';
 
 export class Krb5Conf {
-  /** `libdefaults/default_realm` -> its values, in the order of the files. */
+  /** Maps a setting's path, such as `libdefaults/default_realm`, to its values in file order. */
   private readonly values = new Map<string, string[]>();
-  /** True if a line is neither a setting nor a section. MIT's tools then refuse to work. */
+  /** True if some line is neither a setting nor a section header. The MIT Kerberos tools reject such a file. */
   isMalformed = false;
 
-  /** The configuration of a host. A missing file is empty. */
+  /** Loads a host's Kerberos configuration. A missing file is treated as empty. */
   static load(disk: Disk, path = KRB5_CONF): Krb5Conf {
     const conf = new Krb5Conf();
     conf.read(disk, path, []);
     return conf;
   }
 
-  /** The first value: `conf.get('realms', 'LAB', 'kdc')`. */
+  /** Returns the first value of a setting, e.g. `conf.get('realms', 'LAB', 'kdc')`. */
   get(...names: readonly string[]): string | undefined {
     return this.all(...names)[0];
   }
@@ -75,7 +75,7 @@ function readOrEmpty(disk: Disk, path: string): string {
   }
 }
 
-/** The file names that `includedir` reads, which excludes backups such as `realm.conf.old`. */
+/** Matches the file names that `includedir` reads. Backups such as `realm.conf.old` do not match. */
 const INCLUDED = /^([\w-]+|[^.].*\.conf)$/;
 
 function filesAt(disk: Disk, path: string): string[] {

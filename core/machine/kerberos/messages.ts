@@ -34,12 +34,12 @@ export interface KdcRequest {
 }
 
 export type KdcReply =
-  /** `sealedWith`: the client's key, with which a real reply would be encrypted. */
+  /** `sealedWith` is the client's key, which a real KDC would use to encrypt the reply. */
   { readonly ticket: ServiceTicket; readonly sealedWith: string } | { readonly error: KdcError };
 
 export type KdcError = keyof typeof KDC_ERRORS;
 
-/** The text of each error in the tools of MIT, and in Java. */
+/** The message for each KDC error, first as the MIT Kerberos tools print it, then as Java does. */
 export const KDC_ERRORS = {
   CLIENT_EXPIRED: [
     "Client's entry in database has expired",

@@ -1,5 +1,5 @@
 /**
- * The ticket cache of MIT's tools. Java reads only files and ignores `default_ccache_name`, so Hadoop
+ * The ticket cache of the MIT Kerberos tools. Java reads only file caches and ignores `default_ccache_name`, so Hadoop
  * cannot use tickets in a keyring.
  */
 

@@ -1,6 +1,6 @@
 /** Encodes tickets and tokens for HTTP headers and URLs. */
 
-/** Base64 for URLs, as `Token.encodeToUrlString` uses it. */
+/** Encodes a value as URL-safe Base64, like `Token.encodeToUrlString`. */
 export function encodeUrlToken(value: object): string {
   const bytes = new TextEncoder().encode(JSON.stringify(value));
   const text = btoa(String.fromCharCode(...bytes));

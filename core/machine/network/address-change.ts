@@ -2,7 +2,7 @@
 
 export const HOSTS_FILE = '/etc/hosts';
 
-/** Comments out a line of `/etc/hosts`, so that it can be restored. */
+/** The prefix that comments out a line of `/etc/hosts`, so that the line can be restored later. */
 const UNRESOLVABLE = '# unresolvable: ';
 
 export interface AddressChange {

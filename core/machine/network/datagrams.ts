@@ -27,7 +27,7 @@ export interface DatagramSocket extends Endpoint {
   readonly owner: Process;
   /** SO_REUSEADDR: several sockets with this flag may bind the same port. */
   readonly isShared: boolean;
-  /** The multicast addresses that it has joined. */
+  /** The multicast groups that the socket has joined. */
   readonly groups: Set<string>;
   readonly onMessage: (datagram: Datagram) => void;
   /** Bytes received that the process has not read, for example while it is paused. */
@@ -136,7 +136,7 @@ export class Datagrams {
   }
 }
 
-/** All hosts are on one network, which has the mask 255.255.255.0. */
+/** Whether this is a broadcast address. All hosts are on a single /24 network. */
 export function isBroadcast(address: string): boolean {
   return address.endsWith('.255') && !isMulticast(address);
 }

@@ -21,11 +21,11 @@ export const DNS_CACHE_PROPERTIES = [
   'sun.net.inetaddr.negative.ttl',
 ];
 
-/** The JDK's default when there is no security manager. With a security manager, it caches forever. */
+/** The JDK's default TTL without a security manager. With a security manager, the JDK caches names forever. */
 const DEFAULT_TTL_SECONDS = 30;
 /** The only cache setting in a JDK's stock `java.security` file. */
 const STOCK_SECURITY_FILE = 'networkaddress.cache.negative.ttl=10';
-/** Location under `JAVA_HOME` for Java 9 and later, JDK 8, and JRE 8, in that order. */
+/** Where `java.security` is under `JAVA_HOME` in Java 9 and later, JDK 8, and JRE 8, respectively. */
 const SECURITY_FOLDERS = ['conf', 'jre/lib', 'lib'];
 
 export class JavaDnsCache {
@@ -51,7 +51,7 @@ export class JavaDnsCache {
   }
 }
 
-/** `networkaddress.*` are security properties, which `-D` does not set. They override `sun.net.*`. */
+/** Reads the TTLs. The `networkaddress.*` security properties, which `-D` cannot set, override `sun.net.*`. */
 function readPolicy(settings: JvmSettings): CachePolicy {
   const system = javaProperties(settings.options);
   const security = securityProperties(settings, system.get('java.security.properties'));
@@ -70,7 +70,7 @@ function readPolicy(settings: JvmSettings): CachePolicy {
   };
 }
 
-/** @param extraFile adds to the JDK's file, or replaces it if it begins with `=` */
+/** @param extraFile a file that extends the JDK's `java.security`, or replaces it if the path is prefixed with `=` */
 function securityProperties(
   { javaHome, readText }: JvmSettings,
   extraFile: string | undefined,

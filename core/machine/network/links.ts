@@ -1,11 +1,11 @@
 /**
  * The state of the links. Every host has the whole table, and the timeline changes all copies at
- * the same time. Rules only cut, delay or lose: no link is faster than the look-ahead.
+ * the same time. Rules can only cut a link, or add delay or packet loss, so no link is faster than the look-ahead.
  */
 
 import { assert } from '../../kernel/assert.ts';
 
-/** Applies to one direction. `ports` lists listening ports; empty means all. */
+/** A link fault in one direction. `ports` restricts it to these listening ports; an empty list means all ports. */
 export interface LinkRule {
   readonly id: string;
   readonly from: readonly string[];

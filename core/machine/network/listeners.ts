@@ -17,7 +17,7 @@ export interface ListeningSocket {
 interface PortHistory {
   readonly openedBy: EventRef | undefined;
   closedBy: EventRef | undefined;
-  /** Lanes of the hosts that were refused since the port was closed. */
+  /** The lanes of the hosts whose connections were refused since the port was closed. */
   readonly refused: Set<number>;
 }
 
@@ -50,7 +50,7 @@ export class Listeners {
     return { port, close };
   }
 
-  /** The event that closed a port. Undefined if it is open or was never open. */
+  /** Returns the event that closed a port, or undefined if the port is open or was never opened. */
   closedBy(port: number): EventRef | undefined {
     return this.histories.get(port)?.closedBy;
   }
@@ -59,7 +59,7 @@ export class Listeners {
     if (this.closedBy(port)) this.histories.get(port)!.refused.add(lane);
   }
 
-  /** Returns the event that reopened a port, but only once, and only if the host in `lane` was refused. */
+  /** Returns the event that reopened a port, once, if the host in `lane` had been refused while the port was closed. */
   reopenedBy(port: number, lane: number): EventRef | undefined {
     const history = this.histories.get(port);
     return history?.refused.delete(lane) ? history.openedBy : undefined;

@@ -1,4 +1,4 @@
-/** The interface of a host's network stack to its connections. */
+/** The interface through which connections use their host's network stack. */
 
 import type { Lane } from '../../kernel/lane.ts';
 import { SECOND } from '../../kernel/time.ts';
@@ -9,7 +9,7 @@ import type { Packet } from './packet.ts';
 import type { NetworkOptions, PeerHost } from './peers.ts';
 
 export const FIRST_EPHEMERAL_PORT = 32_768;
-/** `net.ipv4.ip_local_port_range` ends at 60999. */
+/** The number of ephemeral ports in Linux's default `net.ipv4.ip_local_port_range`, 32768 to 60999. */
 export const EPHEMERAL_PORTS = 28_232;
 /** Time until an ARP request fails, for an unassigned address or a host that is off. */
 export const NO_ROUTE_AFTER = 3 * SECOND;

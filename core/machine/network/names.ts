@@ -32,7 +32,7 @@ export class HostNames {
   private changes = -1;
   private addresses: ReadonlyMap<string, string> = new Map();
 
-  /** @param hostsFile returns `/etc/hosts`; without that file, the names of all hosts resolve */
+  /** @param hostsFile returns `/etc/hosts`; if that file is missing, every host name resolves */
   constructor(
     public self: PeerHost,
     peers: readonly PeerHost[],
@@ -53,7 +53,7 @@ export class HostNames {
     if (peer.lane === this.self.lane) this.self = peer;
   }
 
-  /** Whether a packet that was routed to this host is for an address that it no longer has. */
+  /** Whether `address` is a former address of this host. */
   isFormer(address: string): boolean {
     return (
       this.moved.byLane.has(this.self.lane) && (this.hostAt(address) ?? this.self) !== this.self
@@ -82,7 +82,7 @@ export class HostNames {
     this.addresses = lastParsed.addresses;
   }
 
-  /** The host that a packet to this address reaches. Every 127.x.y.z is the host itself. */
+  /** Returns the host that receives packets sent to this address. All of 127.0.0.0/8 is the local host. */
   hostAt(address: string): PeerHost | undefined {
     if (address === LOOPBACK || address === ANY_ADDRESS || address === this.self.address)
       return this.self;

@@ -24,7 +24,7 @@ export interface Packet {
   readonly pid: number;
   /** True if the recipient is the end that initiated the connection. */
   readonly toInitiator: boolean;
-  /** Counts the packets of one side of a connection, from 0. */
+  /** The packet's sequence number in this direction of the connection, starting at 0. */
   readonly number: number;
   /** The number of bytes that the sender has sent before this packet. */
   readonly offset: number;

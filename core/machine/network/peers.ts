@@ -4,7 +4,7 @@ export interface PeerHost {
   readonly lane: number;
   readonly name: string;
   readonly address: string;
-  /** True for a real program that joins a served cluster. Its name resolves without `/etc/hosts`. */
+  /** True for an external, non-simulated program that connects to the cluster. Its name needs no `/etc/hosts` entry. */
   readonly isOutside?: boolean;
 }
 

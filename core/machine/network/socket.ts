@@ -1,6 +1,6 @@
 /**
- * One end of a TCP connection. It belongs to the host's stack: it buffers data for a stopped
- * process, and sends the remaining data of a dead one.
+ * One end of a TCP connection. The host's network stack owns the socket, so it still buffers data while the
+ * process is paused, and sends the remaining data after the process has died.
  */
 
 import { assert } from '../../kernel/assert.ts';
@@ -14,7 +14,7 @@ import type { Packet } from './packet.ts';
 import type { PeerHost } from './peers.ts';
 import { Transmitter } from './transmitter.ts';
 
-/** Receive buffer of the host for a process that does not read. */
+/** How much incoming data the host buffers for a process that is not reading. */
 const RECEIVE_BUFFER_BYTES = 256 * 1024;
 
 export class Socket implements Connection {
@@ -42,7 +42,7 @@ export class Socket implements Connection {
   private unread: Uint8Array[] = [];
   private unreadBytes = 0;
   private endArrived = false;
-  /** The event that ended the stream, even if the process reads the end later. */
+  /** The event that closed the stream. Saved because the process may read the EOF later. */
   private endedBy: EventRef | undefined;
   private isShutDown = false;
   private paused = false;
@@ -139,7 +139,7 @@ export class Socket implements Connection {
 
   // --- the stack's side --------------------------------------------------------------------
 
-  /** The process died: sends the remaining data, then end of stream or a reset. */
+  /** Closes the socket of a dead process: sends the remaining data, then FIN, or RST if there is unread input. */
   abandon(): void {
     this.release(this.unreadBytes > 0 ? 'reset' : 'fin');
   }
@@ -173,7 +173,7 @@ export class Socket implements Connection {
     };
   }
 
-  /** The process at the other end, as far as it is known: `m1:2181/1003`. */
+  /** The peer as `host:port/pid`, such as `m1:2181/1003`. The pid is omitted if unknown. */
   get remoteProcess(): string {
     return `${this.peer.name}:${this.options.port}${this.remotePid === 0 ? '' : `/${this.remotePid}`}`;
   }

@@ -33,7 +33,7 @@ import { Socket } from './socket.ts';
 
 /** Latency within a host, microseconds. */
 const LOOPBACK_LATENCY = 20;
-/** The default of Java's ServerSocket. */
+/** The default backlog of Java's `ServerSocket`. */
 const DEFAULT_BACKLOG = 50;
 
 export class NetworkStack implements LocalNetwork {
@@ -49,7 +49,7 @@ export class NetworkStack implements LocalNetwork {
   private connections = 0;
   private nextPort = FIRST_EPHEMERAL_PORT;
   powered = true;
-  /** Called for each SYN. A handler may accept it later. */
+  /** Called for each incoming SYN. A custom handler may delay accepting the connection. */
   onSyn: (syn: Packet) => void = (syn) => this.accept(syn);
   readonly names: HostNames;
 
@@ -179,7 +179,7 @@ export class NetworkStack implements LocalNetwork {
     this.announcePorts();
   }
 
-  /** Records a host's new address. If this host moved, tells the outside lanes, which receive no commands. */
+  /** Records a host's new address. If this host moved, also notifies external programs' lanes, which get no commands. */
   move(host: string, address: string): void {
     this.names.move(host, address);
     if (host !== this.hostName) return;
@@ -279,7 +279,7 @@ export class NetworkStack implements LocalNetwork {
     this.answer(syn, 'refused');
   }
 
-  /** Sets the reason for the events that the reply causes. */
+  /** Records `reason` in the current cause, so that the trace can explain why a connection was refused or accepted. */
   private attachReason(reason: EventRef | undefined): void {
     if (reason) this.lane.cause = withReason(this.lane.cause, reason);
   }

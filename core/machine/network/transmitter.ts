@@ -27,7 +27,7 @@ export class Transmitter {
 
   private waiting: Packet[] = [];
   private retry: LaneEvent | undefined;
-  /** Set during a retransmission, until it fails or counts as acknowledged. */
+  /** The pending check of a retransmission. Unset once the retransmission fails or counts as acknowledged. */
   private confirm: LaneEvent | undefined;
   private attempt = 0;
   private unacknowledged = 0;

@@ -12,7 +12,7 @@ export interface Counterexample<Input = unknown, Output = unknown> {
 }
 
 /**
- * Finds the last state in which `stuckAt` was possible, and picks the write that produced that state and the
+ * Finds the last state in which `stuckAt` would have been valid, and picks the write that produced that state and the
  * write that replaced it. If there is no such state, picks the last two writes.
  */
 export function findCounterexample(
@@ -31,7 +31,7 @@ export function findCounterexample(
   return { operation: stuckAt, before: order.filter((_, i) => shown.has(i)) };
 }
 
-/** Returns the index of the earliest-ending operation from `from` on. Its end proves that `order[from]` took effect. */
+/** Returns the index of the operation in `order[from..]` that ends first. By then, `order[from]` has taken effect. */
 function firstToEnd(order: readonly OrderedOperation[], from: number): number {
   let first = from;
   for (let i = from + 1; i < order.length; i++) {

@@ -1,6 +1,6 @@
 /** The types of histories, and of the sequential models that they are checked against. */
 
-/** How the object behaves if its operations run one at a time. */
+/** A sequential specification: how the object behaves if its operations run one at a time. */
 export interface Model<State = unknown, Input = unknown, Output = unknown> {
   /** Returns the state before the first operation. */
   init(): State;
@@ -11,7 +11,7 @@ export interface Model<State = unknown, Input = unknown, Output = unknown> {
   step(state: State, input: Input, output: Output | undefined): State | undefined;
   /** Operations with different keys are checked separately, each key from `init()`. This is much faster. */
   keyOf?(input: Input): unknown;
-  /** May return a model that gives the same verdict on these operations, with fewer states. */
+  /** Optionally returns a model with fewer states that gives the same verdict for these operations. */
   specialize?(operations: readonly HistoryOperation<Input, Output>[]): Model | undefined;
 }
 
