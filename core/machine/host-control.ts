@@ -73,7 +73,7 @@ export class HostControl {
     }
   }
 
-  /** Annotates the trace with a caveat. If a program rejected the feature, also emits an event that steps can detect. */
+  /** Annotates the trace with a caveat. If a program rejected the feature, also emits an event for steps to check. */
   recordCaveat(process: Process, caveat: Caveat): void {
     const { lane } = this.machine;
     const [kind, name, text] = describeCaveat(caveat);

@@ -19,7 +19,7 @@ export interface FailureMode {
   readonly cost?: string;
   /** A safe alternative, if `change` weakens safety. `assess` then leaves the decision to the user. */
   readonly saferFix?: string;
-  /** The role whose shortage of processes causes this failure. If an import guessed the count, the verdict is unknown. */
+  /** The role whose lack of processes causes the failure. If an import guessed the count, the verdict is unknown. */
   readonly tooFew?: string;
   /** Returns the keys that the fix sets on all hosts, or none if the failure cannot occur in this cluster. */
   change?(cluster: ClusterPlan): readonly KeyChange[];

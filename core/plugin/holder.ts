@@ -1,4 +1,4 @@
-/** The holder of a session: an id, a process, or a terminal (`owner: alice`). */
+/** Parses the owner of a session, given as an id, a process selector, or a terminal name (`owner: alice`). */
 
 import { msg } from '../errors/message.ts';
 import { type Matcher, MatcherReader } from './matcher.ts';

@@ -18,15 +18,15 @@ export interface Content {
   readonly body: Uint8Array;
   /** The body as UTF-8. */
   text(): string;
-  /** The body as JSON. If it is invalid, a server answers 400. @throws ProgramError */
+  /** Parses the body as JSON. In a route handler, invalid JSON causes a 400 response. @throws ProgramError */
   json<T = unknown>(): T;
 }
 
 /** The headers and body of a request or reply to send. */
 export interface OutgoingContent {
-  /** `Content-Length` is added. */
+  /** `Content-Length` is added automatically. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** A text is sent as UTF-8. */
+  /** A string is sent as UTF-8. */
   readonly body?: Uint8Array | string;
   /** Sent as JSON, in place of `body`. */
   readonly json?: unknown;
@@ -36,13 +36,13 @@ export interface OutgoingContent {
 export type Sent = OutgoingContent;
 
 export interface ServerRequest extends Content {
-  /** Such as `GET`. A `HEAD` request goes to the route for `GET`. */
+  /** The HTTP method, such as `GET`. `HEAD` requests are handled by the `GET` route. */
   readonly method: string;
-  /** Without the query. */
+  /** The URL path, without the query string. */
   readonly path: string;
   /** The decoded path segments that the route's `:name` and `*` matched. */
   readonly params: Readonly<Record<string, string>>;
-  /** The first value of each name. */
+  /** The query parameters. If a name is repeated, its first value is used. */
   readonly query: ReadonlyMap<string, string>;
   /** The address of the client. */
   readonly address: string;
@@ -53,7 +53,7 @@ export interface Reply extends OutgoingContent {
   readonly status?: number;
 }
 
-/** `GET /jobs/:id` -> its handler. A trailing `*` matches the rest of the path. */
+/** Maps a route such as `GET /jobs/:id` to its handler. A trailing `*` matches the rest of the path. */
 export type Routes = Readonly<Record<string, (request: ServerRequest) => Reply | Promise<Reply>>>;
 
 export interface RequestOptions extends OutgoingContent {
@@ -68,19 +68,19 @@ export interface RequestOptions extends OutgoingContent {
 }
 
 export interface ClientResponse extends Content {
-  /** Such as 404. */
+  /** The HTTP status code, such as 404. */
   readonly status: number;
   /** Whether the status is from 200 to 299. */
   readonly ok: boolean;
 }
 
-/** A request got no response. */
+/** Thrown when a request gets no response. */
 export class HttpError extends ProgramError {
   override readonly name = 'HttpError';
 
   constructor(
     message: string,
-    /** False if no connection was made, so that the server has certainly done nothing. */
+    /** False if no connection was established, which means that the server cannot have processed the request. */
     readonly wasSent: boolean,
   ) {
     super(message);
@@ -94,8 +94,8 @@ const REDIRECTS = [301, 302, 303, 307, 308];
 const MAX_REDIRECTS = 20;
 
 /**
- * Serves routes on a port; the first that matches gets the request. A handler that throws a
- * `ProgramError` answers 500. @throws SystemError EADDRINUSE
+ * Serves HTTP on a port. The first matching route handles each request. If a handler throws a
+ * `ProgramError`, the response is a 500. @throws SystemError EADDRINUSE
  */
 export function serveHttp(sys: System, port: number, routes: Routes): Listener {
   const table = Object.entries(routes).map(([route, handle]) => ({ ...parseRoute(route), handle }));
@@ -115,7 +115,7 @@ export function serveHttp(sys: System, port: number, routes: Routes): Listener {
   });
 }
 
-/** Sends a request to `http://host:port/path`. Any status is a response. @throws HttpError */
+/** Sends a request to `http://host:port/path`. Error statuses are returned, not thrown. @throws HttpError */
 export async function request(
   sys: System,
   url: string,
@@ -207,7 +207,7 @@ function requestOf(
 ): ServerRequest {
   const { method, path, query, address } = received;
   const [, ...parts] = pattern.exec(path)!;
-  // `+` means a space only in a query.
+  // Escape `+` before decoding, because it means a space only in a query string, not in a path.
   const decoded = parts.map((part) => urlDecoded(part.replaceAll('+', '%2B')));
   const params = Object.fromEntries(names.map((name, at) => [name, decoded[at]!]));
   return { method, path, params, query, address, ...contentOf(received) };

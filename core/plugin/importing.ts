@@ -9,27 +9,27 @@ export interface NamedHost {
   readonly role?: string;
   /** The port on which clients expect that role. */
   readonly port?: number;
-  /** Another host name that appears in the same daemon's addresses, and is probably an alias of this host. */
+  /** Another host name from the same daemon's addresses, which is probably an alias of this host. */
   readonly beside?: string;
 }
 
-/** Assumed configuration: the source lacks it, or it replaces something that is not modelled. */
+/** Configuration that an import assumes, because it is missing from the source or replaces an unmodelled feature. */
 export interface MissingConf {
   /** What is assumed, and what the user can do about it, in one or two sentences. */
   readonly why: string;
-  /** File -> its text or keys, as under `conf:`. Empty if this is only a note. */
+  /** Maps each file name to its text or keys, as under `conf:`. Empty if this entry is only a note. */
   readonly conf: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /** Restricts the configuration to this host. */
   readonly host?: string;
   /** Warnings that do not apply to this cluster. */
   readonly without?: readonly string[];
-  /** Set if the real keys may differ: the affected roles, and what the user can supply. */
+  /** Set if the configuration is a guess: the affected roles, and what the user can supply to confirm it. */
   readonly guess?: { readonly roles: readonly string[]; readonly supply: string };
 }
 
 /** Everything that an import has read: the files, and facts from the deployment tool. */
 export interface ImportSource {
-  /** Name -> text of each file, known to a plugin or not. */
+  /** The text of every imported file by name, whether or not a plugin recognizes the file. */
   readonly texts: ReadonlyMap<string, string>;
   /** Images and distributions: `apache/hadoop:3.3.6`, `HDP-2.6`. */
   readonly software: readonly string[];
@@ -41,20 +41,20 @@ export interface ImportSource {
   readonly listed: readonly {
     readonly names: readonly string[];
     readonly shown: readonly string[];
-    /** The image is known, so the host runs exactly these roles. */
+    /** True if the container image is recognized, so the host runs exactly these roles. */
     readonly isExact?: boolean | undefined;
-    /** The environment variables of its container. */
+    /** The environment variables of the host's container. */
     readonly variables?: ReadonlyMap<string, string> | undefined;
   }[];
   /** Whether a tool writes addresses and defaults into the files, as Ambari does. */
   readonly isManaged: boolean;
   /** The hosts that the files of all plugins name. */
   readonly named: readonly NamedHost[];
-  /** Group name, such as a Kubernetes Service -> the hosts in the group. */
+  /** Maps a group name, such as a Kubernetes Service, to the hosts in the group. */
   readonly groups: ReadonlyMap<string, readonly string[]>;
 }
 
-/** A host during an import. `roles` has the roles that have been placed so far. */
+/** A host while an import is in progress. `roles` lists the roles assigned to it so far. */
 export interface DraftHost extends HostPlan {
   /** The roles that the host's command, image or name indicates. */
   readonly shown: readonly string[];
@@ -75,24 +75,24 @@ export interface Placement {
 }
 
 export interface DaemonHints {
-  /** Its names in images, commands and tools, in lower case without separators: `hbasemaster`. */
+  /** The daemon's names in images, commands and tools, in lower case without separators: `hbasemaster`. */
   readonly names: readonly string[];
-  /** The usual place that lists the daemon's hosts, such as "the file `workers`". Reports ask the user for it. */
+  /** Where the daemon's hosts are normally listed, such as "the file `workers`". Reports ask the user to supply it. */
   readonly namedIn?: string;
-  /** Chooses its hosts, if neither the files nor the source determine them. */
+  /** Chooses the daemon's hosts if neither the configuration files nor the deployment source determine them. */
   place?(cluster: DraftCluster): Placement | undefined;
 }
 
 /** A container of Docker Compose or Kubernetes. */
 export interface Container {
   readonly image: string;
-  /** The names of its host. */
+  /** The container's host names. */
   readonly names: readonly string[];
   readonly roles: readonly string[];
-  /** The words of its entry point and its command. */
+  /** The container's entry point followed by its command, as an argument list. */
   readonly command: readonly string[];
   readonly variables: ReadonlyMap<string, string>;
-  /** The names of the configuration files that are mounted into it. */
+  /** The names of the configuration files that are mounted into the container. */
   readonly mounted: readonly string[];
 }
 
@@ -112,13 +112,13 @@ export interface RackedHost {
 }
 
 export interface ImportHints {
-  /** Role -> its hints, in the order in which the roles are placed. */
+  /** Hints for each role. Roles are assigned to hosts in this order. */
   readonly daemons?: Readonly<Record<string, DaemonHints>>;
-  /** Keys whose values are hosts or ports. They cannot be simulated with an unresolved placeholder. */
+  /** Matches keys whose values are hosts or ports. These values must not contain unresolved placeholders. */
   readonly addressKeys?: RegExp;
   /** Returns the keys that the common images derive from the variables of a container. */
   imageKeys?(container: Container): readonly ImageKey[];
-  /** The variable that sets a key in this container, if its image has one. */
+  /** Returns the environment variable that sets a key in this container, if its image supports such a variable. */
   variableFor?(container: Container, file: string, key: string): string | undefined;
   /** Translates a readiness probe that calls a well-known image's script into an equivalent command. */
   probeCommand?(command: string): string | undefined;
@@ -129,9 +129,9 @@ export interface ImportHints {
   ): readonly string[];
   /** Returns the racks of hosts, from the administrator's topology tables. */
   racks?(host: HostPlan, source: Pick<ImportSource, 'texts'>): readonly RackedHost[];
-  /** Returns the name of the cluster in its files, for the title of a report. */
+  /** Returns the cluster's name according to its configuration files, for report titles. */
   clusterName?(host: HostPlan): string | undefined;
-  /** Returns why the system is skipped: it cannot be simulated, or its files are only the defaults. */
+  /** Returns a reason to skip this system, e.g. that it cannot be simulated or its files contain only defaults. */
   leftOut?(host: HostPlan, source: ImportSource): string | undefined;
   /** Returns an error message if the import must fail because any verdict would be based only on guesses. */
   refusal?(source: ImportSource): string | undefined;

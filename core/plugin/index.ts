@@ -115,8 +115,8 @@ export {
 export type SiteKeys = Readonly<Record<string, string | number | boolean>>;
 
 /**
- * Declares a plugin and returns it unchanged. Its code is typed by the states, hooks, events, configuration
- * keys and options that it declares.
+ * Declares a plugin and returns it unchanged. The declared states, hooks, events, configuration keys and
+ * options determine the types in the plugin's code.
  */
 export function definePlugin<
   const N extends string,

@@ -1,4 +1,4 @@
-/** Exports for the built-in plugins only. Unlike those of `index.ts`, they may change. */
+/** Exports for the built-in plugins only. Unlike the public API in `index.ts`, these exports may change. */
 
 export {
   concat,

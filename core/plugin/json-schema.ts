@@ -5,7 +5,7 @@
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-/** Values with `${{ … }}` are filled in before they are parsed. */
+/** Matches `${{`. Schemas accept any value with a placeholder, because it is expanded before parsing. */
 export const PLACEHOLDER_PATTERN = '\\$\\{\\{';
 
 /** Refers to a definition that `core/scenario/schema` adds to every schema. */
@@ -13,7 +13,7 @@ export function schemaRef(name: string): JsonSchema {
   return { $ref: `#/definitions/${name}` };
 }
 
-/** A string that matches the whole pattern or has a placeholder. `message` is shown otherwise. */
+/** A schema for a string that fully matches `pattern` or has a placeholder. Editors show `message` on a mismatch. */
 export function patternSchema(pattern: string, message: string): JsonSchema {
   return {
     type: 'string',
@@ -22,7 +22,7 @@ export function patternSchema(pattern: string, message: string): JsonSchema {
   };
 }
 
-/** Builds an `if`/`then`/`else` schema. The linter rejects a literal `then` key. */
+/** Builds an `if`/`then`/`else` schema. A helper is needed because the linter rejects a literal `then` key. */
 export function ifThenElse(
   condition: JsonSchema,
   consequence: JsonSchema,
@@ -37,11 +37,11 @@ export function ifThenElse(
 
 const NUMBER = '\\d+(\\.\\d+)?';
 
-/** `1m30s`: units in descending order, each once. The lookahead requires at least one. */
+/** Matches a duration such as `1m30s`: at least one unit, in descending order, with no unit repeated. */
 export const DURATION_PATTERN = `(?=\\d)${['d', 'h', 'm', 's', 'ms', 'us'].map((unit) => `(${NUMBER}${unit})?`).join('')}`;
 const BYTES = `${NUMBER}\\s*([KMGT]i?)?B`;
 
-/** Any scalar except null. Names only the rejected types, so that editors do not suggest `true`. */
+/** Accepts any scalar except null. Written as an exclusion, so that editors do not suggest `true` and `false`. */
 export const TEXT_SCHEMA: JsonSchema = {
   anyOf: [ifThenElse({ type: ['object', 'array', 'null'] }, { type: 'string' })],
 };
@@ -102,7 +102,7 @@ function describeRange(min?: number, max?: number): string {
   return max === undefined ? '' : ` of at most ${max}`;
 }
 
-/** One of the given words. Choices such as `true` or `3` are listed as the booleans or numbers of YAML. */
+/** An enum schema. Choices such as `true` or `3` are listed as YAML booleans or numbers. */
 export function choiceSchema(
   choices: readonly string[],
   descriptions: readonly (string | undefined)[] = [],
@@ -158,7 +158,7 @@ export function listOrOne(inner: JsonSchema): JsonSchema {
   return { ...inner, type: [inner.type, 'array'].flat(), allOf: [{ items: inner }] };
 }
 
-/** Converts a default from its text to the YAML type. */
+/** Converts a default value from text to a boolean or number, if YAML would parse it as such. */
 export function toYamlScalar(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text;

@@ -50,7 +50,7 @@ function wrapLoadError<T>(name: string, module: Promise<T>): Promise<T> {
   });
 }
 
-/** Rejects module-level state. Skips published packages, which may bundle third-party code. */
+/** Rejects a module that has module-level state. Skips `node_modules`, where packages may bundle third-party code. */
 function checkModule(path: string): void {
   if (toPosixPath(path).includes('/node_modules/')) return;
   let source: string;

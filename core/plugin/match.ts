@@ -15,7 +15,7 @@ const UNBOUND: NameResolver = (name) => {
   throw new TranslatableError(msg`[not-bound] \`${name}\` is not bound`);
 };
 
-/** Whether `seen` matches. `value` resolves `${{ … }}`. */
+/** Whether the observed value `seen` satisfies the matcher. `value` resolves `${{ … }}` placeholders. */
 export function testMatcher(
   matcher: Matcher,
   seen: TraceValue,
@@ -54,7 +54,7 @@ export function matchValue(
   }
 }
 
-/** Merges all captures, or returns undefined if one matcher failed. */
+/** Merges the captures of several matchers, or returns undefined if any matcher failed. */
 function mergeCaptures(all: readonly (Captures | undefined)[]): Captures | undefined {
   return all.every((captures) => captures !== undefined) ? Object.assign({}, ...all) : undefined;
 }
@@ -73,7 +73,7 @@ function containsPart(text: string, part: string, value: NameResolver): Captures
   return undefined;
 }
 
-/** Matches each expected line to a different line. With `all`, no line may remain. */
+/** Matches each expected line to a distinct actual line, in any order. With `all`, no actual line may be left over. */
 function matchSet(
   matcher: Extract<Matcher, { kind: 'lines' }>,
   lines: readonly string[],

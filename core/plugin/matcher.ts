@@ -17,7 +17,7 @@ import type { MapEntry, ScalarNode, SourceNode, Span } from './source.ts';
 import type { ReadContext, Type } from './type.ts';
 
 export type Matcher =
-  /** The whole text, without trailing spaces, with `...` lines and `<…>` wildcards. */
+  /** Matches the whole text, ignoring trailing spaces. Supports `...` lines and `<…>` wildcards. */
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'contains'; readonly parts: readonly string[] }
   | { readonly kind: 'matches'; readonly pattern: string }
@@ -31,7 +31,7 @@ export type Matcher =
   | { readonly kind: 'not'; readonly matcher: Matcher }
   /** `3`, `at least 2`, `at most 6s`, `more than 3`, `less than 3`, `1..3`. Durations in µs. */
   | { readonly kind: 'quantity'; readonly min: number; readonly max: number; readonly text: string }
-  /** A quantity whose numbers are bound when the step begins: `more than ${{ token }}`. */
+  /** A comparison whose operands are placeholders, expanded when the step begins: `more than ${{ token }}`. */
   | {
       readonly kind: 'comparison';
       readonly comparison: Comparison;
@@ -43,7 +43,7 @@ export type Matcher =
 
 export const MATCHER_KEYS: readonly string[] = ['contains', 'matches', 'lines', 'not'];
 
-/** Types that are compared as numbers, so that a text is parsed as a quantity. */
+/** The types that are compared as numbers. Their matchers are parsed as quantities, such as `at least 2`. */
 export const NUMERIC_KINDS: ReadonlySet<string> = new Set(['int', 'duration', 'bytes', 'percent']);
 
 /** Parses matchers. Its methods return undefined or false after reporting a problem. */
@@ -58,7 +58,7 @@ export class MatcherReader {
     private readonly canCapture = true,
   ) {}
 
-  /** Returns a reader that rejects `<… as name>`, for a pattern that need not match. */
+  /** Returns a reader that rejects `<… as name>` captures. Used for patterns that are not guaranteed to match. */
   withoutCaptures(): MatcherReader {
     return new MatcherReader(this.context, this.inner, false);
   }

@@ -1,6 +1,6 @@
 /**
- * Detects module-level state in a plugin, which would outlive the simulated processes. Scans the source without
- * types, and reports only definite cases: top-level variables, and a `Map`, `Set` or array that is filled later.
+ * Detects module-level state in a plugin, which would outlive the simulated processes. It scans the source text, and
+ * reports only definite cases: top-level variables, and a `Map`, `Set` or array that a function later modifies.
  */
 
 export interface ModuleState {
@@ -38,7 +38,7 @@ export function findModuleState(source: string): readonly ModuleState[] {
 
 const MUTATING_METHODS = 'set|add|delete|clear|push|pop|shift|unshift|splice|fill';
 
-/** Whether a function changes the container. Filling it while the module loads is allowed. */
+/** Whether any function mutates the named collection. Top-level code may fill it while the module loads. */
 function isMutated(code: string, depths: readonly number[], name: string): boolean {
   const escaped = name.replace(/\$/g, '\\$&');
   // Skip a name that is declared more than once: resolving the scopes would need a compiler.
@@ -52,7 +52,7 @@ function isMutated(code: string, depths: readonly number[], name: string): boole
   return [...code.matchAll(changes)].some(({ index }) => (depths[index] ?? 0) > 0);
 }
 
-/** The number of open brackets at each character. */
+/** Returns the bracket nesting depth at each character. */
 function depthsOf(code: string): readonly number[] {
   let depth = 0;
   return Array.from({ length: code.length }, (_, at) => {
@@ -63,7 +63,7 @@ function depthsOf(code: string): readonly number[] {
   });
 }
 
-/** After these, `/` starts a regular expression; otherwise it is a division. */
+/** Matches the tokens after which `/` starts a regular expression rather than a division. */
 const BEFORE_PATTERN = /(^|[=(,[{;:!&|?+\-*%<>~^]|\breturn|\btypeof|\bcase|=>)\s*$/;
 
 function blankNonCode(source: string): string {

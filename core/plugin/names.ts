@@ -27,7 +27,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   return best;
 }
 
-/** The nearest candidate, if at most a third of the letters differ. */
+/** A stricter {@link nearest}: at most a third of the letters may differ. */
 export function nearSpelling(word: string, candidates: Iterable<string>): string | undefined {
   const found = nearest(word, candidates);
   const edits = found === undefined ? word.length : spellingDistance(word, found);
@@ -46,7 +46,7 @@ export function didYouMean(word: string, candidates: Iterable<string>): Text | u
   return formatSuggestion(nearest(word, candidates));
 }
 
-/** Returns ``did you mean `run`?``, or undefined without a name. */
+/** Returns ``did you mean `run`?``, or undefined if `name` is undefined. */
 export function formatSuggestion(name: string | undefined): Text | undefined {
   return name === undefined ? undefined : msg`[did-you-mean] did you mean \`${name}\`?`;
 }
@@ -62,7 +62,7 @@ export function reportChoice(
   return report(to, 'language/bad-choice', { text, choices: listed }, at, hint);
 }
 
-/** Suggests a name, with or without its plugin; otherwise lists all names. */
+/** Suggests a similar name, with or without its plugin prefix. If there is no similar name, lists all names. */
 export function unknownNameHint(name: string, names: readonly string[], things: string): Text {
   const qualified = names.find((candidate) => candidate.endsWith(`/${name}`));
   if (qualified !== undefined) return msg`[write] write \`${qualified}\``;

@@ -12,7 +12,7 @@ export interface OptionSource {
   readonly entries: readonly MapEntry[];
   /** The location reported for a missing option. */
   readonly at: Span;
-  /** Other keys allowed next to the options, for suggestions. */
+  /** Other keys that may appear alongside the options. Used for "did you mean" suggestions. */
   readonly beside?: readonly string[];
 }
 
@@ -60,7 +60,7 @@ export function readOptions<O extends Options>(
   return isValid ? (values as Values<O>) : undefined;
 }
 
-/** Guesses the intended option from the value: `role: QuorumPeerMain` means `process`. */
+/** Guesses the intended option from its value, e.g. that `role: QuorumPeerMain` should be `process:`. */
 function guessOptionByValue(
   options: Options,
   names: readonly string[],

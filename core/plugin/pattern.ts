@@ -1,6 +1,6 @@
 /**
- * Expected texts with wildcards. A line `...` matches any lines; `<pid>`, `<int>`, `<hex>`,
- * `<time>`, `<ip>`, `<...>` and `<a|b>` match parts of a line, and `<int as token>` also captures.
+ * Matches output against expected text with wildcards. A `...` line matches any number of lines; `<pid>`, `<int>`,
+ * `<hex>`, `<time>`, `<ip>`, `<...>` and `<a|b>` match part of a line, and `<int as token>` also captures it.
  * Other text in angle brackets is literal.
  */
 
@@ -56,7 +56,7 @@ function findBracketed(text: string) {
   });
 }
 
-/** One line that has neither wildcards nor `${{ … }}`. */
+/** Matches a single line that has neither wildcards nor `${{ … }}` placeholders. */
 const LITERAL = /^(?!\s*\.\.\.\s*$)[^<$\r\n]*$/;
 
 export type Captures = Readonly<Record<string, string>>;
@@ -92,7 +92,7 @@ export function trimmedLines(text: string): string[] {
 
 interface LinePattern {
   readonly pattern: RegExp;
-  /** The names of its capturing groups, in order. */
+  /** The names of the pattern's capturing groups, in order. */
   readonly captures: readonly string[];
 }
 
@@ -129,7 +129,7 @@ function compileLine(line: string, value: NameResolver): LinePattern {
   return { pattern: new RegExp(`^${source.replace(/\s+$/, '')}$`, 'u'), captures };
 }
 
-/** Matches each segment at its earliest position. The first segment must begin the text, and the last end it. */
+/** Matches each segment as early as possible. The first segment is anchored at the start, and the last at the end. */
 function matchSegments(segments: LinePattern[][], lines: readonly string[]): Captures | undefined {
   const captures = {};
   let at = 0;

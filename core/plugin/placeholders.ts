@@ -14,7 +14,7 @@ export interface Placeholder {
   readonly field: string | undefined;
 }
 
-/** The fields that a placeholder can read, by the kind of bound name. Bound text has no fields. */
+/** The fields that a placeholder can read from each kind of variable. A text variable has no fields. */
 const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> = {
   selector: ['host', 'id'],
   text: [],
@@ -64,7 +64,7 @@ function checkPlaceholder(
 ): boolean {
   const at = substringSpan(node, start, end - start);
   if (name === 'params' || name === 'matrix') {
-    // Scenarios substitute `params` and `matrix` earlier, so this placeholder is outside a scenario.
+    // Scenarios expand `params` and `matrix` in an earlier pass, so this placeholder must be outside a scenario.
     const written = node.text.slice(start, end);
     const hint = msg`[can-used-only] \`${name}\` can be used only in a scenario: \`cluster: { extends: …, … }\``;
     report(context, 'language/unknown-value', { written }, at, hint);

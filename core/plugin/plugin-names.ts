@@ -5,7 +5,7 @@ import { mapValues } from './records.ts';
 import type { Registry } from './registry.ts';
 
 export interface PluginNames {
-  /** By name: whether the fault lasts until it is healed, and its options. */
+  /** For each fault name: whether the fault lasts until it is healed, and the names of its options. */
   readonly faults: Readonly<
     Record<string, { readonly lasts: boolean; readonly options: readonly string[] }>
   >;

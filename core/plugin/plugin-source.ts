@@ -14,7 +14,7 @@ export interface PluginSource {
   resolve(specifier: string, baseDir: string): string;
   /** @throws QuorateError */
   load(resolved: string): Promise<PluginDefinition>;
-  /** Specifiers loaded after those of the cluster. */
+  /** Extra plugins to load after the plugins that the cluster lists. */
   readonly added?: readonly string[];
 }
 
@@ -34,7 +34,7 @@ export async function loadPluginsFrom(
   const load = async (specifier: string) => {
     const plugin = await source.load(source.resolve(specifier, baseDir));
     for (const needed of requiredBuiltIns(plugin)) if (isMissing(needed)) await load(needed);
-    // A sub-plugin may already have been loaded by its parent, which it requires.
+    // Avoid a duplicate: a sub-plugin requires its parent, and loading the parent also loads the sub-plugin.
     if (!plugins.includes(plugin)) plugins.push(plugin);
     for (const part of subPluginsOf(plugin.name)) if (isMissing(part)) await load(part);
   };
@@ -48,7 +48,7 @@ export function requiredBuiltIns({ requires = {} }: PluginDefinition): readonly 
   return Object.keys(requires).filter((name) => BUILT_IN_PLUGINS.includes(name));
 }
 
-/** Caches validation, because every run loads the built-in plugins again. */
+/** Plugins that have already passed validation. Cached because every run loads the built-in plugins again. */
 const valid = new WeakSet<object>();
 
 /**

@@ -1,4 +1,4 @@
-/** Creates problems from the codes in the error table, which holds all messages about the user's files. */
+/** Creates diagnostics (problems) about the user's files. Their messages come from the error table, by code. */
 
 import type { ErrorEntry } from '../errors/entry.ts';
 import { concat, type Facts, msg, render, type Text, term } from '../errors/message.ts';
@@ -7,7 +7,7 @@ import { ERRORS, type ErrorCode } from '../errors/table.ts';
 import { WARNINGS, type WarningCode } from '../errors/warnings.ts';
 import type { Problem, ScalarNode, SourceNode, Span } from './source.ts';
 
-/** Creates a problem. Without `hint`, the fix from the table is shown. */
+/** Creates a problem. `hint` defaults to the fix in the error table. */
 export function problem(code: ErrorCode, facts: Facts, at: Span, hint?: Text): Problem {
   return fromEntry(code, ERRORS[code], facts, at, hint);
 }
@@ -27,7 +27,7 @@ export function report(to: ProblemSink, ...args: Parameters<typeof problem>): un
   to.problem(problem(...args));
 }
 
-/** Reports that `what` must be `wanted`, and not a node of this kind. */
+/** Reports a node of the wrong kind: "`what` must be `wanted`, not a list". */
 export function reportShape(
   to: ProblemSink,
   node: SourceNode,
@@ -38,7 +38,7 @@ export function reportShape(
   report(to, 'language/wrong-shape', { what, wanted, got: describeNodeKind(node) }, node.at, hint);
 }
 
-/** Reports that `what` must be `wanted`, and not empty. */
+/** Reports an empty value where `what` must be `wanted`. */
 export function reportEmpty(to: ProblemSink, at: Span, what: Text, wanted: Text): undefined {
   report(to, 'language/wrong-shape', { what, wanted, got: 'empty' }, at);
 }
@@ -75,7 +75,7 @@ export function createScalarNode(text: string, at: Span): ScalarNode {
   return { kind: 'scalar', text, at };
 }
 
-/** Returns the location of a part of a text, or of the whole text if it has escapes. */
+/** Returns the source location of a substring of a scalar, or of the whole scalar if it contains escapes. */
 export function substringSpan(node: SourceNode, offset: number, length: number): Span {
   if (node.kind !== 'scalar' || node.origin === undefined) return node.at;
   const before = node.text.slice(0, offset).split('\n');

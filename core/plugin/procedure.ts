@@ -11,15 +11,15 @@ export interface Procedure {
   isMemberList?(setting: Setting, host: HostPlan): boolean;
   /** Returns why a restart cannot apply this change on a host with the role, or undefined if it can. */
   refuses?(change: SettingChange): string | undefined;
-  /** A command that makes the daemon use the new value without a restart; undefined if there is none. */
+  /** Returns a command that makes the daemon use the new value without a restart, or undefined if there is none. */
   refreshedWith?(change: SettingChange, host: HostPlan, cluster: ClusterPlan): string | undefined;
   /** Commands that succeed once the daemon on this host is back in service. */
   checks(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
   /** Names the host's redundancy group, whose daemons can replace each other. Default: one group per role. */
   group?(host: HostPlan): string | undefined;
-  /** Plans a restart. Default: one step that stops, starts and checks the daemon. */
+  /** Plans a restart. Default: a single step that stops, starts and checks the daemon. */
   restart?(host: HostPlan, rollout: Rollout): void;
-  /** Plans a new daemon on `host`, which has its new configuration. If omitted, additions are refused. */
+  /** Plans adding a daemon on `host`, which already has its new configuration. If omitted, additions are refused. */
   add?(host: HostPlan, rollout: Rollout): void;
   /** Plans the removal of a daemon. If omitted, removals are refused. */
   remove?(host: HostPlan, rollout: Rollout): void;
@@ -27,7 +27,7 @@ export interface Procedure {
   move?(from: HostPlan, to: HostPlan, rollout: Rollout): void;
 }
 
-/** A key, or a whole file that has no keys. */
+/** A configuration key, or a whole file if its format has no keys. */
 export interface Setting {
   /** The file name as written under `conf:`, such as `hdfs-site.xml`. */
   readonly file: string;
@@ -36,9 +36,9 @@ export interface Setting {
 }
 
 export interface SettingChange extends Setting {
-  /** Undefined if it was not set. */
+  /** The old value, or undefined if the setting was not set. */
   readonly before: string | undefined;
-  /** Undefined if it is removed. */
+  /** The new value, or undefined if the setting is removed. */
   readonly after: string | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface ShellCommand {
   readonly run: string;
   /** Whether the command is retried until it succeeds. All `checks` are retried. */
   readonly isRepeated?: boolean;
-  /** For a check: the condition that its success proves. Default in `checks`: "NameNode on m1 is ready". */
+  /** For a check: a description of what its success proves. Default in `checks`: "NameNode on m1 is ready". */
   readonly shows?: string;
   /** The command's effect on a daemon of this host. */
   readonly effect?: {
@@ -63,9 +63,9 @@ export interface ShellCommand {
 
 /** The plan under construction. Its methods append steps and track the resulting files and daemons. */
 export interface Rollout {
-  /** The cluster after the last step: each host with its current files, and the roles that run. */
+  /** The cluster's state after the steps so far: each host's current files and running roles. */
   readonly cluster: ClusterPlan;
-  /** The cluster that the plan leads to. */
+  /** The desired cluster at the end of the plan. */
   readonly target: ClusterPlan;
   /** Appends a step. `why` explains it in the runbook, in one sentence. */
   step(title: string, commands: readonly ShellCommand[], why?: string): void;
@@ -75,7 +75,7 @@ export interface Rollout {
   stop(host: string, role: string): ShellCommand;
   /** The `checks` of a daemon, for `step`. */
   checks(host: string, role: string): readonly ShellCommand[];
-  /** Appends a step that edits the files of all hosts. `wanted` is the host's entry in `target`, else `host`. */
+  /** Appends a step that edits the files of all hosts. `wanted` is the host in `target`, or `host` if not in it. */
   edit(title: string, edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[]): void;
   /** Records edits that the last step's commands made, and that take effect without a restart. */
   edited(edits: (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[]): void;

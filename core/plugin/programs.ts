@@ -3,7 +3,7 @@
 import type { Matcher } from './matcher.ts';
 import type { Standing } from './role.ts';
 
-/** State -> patterns for the output lines that mark the start of that state. */
+/** Maps each state to patterns for the output lines that show the program has entered it. */
 export type StatePatterns = Readonly<Record<string, readonly Matcher[]>>;
 
 export interface ProgramStart {
@@ -14,9 +14,9 @@ export interface ProgramStart {
 export interface ProgramPlan extends ProgramStart {
   /** The name of the role, and of its command. */
   readonly name: string;
-  /** An absolute path on the real machine. */
+  /** The script's absolute path on the user's machine, not on a simulated host. */
   readonly script: string;
-  /** Host -> its arguments, and variables that override the shared variables. */
+  /** Per-host arguments and environment variables. These variables override the shared variables. */
   readonly hosts?: Readonly<Record<string, ProgramStart>> | undefined;
   readonly states?: StatePatterns | undefined;
   readonly exclusive?: StatePatterns | undefined;

@@ -1,4 +1,4 @@
-/** The modules of this package that plugins import -> their files, without the extension. */
+/** Maps each public module that plugins can import to its file in this package, without the extension. */
 
 export const PUBLIC_MODULES: Readonly<Record<string, string>> = {
   'quorate/plugin': 'core/plugin/index',

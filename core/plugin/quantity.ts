@@ -90,7 +90,7 @@ export interface Comparison {
   readonly operands: readonly string[];
 }
 
-/** Splits a quantity into its comparison and numbers. The numbers are parsed by their own type. */
+/** Splits a quantity such as `at least 2` into its comparison and operands. The operands are left unparsed. */
 export function splitComparison(text: string): Comparison | { wrong: Text; hint: Text } {
   const trimmed = text.trim();
   const symbol = /^(>=|<=|>|<|==?|!=)\s*(.*)$/.exec(trimmed);
@@ -127,7 +127,7 @@ export function quantityToMessage(text: string): Text {
 
 const MAX_BOUND = Number.MAX_SAFE_INTEGER;
 
-/** Returns inclusive bounds. An open end is the largest safe integer. */
+/** Returns the inclusive bounds of a comparison. An unbounded side uses the largest safe integer. */
 export function comparisonBounds(
   word: Comparison['word'],
   first: number,

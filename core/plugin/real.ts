@@ -14,14 +14,14 @@
 import type { TraceValue } from '../machine/system.ts';
 
 export interface RealDefinition {
-  /** Product -> its default version. `--software` chooses others. */
+  /** The default version of each product. `--software` overrides it. */
   readonly versions?: Readonly<Record<string, string>>;
   readonly software?: Readonly<Record<string, Software>>;
-  /** Local programs that its hosts need -> the Debian package that provides them. */
+  /** Maps each program that must be installed locally to the Debian package that provides it. */
   readonly needs?: Readonly<Record<string, string>>;
   /** Like `needs`, for programs that are required only if a scenario runs them. */
   readonly packages?: Readonly<Record<string, string>>;
-  /** Commands of the plugin that exist on this machine, but that real hosts cannot run. */
+  /** Plugin commands that real runs reject, even though a program of that name exists on this machine. */
   readonly refuses?: readonly string[];
   readonly roles?: Readonly<Record<string, RealRole>>;
   readonly faults?: readonly string[];
@@ -47,17 +47,17 @@ export interface Software {
  * the name of the role, and whose property `quorate.log` is the path of its log.
  */
 export interface RealRole {
-  /** The log line that shows the daemon has started. Commands wait for it, as simulated starts are instant. */
+  /** The log line that shows the daemon is up. Later commands wait for it, since scenarios assume instant starts. */
   readonly up?: RegExp;
   /** The initial state. */
   readonly first?: string;
   /** State -> the log line that marks entering the state. */
   readonly states?: Readonly<Record<string, RegExp>>;
-  /** A startup state whose log line is ignored if it appears again later. */
+  /** A state that occurs only during start-up. Its log line is ignored if it appears again later. */
   readonly early?: string;
   /** The log line that shows a failed start. States that are logged after it are ignored. */
   readonly failed?: RegExp;
-  /** The log line whose first group is the rank of the next state, parsed with `Number`. */
+  /** A log line that sets the next state's rank, such as an epoch. The first capture group is parsed with `Number`. */
   readonly rank?: RegExp;
   readonly events?: readonly RealEvent[];
 }

@@ -82,7 +82,7 @@ function* checkOptionNames(definition: PluginDefinition): Errors {
   }
 }
 
-/** Handlers of invariants and measures must refer to events of loaded plugins. */
+/** Checks that the handlers of invariants and measures refer to events of loaded plugins. */
 function checkHandlers(definition: PluginDefinition, kinds: ReadonlySet<string>): Errors {
   const { name: plugin, events = {}, invariants = {}, measures = {} } = definition;
   const own = Object.keys(events);
@@ -98,7 +98,7 @@ function checkHandlers(definition: PluginDefinition, kinds: ReadonlySet<string>)
   ];
 }
 
-/** Examples must use existing names, and defaults must be valid values of their type. */
+/** Checks that examples use existing names, and that defaults are valid for their type. */
 function* checkExamples({
   name: plugin,
   faults = {},
@@ -159,7 +159,7 @@ function* checkFiles({ name: plugin, configuration = {} }: PluginDefinition): Er
   }
 }
 
-/** An alias must refer to only one role. */
+/** Checks that no alias refers to more than one role. */
 function* checkAliases(plugins: readonly PluginDefinition[]): Errors {
   const owners = new Map<string, string>();
   for (const { name: second, roles = {} } of plugins) {

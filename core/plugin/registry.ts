@@ -107,7 +107,7 @@ function filesOf(
 
 function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): ConfigurationFile {
   const known = [first.known, second.known].filter((names) => names !== undefined);
-  // Cached, because the list has thousands of names and is read for every key of a file.
+  // Cache the known key names: there are thousands, and the list is consulted for every key of a file.
   let names: readonly string[] | undefined;
   return {
     ...first,
@@ -118,7 +118,7 @@ function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): Config
   };
 }
 
-/** The sections of a plugin with named definitions -> the noun for messages about conflicts. */
+/** Maps each plugin section with named definitions to the noun used in name conflict messages. */
 const KINDS = {
   roles: 'a role',
   commands: 'a command',
@@ -146,7 +146,7 @@ function collectEntries(
       const other = pieces.get(name);
       // A plugin that is loaded twice is reported as `plugin/same-name`, and not again for each definition.
       if (other?.plugin === plugin.name) continue;
-      // A user's command may override a `linux` command, so that new `linux` commands break no plugin.
+      // A user's command may override a `linux` command, so that adding a `linux` command never breaks a plugin.
       const isUserCommand = kind === 'commands' && !BUILT_IN_PLUGINS.includes(plugin.name);
       if (other && !(isUserCommand && other.plugin === 'linux')) {
         const parameters = { first: other.plugin, second: plugin.name, what: KINDS[kind], name };
@@ -159,7 +159,7 @@ function collectEntries(
   return pieces;
 }
 
-/** Returns the name by which scenarios refer to a definition. A key with `/` is already complete. */
+/** Returns the name by which scenarios refer to a definition. A key that contains `/` is already qualified. */
 export function qualifiedName(plugin: string, kind: Kind, key: string): string {
   if (kind === 'roles' || kind === 'commands') return key;
   if (kind === 'measures') return `${rootPluginOf(plugin)}.${key}`;
@@ -172,7 +172,7 @@ export function unqualifiedName(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
 
-/** Whether a program is a role, excluding the services that every host starts at boot. */
+/** Whether a program is a cluster daemon: a role, but not a system service such as `sshd` that every host runs. */
 export function isDaemonRole({ roles, plugins }: Registry, program: string): boolean {
   return roles.has(program) && !plugins.some(({ services }) => services?.includes(program));
 }
@@ -182,7 +182,7 @@ export function eventKindsOfPlugin(registry: Registry, plugin: string): readonly
   return [...registry.events].flatMap(([kind, piece]) => (piece.plugin === plugin ? [kind] : []));
 }
 
-/** Role names and aliases in lower case, for selectors. */
+/** Indexes the roles by lower-case name and alias, for selectors. */
 export function roleIndex(roles: Entries<RoleDefinition>): ReadContext['roles'] {
   const index = new Map<string, { role: string; states: readonly string[] }>();
   for (const [role, { definition }] of roles) {
@@ -192,7 +192,7 @@ export function roleIndex(roles: Entries<RoleDefinition>): ReadContext['roles'] 
   return index;
 }
 
-/** Creates a view of the roles in a cluster whose hosts have known roles. */
+/** Creates a `ClusterView`. Roles must already have been assigned to the hosts. */
 export function clusterView(cluster: ClusterPlan, registry: Registry): ClusterView {
   const { name, hosts } = cluster;
   const running = (role: string) => hosts.filter(({ roles }) => roles.includes(role));

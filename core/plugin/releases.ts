@@ -14,11 +14,11 @@ export interface Product {
   readonly title: string;
   /** The version that is simulated if a cluster names none. */
   readonly modelled: string;
-  /** For each release line, the version that the differences were taken from. Oldest first. */
+  /** For each supported release line, the version whose differences were recorded. Oldest first. */
   readonly covered: readonly string[];
-  /** An import ignores lower version numbers, since they probably number a container image and not the product. */
+  /** The oldest plausible version. An import ignores lower numbers, which are probably container image versions. */
   readonly oldest: string;
-  /** A distribution (`HDP-2.6`, or `HDP-2` for all other 2.x) -> the Apache release that it ships. */
+  /** Maps a distribution (`HDP-2.6`, or `HDP-2` for any other 2.x) to the Apache release that it ships. */
   readonly distributions: Versions;
   /** The versions of other products' client libraries that this product bundles, regardless of server versions. */
   bundles?(named: Versions): Versions;
@@ -36,7 +36,7 @@ export type ReleaseDifference = VersionRange &
     | { readonly fixedBug: string }
   );
 
-/** Several plugins can add differences to one product. */
+/** A plugin's release differences for a product. Several plugins can contribute to the same product. */
 export interface ReleaseTable {
   readonly product: Product;
   readonly differences: readonly ReleaseDifference[];
@@ -53,7 +53,7 @@ export function declaredProducts(plugins: Plugins): Product[] {
   return [...new Map(products.map((product) => [product.name, product])).values()];
 }
 
-/** The products that have one of these roles. */
+/** Returns the products whose plugins define at least one of these roles. */
 export function runningProducts(plugins: Plugins, roles: readonly string[]): Product[] {
   return declaredProducts(
     plugins.filter((plugin) => roles.some((role) => role in (plugin.roles ?? {}))),
@@ -65,7 +65,7 @@ export function releaseLine(version: string): string {
   return versionNumbers(version).slice(0, 2).join('.');
 }
 
-/** Expands a release line such as `3.4` to the covered version of that line. */
+/** Expands a release line such as `3.4` to its full version in `covered`. */
 export function fullVersion({ covered }: Product, version: string): string {
   return covered.find((known) => releaseLine(known) === version) ?? version;
 }
@@ -77,7 +77,7 @@ export function simulatedVersion({ covered }: Product, version: string): string 
   return maxBy(covered, (known) => -Math.abs(position(known) - position(version)))!;
 }
 
-/** Returns the release differences of a cluster. With `plugin`, uses the client versions that it bundles. */
+/** Returns how the `named` versions differ from the modelled ones. With `plugin`, uses its bundled client versions. */
 export function releaseDifferencesFor(
   plugins: Plugins,
   named: Versions = {},

@@ -1,4 +1,4 @@
-/** Names that plugins cannot use: built-in plugins and words of the language. */
+/** Reserved names: the built-in plugins, and the keywords of the scenario language. */
 
 /** The plugin API version, checked by `requires: { quorate: … }`. */
 export const PLUGIN_API_VERSION = '1.0.0';
@@ -18,14 +18,14 @@ export const BUILT_IN_PLUGINS: readonly string[] = [
   'node',
 ];
 
-/** The names that `--software` accepts. `hbase-shell` has its own version only in real runs. */
+/** The product names that `--software` accepts. `hbase-shell` is versioned separately only with `--executor real`. */
 export const PRODUCTS: readonly string[] = ['zookeeper', 'hadoop', 'hbase', 'hbase-shell'];
 
-/** The built-in plugin that browsers cannot load: it needs the real Node, and the user's files. */
+/** The built-in plugin that cannot load in a browser, because it needs Node.js and the user's files. */
 export const NODE_ONLY_PLUGIN = 'node';
 
 /**
- * Sub-plugin -> parent. The parent loads it, and its definitions get the parent's prefix: the
+ * Maps each sub-plugin to its parent. A sub-plugin is loaded with its parent and uses the parent's prefix: the
  * workload of `mapreduce` is `yarn-ha/jobs`.
  */
 const PARENTS: ReadonlyMap<string, string> = new Map([['mapreduce', 'yarn-ha']]);
@@ -56,7 +56,7 @@ export function areBuiltIn(plugins: readonly string[]): boolean {
   return plugins.every((name) => BUILT_IN_PLUGINS.includes(name));
 }
 
-/** The keywords of a step. A fault's options are written beside them, so they cannot have these names. */
+/** The keywords of a step. Fault options cannot have these names, because they share the step's YAML map. */
 export const STEP_KEYS: readonly string[] = [
   'run',
   'type',

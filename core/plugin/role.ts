@@ -3,7 +3,7 @@
 import type { Program, System } from '../machine/system.ts';
 import type { HostPlan } from './cluster-plan.ts';
 
-/** The class of a state: the process leads, follows (or serves), or is not ready yet (`seeks`). */
+/** The category of a role's state: leader (`leads`), follower or worker (`follows`), or not ready yet (`seeks`). */
 export type Standing = 'leads' | 'follows' | 'seeks';
 
 export interface RoleDefinition {
@@ -11,25 +11,25 @@ export interface RoleDefinition {
   readonly summary: string;
   /** Alternative names for selectors, in lower case. */
   readonly aliases?: readonly string[];
-  /** The states that it reports with `sys.state`. Selectors use them: `leader Role`. */
+  /** The states that the daemon reports with `sys.state`. Selectors can refer to them: `leader Role`. */
   readonly states: readonly string[];
-  /** State -> its class, for `start: running`, `cluster: whole` and the colours of charts. Default: `follows`. */
+  /** The category of each state, for `start: running`, `cluster: whole` and chart colours. Default: `follows`. */
   readonly standing?: Readonly<Record<string, Standing>>;
   /** Names the host's election group. `cluster: whole` fails while a group has two leaders. */
   electorate?(host: HostPlan): string | undefined;
-  /** State -> the states that can follow it, for the coverage of `quorate explore`. Default: all. */
+  /** The valid transitions from each state, for the coverage report of `quorate explore`. Default: all. */
   readonly next?: Readonly<Record<string, readonly string[]>>;
   /** The meaning of a state's rank, for reports: `epoch`. */
   readonly rankIs?: string;
-  /** Hooks for faults: name -> the role's behaviour while the hook is open (enabled). Queried with `sys.hook`. */
+  /** Fault injection hooks. Maps each name to the role's behaviour while the hook is enabled. See `sys.hook`. */
   readonly hooks?: Readonly<Record<string, string>>;
   /** False for daemons that `jps` does not list. */
   readonly jvm?: boolean;
   /** Startup time in milliseconds, chosen by the seed. A cluster can override it. */
   readonly startup?: Program['startup'];
-  /** The command that starts it (`start: running`); default: its program, in the background. */
+  /** The command that `start: running` uses to start the daemon. Default: its program, in the background. */
   readonly startedWith?: string;
-  /** Whether the configuration assigns this role to the host. If undefined, `roles:` decides. */
+  /** Whether the configuration assigns this role to the host. Return undefined to let the `roles:` key decide. */
   runsOn?(host: Omit<HostPlan, 'roles'>): boolean | undefined;
   /** Infers a host from the configuration if `roles:` assigns the role to no host. Users get a warning. */
   impliedOn?(hosts: readonly HostPlan[]): string | undefined;
@@ -37,38 +37,38 @@ export interface RoleDefinition {
   readonly decidedBy?: string;
   /** The client port, from the configuration of this host. */
   port?(host: Omit<HostPlan, 'roles'>): number;
-  /** Whether `quorate serve` opens its `port` to real clients. Only the plugin `zookeeper` sets it. */
+  /** Whether `quorate serve` opens the role's `port` to real clients. Only the `zookeeper` plugin sets this. */
   readonly isServed?: boolean;
-  /** With `isServed`: how a served cluster controls this role, and adapts its replies for real clients. */
+  /** For a role with `isServed`: how `serve` controls the daemon, and rewrites its replies for real clients. */
   readonly serving?: RoleServing;
   /** All ports that the role listens on except `webPort`, used to warn about port conflicts. Default: `port`. */
   ports?(host: Omit<HostPlan, 'roles'>): readonly (number | undefined)[];
   /**
-   * The port of its web pages (HTTP), from the configuration of this host. `quorate serve --web` opens
-   * it. Also called for a host without the role, if a command has started it there.
+   * The HTTP port of the daemon's web UI, from the configuration of this host. `quorate serve --web` opens
+   * this port. Also called for a host without the role, if a command has started the daemon there.
    */
   webPort?(host: Omit<HostPlan, 'roles'>): number | undefined;
-  /** The TLS settings of its client ports. `quorate serve` terminates TLS for real clients with them. */
+  /** The TLS settings of the role's client ports, which `quorate serve` uses to terminate TLS for real clients. */
   tls?(host: HostPlan): RoleTls;
-  /** The id of the role on this host in the configuration (`nn1`): `${{ name.id }}`. */
+  /** Returns the daemon's id in this host's configuration, such as `nn1`. Scenarios read it as `${{ name.id }}`. */
   id?(host: HostPlan): string | undefined;
   /**
    * A check in the scenario language that holds once the role is ready, for `start: running`.
    * Default: no process is in a `seeks` state. If all other states are `leads`, one leader is enough.
    */
   readonly ready?: Readonly<Record<string, unknown>>;
-  /** Returning means exit code 0 (or the returned code). `args` excludes `argv[0]`. */
+  /** Runs the daemon and returns its exit code (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }
 
 export interface RoleServing {
-  /** The selector of its process, for `kill(host)` and `pause(host)` of a served cluster. */
+  /** The process selector that `kill(host)` and `pause(host)` use on a cluster started with `serve`. */
   readonly process: string;
   /** The command that `start(host)` runs. */
   readonly start: string;
   /** The command that `stop(host)` runs. */
   readonly stop: string;
-  /** The fault that `expire(session)` injects. It has the option `session`. */
+  /** The fault that `expire(session)` injects. The fault must have a `session` option. */
   readonly expiryFault: string;
   /** Replaces simulated addresses in the bytes for a real client with the local `address` of each port. */
   rewriteReplies(
@@ -120,8 +120,8 @@ export interface CommandDefinition {
   readonly startup?: Program['startup'];
   /** Whether it may start processes as any user, like `sudo`. */
   readonly setuid?: boolean;
-  /** For a command with its own prompt: how `quorate shell` and `quorate grade` recognise and complete it. */
+  /** For an interactive command: how `quorate shell` and `quorate grade` recognise its prompt and complete input. */
   readonly repl?: ReplDefinition;
-  /** Returning means exit code 0 (or the returned code). `args` excludes `argv[0]`. */
+  /** Runs the command and returns its exit code (0 if it returns nothing). `args` excludes `argv[0]`. */
   main(sys: System, args: readonly string[]): ReturnType<Program['main']>;
 }

@@ -19,17 +19,17 @@ export type Remote<P> = {
 };
 
 export interface RpcOptions<P> {
-  /** The time for one server to answer. Default: 10 s. */
+  /** How long to wait for each server's response. Default: 10 s. */
   readonly timeoutMs?: number;
   /** The configuration key that sets `timeoutMs`, for reports. */
   readonly timeoutKey?: string;
-  /** How long a call retries until a server accepts it. 0: each is tried once. Default: 60 s. */
+  /** How long a call keeps retrying until a server accepts it. 0 tries each server once. Default: 60 s. */
   readonly waitMs?: number;
   /** Methods that are safe to run twice. Only these are retried after a lost response. */
   readonly idempotent?: readonly (keyof P)[];
 }
 
-/** A call failed. */
+/** Thrown when an RPC fails. */
 export class RpcError extends ProgramError {
   override readonly name = 'RpcError';
 
@@ -42,7 +42,7 @@ export class RpcError extends ProgramError {
   }
 }
 
-/** Thrown by a method before it has any effect. The client then tries the next server. */
+/** A method throws this, before changing anything, to make the client fail over to the next server. */
 export class StandbyError extends ProgramError {
   override readonly name = 'StandbyError';
 
@@ -136,7 +136,7 @@ export function connectRpc<P>(
   }
 
   return new Proxy({} as Remote<P>, {
-    // An object with a `then` method would be treated as a promise.
+    // Exclude `then`, or `await` would treat the proxy as a promise.
     get: (_, name) =>
       typeof name === 'string' && name !== 'then'
         ? (...args: unknown[]) => call(name, args)
@@ -144,7 +144,7 @@ export function connectRpc<P>(
   });
 }
 
-/** Wraps each value in a list, which is empty for `undefined`: the codec has no `undefined`. */
+/** Encodes values, wrapping each in a list. The codec cannot encode `undefined`, so that becomes an empty list. */
 function encodeValues(values: readonly unknown[]) {
   const encoder = new Encoder();
   encoder.value(values.map((value) => (value === undefined ? [] : [toPlainValue(value)])));

@@ -38,7 +38,7 @@ export function scalarType<T>(
   });
 }
 
-/** Any text. All `${{ … }}` in it must be bound. */
+/** Any string. Every `${{ … }}` placeholder in it must refer to a defined name. */
 const text = scalarType('text', schemas.TEXT_SCHEMA, msg`[string] a string`, (scalar, context) =>
   checkPlaceholders(scalar, context) ? scalar.text : undefined,
 );
@@ -113,7 +113,7 @@ function oneOf(...given: readonly unknown[]): Declared<string, TypeSpec> {
   )(spec);
 }
 
-/** A type that carries a unit. */
+/** Creates a type for a number with a unit, such as `10MB`. */
 function unitType<T>(
   kind: string,
   schema: JsonSchema,

@@ -1,4 +1,4 @@
-/** Compares the expected text of a transcript with the actual screen, and updates it. */
+/** Compares a transcript's expected text with the actual terminal output, and rewrites the text to match. */
 
 import { maxBy } from './lists.ts';
 import { matchLine, matchText, type NameResolver, trimmedLines } from './pattern.ts';
@@ -38,7 +38,7 @@ const REPLACE_SCORE = 400;
 const ELLIPSIS_SCORE = -1;
 const INSERT_SCORE = -10;
 
-/** Returns a text that matches `seen`. Matching old lines keep their wildcards and placeholders. */
+/** Rewrites the expected lines to match `seen`. Lines that still match keep their wildcards and placeholders. */
 export function rewriteScreen(
   expected: readonly string[],
   seen: string,

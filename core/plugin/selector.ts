@@ -1,6 +1,6 @@
 /**
  * Selectors of hosts and processes: `m1`, `rest`, `leader QuorumPeerMain`, `minority of
- * JournalNode`. Resolved when a step begins, from earlier events.
+ * JournalNode`. A selector is resolved when its step begins, using the events up to that time.
  */
 
 import { concat, msg, type Text } from '../errors/message.ts';
@@ -20,7 +20,7 @@ export type Quantifier =
 export type Selector =
   | { readonly kind: 'host'; readonly name: string }
   | { readonly kind: 'all' }
-  /** All hosts that the other side of the fault does not include. */
+  /** All hosts that the fault's other selectors do not select, such as the far side of a partition. */
   | { readonly kind: 'rest' }
   | { readonly kind: 'bound'; readonly name: string }
   | { readonly kind: 'list'; readonly items: readonly Selector[] }
@@ -43,7 +43,7 @@ export const SELECTOR_WORDS: readonly string[] = [
   'of',
 ];
 
-/** Parses a text or a list of texts. Returns `undefined` after reporting a problem. */
+/** Parses a selector from a string or a list of strings. Returns `undefined` after reporting a problem. */
 export function readSelector(node: SourceNode, context: ReadContext): Selector | undefined {
   if (node.kind === 'map') return reportBadSelector(context, msg`[map] a map`, node.at);
   if (node.kind === 'scalar') return readScalarSelector(node, context);

@@ -8,12 +8,12 @@ export interface ServiceDefinition {
   /** The service's column heading in reports: `HDFS`. */
   readonly name: string;
   /**
-   * The clients, as an entry of `workloads:` without `host`. Undefined if the cluster does not run the
-   * service. Default: the example of the plugin's first workload.
+   * Returns the client workload, as an entry of `workloads:` without `host`, or undefined if the cluster does not run
+   * the service. Default: the example of the plugin's first workload.
    */
   workload?(cluster: ClusterPlan): Readonly<Record<string, unknown>> | undefined;
   /**
-   * Replaces `workload` in every second run that loses this host. Returns the same kind of clients, with options
+   * Replaces `workload` in half of the runs in which the host `lost` fails. Returns similar clients, with options
    * that provoke a rare worst case, or undefined if the cluster has no such case.
    */
   worstCaseWorkload?(
@@ -21,19 +21,19 @@ export interface ServiceDefinition {
     cluster: ClusterPlan,
   ): Readonly<Record<string, unknown>> | undefined;
   /**
-   * Role -> how many of its processes the service needs. Each of these roles is killed and paused.
+   * How many processes of each master role the service needs. `assess` tries killing and pausing each of these roles.
    * Default: `one` for each role with a state that `leads`.
    */
   readonly masters?: Readonly<Record<string, 'one' | 'majority'>>;
-  /** The service's worker roles. It needs at least one process of each. */
+  /** The service's worker roles. The service needs at least one process of each role. */
   readonly workers?: readonly string[];
-  /** Checks that hold once the service has abandoned work, such as the tasks of a silent worker. */
+  /** Returns checks that pass once the service has given up on some work, such as an unresponsive worker's tasks. */
   lostWork?(): readonly Readonly<Record<string, unknown>>[];
-  /** Steps before the clients start that set up the worst case for the loss of this host. */
+  /** Returns steps that run before the clients start, and set up the worst case for the failure of the host `lost`. */
   arrange?(lost: HostPlan, cluster: ClusterPlan): readonly unknown[];
   /**
-   * A check that holds at the worst moment for a fault; injection waits until then. `lost`: the hosts that the
-   * fault affects; empty if it affects a single daemon.
+   * Returns a check that passes at the worst moment for a fault. The fault is injected only then. `lost` lists the
+   * hosts that the fault affects, and is empty if the fault affects a single daemon.
    */
   busy?(lost: readonly HostPlan[]): Readonly<Record<string, unknown>>;
   /**
@@ -41,7 +41,7 @@ export interface ServiceDefinition {
    * role's other processes are stopped, and restarted once `to` leads.
    */
   handOver?(handOver: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined;
-  /** The key that sets the ZooKeeper session time-out of its daemons, for reports. */
+  /** The configuration key that sets the ZooKeeper session time-out of the service's daemons, for reports. */
   readonly sessionKey?: string;
   /** @deprecated Declare `failureModes`. */
   cures?(cluster: ClusterPlan): readonly Cure[];
@@ -66,7 +66,7 @@ export interface Cure {
   readonly price: string;
 }
 
-/** The states of a role in which it leads. */
+/** Returns the states in which a process of this role is the leader. */
 export function leadingStates({ standing = {} }: RoleDefinition): string[] {
   return Object.keys(standing).filter((state) => standing[state] === 'leads');
 }

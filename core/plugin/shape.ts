@@ -11,7 +11,7 @@ const isType = (value: unknown) => isRecord(value) && isFunction(value.read);
 const isRecordOf = (fits: (item: unknown) => boolean) => (value: unknown) =>
   isRecord(value) && Object.values(value).every(fits);
 
-/** Kind of value -> its description for messages, and its test. */
+/** For each kind of value: its description in error messages, and a predicate that checks it. */
 const KINDS = {
   text: ['a string', isText],
   texts: ['a list of strings', (value) => Array.isArray(value) && value.every(isText)],
@@ -223,7 +223,7 @@ export function validatePluginShape(value: object, plugin: string): readonly Quo
   return errors;
 }
 
-/** `where` names the checked object in messages. The default is for the plugin itself. */
+/** `where` names the checked object in error messages. The default, "it", refers to the plugin itself. */
 function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): QuorateError[] {
   const errors: QuorateError[] = [];
   const keys = Object.keys(shape);

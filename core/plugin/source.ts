@@ -12,11 +12,11 @@ export interface Span {
   readonly line: number;
   /** Starts at 1, in UTF-16 units. */
   readonly column: number;
-  /** Length on that line, in UTF-16 units. */
+  /** The length of the span within that line, in UTF-16 code units. */
   readonly length: number;
-  /** Describes a value that was filled in here: "`${{ params.cut }}` is `90s`". */
+  /** If the value came from a placeholder, explains the substitution: "`${{ params.cut }}` is `90s`". */
   readonly via?: string;
-  /** An error was already reported here. Errors that follow from it are suppressed. */
+  /** True if an error was already reported at this location, so that follow-on errors are suppressed. */
   readonly told?: true;
 }
 
@@ -25,9 +25,9 @@ export interface ScalarNode {
   readonly text: string;
   /** The location of the text's first line. */
   readonly at: Span;
-  /** Written as a block (`|`, `>`). Such a value is never read as a path. */
+  /** True for a YAML block scalar (`|` or `>`), which is never interpreted as a file path. */
   readonly block?: boolean;
-  /** The position of the first character, if the file contains the text unchanged, line by line. */
+  /** The position of the first character. Set only if the text appears verbatim in the file, line by line. */
   readonly origin?: { readonly line: number; readonly column: number };
 }
 
@@ -58,6 +58,6 @@ export interface Problem extends Translatable {
   readonly at: Span;
   /** What to write instead, or the nearest valid spelling. */
   readonly hint?: string;
-  /** In a warning about an unmodelled key: the key, if it may affect recovery. */
+  /** For a warning about an unmodelled key that may affect recovery: the name of that key. */
   readonly recoveryKey?: string;
 }

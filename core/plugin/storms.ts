@@ -10,13 +10,13 @@ export interface StormsDefinition {
   workloads?(cluster: ClusterPlan): Readonly<Record<string, YamlMap | undefined>>;
   /** Setup steps for the clients, run at the start of the timeline. */
   prepare?(cluster: ClusterPlan): readonly YamlMap[];
-  /** Operator commands to mix into storms. `client`: the clients' host. `workloads`: their entries. */
+  /** Returns operator commands to mix into storms. `client` is the host on which the `workloads` run. */
   commands?(
     cluster: ClusterPlan,
     client: string,
     workloads: readonly YamlMap[],
   ): readonly OperatorCommand[];
-  /** `run` or `expect` steps with a `name`, which must pass some time after a storm is healed. */
+  /** Returns named `run` or `expect` steps that must eventually pass after a storm's faults are healed. */
   audits?(cluster: ClusterPlan, client: string): readonly YamlMap[];
   /** Valid alternative settings for `--vary`, each in the form of a cluster's `conf:`. */
   keys?(cluster: ClusterPlan): readonly YamlMap[];
@@ -25,7 +25,7 @@ export interface StormsDefinition {
 }
 
 export interface OperatorCommand {
-  /** The name under `nemesis`. Commands of the same kind are alternatives. */
+  /** The command's name under the `nemesis` key. Commands of the same kind are alternatives to each other. */
   readonly kind: string;
   /** The step to run. It must neither fail nor wait long, even on a broken cluster. */
   readonly step: YamlMap;
@@ -33,7 +33,7 @@ export interface OperatorCommand {
   readonly audit?: YamlMap;
   /** A step that reverts the command, after all faults have ended. */
   readonly undo?: YamlMap;
-  /** Whether it stops the service until its daemons are started again. */
+  /** Whether the command takes the service down until its daemons are restarted. */
   readonly stops?: boolean;
   /** The `conf:` that the command needs. */
   readonly conf?: YamlMap;
@@ -45,7 +45,7 @@ export interface OperatorCommand {
  * @deprecated Use `FailureMode`.
  */
 export interface KnownCause {
-  /** Findings show it after the name of the plugin: `hdfs-ha/stale-read`. */
+  /** The name in findings, where it is prefixed with the plugin's name: `hdfs-ha/stale-read`. */
   readonly name: string;
   /** Matched against the failure's title, its explanation, and one line `NAME is VALUE` per measure. */
   readonly when: RegExp;
@@ -60,9 +60,9 @@ export interface KnownCause {
   readonly set?: Cure['set'];
 }
 
-/** Seeded random choices for the options of a fault. It picks only targets that the storm allows. */
+/** A seeded random generator for a fault's options. It picks only targets that the storm allows. */
 export interface FaultRandom {
-  /** All hosts, including those of clients. */
+  /** All hosts, including client hosts. */
   readonly hosts: readonly string[];
   /** The ports on which the daemons listen. */
   readonly ports: readonly number[];
@@ -72,7 +72,7 @@ export interface FaultRandom {
   pick<T>(items: readonly T[]): T;
   /** A selector of random hosts to inject the fault into. */
   host(): string | readonly string[];
-  /** The options `process` and `host` for random daemons, optionally of these roles. */
+  /** Returns `process` and `host` options that select random daemons, optionally limited to these roles. */
   process(...roles: readonly string[]): {
     readonly process: string;
     readonly host?: string | readonly string[];

@@ -28,7 +28,7 @@ export interface ReadContext {
   capture?(name: string, wildcard: string, at: Span): boolean;
   /** Returns the current value of a loop variable (`each`). */
   loopValue?(name: string): SourceNode | undefined;
-  /** Explains why a name is not bound here, although it is bound elsewhere. */
+  /** Explains why a name that is defined elsewhere is not in scope here. */
   absent?(name: string): Text | undefined;
 }
 
@@ -41,14 +41,14 @@ export function plainContext(reporter: ProblemSink, hosts: readonly string[] = [
 export interface Type<T> {
   readonly kind: string;
   readonly about: string;
-  /** In the scenario language, as a user would write it. */
+  /** The default value, written as a user would write it in a scenario. */
   readonly default?: string;
   readonly optional: boolean;
-  /** The unit of a number without one: `milliseconds`. For docs and editors. */
+  /** The implied unit of a bare number, such as `milliseconds`. Shown in docs and editors. */
   readonly unit?: string;
   /** For configuration keys: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;
-  /** For configuration keys: the real software reads it, but it has no effect here. */
+  /** For configuration keys: true if the real software reads the key, but it has no effect in the simulation. */
   readonly inert?: boolean;
   /** Returns the value, or `undefined` after reporting a problem. */
   read(node: SourceNode, context: ReadContext): T | undefined;
@@ -69,11 +69,11 @@ export type BoundKind = 'selector' | 'text' | 'run' | 'fault' | 'step' | 'termin
 export interface TypeSpec {
   /** One sentence for docs, completion and editors. */
   readonly about?: string;
-  /** Used if the option is omitted. In the scenario language. */
+  /** The value if the option is omitted, written as a user would write it in a scenario. */
   readonly default?: string;
   /** The option may be omitted; its value is then `undefined`. */
   readonly optional?: boolean;
-  /** The unit of a number without one: `milliseconds`. For docs and editors. */
+  /** The implied unit of a bare number, such as `milliseconds`. Shown in docs and editors. */
   readonly unit?: string;
   /** For configuration keys: computes the default from the roles in the cluster. */
   readonly from?: (cluster: ClusterView) => string;

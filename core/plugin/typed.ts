@@ -1,6 +1,6 @@
 /**
- * The types of `definePlugin({ … })`, which type a plugin's code by its declarations. At run time, core treats
- * the same object as a {@link PluginDefinition}.
+ * The types behind `definePlugin({ … })`, which infer the types in a plugin's code from its declarations. At run
+ * time, core treats the same object as a {@link PluginDefinition}.
  */
 
 import type { Text } from '../errors/message.ts';
@@ -81,13 +81,13 @@ export interface PluginSystem<
     ...data: keyof E[K]['fields'] extends never ? [] : [data: EventData<E, K>]
   ): void;
   /**
-   * Reads this host's file as it is now, with the declared defaults.
-   * @throws ProgramError when a value is missing or invalid; if not caught, it ends the daemon
+   * Reads the current contents of a configuration file on this host, with the declared defaults.
+   * @throws ProgramError if a value is missing or invalid; if uncaught, the daemon exits
    */
   conf<F extends keyof C & string>(file: F): ConfValues<C[F]>;
   /** Reports one of the role's states. `rank` orders processes with the same state. */
   state(name: State, rank?: number): void;
-  /** Whether a fault has opened this hook of the role. */
+  /** Whether a fault has enabled the named fault injection hook of this role. */
   hook(name: Hook): boolean;
 }
 
@@ -100,7 +100,7 @@ interface RoleSpec<
   Hook extends string,
 > extends Omit<RoleDefinition, 'main' | 'states' | 'standing' | 'hooks'> {
   readonly states: readonly State[];
-  /** State -> its class, for the colours of charts. Default: `follows`. */
+  /** The category of each state, for chart colours. Default: `follows`. */
   readonly standing?: { readonly [K in NoInfer<State>]?: Standing };
   main(sys: PluginSystem<E, C, NoInfer<State>, NoInfer<Hook>>, args: readonly string[]): Exit;
 }
@@ -137,7 +137,7 @@ type PluginCheckWorld<E extends Events> = PluginTrace<E> & Omit<CheckWorld, keyo
 
 /** The handle through which a fault accesses a process. */
 interface PluginProcess<Hook extends string> extends ProcessView {
-  /** Opens or closes a hook that the role queries with `sys.hook`. */
+  /** Enables or disables a fault injection hook, which the role queries with `sys.hook`. */
   hook(name: Hook, open: boolean): void;
 }
 

@@ -1,4 +1,4 @@
-/** `t.*`: declares types, parsing, JSON Schema, defaults and help. See also `scalars.ts`. */
+/** The `t.*` type builders. Each type has a parser, a JSON Schema, a default and help text. See also `scalars.ts`. */
 
 import { msg } from '../errors/message.ts';
 import { ProgramError } from '../machine/system.ts';
@@ -89,7 +89,7 @@ function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | unde
   return reportBadMatcher(context, msg`[selector] a selector`, node.at, hint);
 }
 
-/** The name of one host, as in events. Checks on such a field accept bound names. */
+/** A single host name. Checks on an event field of this type can also use a name bound by `let`. */
 const host = declares<string>({
   kind: 'host',
   schema: () => schemaRef('name'),

@@ -9,7 +9,7 @@ export interface UnmodelledOptions {
   readonly program: string;
   /** The command as users type it: `hdfs dfsadmin`. */
   readonly tool: string;
-  /** Comma-separated. An entry of several words (`-count -t`) matches a call that has them all. */
+  /** The unmodelled options, comma-separated. An entry such as `-count -t` matches only a call with both arguments. */
   readonly options: string;
   /** Default: 2. */
   readonly exitCode?: number;

@@ -18,12 +18,12 @@ export interface UserModule {
   readonly files: readonly string[];
 }
 
-/** Aborts a synchronous evaluation, which is retried after the public module is imported. */
+/** Thrown to abort a synchronous evaluation that needs a public module. It is retried once that module is imported. */
 class NotImported extends Error {}
 
 const imported = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
-/** CommonJS and JSON files. jiti passes them to Node, whose cache must be cleared each time. */
+/** The CommonJS and JSON files that jiti delegates to Node. They must be evicted from Node's cache on each reload. */
 const leftToNode = new Set<string>();
 
 /** Imports a file of this package, given by its path without the extension. */
@@ -47,7 +47,7 @@ export async function importUserModule(given: string): Promise<UserModule> {
     try {
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
     } finally {
-      // A native add-on can be loaded only once.
+      // Leave native add-ons in the cache, because they can be loaded only once.
       for (const file of Object.keys(nodeCache))
         if (!before.has(file) && !file.endsWith('.node')) leftToNode.add(file);
     }

@@ -22,7 +22,7 @@ export function combineVerdicts(verdicts: readonly Verdict[]): Verdict {
   return {
     holds: failing.length === 0,
     about: shown.find((verdict) => verdict.about)?.about,
-    // Lazy, because few verdicts are ever shown, and their texts are long in large clusters.
+    // These fields are getters, because few verdicts are ever shown and their texts are long in large clusters.
     get absent() {
       return missingSubjects(verdicts);
     },
@@ -51,7 +51,7 @@ export function collectEvidence(verdicts: readonly Verdict[]): readonly EventPla
   return verdicts.flatMap(({ evidence, about }) => evidence ?? (about ? [about] : []));
 }
 
-/** Lists the missing subjects if every verdict lacked its subject. Otherwise returns undefined. */
+/** Lists the missing subjects (such as a process that never ran), but only if every verdict has `absent` set. */
 export function missingSubjects(verdicts: readonly Verdict[]): string | undefined {
   const absences = verdicts.map(({ absent }) => absent);
   return absences.includes(undefined) ? undefined : [...new Set(absences)].join(', ');

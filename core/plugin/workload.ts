@@ -53,11 +53,11 @@ export const STANDARD_MEASURES = {
 export interface WorkloadDefinition<O extends Options = Options> {
   /** One sentence without a full stop. */
   readonly summary: string;
-  /** Options next to `workload:` and `host:`. */
+  /** The options that an entry of `workloads:` can set alongside `workload:` and `host:`. */
   readonly options: O;
   /** An example entry of `workloads:`, with `workload` first. */
   readonly example: Readonly<Record<string, unknown>>;
-  /** Measures in addition to the standard ones, reported with {@link Operations.measure}. */
+  /** Custom measures, in addition to `STANDARD_MEASURES`. Reported with {@link Operations.measure}. */
   readonly measures?: Readonly<Record<string, MeasureSpec>>;
   /**
    * The run fails unless the operations that record their input are [linearizable](#histories) under this
@@ -67,8 +67,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
   /** Derives omitted options from the cluster. */
   fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
   /**
-   * Runs as a normal program of its host, which can be killed, paused and cut off, until it is
-   * asked to stop. It may then verify its results. Durations in options are in milliseconds.
+   * Runs the client until it is asked to stop, after which it may verify its results. The client is a normal process,
+   * so it can be killed, paused or partitioned. Durations in options are in milliseconds.
    */
   main(
     sys: System,
@@ -103,7 +103,7 @@ export interface Operations {
     subject?: Text,
     call?: { readonly client: string | number; readonly input: unknown },
   ): Operation;
-  /** For a workload with a `model`: a number unique across its hosts, so that a read identifies its write. */
+  /** Returns a number that is unique across the workload's hosts, so that `model` can match a read to its write. */
   uniqueValue(): number;
   /** Reports how many acknowledged results are missing. Call it after the last operation. */
   verified(lost: number): void;
@@ -132,7 +132,7 @@ export interface Period {
   readonly to: number;
 }
 
-/** A role moved from one host to another. The period is the time in which no host had the role. */
+/** A failover of a role from one host to another. The period is the time during which no host held the role. */
 export interface Takeover extends Period {
   readonly before: string;
   readonly after: string;

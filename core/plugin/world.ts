@@ -19,7 +19,7 @@ export interface TraceEvent<D = Readonly<Record<string, TraceValue>>> {
   readonly hostIndex: number;
   /** The name of the host. */
   readonly host: string;
-  /** Position in the trace of its host. */
+  /** The event's position in its host's trace. */
   readonly sequence: number;
   /** The process id. 0 for an event of the host itself. */
   readonly pid: number;
@@ -60,7 +60,7 @@ export interface Trace {
   any(kind: string, which?: (event: TraceEvent) => boolean): boolean;
   /** Returns all such events, oldest first. */
   all(kind: string, which?: (event: TraceEvent) => boolean): readonly TraceEvent[];
-  /** Returns a failed verdict for a missing subject. `text` says what was observed. */
+  /** Returns a failed verdict for a check whose subject does not exist. `text` describes what was observed. */
   saw(text: Text): Verdict;
   /** Returns a verdict that holds if all verdicts hold, and otherwise describes the failed ones. */
   both(...verdicts: readonly Verdict[]): Verdict;
@@ -76,7 +76,7 @@ export interface CheckWorld extends Trace {
   readonly roles: ReadonlyMap<string, RoleDefinition>;
   /** Running processes, ordered by host and pid. */
   processes(): readonly ProcessView[];
-  /** Returns the last start, state change or end of a program, on one host or all hosts. */
+  /** Returns the latest start, state change or exit of a program, on the given host or on any host. */
   lastChange(program: string, host?: string): EventPlace | undefined;
   /** Whether the host has power. */
   isPowered(host: string): boolean;
@@ -87,7 +87,7 @@ export interface CheckWorld extends Trace {
   /** Returns the clock error of the host. */
   clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
   /**
-   * Returns host names as selected when the step began. @throws SelectionError if the selector
+   * Returns the hosts that the selector matched when the step began. @throws SelectionError if the selector
    * cannot be satisfied
    */
   hosts(selector: Selector): readonly string[];
@@ -102,7 +102,7 @@ export interface CheckWorld extends Trace {
     name: string,
     within: { readonly [K in 'during' | 'outside' | 'since']?: string | undefined },
   ): Measurement;
-  /** Compares after filling in `${{ … }}`. */
+  /** Tests a value against a matcher, after expanding the matcher's `${{ … }}` placeholders. */
   test(matcher: Matcher, seen: TraceValue): boolean;
   /** Compares several values of one object, so that all captures come from the same match. */
   testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean;
@@ -110,13 +110,13 @@ export interface CheckWorld extends Trace {
   endOf(handle: string): number;
   /** Returns the current disk fault of the host or of this directory, if any. */
   diskFault(host: string, directory?: string): DiskFault | undefined;
-  /** Returns events since the start of the scenario, oldest first (recorded kinds only). */
+  /** Returns the events since the scenario's start, oldest first. Works only for event kinds that are recorded. */
   events(kind: string): readonly TraceEvent[];
-  /** Like `events`, but includes the stage before the timeline. */
+  /** Like `events`, but also includes events from the setup stage before the timeline. */
   eventsOfRun(kind: string): readonly TraceEvent[];
 }
 
-/** A read-only query to a host. The answer is an event. */
+/** A read-only query to a host. The answer arrives as a trace event. */
 export type Probe =
   | {
       readonly kind: 'view';
@@ -205,10 +205,10 @@ export interface FaultWorld extends CheckWorld {
   clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void;
   /** Returns the single process of a role on the selected host. @throws SelectionError */
   process(role: string, host: Selector): ProcessHandle;
-  /** Opens or closes a hook of the role in one process. */
+  /** Enables or disables a fault injection hook in one process. */
   hook(process: ProcessView, name: string, open: boolean): void;
-  /** Opens or closes a hook of a role on all hosts, including processes that start later. */
+  /** Enables or disables a role's fault injection hook on all hosts, including in processes that start later. */
   hookRole(role: string, name: string, open: boolean): void;
-  /** Sends a command to a view registered with `sys.expose`, e.g. to expire a session. */
+  /** Sends a command to a handler registered with `sys.onCommand`, e.g. to expire a session. */
   command(process: ProcessView, verb: string, argument: TraceValue): void;
 }

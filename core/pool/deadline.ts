@@ -8,7 +8,7 @@ import type { ScenarioResult } from '../scenario/result.ts';
 
 /** How long a run may take to report its state after the timeout. */
 const GRACE_MS = 1_000;
-/** About 24 days. Node fires any longer timer immediately. */
+/** The longest delay that `setTimeout` supports, about 24 days. Node fires longer timers immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
 export class Deadline {

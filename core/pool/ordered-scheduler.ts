@@ -35,12 +35,12 @@ export interface SchedulerOptions<T> {
   readonly begin: (index: number, hooks: TaskHooks) => Promise<T>;
   /** Returns true if this result makes all later tasks unnecessary. */
   readonly isLast?: (report: T) => boolean;
-  /** While this returns false, the task waits for a later `fill`. Default: true. */
+  /** Whether a task may start. If false, it is checked again at the next `fill`. Default: always true. */
   readonly isReady?: (index: number) => boolean;
 }
 
 export class OrderedScheduler<T> {
-  /** Tasks that have started and have not been taken yet. */
+  /** Tasks that have started but have not been collected with `take` yet. */
   private readonly tasks = new Map<number, RunningTask<T>>();
   private started = 0;
   private running = 0;

@@ -1,4 +1,4 @@
-/** A planned run: a selected scenario with a seed, and the command line that repeats it. */
+/** A run that is yet to be executed: a scenario with a seed, and the command line that reproduces it. */
 
 import type { Message } from '../kernel/message.ts';
 import type { ScenarioRef } from '../report/reporter.ts';
@@ -12,13 +12,13 @@ export interface Truncation {
 }
 
 export interface PlannedRun {
-  /** Ready to run: truncated, and with the limits from flags. */
+  /** The scenario, already truncated and with the limits from command-line flags applied. */
   readonly scenario: ScenarioModel;
   readonly seed: number;
-  /** The position among the scenarios of its file. Default: 0. */
+  /** The scenario's index within its file. Default: 0. */
   readonly index?: number;
   readonly cut: Truncation | undefined;
-  /** The value for `-t`, if the file has other scenarios. */
+  /** The `-t` filter that selects this scenario. Set only if the file has other scenarios. */
   readonly nameFlag: string | undefined;
   /** Command-line flags that affect the run. */
   readonly flags: readonly string[];

@@ -24,7 +24,7 @@ import type {
 import { Watchdog } from './watchdog.ts';
 
 const DEFAULT_WATCHDOG_SECONDS = 10;
-/** From 2,048 MB on, V8 places its built-ins near the compiled code, which makes calls cheaper. */
+/** The default memory limit. At 2,048 MB or more, V8 places its built-ins near compiled code, so calls are cheaper. */
 const DEFAULT_MEMORY_MB = 2_048;
 
 export interface RunRequest {
@@ -166,7 +166,7 @@ export class RunPool {
   }
 }
 
-/** Passes a message to its listener. A paused run waits for the reply to `ask`, and virtual time stops meanwhile. */
+/** Forwards a worker's message to its listener. After an `ask` message, the run stays paused until it gets a reply. */
 function forward(message: RunMessage, request: RunRequest, port: MessagePort): void {
   if (message.kind === 'step') request.onStep?.(message.step);
   else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
@@ -174,7 +174,7 @@ function forward(message: RunMessage, request: RunRequest, port: MessagePort): v
   else void request.client!.ask(message.place).then((reply) => port.postMessage(reply));
 }
 
-/** Reads a number from the environment; for tests and unusual machines. */
+/** Reads a positive number from an environment variable. Such overrides are for tests and unusual machines. */
 function numberFromEnv(name: string, fallback: number): number {
   const value = Number(process.env[name]);
   return Number.isFinite(value) && value > 0 ? value : fallback;

@@ -25,7 +25,7 @@ export type PlainRunOptions = Omit<
   RunOptions,
   'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'client'
 > & {
-  /** For the executor `real`. */
+  /** Options for `--executor real`. */
   readonly real?: RealOptions | undefined;
 };
 
@@ -35,7 +35,7 @@ export interface RunTask {
   readonly port: MessagePort;
   /** A value other than 0 asks the run to stop. */
   readonly interrupt: SharedArrayBuffer;
-  /** The virtual time in ms, as a float. It can be read when the thread hangs or has died. */
+  /** The current virtual time in ms, as a float. In shared memory, so it stays readable if the thread hangs or dies. */
   readonly reached: SharedArrayBuffer;
   /** The trace is appended to this file. */
   readonly traceFile: string | undefined;
@@ -63,7 +63,7 @@ export type WorkerResult =
   | (RunOutput & { readonly traceLost?: unknown })
   | { readonly error: PlainError };
 
-/** Progress goes to shared memory every 64 windows. Messages are sent less often: they wake the main thread. */
+/** Progress goes to shared memory every 64 simulation windows. Messages are rarer, as they wake the main thread. */
 const PROGRESS_WINDOWS = 64;
 const PROGRESS_MS = 100;
 

@@ -1,5 +1,5 @@
 /**
- * Evaluates the checks that span all seeds of a scenario: `sometimes`, which one seed can satisfy, and
+ * Evaluates the checks that span all seeds of a scenario: `sometimes`, which must hold for at least one seed, and
  * the limits of `over-seeds`. A failure is reported on the run with the last seed.
  */
 

@@ -1,4 +1,4 @@
-/** Terminates the thread of a run if a wake-up of a process takes too much real time. */
+/** Terminates a run's thread if a simulated process spends too much wall-clock time handling a single event. */
 
 import type { QuorateError } from '../errors/quorate-error.ts';
 import { ProgressBoard } from '../executor/watch.ts';
@@ -10,11 +10,11 @@ const MAX_CHECK_INTERVAL_MS = 500;
 
 export class Watchdog {
   readonly board: ProgressBoard;
-  /** Aborting it terminates the thread. */
+  /** Aborting this controller terminates the run's thread. */
   readonly abort = new AbortController();
-  /** Set if a process did not return. */
+  /** Set once a process has been found to hang. */
   error: QuorateError | undefined;
-  /** Lane -> its current wake-up, and when a check first saw it. */
+  /** For each lane: the event that it is handling, and when the watchdog first saw that event. */
   private readonly since = new Map<number, { readonly event: number; readonly at: number }>();
   private readonly timer: NodeJS.Timeout;
 

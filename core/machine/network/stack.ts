@@ -179,7 +179,7 @@ export class NetworkStack implements LocalNetwork {
     this.announcePorts();
   }
 
-  /** Records a host's new address. If this host moved, also notifies external programs' lanes, which get no commands. */
+  /** Records a host's new address. If this host moved, also notifies the external lanes, which get no commands. */
   move(host: string, address: string): void {
     this.names.move(host, address);
     if (host !== this.hostName) return;
@@ -279,7 +279,7 @@ export class NetworkStack implements LocalNetwork {
     this.answer(syn, 'refused');
   }
 
-  /** Records `reason` in the current cause, so that the trace can explain why a connection was refused or accepted. */
+  /** Adds `reason` to the current cause, so that the trace can explain a refused, reset or accepted connection. */
   private attachReason(reason: EventRef | undefined): void {
     if (reason) this.lane.cause = withReason(this.lane.cause, reason);
   }

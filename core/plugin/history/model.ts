@@ -23,19 +23,19 @@ export interface SearchModel extends Model {
 
 /** An operation that timed out has neither `output` nor `endMs`. It may take effect later, or never. */
 export interface HistoryOperation<Input = unknown, Output = unknown> {
-  /** The sender. Two operations of one client stay in order, even if one starts just as the other ends. */
+  /** The client that sent the request. A client's operations stay ordered even if one starts as the previous ends. */
   readonly client: string | number;
   /** The request. */
   readonly input: Input;
   /** The response. */
   readonly output?: Output | undefined;
-  /** When it was sent. */
+  /** When the request was sent. */
   readonly startMs: number;
-  /** When the answer arrived. */
+  /** When the response arrived. */
   readonly endMs?: number | undefined;
 }
 
-/** Whether the operation got a response. Other tools write `null` or `Infinity` for a missing end. */
+/** Whether the operation got a response. Also treats an `endMs` of `null` or `Infinity`, from other tools, as none. */
 export function isComplete({ endMs }: HistoryOperation): boolean {
   return Number.isFinite(endMs);
 }

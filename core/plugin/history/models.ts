@@ -44,8 +44,8 @@ export const keyValue: Model<unknown, ModelInput<'get' | 'put' | 'cas' | 'delete
 };
 
 /**
- * Groups the timed-out writes whose values are never read. They can only explain a failed
- * compare-and-set, and for that they are interchangeable.
+ * Groups the timed-out writes whose values are never read. Such a write can only explain a failed
+ * compare-and-set, and any write in the group explains it equally well.
  */
 function groupUnreadWrites(
   model: Model,
@@ -61,7 +61,7 @@ function groupUnreadWrites(
   };
 }
 
-/** `{ op: 'read' }` gives the sum. `{ op: 'add', value }` gives the new sum, or has no output. */
+/** A counter. `{ op: 'read' }` returns the sum. `{ op: 'add', value }` returns the new sum, or nothing. */
 export const counter: Model<number, ModelInput<'read' | 'add'>> = {
   init: () => 0,
   step(state, { op, value = 1 }, output) {
@@ -73,7 +73,7 @@ export const counter: Model<number, ModelInput<'read' | 'add'>> = {
 
 type QueueCall = ModelInput<'enqueue' | 'dequeue'>;
 
-/** `{ op: 'enqueue', value }`. `{ op: 'dequeue' }` gives the oldest value, or `null` if there is none. */
+/** A FIFO queue with `{ op: 'enqueue', value }` and `{ op: 'dequeue' }`, which returns `null` if it is empty. */
 export const queue: Model<readonly unknown[], QueueCall> = {
   init: () => [],
   step(state, { op, value }, output) {

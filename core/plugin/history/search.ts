@@ -1,8 +1,8 @@
 /**
  * The search for a linearization: depth first (Wing and Gong), without visiting a configuration twice (Lowe).
- * Operations that timed out stay possible for ever, so three rules keep them from multiplying the work:
- * they are tried last, those with equal inputs are used in order, and a configuration is skipped if
- * the same one was reached before with a subset of its timed-out operations.
+ * A timed-out operation may take effect at any later point. Three rules limit the resulting blow-up: timed-out
+ * operations are tried last; equal ones are used in start order; and a configuration is skipped if it was
+ * already reached using a subset of its timed-out operations.
  */
 
 import { type HistoryOperation, isComplete, type SearchModel } from './model.ts';
@@ -18,7 +18,7 @@ export type SearchResult = { readonly steps: number } & (
   | { readonly linearizable: true | undefined }
   | {
       readonly linearizable: false;
-      /** The valid order that got furthest. */
+      /** The valid partial linearization that got furthest. */
       readonly order: readonly OrderedOperation[];
       /** The operation that would have to come next. */
       readonly stuckAt: HistoryOperation;
@@ -28,15 +28,15 @@ export type SearchResult = { readonly steps: number } & (
 interface Entry {
   readonly operation: HistoryOperation;
   readonly index: number;
-  /** Infinity if it timed out. */
+  /** Infinity if the operation timed out. */
   readonly endMs: number;
   /** The previous operation of the same client, if it ended exactly when this one started. */
   readonly previous: Entry | undefined;
 }
 
-/** Interchangeable timed-out operations. Each has one bit in a mask, in the order of their starts. */
+/** A group of interchangeable timed-out operations. Each has a bit in `mask`, assigned in start order. */
 interface Group {
-  /** The input of the first operation. It is used for all, so that they lead to the same state. */
+  /** The first operation's input. It stands in for the whole group, so that every member leads to the same state. */
   readonly input: unknown;
   readonly mask: bigint;
   readonly byBit: ReadonlyMap<bigint, Entry>;
@@ -45,7 +45,7 @@ interface Group {
 /** The progress of the search. Completed operations before index `next` have taken effect, unless they are in `open`. */
 interface Frontier {
   readonly next: number;
-  /** The operations that can take effect next, sorted by their end. */
+  /** The operations that can take effect next, sorted by end time. */
   readonly open: readonly Entry[];
 }
 
@@ -57,13 +57,13 @@ interface Configuration extends Frontier {
   readonly last?: { readonly entry: Entry; readonly before: Configuration };
 }
 
-/** One step of the budget pays for this many characters of a key, or comparisons with earlier visits. */
+/** How many key characters, or comparisons with earlier visits, count as one step of the search budget. */
 const WORK_PER_STEP = 64;
 
 export class Search {
   private readonly completed: readonly Entry[];
   private readonly groups: readonly Group[];
-  /** Frontier and state -> the `used` mask of each earlier visit. */
+  /** Maps each visited pair of frontier and state to the `used` masks with which it was reached. */
   private readonly visited = new Map<string, bigint[]>();
   private steps = 0;
 
@@ -139,7 +139,7 @@ export class Search {
     return after;
   }
 
-  /** Marks the configuration as visited. Returns nothing if an earlier visit subsumes it. */
+  /** Marks the configuration as visited and returns it, or returns `[]` if an earlier visit subsumes it. */
   private visit(configuration: Configuration): Configuration[] {
     const { next, open, stateKey, used } = configuration;
     const key = `${next} ${open.map(({ index }) => index)} ${stateKey}`;
@@ -151,7 +151,7 @@ export class Search {
     return [configuration];
   }
 
-  /** Adds to `open` the operations that start before the earliest end in `open`. */
+  /** Adds to `open` every operation that starts before the first operation in `open` ends. */
   private advance(from: number, open: Entry[]): Frontier {
     let next = from;
     for (let entry = this.completed[next]; entry; entry = this.completed[++next]) {

@@ -1,8 +1,8 @@
 /** Compares the states and inputs of a model by value. */
 
 /**
- * Returns a text that is the same for equal values. The order of properties, and of the entries of a `Map`
- * or a `Set`, does not count. @throws TypeError if the value has content that cannot be read
+ * Returns a string that is the same for deeply equal values, ignoring the order of properties and of `Map`
+ * and `Set` entries. @throws TypeError if the value's content cannot be inspected
  */
 export function valueKey(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
@@ -17,7 +17,7 @@ export function valueKey(value: unknown): string {
   if (type.endsWith('Array')) return `${type}(${Array.from(value as Iterable<unknown>)})`;
   const entries = Object.entries(value as object);
   const className = Object.getPrototypeOf(value)?.constructor.name ?? 'Object';
-  // Promises and objects with only private fields have no readable content, so they would all compare equal.
+  // Reject promises and objects with only private fields: with no readable content, they would all compare equal.
   if (type !== 'Object' || (entries.length === 0 && className !== 'Object')) {
     throw new TypeError(`a ${className} cannot be compared by value; use plain data`);
   }

@@ -65,7 +65,7 @@ function edit({ id, path, content, append }: Extract<AgentRequest, { verb: 'edit
 
 for (const folder of ['exits', 'views'])
   mkdirSync(`${SANDBOX_PATHS.run}/${folder}`, { recursive: true });
-// So that `pkill node` in a scenario does not kill the agent.
+// Rename the process, so that `pkill node` in a scenario does not kill the agent.
 process.title = 'quorate-agent';
 createInterface({ input: process.stdin })
   .on('line', (line) => {

@@ -76,7 +76,7 @@ function fileAnswer(path: string): PlainValue {
   try {
     const status = statSync(path);
     if (status.isDirectory()) return { directory: true };
-    // Reading a pipe or a device might never end.
+    // Read only regular files, because reading a pipe or a device could block forever.
     const content = status.isFile() ? (readTextIfExists(path) ?? '') : '';
     return { content, synced: content };
   } catch {

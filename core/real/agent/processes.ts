@@ -1,4 +1,4 @@
-/** Finds the daemons of a real host in /proc, and reports their starts, pauses, ends and logs. */
+/** Finds the daemons of a real host in /proc, and reports their starts, pauses, exits and log output. */
 
 import { readdirSync, rmSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -32,7 +32,7 @@ interface Daemon {
 export class DaemonWatcher {
   roles: readonly string[] = [];
   private readonly living = new Map<number, Daemon>();
-  /** By path, so that the log of a restarted daemon is not read from its start again. */
+  /** Open log files, keyed by path so that a restarted daemon's log is not read from the beginning again. */
   private readonly logs = new Map<string, LogFile>();
   private readonly lastLogs = new Map<string, string>();
 
@@ -71,12 +71,12 @@ export class DaemonWatcher {
 
   private discover(pid: number): void {
     const status = statusOf(pid);
-    // Between `fork` and `exec`, the child of a JVM looks like a second JVM.
+    // Skip a JVM's child processes, which look like a second JVM between `fork` and `exec`.
     if (status?.name !== 'java' || this.living.has(status.ppid)) return;
     const argv = (readTextIfExists(`/proc/${pid}/cmdline`) ?? '').split('\0');
     const program = this.roles.find((role) => argv.some((word) => isClass(word, role)));
     const path = argv.find((word) => word.startsWith(LOG_PROPERTY))?.slice(LOG_PROPERTY.length);
-    // A JVM without a log is a tool that shares a daemon's main class, such as `hdfs namenode -format`.
+    // Skip a JVM without a log file: it is a tool that shares a daemon's main class, such as `hdfs namenode -format`.
     if (program === undefined || path === undefined) return;
     const log = this.logs.get(path) ?? new LogFile(path);
     this.logs.set(path, log);

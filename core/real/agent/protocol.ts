@@ -21,7 +21,7 @@ export type AgentRequest =
       { verb: 'type' | 'edit' | 'signal' | 'probe' | 'unprobe' | 'command' | 'address' }
     >
   | { readonly verb: 'place'; readonly files: Readonly<Record<string, FileContent>> }
-  /** Runs the plugins' scripts, then starts to report the processes of these roles. */
+  /** Runs the plugins' scripts, then starts monitoring the processes of these roles. */
   | {
       readonly verb: 'boot';
       readonly scripts: readonly string[];
@@ -45,7 +45,7 @@ export type AgentReport =
 
 export type SendReport = (report: AgentReport) => void;
 
-/** JSON has no 64-bit numbers and no bytes: programs on hosts write `{"long": "7"}`, `{"base64": ""}`. */
+/** Parses an agent's report. Decodes `{"long": "7"}` and `{"base64": "…"}`, as JSON lacks 64-bit ints and bytes. */
 export function parseReport(line: string): AgentReport {
   return JSON.parse(line, (_, value) => {
     if (typeof value?.long === 'string') return BigInt(value.long);

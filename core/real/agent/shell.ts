@@ -1,4 +1,4 @@
-/** The terminal of a real host: one login shell that keeps its folder and variables between lines. */
+/** The terminal of a real host: a login shell that keeps its working directory and variables between commands. */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -9,10 +9,10 @@ type Line = Extract<AgentRequest, { verb: 'type' }>;
 
 /** The marker that follows a command's output on both streams, with its exit code. */
 const END = /\0quorate (\d+)\0/;
-/** The limit of one command's output, so that an endless one cannot exhaust memory. */
+/** The maximum output per command, so that a command with endless output cannot exhaust memory. */
 const MAX_OUTPUT_CHARS = 16_000_000;
 const STREAMS = ['stdout', 'stderr'] as const;
-/** The line number that non-interactive bash adds to errors. An interactive shell prints none. */
+/** Matches the line number that non-interactive bash adds to errors, and that an interactive shell would omit. */
 const LINE_NUMBER = /^-bash: (?:eval: )?line \d+: /gm;
 
 export class Shell {
@@ -54,7 +54,7 @@ export class Shell {
 
   private open(): ChildProcessWithoutNullStreams {
     const bash = spawn('/bin/bash', ['-s'], { argv0: '-bash', cwd: '/', detached: true });
-    // End markers go to duplicates of both streams, which `exec >file` does not redirect.
+    // Duplicate stdout and stderr for the end markers, so that `exec >file` cannot redirect the markers.
     bash.stdin.on('error', () => {}).write('shopt -s expand_aliases; cd; exec 61>&1 62>&2\n');
     for (const stream of STREAMS) {
       bash[stream].setEncoding('utf8').on('data', (text: string) => {

@@ -24,7 +24,7 @@ export interface ComparedRuns {
   rerun(seed: number): Promise<Outcome>;
 }
 
-/** The fraction of the slack by which a real wait may be longer. After a JVM start, the full slack applies. */
+/** The fraction of `slackMs` by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
 const SLACK_SHARE = 1 / 3;
 
 export async function findDifferences(
@@ -99,7 +99,7 @@ function compareDaemons(
   return diffLines({ step, what: 'daemons', simulated: daemons(simulated), real: daemons(real) });
 }
 
-/** Roles whose state changed just before the end, so that it may not be final. */
+/** Returns the roles whose state changed just before the run ended, and so may not have settled. */
 function unsettledRoles(outcome: Outcome): string[] {
   const endMs = outcome.steps.at(-1)!.endMs;
   const earlier = outcome.steps.filter((step) => step.endMs < endMs - toleranceMs(0));
@@ -107,7 +107,7 @@ function unsettledRoles(outcome: Outcome): string[] {
   return statesAfter(outcome).flatMap((line) => (before.includes(line) ? [] : line.split(' ')[1]!));
 }
 
-/** Keeps the lines that only one side has. Their order depends on threads, so it is ignored. */
+/** Keeps the lines that appear in only one of the two runs. Ignores line order, which depends on thread scheduling. */
 function diffLines(whole: Difference): Difference[] {
   const real = [...whole.real];
   const simulated = whole.simulated.filter((line) => {
@@ -153,7 +153,7 @@ function startsJvm(outcome: Outcome, path: string): boolean {
   return after!.some((process) => !before!.includes(process));
 }
 
-/** Step path -> ms from the last fault to the step's end. Omits steps after a command, as JVM start times vary. */
+/** Maps each step's path to the ms from the last fault to its end. Omits steps after a command: JVM start-up varies. */
 function waitsIn({ steps }: Outcome): Map<string, number> {
   const waits = new Map<string, number>();
   let faultMs: number | undefined;

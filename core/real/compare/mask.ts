@@ -9,7 +9,7 @@ const MASKS: NonNullable<RealDefinition['masks']> = [
   [/\b[A-Z][a-z]{2} +\d+ \d\d:\d\d\b/g, '<date>'],
   [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, '<id>'],
   [/\b0x[\da-f]{2,}\b|\b[\da-f]{32}\b|\b\d{10,}\b/g, '<id>'],
-  // The identity of a Java object.
+  // A Java identity hash code, as in `Object@1b6d3586`.
   [/@[\da-f]{5,8}\b/g, '@<id>'],
   [/:(3[2-9]|[45]\d|60)\d{3}\b/g, ':<port>'],
   [/\b(process|pid) \d+/g, '$1 <pid>'],

@@ -9,7 +9,7 @@ import { flattenChecks } from '../unsupported.ts';
 import { type Difference, type Duration, type Outcome, parseMeasuredDuration } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
 
-/** Compares measures without allowing for the slack, because users make decisions based on these figures. */
+/** Compares measures strictly, with no allowance for a slow machine, because users base decisions on these figures. */
 export async function compareMeasures(
   scenario: ScenarioModel,
   registry: Registry,
@@ -38,7 +38,7 @@ export async function compareMeasures(
 
 type MeasureDifference = Pick<Difference, 'simulated' | 'real' | 'isLate'>;
 
-/** Counts depend on the speed of the clients, so only zero and non-zero are distinguished. */
+/** Compares counts only as zero or non-zero, because the exact count depends on the speed of the clients. */
 function compareCount(
   measure: string,
   simulated: Outcome,

@@ -5,7 +5,7 @@ import type { CommandResult, ScenarioResult, StepResult } from '../../scenario/r
 export interface Difference {
   readonly step: string;
   readonly what: 'result' | 'exit code' | 'output' | 'time' | 'daemons' | 'lost writes' | 'measure';
-  /** The name of the measure, for `lost writes` and `measure`. */
+  /** The name of the measure, if `what` is `lost writes` or `measure`. */
   readonly measure?: string;
   readonly simulated: readonly string[];
   readonly real: readonly string[];
@@ -15,11 +15,11 @@ export interface Difference {
 
 export interface Outcome {
   readonly passed: boolean;
-  /** The step that failed and its messages, also for an expected failure. */
+  /** The step that failed and its messages. Set even if the failure was expected. */
   readonly failure?: { readonly step: string; readonly said: readonly string[] };
-  /** The first entry summarizes all steps of the stage. */
+  /** The outcome of each step. The first entry summarizes all setup steps before the timeline. */
   readonly steps: readonly StepOutcome[];
-  /** `writer.lost` -> its value, as in reports. */
+  /** Maps each measure's name, such as `writer.lost`, to its value as formatted in reports. */
   readonly measures: Readonly<Record<string, string>>;
   readonly wallTimeMs: number;
 }
@@ -30,7 +30,7 @@ export interface StepOutcome {
   readonly title: string;
   readonly verb: string;
   readonly passed: boolean;
-  /** Since the start of the timeline. */
+  /** Milliseconds since the start of the timeline. */
   readonly startMs: number;
   readonly endMs: number;
   /** The daemon states at the end of the step, such as `m1 NameNode active`. Absent if none changed. */

@@ -1,4 +1,4 @@
-/** Simulates more seeds, since a simulated time may differ from the real time by chance. */
+/** Simulates extra seeds, because one simulated timing may differ from the real software's timing by chance. */
 
 import type { Outcome } from './outcome.ts';
 

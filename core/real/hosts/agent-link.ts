@@ -14,7 +14,7 @@ import { type IsolatedNetwork, waitForExitError } from '../machine/isolated-netw
 import type { Mounts } from '../machine/sandbox.ts';
 
 export class AgentLink {
-  /** The pid of the sandbox's first process, outside its namespace. Undefined if it did not start. */
+  /** The pid of the sandbox's first process, as seen from outside its PID namespace. Undefined if it did not start. */
   readonly pid: Promise<number | undefined>;
   readonly ended: Promise<string>;
   private readonly child: ChildProcess;
@@ -52,7 +52,7 @@ export class AgentLink {
     if (error !== undefined) throw new Error(error);
   }
 
-  /** Killing bubblewrap ends every process in the sandbox. */
+  /** Kills bubblewrap, which terminates every process in the sandbox. */
   async kill(): Promise<void> {
     this.child.kill('SIGKILL');
     await this.ended;

@@ -17,7 +17,7 @@ interface Daemon {
 export class DaemonStates {
   private readonly living = new Map<number, Daemon>();
 
-  /** @param nextRank ranks the states of roles that log no epoch, so that the newer of two leaders wins */
+  /** @param nextRank returns increasing ranks for roles that log no epoch, so that the newer of two leaders wins */
   constructor(
     private readonly roles: ReadonlyMap<string, RealRole>,
     private readonly nextRank: () => number,

@@ -1,4 +1,4 @@
-/** Input for `ip` and `nft` that gives a real host a route to each other host, and to nothing else. */
+/** Generates `ip` and `nft` scripts that let a real host reach the cluster's other hosts, and nothing else. */
 
 import type { LinkRule } from '../../machine/network/links.ts';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
@@ -6,13 +6,13 @@ import type { ClusterModel } from '../../scenario/model.ts';
 import { BRIDGE } from '../machine/isolated-network.ts';
 
 /**
- * Runs on the host. Keeps ephemeral ports below 50000, because older clusters listen on 50010 and up.
- * Some containers forbid this setting, and runs work without it.
+ * Runs on the host. Keeps ephemeral ports below 50000, because older Hadoop releases listen on 50010 and up.
+ * Errors are ignored, because some containers forbid this setting and runs also work without it.
  */
 export const EPHEMERAL_PORTS_SCRIPT =
   'echo 32768 49999 >/proc/sys/net/ipv4/ip_local_port_range || true';
 
-/** Runs in the bridge's namespace. Connects the host whose first process is `pid`. */
+/** Returns `ip` commands, to run in the bridge's namespace, that attach the host with init process `pid`. */
 export function connectScript(host: HostPlan, pid: number): string {
   return `link add v${host.index} type veth peer name eth0 address ${macOf(host)} netns ${pid}
 link set v${host.index} master ${BRIDGE} up\n`;
@@ -23,8 +23,8 @@ export function disconnectScript(host: HostPlan): string {
 }
 
 /**
- * Runs on the host. A permanent ARP entry makes a powered-off peer silent, as behind a router.
- * @param cluster lists a host once for each address that it has had, oldest first
+ * Returns `ip` commands to run on the host. Static ARP entries make a powered-off peer time out, as behind a router.
+ * @param cluster its `hosts` has one entry for each address that a host has had, oldest first
  */
 export function addressScript(host: HostPlan, { hosts, network }: ClusterModel): string {
   const others = hosts.filter(({ address }) => address !== host.address);
@@ -37,7 +37,7 @@ export function addressScript(host: HostPlan, { hosts, network }: ClusterModel):
   ].join('');
 }
 
-/** Runs on the host, and replaces its rules. Packets are dropped on arrival, so senders get no error. */
+/** Returns an `nft` script that replaces the host's rules. Packets are dropped on arrival, so senders get no error. */
 export function firewallScript(
   host: HostPlan,
   { hosts }: ClusterModel,

@@ -73,7 +73,7 @@ export class RealExecutor implements Executor {
   }
 
   /**
-   * Delays a command until starting daemons are up, since scenarios assume a daemon is up when its script ends.
+   * Delays a command until starting daemons are up, since scenarios assume a daemon is up when its start script exits.
    * Consecutive identical commands, as from one step on several hosts, share a single wait.
    */
   private untilDaemonsUp(text: string): Promise<void> {

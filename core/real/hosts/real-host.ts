@@ -55,12 +55,12 @@ export class RealHost {
   private readonly rules = new Map<string, LinkRule>();
   /** Trace writes that are deferred until this lane's next event. */
   private readonly pendingActions: (() => void)[] = [];
-  /** Id -> terminal, for the command lines that are still running. */
+  /** Maps the id of each running command line to its terminal. */
   private readonly typed = new Map<number, string>();
   private readonly probes = new Map<number, Extract<HostCommand, { verb: 'probe' }>>();
   private readonly programs = new Map<number, string>();
   private readonly complaints = new LogWarnings();
-  /** Lists a host once for each address that it has had. */
+  /** The cluster, with one `hosts` entry for each address that a host has had. */
   private cluster: ClusterModel;
   /** Changes that are not in `/etc/hosts` yet, because the host is off. */
   private readonly pendingChanges: AddressChange[] = [];
@@ -77,7 +77,7 @@ export class RealHost {
     this.lane.receive = ({ body }) => {
       this.flush();
       if (body === null) return;
-      // The timeline expects the effect of a fault at once, so the run's clock waits for it.
+      // Hold the run's clock until the command has executed, because the timeline expects faults to act instantly.
       const executing = this.execute(decodeHostCommand((body as PlainValue[])[1]!));
       if (executing)
         this.lane.hold(executing.catch((error) => this.reportLost(error)).then(() => this.flush()));
@@ -157,7 +157,7 @@ export class RealHost {
     }
   }
 
-  /** Sends a request without waiting. A lost host is reported elsewhere. */
+  /** Sends a request without waiting. Ignores errors, because the loss of a host is reported elsewhere. */
   private send(request: AgentRequest): undefined {
     this.agent?.execute(request).catch(() => {});
   }
@@ -181,7 +181,7 @@ export class RealHost {
   }
 
   private async powerOff(): Promise<void> {
-    // Disconnect first, or the kernel would close the connections of the killed processes.
+    // Disconnect the network first. Otherwise the kernel would notify peers when it closes the killed sockets.
     await this.context.isolation.configure(['ip', '-batch', '-'], disconnectScript(this.plan));
     await this.kill();
     this.emitAll(this.daemons.powerOff());

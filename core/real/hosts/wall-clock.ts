@@ -1,9 +1,9 @@
-/** Paces a real run by the wall clock. Unlike in `quorate serve`, virtual time never lags behind real time. */
+/** Paces a run of the real software. Unlike in `quorate serve`, virtual time never lags behind the wall clock. */
 
 import type { Pacer } from '../../kernel/coordinator.ts';
 import type { Message } from '../../kernel/message.ts';
 
-/** Bounds each wait, so that a request to stop is noticed. */
+/** The longest single wait, so that a stop request is noticed promptly. */
 const MAX_WAIT_MS = 200;
 
 export class WallClock implements Pacer {

@@ -1,4 +1,4 @@
-/** The user's cache of real software. Each folder is named by a hash of its inputs. */
+/** The per-user cache of downloaded and built software. Each folder is named after a hash of its inputs. */
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';

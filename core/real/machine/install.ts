@@ -18,14 +18,14 @@ import type { Mounts } from './sandbox.ts';
 /** Plain data, so that it can be sent to the thread of a run. */
 export interface Installation {
   readonly mounts: Mounts;
-  /** Product -> version, also of `java`. */
+  /** The version of each product, including `java`. */
   readonly versions: Readonly<Record<string, string>>;
 }
 
 export interface InstallOptions {
   readonly plugins: readonly RealPlugin[];
   readonly versions: Readonly<Record<string, string>>;
-  /** Programs of this machine that the scenarios run -> their packages. */
+  /** Maps each local program that the scenarios run to the package that provides it. */
   readonly programs: Readonly<Record<string, string>>;
   readonly onProgress: (text: string) => void;
 }
@@ -85,7 +85,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
       const { plugin } = real;
       const pluginsSoFar = plugins.slice(0, plugins.indexOf(real) + 1);
       const before = softwareOf(pluginsSoFar, versions).at(-1)?.folder;
-      // Build again if the sources of this plugin or `linux` change, or the software that they compile against.
+      // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
       const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
       const built = cacheFolder(`${plugin}-built`, inputs);
       await createFolderOnce(built, (draft) => {
@@ -100,7 +100,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   return { mounts, versions: { ...versions, java: jdk.version } };
 }
 
-/** Tests the isolation by using it, because kernels and containers restrict it in many ways. */
+/** Checks that sandboxing works by trying it, because kernels and containers restrict it in many ways. */
 async function openCheckedIsolation(others: readonly string[]): Promise<IsolatedNetwork> {
   const missing = missingSandboxTools();
   let isolation: IsolatedNetwork | undefined;

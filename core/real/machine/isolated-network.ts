@@ -104,7 +104,7 @@ export class IsolatedNetwork {
   }
 }
 
-/** Spawns without the user's environment, and detached, so that Ctrl-C reaches only Quorate. */
+/** Spawns a program without the user's environment. It is detached, so that Ctrl-C reaches only Quorate. */
 function start(program: string, args: readonly string[], stdio: StdioOptions): ChildProcess {
   return spawn(program, args, { stdio, detached: true, cwd: '/', env: { PATH: searchPath() } });
 }
