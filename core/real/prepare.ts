@@ -14,7 +14,7 @@ export const DEFAULT_SLACK_MS = 30_000;
 
 export interface PrepareOptions {
   readonly slackMs: number | undefined;
-  /** From `--software`, which can also name products that only real runs have. */
+  /** The versions given with `--software`. May include products that are not simulated. */
   readonly software: Versions;
   readonly onProgress: (text: string) => void;
 }

@@ -13,7 +13,7 @@ import { loadRealPluginsFor } from './plugins.ts';
 import { withSlack } from './slack.ts';
 
 export interface RealOptions {
-  /** By {@link installationKey}. */
+  /** The installed software, keyed by {@link installationKey}. */
   readonly installations: Readonly<Record<string, Installation>>;
   readonly slackMs: number;
 }

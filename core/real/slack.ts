@@ -104,7 +104,7 @@ function anyPositive(matcher: Matcher): Matcher {
   return { ...matcher, min: Number.MIN_VALUE, text: `${matcher.text}, or fewer but some` };
 }
 
-/** The specification of a measure of a plugin, or of a workload of this scenario. */
+/** Looks up a measure's declaration among the plugins and the scenario's workloads. */
 export function findMeasureSpec(
   measure: string,
   { workloads }: ScenarioModel,

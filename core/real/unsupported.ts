@@ -20,7 +20,7 @@ import { isReadOnly } from './machine/sandbox.ts';
 import type { RealPlugin } from './plugins.ts';
 
 export interface UnsupportedFeature {
-  /** Such as "the fault `disk`". */
+  /** Names the feature in messages, such as "the fault `disk`". */
   readonly what: string;
   readonly at: Span;
 }
@@ -75,7 +75,7 @@ export function findUnsupportedFeatures(
   return uniqueBy(found, ({ what }) => what);
 }
 
-/** The programs that the steps of a scenario seem to run. */
+/** Returns the command names in a scenario's `run` steps, on a best-effort basis. */
 export function commandNamesIn({ setup, timeline }: ScenarioModel): string[] {
   return allSteps([...setup, ...timeline]).flatMap((step) =>
     step.verb === 'run' ? commandsIn(step.text) : [],

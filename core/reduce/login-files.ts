@@ -1,4 +1,4 @@
-/** Removes the settings that the simulation does not read from the files of JAAS and Kerberos. */
+/** Strips JAAS and Kerberos configuration files of the settings that the simulation does not read. */
 
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import type { Secrets } from './secrets.ts';
@@ -36,7 +36,7 @@ export function reduceJaas(text: string, secrets: Secrets): string {
     });
 }
 
-/** Removes comments and unread values from a Kerberos configuration. An invalid file stays invalid. */
+/** Removes comments, and values that the simulation ignores, from a Kerberos file. An invalid file stays invalid. */
 export function reduceKerberos(text: string): string {
   const reduced = text.split(/\r?\n|\r/).map((line) => {
     if (/^\s*[#;]/.test(line)) return '';

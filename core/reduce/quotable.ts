@@ -1,4 +1,4 @@
-/** Decides which lines of the user's files a patch may quote, whatever their format. */
+/** Decides which lines of the user's files a patch can quote without leaking secrets, in any file format. */
 
 import { secretNamesIn } from './secrets.ts';
 

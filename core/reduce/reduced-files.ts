@@ -1,5 +1,5 @@
 /**
- * Keeps only the values that the simulation reads in a cluster's configuration files. All other keys lose their values,
+ * Strips a cluster's configuration files of every value that the simulation does not read (the "unread" values),
  * so even unrecognised secrets stay out of reports and saved rows.
  */
 
@@ -43,10 +43,10 @@ export class ConfFileReducer {
   private readonly scripts: ScriptReducer;
   /** Keys and `env.NAME` variables referenced by scripts, or by values that the simulation reads. */
   private readonly referenced = new Set<string>();
-  /** Keys referenced by unread or secret values of the simulated systems. */
+  /** Keys that are referenced only from unread or secret values. */
   private readonly mentioned = new Set<string>();
 
-  /** @param steps the text of the user's steps, which may read any key or variable */
+  /** @param steps the text of the user's scenario steps. Keys and variables that they mention count as read */
   constructor(
     clusters: readonly LoadedCluster[],
     private readonly secrets: Secrets,
@@ -62,7 +62,7 @@ export class ConfFileReducer {
       model.hosts.flatMap(({ conf }) => Object.values(conf)),
     );
     this.plans = uniqueBy([...new Set(plans)], (plan) => JSON.stringify(plan));
-    // The user's own programs may read any variable.
+    // If the cluster has user-written programs, assume that they read every variable.
     const hasOwnCode = clusters.some(
       ({ model }) =>
         model.programs !== undefined ||
@@ -133,13 +133,13 @@ export class ConfFileReducer {
 
   private reduceScript(text: string, isDeclared: boolean): string {
     const [interpreter = ''] = /^#!.*/.exec(text) ?? [];
-    // Scripts declared by plugins only set variables. Any other script is a program whose output may be used.
+    // A script that a plugin declares only sets variables. For any other script, assume that its output is used.
     const reduced = this.scripts.reduce(text.slice(interpreter.length), !isDeclared);
     this.noteReferences(reduced.match(/-confKey.*/g)?.join('\n') ?? '');
     return interpreter + this.secrets.inText(reduced);
   }
 
-  /** Keeps, hides or replaces a value. `name` is the file that contains the key, if any. */
+  /** Returns the value, or a placeholder if it is unread or secret. `name` is the file that has the key, if any. */
   reduceValue(name: string | undefined, writtenKey: string, value: string): string {
     const file = this.declared.get(name ?? '')?.definition;
     const key =
@@ -185,7 +185,7 @@ export class ConfFileReducer {
   private isRead(key: string): boolean {
     const isDeclared = this.definitions.some((file) => {
       const type = typeOfKey(file, key);
-      // An inert key still counts as read unless it is text, because the loader validates its value.
+      // A key without effect (`inert`) still counts as read, because the loader validates it. Text is not validated.
       return type !== undefined && !(type.inert && type.kind === 'text');
     });
     return isDeclared || this.referenced.has(key) || this.isListed(key);

@@ -22,13 +22,13 @@ const PREFIX =
 const DECLARES = /^(export|declare|typeset|local|readonly)$/;
 const BUILTIN =
   /^(\[\[?|test|\.|source|case|for|function|cd|set|shopt|unset|shift|exit|return|break|continue|eval|let|read|getopts|trap|wait|kill|type|ulimit|umask|echo|printf|hadoop_add_\w+)$/;
-/** Commands without effect on a daemon, unless their output is used. */
+/** Commands that do not affect a daemon unless their output is used. */
 const ONLY_OUTPUT = /^(echo|printf|logger|curl|wget|kinit|keytool)$/;
 const ASSIGNMENT = /^["']?([A-Za-z_]\w*)(\[\w*\])?(\+?=)/;
 const PLAIN_ARGUMENT = /^(-\w?|--[a-z-]*|\d{1,3}|\})$/;
 const BRACES = /^(\$\{[#!]?)(\w+|.)(\[[^\]]*\])?(:?[-=+?])?(.*?)(\}?)$/s;
 
-/** Private-use characters that replace a word's quotes and expansions while `OPTION` is matched. */
+/** Private-use characters that stand in for quotes and expansions while a shell word is matched against `OPTION`. */
 const QUOTE = '\uE000';
 const EXPANSION = '\uE001';
 /** Matches a Java option with a value. The value ends before the next option or expansion. */
@@ -63,7 +63,7 @@ export class ScriptReducer {
       }
       if (word.raw === ']]') command = '[';
       if (DECLARES.test(command) || PLAIN_ARGUMENT.test(word.raw)) return word.raw;
-      // `-z` and `-n` only test for emptiness, which a placeholder preserves.
+      // Hide the operand of `-z` and `-n`: they only test for emptiness, which a placeholder preserves.
       const isTested = /^(\[\[?|test)$/.test(command) && /^-[zn]$/.test(previous);
       return this.value(word.parts, !isTested && keepsArguments(command));
     };

@@ -1,6 +1,6 @@
 /**
- * Replaces secrets in values that the simulation reads with placeholders (`hidden-1`), to keep them out of traces,
- * logs and reports. The mapping is one-to-one, so logins succeed or fail as before.
+ * Keeps secrets out of traces, logs and reports by replacing them with placeholders (`hidden-1`), even in values that
+ * the simulation reads. The mapping is one-to-one, so logins succeed or fail as before.
  */
 
 import { createHash } from 'node:crypto';
@@ -33,7 +33,7 @@ const PRIVATE_KEY = /(-----BEGIN [A-Z ]*PRIVATE KEY-----\n)[^-]+/g;
 const COMMENT = /^[ \t]*(#(?!!)|\/\/).*|^[ \t]*\/\*[\s\S]*?\*\//gm;
 
 export class Secrets {
-  /** A value -> its placeholder. */
+  /** Maps each hidden value to its placeholder. */
   readonly standIns = new Map<string, string>();
   /** Values known to be secrets. Other replaced values may be host names, which error messages must still show. */
   private readonly declared = new Set<string>();
@@ -41,7 +41,7 @@ export class Secrets {
   private publicHashes: ReadonlySet<string> | undefined;
 
   /**
-   * Credentials that appear in either text are not replaced, so that logins still work.
+   * Credentials that appear in `steps` or `otherFiles` are not replaced, so that logins still work.
    * @param steps the text of the steps, which is published unchanged
    * @param otherFiles the text of the files that are published unchanged too
    */
@@ -78,7 +78,7 @@ export class Secrets {
       );
   }
 
-  /** Replaces a password with the placeholder for its hash, so that it still matches that hash in other files. */
+  /** Replaces a password with the placeholder of its digest, so that it matches where other files hold the digest. */
   private hidePassword(user: string, password: string): string {
     const hash = digestOf(user, password);
     return this.isPublicHash(hash) ? password : this.hideLiteral(hash);
@@ -127,7 +127,7 @@ export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !NAME_OF_PLACE.test(name);
 }
 
-/** The keys and variables in a text that are named like secrets. */
+/** Returns the keys and variables in `text` whose names suggest a secret. */
 export function secretNamesIn(text: string): string[] {
   const names = text.matchAll(
     /<name>\s*([\w.-]+)|^[\s+-]*(?:export )?["']?([\w.-]+)["']?\s*[=:]|-D([\w.-]+)=/gm,
@@ -135,7 +135,7 @@ export function secretNamesIn(text: string): string[] {
   return [...new Set([...names].map(([, ...found]) => found.join('')).filter(isSecretName))];
 }
 
-/** Whether `text` uses `value` as a credential. Position matters: a weak password may be an ordinary word. */
+/** Whether `value` appears in `text` where a credential would. A weak password may also occur as an ordinary word. */
 function hasCredential(text: string, value: string): boolean {
   const parts = value === '' ? [] : text.split(value);
   return parts.some(

@@ -1,4 +1,4 @@
-/** Splits shell text into words and operators. The tokens, joined, are the text without its comments. */
+/** Tokenizes shell text into words and operators. Joining the tokens gives the original text without comments. */
 
 export interface ShellWordPart {
   /** `variable`: `$A` or `$1`. `braces`: `${…}`. `command`: `$(…)` or backticks. */
@@ -17,7 +17,7 @@ const WORD_END = /[ \t\n;&|()<>]/;
 const VARIABLE = /\$([A-Za-z_]\w*|[\d@*#?$!-])/y;
 const BACKTICKS = /`(\\.|[^`\\])*`?/sy;
 const SINGLE_QUOTED = /(')([^']*)('?)|(\$')((?:\\.|[^'\\])*)('?)/sy;
-/** Deeper expansions are taken as text, so that no script exhausts the stack. */
+/** Expansions nested deeper than this are treated as plain text, to prevent a stack overflow. */
 const MAX_DEPTH = 50;
 
 export function shellTokens(text: string): Token[] {

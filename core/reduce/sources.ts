@@ -1,6 +1,6 @@
 /**
- * Removes unread values and secrets from the files of a shared page, preserving file names and line numbers. Steps, and
- * any text that they quote, are unchanged, since the page shows them anyway.
+ * Removes secrets, and values that the simulation ignores, from the files embedded in a shareable HTML page. File names
+ * and line numbers are preserved. Steps and the text that they quote are unchanged, since the page shows them anyway.
  */
 
 import { dirname, posix, resolve } from 'node:path';
@@ -16,18 +16,18 @@ import { reduceXml } from './xml.ts';
 import { type ConfReducer, YamlFile } from './yaml.ts';
 
 export interface ReducedSources {
-  /** Name -> text. Files that no scenario needs are left out. */
+  /** File name -> contents. Files that no scenario needs are omitted. */
   readonly files: ReadonlyMap<string, string>;
   /** Whether anything was removed that a run could observe, for example by printing a file. */
   readonly isChanged: boolean;
-  /** Returns a copy of a result from a run on the original files, with the removed text redacted. */
+  /** Returns a copy of `result`, which came from the original files, with the removed text redacted. */
   redact<T>(result: T): T;
 }
 
 export interface ReduceOptions {
   /** The folder that the names of the files are relative to. */
   readonly cwd?: string;
-  /** Returns only these files. Secrets that also appear in other files are kept, so that logins work. */
+  /** Limits the output to these files. Secrets that also appear in other files are kept, so that logins work. */
   readonly only?: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export function reduceSources(
   const yamlFiles = new Map<string, YamlFile>();
   for (const [path, text] of sources) {
     if (confNames.has(path)) continue;
-    // An XML file that no `conf:` names must have been loaded by an `xi:include`.
+    // An XML file that is not listed under any `conf:` must have been loaded by an `xi:include`.
     if (/^\s*</.test(text)) confNames.set(path, ANY_SITE_FILE);
     else {
       // Skip the YAML files of other tools, which the loader opens when it scans a folder.
@@ -128,7 +128,7 @@ class SourceReducer implements ConfReducer {
   private readonly secrets: Secrets;
   private readonly files: ConfFileReducer;
   private readonly quotedLines: ReadonlySet<string>;
-  /** A removed value or line -> its replacement. */
+  /** Maps each removed value or line to its replacement. */
   private readonly removed = new Map<string, string>();
 
   /** @param hasExercise if true, a misspelt key keeps its value, since the student may have to fix the spelling */
@@ -195,7 +195,7 @@ class SourceReducer implements ConfReducer {
       .join('\n');
   }
 
-  /** Whether text must stay unchanged: every line is blank, quoted by a step, or contains a placeholder. */
+  /** Whether the text must stay unchanged: every line is blank, is quoted by a step, or contains `${{`. */
   private keeps(written: string): boolean {
     const isKept = (line: string) =>
       line.trim() === '' || this.quotedLines.has(line.trim()) || line.includes(PLACEHOLDER);
@@ -203,7 +203,7 @@ class SourceReducer implements ConfReducer {
   }
 }
 
-/** Creates the `redact` function. It skips single-word strings, which in a result are names and states. */
+/** Creates the `redact` function. Single-word strings are not redacted, since they are names and states. */
 function redactor(
   replacements: ReadonlyMap<string, string>,
   kept: string,

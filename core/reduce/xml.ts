@@ -1,4 +1,4 @@
-/** Removes unread values from a file in Hadoop's XML format, so that every line keeps its number. */
+/** Removes the values that the simulation ignores from a Hadoop XML file, preserving line numbers. */
 
 import { parseXml, XmlElement, type XmlNode } from '@rgrove/parse-xml';
 import {
@@ -48,7 +48,7 @@ function isPart(node: XmlNode): node is XmlElement {
   return node instanceof XmlElement && PARTS.includes(node.name);
 }
 
-/** Whether text may stay unchanged. Keeps a harmless commented-out property, which an exercise may enable. */
+/** Whether the text may stay unchanged. A harmless commented-out property stays, as an exercise may uncomment it. */
 function mayStay(written: string, reducer: XmlReducer): boolean {
   const [, properties] = COMMENTED_OUT.exec(written) ?? [];
   const enabled = `<configuration>${properties}</configuration>`;

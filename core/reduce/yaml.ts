@@ -1,4 +1,4 @@
-/** Removes unread values from the inline configuration of a scenario or cluster file. */
+/** Removes the values that the simulation ignores from the inline configuration of a scenario or cluster file. */
 
 import {
   CST,
@@ -16,7 +16,7 @@ import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 export interface ConfReducer {
   /** `file` is the file's name under `conf:`. */
   reduceText(file: string, text: string): string;
-  /** `file` is undefined for a variable of a program. */
+  /** `file` is undefined if `key` is an environment variable of a program. */
   reduceValue(file: string | undefined, key: string, value: string): string;
 }
 
@@ -114,7 +114,7 @@ function reduceLeaf({ path, node: { value, type } }: Leaf, reducer: ConfReducer)
   return isPath ? value : reducer.reduceText(file, value);
 }
 
-/** The keys below the `conf:` of the cluster or of a host. */
+/** Returns the part of a YAML path below the cluster's or a host's `conf:`, or undefined if it is elsewhere. */
 function confPath(path: readonly string[]): readonly string[] | undefined {
   const at = path[0] === 'hosts' ? 2 : 0;
   return path[at] === 'conf' ? path.slice(at + 1) : undefined;

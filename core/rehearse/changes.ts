@@ -40,7 +40,7 @@ export function listRolloutChanges(subject: RolloutClusters, roles: RoleCatalog)
     const unread = ofRecovery.includes(change.key ?? '') ? 'bears-on-recovery' : 'harmless';
     return {
       ...change,
-      // Omit the contents of a file that changes as a whole.
+      // A change without a key replaces the whole file. Omit the file's contents.
       ...(change.key === undefined && { before: undefined, after: undefined }),
       hosts: group.length === target.hosts.length ? [] : group.map(({ host }) => host.name),
       restart: rolesThat(false),

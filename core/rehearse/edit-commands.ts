@@ -1,4 +1,4 @@
-/** Writes the difference between the files of all hosts as `configure` and `write` steps. */
+/** Generates the `configure` and `write` steps that turn the hosts' old configuration files into the new ones. */
 
 import { UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import { groupBy } from '../plugin/lists.ts';
@@ -9,7 +9,7 @@ import { CHANGED_UNUSED_VALUE, hostNamed, type RolloutClusters } from './subject
 
 type FilesByHost = ReadonlyMap<string, HostConfFiles>;
 
-/** Hosts with the same edits of a file share a step. */
+/** Returns the steps that turn `before` into `after`. Hosts with identical edits to a file share one step. */
 export function editCommands(
   before: FilesByHost,
   after: FilesByHost,
@@ -43,7 +43,7 @@ function configureStep(changes: readonly SettingChange[]): Plain {
   };
 }
 
-/** Builds a `write` step. The runbook shows its note instead of `content`, which lacks the unread values. */
+/** Builds a `write` step with a note for the runbook, which cannot show `content` because values were stripped. */
 function writeStep(change: SettingChange, path: string, wanted: HostConfFiles): Plain {
   const { file, before = '', after = '' } = change;
   const linesOnlyIn = (text: string, other: string) =>

@@ -32,7 +32,7 @@ export interface PostPlanFailovers {
   readonly problems: readonly Problem[];
 }
 
-/** `roles` limits the failovers to these roles. @throws Interrupted */
+/** Tests the failover of each master role, or only of `roles` if given. @throws Interrupted */
 export async function failOverMasters(
   context: RehearsalContext,
   plan: Plan,
@@ -119,7 +119,7 @@ function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[
       },
       ...goOn(at),
     ];
-    // Killed daemons stay down until only one daemon is left, so that each becomes the leader once.
+    // Leave killed daemons down until only one remains, so that each daemon becomes the leader once.
     const commands =
       masters.get(role) === 'one' && state
         ? hosts.flatMap((_, at) => [

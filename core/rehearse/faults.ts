@@ -1,4 +1,4 @@
-/** Injects one failure in each intermediate state of a plan. The plan halts there, as an operator would. */
+/** Injects one fault in each intermediate state of a rollout, then halts the rollout, as an operator would. */
 
 import type { DaemonSpan } from '../assess/outcome.ts';
 import { masterRoleQuorums } from '../scenario/single-points.ts';
@@ -86,7 +86,7 @@ export function listRolloutFaults(
   });
 }
 
-/** Returns the first role whose daemons start or stop in this period. Used for user-written steps. */
+/** Returns the first role whose daemons start or stop in this period. User-written steps declare no role. */
 function roleChangedIn(
   { subject, roles }: RehearsalContext,
   trial: RehearsalTrial,
@@ -148,7 +148,7 @@ export class FaultTrials {
       waiting.includes(service) ||
       outages.some((outage) => outage.service === service.name && outage.ms > context.limitMs);
     const stopped = held.services.filter(isStopped).map((service) => service.name);
-    // Blocked clients cannot verify their data, so a failed run is repeated with a repair at the end.
+    // If the run fails, repeat it with a repair at the end, because blocked clients cannot verify their data.
     const repair = [
       { wait: formatMillis(context.limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),
@@ -181,7 +181,7 @@ export class FaultTrials {
     };
   }
 
-  /** Whether the old cluster survives losing the host. If not, that failure says nothing about the plan. */
+  /** Whether the old cluster survives losing the host. If not, an outage from that loss is not the plan's fault. */
   private survivesLossOf(host: string): Promise<boolean> {
     const { context } = this;
     const known = this.survivals.get(host);
@@ -198,7 +198,7 @@ export class FaultTrials {
   }
 }
 
-/** Syncs, then powers off. Losing unsynced data depends on the configuration, and is tested by `assess`. */
+/** Returns steps that sync and power off a host. The loss of unsynced data is left for `assess` to test. */
 function powerOff(host: string): Plain[] {
   return [
     { host, run: 'sync' },
@@ -208,7 +208,7 @@ function powerOff(host: string): Plain[] {
 
 /**
  * Returns steps that start the `running` daemons and every daemon common to the old and new clusters.
- * They are started twice, because some abort again if their dependencies are not up yet.
+ * Each daemon is started twice, because some abort on the first try if their dependencies are not up yet.
  */
 export function restartAllSteps(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
   const { subject, roles } = context;

@@ -22,7 +22,7 @@ export interface GeneratedPlan extends Plan {
 }
 
 /**
- * `restarts`: daemons that restart even if nothing changes for them.
+ * Generates the rollout plan. The daemons in `restarts` are restarted even if their configuration is unchanged.
  * @throws QuorateError rehearse/unsupported
  */
 export function makePlan(
@@ -56,7 +56,7 @@ export function makePlan(
   }
   const leaving = surplus().filter(({ role }) => roles.procedureOf(role)?.remove);
   if (leaving.length > 0) {
-    // Update the daemons whose ordinary settings may refer to a leaving daemon before that daemon is removed.
+    // Before removing a daemon, update the daemons whose settings may still refer to it.
     const before = planner.state.files;
     planner.edit('Change the files', ordinaryEdits);
     const readers = planner.state.daemons.filter(({ host, role }) => {
@@ -82,7 +82,7 @@ export function makePlan(
   return { steps: planner.steps, initial };
 }
 
-/** Plans a new daemon. If a daemon that is being removed has the same id, plans a move instead. */
+/** Plans the addition of a daemon. If a daemon that is being removed has the same id, plans a move instead. */
 function add(
   { host, role }: Daemon,
   surplus: readonly Daemon[],
@@ -117,8 +117,8 @@ export function createMemberListTest(subject: RolloutClusters, roles: RoleCatalo
 }
 
 /**
- * Plans the rollback from the last state to the first. It restores each version of the files in reverse order,
- * so daemons never diverge more than during the rollout. The `crashed` daemons are always restarted.
+ * Plans the rollback from the last state to the first. Each version of the files is restored in reverse order, so
+ * configurations never differ more than they did during the rollout. The `crashed` daemons are always restarted.
  */
 export function planRollback(
   subject: RolloutClusters,

@@ -1,4 +1,4 @@
-/** Reads a run step by step: times, outages, the daemons that ran, and what went wrong. */
+/** Analyses a trial run per plan step: timing, outages, running daemons and problems. */
 
 import { countLosses, type DaemonSpan, daemonSpans } from '../assess/outcome.ts';
 import { compact } from '../plugin/lists.ts';
@@ -31,10 +31,10 @@ export interface ProcessEvent extends Daemon {
 
 const MAX_LOG_LINES = 4;
 const MAX_LOG_COLUMNS = 300;
-/** An outage that begins up to this long before a step is blamed on that step, which stalled the operation. */
+/** An outage that begins up to this long before a step is blamed on the step, which stalled a request in flight. */
 const GRACE_MS = 1_000;
 
-/** Returns the timing of each script step that started. */
+/** Returns the start and end times of each plan step that the trial reached. */
 export function stepTimes({ result, script }: RehearsalTrial): StepTime[] {
   const timeline = result.steps.filter(({ setup }) => !setup);
   const tops = timeline.filter(({ depth }) => depth === 0);
@@ -153,7 +153,7 @@ function outageProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
   });
 }
 
-/** Returns a message suffix naming a daemon still starting when the step began, the usual cause of an outage. */
+/** Returns a message suffix that names a daemon which was not yet ready when the step began, as a likely cause. */
 function notReady(trial: RehearsalTrial, step: number): string {
   const time = stepTimes(trial).find(({ number }) => number === step);
   const starting = daemonsRunningAt(trial, time?.fromMs ?? 0).filter(
@@ -208,7 +208,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
     const output = clipped(
       outputLines(command).filter((line) => line && !/\bINFO\b|^\s+at /.test(line)),
     );
-    // Fall back on the quoted log only if it is from the command's host. Other logs seldom explain the failure.
+    // If the command printed nothing, quote the failure's log lines, but only if they are from the same host.
     const lines = output.length > 0 || quote?.host !== command.host ? output : log;
     return { step: current?.number, kind: 'command', reason, log: lines };
   }
@@ -218,7 +218,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
   return { step: current?.number, kind: current ? 'command' : 'unfinished', reason, log };
 }
 
-/** The daemon whose abort ended the run, if one did. */
+/** Returns the daemon crash that ended the run, if any. */
 export function findFatalCrash(trial: RehearsalTrial): ProcessEvent | undefined {
   const { failure } = trial.result;
   const isCrash = failure?.kind === 'never' && failure.expected?.includes('process/exited');

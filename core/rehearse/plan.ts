@@ -7,7 +7,7 @@ export type { Daemon };
 
 export interface PlanStep {
   readonly title: string;
-  /** One sentence for the operator. */
+  /** Tells the operator in one sentence why the step is needed. */
   readonly why?: string | undefined;
   readonly commands: readonly Plain[];
   /** The last daemon that this step stops, with the step's commands up to and including that stop. */
@@ -26,9 +26,9 @@ export interface Plan {
   readonly steps: readonly PlanStep[];
   /** Scenario steps that prepare the hosts before the plan starts. */
   readonly setup?: readonly Plain[];
-  /** The `params` of the user's file. */
+  /** The `params` section of the user's plan file. */
   readonly params?: unknown;
-  /** Checks, run after the plan, that the hosts have the settings of the target configuration. */
+  /** Checks that run after the plan and verify that the hosts have the target configuration. */
   readonly endChecks?: readonly Plain[];
 }
 

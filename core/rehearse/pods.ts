@@ -7,7 +7,7 @@ import type { PlanStep } from './plan.ts';
 import { formatMillis } from './roles.ts';
 import type { RolloutClusters } from './subject.ts';
 
-/** The time from the end of the old pod to the start of the new one. */
+/** The downtime between the termination of the old pod and the start of its replacement. */
 export const POD_DOWN_MS = 10_000;
 
 export interface PodCommands {

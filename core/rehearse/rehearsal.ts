@@ -16,13 +16,13 @@ export interface Rehearsal {
   /** The seeds of the fault-free runs. */
   readonly seeds: readonly number[];
   readonly limitMs: number;
-  /** The services that had clients during the runs. */
+  /** The services, such as HDFS, that had a client workload during the runs. */
   readonly services: readonly string[];
   /** Services that already fail before the first step. If there are any, nothing was rehearsed. */
   readonly broken: readonly BrokenService[];
   readonly changes: Changes;
   readonly steps: readonly StepReport[];
-  /** The scenario file of a fault-free run: the first failed run, if there is one. */
+  /** The scenario file that reproduces a run without injected faults. A failed run is preferred. */
   readonly scenario: string | undefined;
   /** The reasons why the plan is unsafe, earliest first. */
   readonly problems: readonly Problem[];
@@ -44,9 +44,9 @@ export interface Changes {
   readonly removed: readonly Daemon[];
 }
 
-/** A changed setting, with its values as simulated: secrets are replaced. Whole files have no values. */
+/** A changed setting. Secrets in its values are replaced by placeholders. A whole-file change has no values. */
 export interface Change extends SettingChange {
-  /** Empty for all hosts. */
+  /** The hosts on which the setting changes. Empty means all hosts. */
   readonly hosts: readonly string[];
   /** The roles that need a restart or a refresh to apply the change. */
   readonly restart: readonly string[];
@@ -58,7 +58,7 @@ export interface Change extends SettingChange {
 export interface Outage {
   readonly service: string;
   readonly ms: number;
-  /** A client was still waiting when the run ended. */
+  /** True if a client was still waiting when the run ended. */
   readonly isOpen: boolean;
 }
 
@@ -111,12 +111,12 @@ export interface FaultResult {
   readonly lost: Daemon;
   /** False if only the daemon was killed, because the old cluster does not survive the loss of its host either. */
   readonly isWholeHost: boolean;
-  /** The fault left the role without the majority that it needs. */
+  /** True if the fault cost the role its quorum. */
   readonly endsQuorum: boolean;
   readonly outages: readonly Outage[];
   /** The services whose outage exceeded the limit. */
   readonly stopped: readonly string[];
-  /** The services recovered once the host and the daemons were back. */
+  /** True if the services recovered once the host and the daemons were back. */
   readonly recovers: boolean;
   /** Lost data, or a broken invariant. */
   readonly harm: Problem | undefined;
@@ -129,7 +129,7 @@ export interface FailoverResult {
   readonly hosts: readonly string[];
   readonly outages: readonly Outage[];
   readonly problem: Problem | undefined;
-  /** The old cluster has the problem too, so it does not count against the plan. */
+  /** True if the old cluster has the problem too, in which case the plan is not blamed. */
   readonly failsBefore: boolean;
   readonly scenario: string;
 }

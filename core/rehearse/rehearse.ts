@@ -36,7 +36,7 @@ export interface RehearseProgress {
   onFault(fault: FaultResult, number: number, total: number): void;
 }
 
-/** Two runs, since one could pass by luck. The large offset keeps `--seed 1` and `--seed 2` from sharing a run. */
+/** Use two seeds, since one could pass by luck. The large offset keeps `--seed 1` and `--seed 2` from overlapping. */
 const SEED_OFFSETS = [0, 1_000];
 
 /** @throws QuorateError rehearse/… */
@@ -191,7 +191,7 @@ async function injectFaults(
   const trials = new FaultTrials(context, plan);
   const flights = new OrderedScheduler({
     count: injections.length,
-    // One more job than threads, so that no thread idles while a scenario is loaded.
+    // Use one more job than there are threads, so that no thread idles while a scenario loads.
     jobs: jobs + 1,
     begin: (at) => trials.run(injections[at]!).catch((error: Error) => error),
     isLast: (result) => result instanceof Error,

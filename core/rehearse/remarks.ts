@@ -110,7 +110,7 @@ function leftOutdated(
   return names.length > 0 ? [warning] : [];
 }
 
-/** Lists why the result is uncertain. With `spoilsFailure`, a failure may be due to the simulation alone. */
+/** Lists why the result is uncertain. `spoilsFailure` marks reasons that could also cause a spurious failure. */
 export function listUncertainties(
   context: RehearsalContext,
   plan: Plan,

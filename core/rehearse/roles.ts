@@ -1,4 +1,4 @@
-/** Looks up the plugins' declarations for each role: its procedure, its start order and the settings it reads. */
+/** Looks up what plugins declare about each role: its rollout procedure, start order and the settings it reads. */
 
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import { formatDuration } from '../plugin/duration.ts';
@@ -11,7 +11,7 @@ import { listFailureModes } from '../trials/failure-modes.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './plan.ts';
 
-/** The time-out of a check, in addition to the start time of the slowest daemon. */
+/** A check times out after this long plus the startup time of the slowest daemon. */
 const PATIENCE_MS = 600_000;
 
 export function formatMillis(ms: number): string {
@@ -89,7 +89,7 @@ export class RoleCatalog {
     });
   }
 
-  /** Returns the `systemctl` command if systemd manages the daemon. systemd would undo a stop by script. */
+  /** Returns the `systemctl` command if systemd manages the daemon, since systemd would undo a stop by script. */
   private systemctl(verb: string, { host, role }: Daemon): string | undefined {
     const { systemd } = this.model;
     if (!systemd || systemd.hosts?.includes(host) === false) return undefined;

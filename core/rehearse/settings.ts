@@ -10,7 +10,7 @@ export function settingId({ file, key = '' }: Setting): string {
   return `${file} ${key}`;
 }
 
-/** An empty file counts as a missing one, since no step deletes files. */
+/** Returns a key's value or a whole file's text. An empty file counts as missing, since no step deletes files. */
 export function settingValue(files: HostConfFiles, { file, key }: Setting): string | undefined {
   return key === undefined ? files[file]?.text || undefined : files[file]?.keys[key];
 }

@@ -23,7 +23,7 @@ export const CHANGED_UNUSED_VALUE = `${UNUSED_VALUE}, changed`;
 
 export interface RolloutClusters {
   readonly old: UserCluster;
-  /** Undefined for a rolling restart. */
+  /** The new cluster. Undefined for a rolling restart. */
   readonly next: UserCluster | undefined;
   readonly variant: ClusterVariant;
   /** The cluster loaded from the files of `variant`. */
@@ -81,7 +81,7 @@ export async function loadRolloutClusters(
   return { old, next, variant, cluster, target, nextDraft, client, pods, leftOut };
 }
 
-/** Returns the host's roles after the rollout. A master does not move if its host is a guess in both clusters. */
+/** Returns the host's roles after the rollout. A master stays put if its host was only guessed in both clusters. */
 function rolesAfter(host: HostPlan, wanted: HostPlan, old: UserCluster, next = old): string[] {
   const masters = masterRoleQuorums(old.cluster.registry.plugins);
   const guessedHosts = ({ hosts }: UserCluster, role: string) =>
@@ -101,7 +101,7 @@ export function daemonChanges({ cluster, target }: RolloutClusters) {
   return { added: subtractDaemons(after, before), removed: subtractDaemons(before, after) };
 }
 
-/** @throws QuorateError rehearse/unsupported, unless there are no changes */
+/** @throws QuorateError rehearse/unsupported if `changes` is not empty */
 export function throwUnsupported(changes: readonly { what: string; why: string }[]): void {
   throwAll(changes.map((change) => new QuorateError('rehearse/unsupported', change)));
 }
@@ -130,7 +130,7 @@ function refuseOtherSoftware(from: LoadedCluster, to: LoadedCluster): void {
   throwUnsupported([...upgrades, ...systems, ...programs]);
 }
 
-/** Picks a client host that has no daemons in either cluster. In `after`, it has the new client files. */
+/** Picks a client host without daemons in either cluster. In the returned `after`, it has the new client files. */
 function withClients(old: readonly HostPlan[], next: readonly HostPlan[]) {
   const isSpare = ({ name, roles }: HostPlan) =>
     roles.length === 0 && Boolean(hostNamed(next, name)?.roles.length);
@@ -153,7 +153,7 @@ function withFreeAddresses(hosts: readonly HostPlan[]): HostPlan[] {
   });
 }
 
-/** Returns the workers to omit. Only a few are simulated of each group that is equivalent in both clusters. */
+/** Returns the workers to omit. From each group of workers that are alike in both clusters, only a few are kept. */
 function alikeWorkers(
   before: readonly HostPlan[],
   after: readonly HostPlan[],

@@ -1,4 +1,4 @@
-/** Writes steps of a plan as an ordinary scenario with clients, and runs it. */
+/** Turns plan steps into an ordinary scenario with client workloads, and runs that scenario. */
 
 import { CLUSTER_FILE } from '../import/index.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
@@ -49,9 +49,9 @@ export interface RehearsalTrial extends RunOutput {
 
 /** The number of timeline steps that precede the script's steps. */
 export const LEAD_IN_STEP_COUNT = 2;
-/** Long enough for every client to begin a new operation. */
+/** A wait that is long enough for every client to begin a new operation. */
 const NOTICE = '20s';
-/** Exit codes that count as a crash. Excludes 128 + signal, with which Java exits when it is stopped. */
+/** Exit codes that count as a crash. Excludes 128 + N, which a JVM returns when it is stopped by signal N. */
 const CRASH_CODES = ['1..127', '255'];
 
 /** Splits the steps into those that run before the clients start and those that run under load. */
@@ -113,7 +113,7 @@ function scenarioText(
   const file = `./${CLUSTER_FILE}`;
   const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
-  // `code` comes first, since it rules out most events cheaply.
+  // Match on `code` before `program`, since it rules out most events cheaply.
   const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', code, program }));
   const checks = [
     ...nothingLostChecks(services),
@@ -140,7 +140,7 @@ function scenarioText(
   });
 }
 
-/** Returns the services with their workloads. Unless `areNew`, clients know the old and the new daemons. */
+/** Returns the services and their workloads. Clients are configured with old and new daemons, unless `areNew`. */
 export function servicesForTrial({ cluster, target }: RolloutClusters, areNew: boolean): Service[] {
   const { model, registry } = cluster;
   const both = model.hosts.map((host) => {

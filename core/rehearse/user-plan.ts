@@ -16,7 +16,7 @@ import type { RoleCatalog } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { CHANGED_UNUSED_VALUE, hostNamed, type RolloutClusters } from './subject.ts';
 
-/** The folder on each host that holds the new files, for the user's steps to copy. */
+/** The folder on each host that holds the new configuration files, for the user's steps to copy. */
 const NEW_FOLDER = '/root/new';
 
 export async function readUserPlan(
@@ -30,7 +30,7 @@ export async function readUserPlan(
     throw new QuorateError('input/unreadable', { path, why: 'it is a folder' });
   const { context, files, draft } = subject.variant;
   const fromRoot = (file: string) => `./${toPosixPath(relative(context.root, file))}`;
-  // Validate the file through `use`, so that problems point to lines of the user's file.
+  // Load the file through a `use` step, so that errors point to lines of the user's file.
   const scenario = { cluster: `./${CLUSTER_FILE}`, timeline: [{ use: fromRoot(resolve(path)) }] };
   const runner = new TrialRunner(context.pool, relative(process.cwd(), context.root));
   const loaded = await runner.read([['(plan).yaml', formatYaml('', scenario)], ...files]);

@@ -6,7 +6,7 @@ import { type Style, styled } from './style.ts';
 import { formatTimestamp } from './units.ts';
 import { displayWidth, padEnd, padStart } from './width.ts';
 
-/** `chain` draws an arrow from each event to its cause; `side by side` draws unrelated events. */
+/** `chain` draws an arrow from each event to its cause; `side by side` lists independent events without arrows. */
 export type CauseLayout = 'chain' | 'side by side';
 
 export function formatCauses(

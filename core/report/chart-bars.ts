@@ -11,7 +11,7 @@ export interface Bar extends Period {
   readonly tooltip?: string;
 }
 
-/** Returns the steps that ran and are not groups, by start time. */
+/** Returns the executed steps that have no child steps, sorted by start time. */
 export function leafSteps(steps: readonly StepResult[]): StepResult[] {
   const groups = new Set(
     steps.map(({ path }) => path.slice(0, Math.max(0, path.lastIndexOf('.')))),

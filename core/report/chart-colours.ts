@@ -1,6 +1,6 @@
 /**
- * The light and dark colours of charts. Light colours are SVG attributes, since some pages forbid styles;
- * dark ones are in the style sheet. All text has a contrast ratio of at least 4.5.
+ * Chart colours for light and dark mode. Light colours are set as SVG attributes, since some pages forbid styles.
+ * Dark colours come from the style sheet. All text has a contrast ratio of at least 4.5.
  */
 
 export interface Colour {

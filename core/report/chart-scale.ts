@@ -17,14 +17,14 @@ export interface TimeScale {
   readonly ticks: readonly number[];
 }
 
-/** A gap between events takes at most this share of the width, or the width of three average gaps. */
+/** A gap between events takes at most this share of the width, or three average gaps' worth if that is more. */
 const MAX_GAP_SHARE = 0.1;
 const MIN_TICK_DISTANCE = 64;
 const TICK_STEPS_MS = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000,
 ].concat([30, 60, 120, 300, 600, 1_200, 1_800, 3_600, 7_200, 14_400, 43_200].map((s) => s * 1_000));
 
-/** `moments` are the times of all events. */
+/** Creates the time axis for a period. `moments` are the times of all events. */
 export function timeScale(
   { fromMs, toMs }: Period,
   moments: Iterable<number>,
@@ -67,7 +67,7 @@ function maxGapLength(gaps: readonly number[]): number {
   return Math.max(maxGap, ...gaps.filter((gap) => gap < 2 * maxGap));
 }
 
-/** Returns round times for the axis labels, spaced so that they fit, and outside of folds. */
+/** Returns round tick times, spaced so that their labels fit, and skipping compressed periods. */
 function ticksOf(
   { fromMs, toMs }: Period,
   at: TimeScale['at'],

@@ -16,7 +16,7 @@ export interface ChartOptions {
   /** The accessible title. */
   readonly title: string;
   readonly steps: readonly StepResult[];
-  /** Default: the timeline, plus a short time before it. */
+  /** The period to draw. Defaults to the whole timeline plus a short lead-in. */
   readonly period?: Period | undefined;
   readonly width?: number;
 }

@@ -1,6 +1,6 @@
 /**
  * User-defined reporters: modules whose default export is a function from `ReporterOptions` to a
- * `Reporter`. Given as a path that starts with `.` or `/`, or as a package name.
+ * `Reporter`. A reporter is specified by a package name, or by a path that starts with `.` or `/`.
  */
 
 import { existsSync } from 'node:fs';

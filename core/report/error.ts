@@ -1,4 +1,4 @@
-/** Formats an error without a file location: message, fix and optional stack. */
+/** Formats an error that has no file location: its message, suggested fix and optional stack trace. */
 
 import type { ReportedError } from './reporter.ts';
 import type { Style } from './style.ts';

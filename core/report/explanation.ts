@@ -151,7 +151,7 @@ class TextBuilder {
     );
     const last = widths.length - 1;
     const before = widths.slice(0, last).reduce((sum, width) => sum + width + 2, 0);
-    // If a column leaves too little room, the last column starts on a new line.
+    // If the other columns leave too little room, start the last column on a new line.
     const isWide = this.columns - MARGIN - before < MIN_ROOM;
     for (const row of rows) {
       const cells = row.slice(0, last).map((cell, at) => padEnd(cell, widths[at] ?? 0));
@@ -219,7 +219,7 @@ class TextBuilder {
 }
 
 const MIN_ROOM = 24;
-/** Maximum number of keys at their defaults that the short form lists. */
+/** The short form lists default-valued keys only if there are at most this many. */
 const MAX_DEFAULT_KEYS = 6;
 
 function widthOfPaths(steps: readonly ExplainedStep[]): number {

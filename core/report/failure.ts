@@ -20,10 +20,10 @@ export type FailureOptions = Pick<ReporterOptions, 'columns' | 'readFile'> & {
   readonly style: Style;
 };
 
-/** A label, and the lines beside it. Without lines, the label is not shown either. */
+/** A label and the lines printed beside it. A row without lines is omitted. */
 type Row = readonly [label: string, lines: readonly string[]];
 
-/** Must be awaited before the scenario or its failure is formatted. See `prepareWidths`. */
+/** Prepares display widths (see `prepareWidths`). Must be awaited before formatting the scenario or its failure. */
 export function prepareReportWidths(
   scenario: ScenarioReport,
   readFile: FailureOptions['readFile'],
@@ -92,7 +92,7 @@ function headings(steps: readonly StepResult[], path: string | undefined): strin
   const ancestors = parts.map((_, at) => parts.slice(0, at + 1).join('.'));
   return ancestors.flatMap((ancestor, at) => {
     const step = steps.find((result) => result.path === ancestor);
-    // Unnamed loop rounds and included files show their title. Plain groups and the failed step itself do not.
+    // Unnamed loop iterations and included files fall back on their title. Plain groups and the failed step do not.
     const isPlain = at === ancestors.length - 1 || /^(steps|parallel)\b/.test(step?.title ?? '');
     return step?.name ?? (isPlain ? [] : (step?.title ?? []));
   });
@@ -118,7 +118,7 @@ function comparison(failure: Failure, style: Style): Row[] {
     const legend = `${style.green('- expected')}  ${style.red('+ last saw')}`;
     return [['differs', [legend, ...often, ...lines]]];
   }
-  // A defect in code has no expected and actual values.
+  // Exit code 3 is a bug in the code, which usually has no expected and actual values to show.
   if (failure.exit === 3 && expected === undefined) return [];
   return [
     ['expected', paint(expected, style.green)],
@@ -126,7 +126,7 @@ function comparison(failure: Failure, style: Style): Row[] {
   ];
 }
 
-/** `checked 6 times, 82.2 s to 87.2 s, always the same`. */
+/** Summarizes the retries of a check, such as `checked 6 times, 82.2 s to 87.2 s, always the same`. */
 function attemptSummary({ attempts, atMs, looks }: Failure): string[] {
   if (!looks)
     return attempts > 1 ? [`checked ${attempts} times, last at ${formatTimestamp(atMs)} s`] : [];
@@ -147,7 +147,7 @@ function unchanged({ causes, looks }: Failure, style: Style): string[] {
   return [style.dim(`(older than the first ${first}: nothing has changed since)`)];
 }
 
-/** Returns the outages that last at least a tenth of the longest one. */
+/** Returns the outages that are at least a tenth as long as the longest outage. */
 function longOutages({ outages = [], history }: Failure): readonly OutageResult[] {
   if (history) return [];
   const length = ({ fromMs, toMs }: OutageResult) => toMs - fromMs;

@@ -1,6 +1,6 @@
 /**
- * Wraps lines for a narrow terminal: before a column (two or more spaces) if it fits whole, else at
- * a space, else within a word. The replay command is never wrapped, so that it can be copied.
+ * Wraps lines for a narrow terminal. Prefers to break between columns (two or more spaces), then at a space,
+ * then within a word. The replay command is never wrapped, so that it can be copied.
  */
 
 import { stripVTControlCharacters } from 'node:util';
@@ -10,7 +10,7 @@ const MIN_ROOM = 16;
 /** A word longer than a line starts on the current line if this many columns are free. */
 const MIN_BEGINNING = 6;
 
-/** Wraps lines to `columns`; undefined if the output is not a terminal. */
+/** Wraps lines to `columns`. Leaves them unchanged if `columns` is undefined (the output is not a terminal). */
 export function fitLines(lines: readonly string[], columns: number | undefined): string[] {
   if (columns === undefined) return [...lines];
   return lines.flatMap((line) => {
@@ -45,7 +45,7 @@ class LineWrapper {
   private line = '';
   private columns = 0;
   private gap: string[] = [];
-  /** Active colours, repeated on the next line. */
+  /** The colour sequences in effect, which are emitted again after a line break. */
   private open: string[] = [];
 
   constructor(

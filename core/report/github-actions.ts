@@ -1,6 +1,6 @@
 /**
- * The report for GitHub Actions: annotations, and a table on the job's summary page. If selected by
- * name, it also prints each session as a folded group.
+ * The reporter for GitHub Actions: annotations, and a table on the job's summary page. If selected with
+ * `--reporter`, it also prints each run's transcript as a collapsed group.
  */
 
 import { appendFileSync } from 'node:fs';
@@ -62,7 +62,7 @@ class GitHubActionsReporter extends TextReporter {
     }
     for (const { text } of scenario.caveats ?? [])
       this.annotate('warning', { file: scenario.file, line: 1, column: 1, length: 0 }, name, text);
-    // Notes without a location would repeat under every scenario.
+    // Annotate only notes that have a location. The others would repeat under every scenario.
     for (const { text, at } of runNotes(scenario)) if (at) this.annotate('notice', at, name, text);
   }
 
@@ -108,13 +108,13 @@ class GitHubActionsReporter extends TextReporter {
       file: this.inWorkspace(at.file),
       line: at.line,
       col: at.column,
-      // The runner ignores an end column that is not greater than the start column.
+      // Omit `endColumn` for a single character: the Actions runner ignores it unless it exceeds the start column.
       ...(at.length > 1 ? { endColumn: at.column + at.length } : {}),
     };
     this.command(level, { ...place, title }, message);
   }
 
-  /** Annotations need paths relative to the repository root. */
+  /** Makes a path relative to the repository root, as annotations require. */
   private inWorkspace(file: string): string {
     const { GITHUB_WORKSPACE } = this.environment;
     if (!GITHUB_WORKSPACE) return file;

@@ -8,7 +8,7 @@ import { plainFormat, styleFor } from './style.ts';
 import { formatOutcomeCounts } from './totals.ts';
 import { humanDuration } from './units.ts';
 
-/** The page is limited to one megabyte, shared by all steps. */
+/** Stays well below GitHub's one-megabyte limit for the summary page. */
 const MAX_CHARACTERS = 200_000;
 /** Maximum number of rows for passed scenarios. Scenarios that did not pass are always shown. */
 const MAX_PASSED_ROWS = 100;

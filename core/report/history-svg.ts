@@ -1,6 +1,6 @@
 /**
- * Draws the operations that make a history non-linearizable as SVG, with a bar from each start to its
- * end. Only the order of the times matters, so they are spaced evenly.
+ * Draws the operations of a linearizability violation as SVG, each as a bar from invocation to completion.
+ * Timestamps are spaced evenly, since only their order matters.
  */
 
 import type { ShownOperation } from '../scenario/result.ts';
@@ -83,7 +83,7 @@ export function drawHistorySvg(operations: readonly ShownOperation[], words = EN
   return element('svg', attributes, element('title', {}, words.title), ...ticks, ...rows);
 }
 
-/** Chinese characters are twice as wide. */
+/** Estimates the width of a text in pixels. Chinese characters count double. */
 function widthOf(text: string): number {
   return text.replace(/[\u2e80-\uffff]/g, '..').length * CHARACTER_WIDTH;
 }

@@ -1,6 +1,6 @@
 /**
- * `--reporter html=report.html`: a page that replays its runs. It embeds the results, the files and the
- * simulator. Without scripts, it shows charts and the text report.
+ * `--reporter html=report.html`: a page that can replay the runs, since it embeds the results, the files and the
+ * simulator. With JavaScript disabled, the page shows charts and the text report.
  */
 
 import { english, render } from '../errors/message.ts';

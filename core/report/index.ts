@@ -12,7 +12,7 @@ export type * from '../scenario/chart.ts';
 export type * from '../scenario/result.ts';
 export type * from './reporter.ts';
 
-/** Declares a reporter and returns it unchanged; provides only types. */
+/** Returns the reporter factory unchanged. Exists only for type inference. */
 export function defineReporter(make: ReporterFactory): ReporterFactory {
   return make;
 }
@@ -27,7 +27,7 @@ export async function failureText(scenario: ScenarioReport, options: TextOptions
   return fitLines(lines, options.columns).join('\n');
 }
 
-/** Returns the scenario as a terminal session. */
+/** Returns the scenario's transcript, formatted like a terminal session. */
 export async function sessionText(
   scenario: ScenarioReport,
   options: Pick<TextOptions, 'colour' | 'columns'>,

@@ -1,7 +1,7 @@
 /**
  * The machine-readable report: one JSON object. `schemaVersion` changes when fields change or are
- * removed. Since 2, `vacuous` is a list of checks with their places. `…Ms` are virtual
- * milliseconds, except `wallTimeMs`; measured durations are microseconds.
+ * removed. Since version 2, `vacuous` lists checks with their source locations. Fields ending in `Ms` are virtual
+ * milliseconds, except `wallTimeMs`. Durations in measures are microseconds.
  */
 
 import type { Failure } from '../scenario/result.ts';
@@ -20,7 +20,7 @@ export interface JsonReport
   readonly quorate: string;
   readonly interrupted: RunSummary['interrupted'] | null;
   readonly scenarios: readonly JsonScenario[];
-  /** With `--shard`. */
+  /** Set only when running with `--shard`. */
   readonly shard?: RunInfo['shard'];
   readonly sweepId?: RunInfo['sweepId'];
 }

@@ -1,6 +1,6 @@
 /**
  * JUnit XML for CI servers: a suite per file, a case per scenario and seed. `system-out` contains
- * the session unless the scenario passed.
+ * the run's transcript unless the scenario passed.
  */
 
 import { groupBy } from '../plugin/lists.ts';
@@ -85,7 +85,7 @@ function testCase(
   time: number,
   ...inside: XmlElement[]
 ): Case {
-  // CI servers display dots in the class name as folders.
+  // Replace slashes with dots, which CI servers display as a folder hierarchy.
   const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
   const attributes = { name, classname, file, time: seconds(time) };
   return { file, kind, seconds: time, element: element('testcase', attributes, ...inside) };
@@ -104,7 +104,7 @@ function scenarioCase(scenario: ScenarioReport, format: FailureOptions): Case {
     return testCase(file, name, 'passed', time, element('system-out', {}, lines.join('\n')));
   }
   lines.push('', ...transcript(scenario, format));
-  // For a failure of the whole sweep, the transcript of the last seed is irrelevant.
+  // Omit the last seed's transcript if the failure applies to the whole sweep.
   const out = element('system-out', {}, scenario.failureOfSeeds ? '' : lines.join('\n'));
   if (!failure) {
     const stopped = element('error', { message: 'interrupted', type: 'interrupted' });

@@ -6,7 +6,7 @@
 import type { Problem, Span } from '../plugin/source.ts';
 
 const MASK = '…';
-/** Matches a key with its separator. Base64's trailing `=` does not count as one. */
+/** Matches a key and its separator. The `=` padding of Base64 does not count as a separator. */
 const KEY = /^\s*(- |export )?["']?[\w.-]+["']?\s*(:(\s+|$)|=(?!=|\s*$)\s*)["']?/;
 const LAST_KEY = /(?<=[{,]\s*)["']?[\w.-]+["']?\s*:\s*["']?$/;
 const XML_TOKEN =
@@ -45,7 +45,7 @@ function quotedStart(marked: string, message: string, isName: boolean): string |
   return starts.filter((start) => marked.startsWith(start)).sort((a, b) => b.length - a.length)[0];
 }
 
-/** Masks and shortens the text before the marked span. A single line may hold a whole file. */
+/** Masks the text before the marked span, and shortens it, since a whole file may be on one line. */
 function maskedStart(text: string): string {
   const property = text.lastIndexOf('<property');
   if (property > 0 && text.slice(0, property).trim() !== '')

@@ -6,7 +6,7 @@ import { formatTable } from './width.ts';
 
 const INDENT = '   ';
 
-/** Counts precede times. Measures without a value are omitted. */
+/** Formats the measures as a table, counts before durations. Measures without a value are omitted. */
 export function formatMeasureTable(
   { workloads, measures }: Pick<ScenarioResult, 'workloads' | 'measures'>,
   style: Style,

@@ -1,4 +1,4 @@
-/** Printed after a long run that passed: role takeovers, and flags to try next. */
+/** Formats the hints printed after a long run that passed: which failovers happened, and flags to try next. */
 
 import type { StepResult } from '../scenario/result.ts';
 import type { ScenarioReport } from './reporter.ts';
@@ -10,7 +10,7 @@ import { truncate } from './width.ts';
 /** Maximum width of a command quoted in a hint. */
 const COMMAND_WIDTH = 32;
 
-/** `m1 was the active NameNode until 65.4 s. m2 took over 1.4 s later.` */
+/** Describes failovers, such as `m1 was the active NameNode until 65.4 s. m2 took over 1.4 s later.` */
 export function formatTakeovers(scenario: ScenarioReport): string[] {
   return lastTakeovers(scenario).map(({ of, before, after, fromMs, toMs }) => {
     const later = humanDuration(toMs - fromMs);
@@ -40,7 +40,7 @@ function lastTakeovers({ steps, takeovers = [] }: ScenarioReport) {
   return takeovers.filter(({ fromMs }) => fromMs >= from);
 }
 
-/** The command during which the last takeover began, or the last command. */
+/** Picks the step to suggest for `--break`: the command during which the last failover began, else the last one. */
 function breakpointStep(scenario: ScenarioReport): StepResult | undefined {
   const until = lastTakeovers(scenario).at(-1)?.fromMs ?? Number.POSITIVE_INFINITY;
   return scenario.steps.findLast(

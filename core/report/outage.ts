@@ -20,7 +20,7 @@ function describeWait({ subject, fromMs, toMs, isOpen }: OutageResult): string {
 /** Returns the parts of an outage, each as its duration and what the client waited for. */
 export function outageParts(outage: OutageResult): (readonly [string, string])[] {
   const parts = outage.spent.map(({ ms, what, key, limitMs }) => {
-    // Say "from", since a time-out often differs from its key's value: HDFS adds 5 s for each DataNode.
+    // Word the limit as "from" the key, since the time-out may differ from its value: HDFS adds 5 s per DataNode.
     const limit =
       limitMs === 0
         ? `\`${key}\` sets no limit`

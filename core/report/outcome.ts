@@ -1,4 +1,4 @@
-/** The outcome, unique name, facts and notes of a run, which all reporters share. */
+/** Derives what all reporters show about a run: its outcome, unique name, key facts and notes. */
 
 import type { Span } from '../plugin/source.ts';
 import type { CaveatResult, Failure } from '../scenario/result.ts';
@@ -6,7 +6,7 @@ import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { formatTimestamp, formatVersions, humanDuration, pluralize } from './units.ts';
 
-/** `broken`: a defect in code or an exceeded limit, so there is no result for the scenario. */
+/** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
 export type Outcome = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
 
 export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioReport): Outcome {
@@ -27,7 +27,7 @@ export function outcomeBadge(outcome: Outcome, style: Style): string {
   return style.inverse(badges[outcome]);
 }
 
-/** The name, with the seed if it is not the default: unique in a sweep. */
+/** Returns a name that is unique within a sweep: the scenario's name, plus the seed if it is not the default. */
 export function testCaseName({ name, seed, failureOfSeeds }: ScenarioReport): string {
   if (failureOfSeeds !== undefined) return `${name} (all ${failureOfSeeds} seeds)`;
   return seed === 1 ? name : `${name} (seed ${seed})`;
@@ -113,7 +113,7 @@ export function formatCaveat({ text, program, hosts, atMs }: CaveatResult): stri
   return `${text}   ${program} on ${hosts.join(', ')}, at ${formatTimestamp(atMs)} s`;
 }
 
-/** A failure on one line, for lists: `expected active, last saw standby`. */
+/** Summarizes a failure on one line, such as `expected active, last saw standby`. */
 export function summarizeFailure({ message, expected, actual }: Failure): string {
   const oneLine = (text: string) => !text.includes('\n') && text.length <= MAX_VALUE_LENGTH;
   if (expected === undefined || actual === undefined) return message;

@@ -25,7 +25,7 @@ export function prettyReporter(options: ReporterOptions): Reporter {
   return new PrettyReporter(options);
 }
 
-/** Sessions with more lines are abbreviated. */
+/** Transcripts with more lines than this are abbreviated. */
 const LONG_SESSION = 60;
 
 class PrettyReporter extends TextReporter {
@@ -106,7 +106,7 @@ class PrettyReporter extends TextReporter {
     this.printEnd(summary, isOne && !interrupted && problems.length === 0);
   }
 
-  /** `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */
+  /** Formats the verdict line, such as `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */
   private verdict(scenario: ScenarioReport): string {
     const { style } = this;
     const facts = style.dim(scenario.skipped ?? formatRunFacts(scenario).join('   '));

@@ -12,7 +12,7 @@ export type ProblemOptions = Pick<ReporterOptions, 'columns' | 'readFile'> & {
   readonly style: Style;
   /** Formats the problems as warnings. */
   readonly areWarnings?: boolean;
-  /** Masks values in all excerpts, also of YAML and JSON, because the files are from a real cluster. */
+  /** Masks values in every excerpt, including YAML and JSON. Set when the files come from a production cluster. */
   readonly hidesValues?: boolean;
 };
 
@@ -33,7 +33,7 @@ export function formatProblems(problems: readonly Problem[], options: ProblemOpt
   );
 }
 
-/** Sorts warnings by file and line, minor ones last, and groups many of one kind in one file. */
+/** Sorts warnings by file and line, minor ones last. Groups warnings of a kind that occurs often in one file. */
 export function groupWarnings(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
   const isMinor = ({ code, recoveryKey }: Problem) => MINOR.test(code) && !recoveryKey;
   const rest = warnings.filter((warning) => !isMinor(warning));

@@ -1,5 +1,5 @@
 /**
- * The reporter interface: methods that are called in the order of a run. Reporters read only the
+ * The reporter interface: callbacks that are invoked as a run progresses. Reporters read only the
  * result (`ScenarioResult`) and write only to their own output. To add a built-in one, see
  * `registry.ts`; to write your own, see `index.ts`.
  */
@@ -10,7 +10,7 @@ import type { RunChart } from '../scenario/chart.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 
-/** The settings and the selected scenarios of a command. */
+/** Describes one CLI invocation: its settings and the selected scenarios. */
 export interface RunInfo {
   readonly mode: 'run' | 'validate';
   readonly version: string;
@@ -20,7 +20,7 @@ export interface RunInfo {
   readonly executor: 'threads' | 'inline' | 'real';
   /** The selected runs: each scenario once per seed. */
   readonly scenarios: readonly ScenarioRef[];
-  /** With `--shard`: which part of the runs this is. */
+  /** With `--shard`: the shard that this invocation runs. */
   readonly shard?: Shard | undefined;
   /** With `--shard`: a hash of all runs and their files, the same in each shard of one sweep. */
   readonly sweepId?: string | undefined;
@@ -40,7 +40,7 @@ export interface RunInfo {
   readonly stepsFiles?: number;
 }
 
-/** `2/8`: the second of eight parts, which run on different machines. */
+/** A subset of the runs, for one of several machines. `--shard 2/8` is the second of eight subsets. */
 export interface Shard {
   /** Starts at 1. */
   readonly index: number;
@@ -55,7 +55,7 @@ export interface ScenarioRef {
   readonly index?: number;
 }
 
-/** Compares the traces of one scenario that ran in several ways. */
+/** The result of running one scenario in several ways and comparing the trace hashes. */
 export interface DeterminismReport {
   readonly variants: readonly { readonly name: string; readonly traceHash: string }[];
   readonly same: boolean;
@@ -68,7 +68,7 @@ export interface ScenarioReport extends ScenarioResult {
   readonly seedLimits?: readonly SeedLimit[];
   /** The number of seeds, if the failure applies to the whole sweep. Set only on the run with the last seed. */
   readonly failureOfSeeds?: number;
-  /** Set for `file.yaml:42`: the steps after that line did not run. */
+  /** Set if the scenario was selected as `file.yaml:42`, which skips the steps after that line. */
   readonly cut?: { readonly line: number; readonly notPlayed: number } | undefined;
 }
 
@@ -82,13 +82,13 @@ export interface RunSummary {
   /** Selected scenarios that did not start, because of `--bail` or an interruption. */
   readonly notRun: readonly ScenarioRef[];
   readonly problems: readonly Problem[];
-  /** Valid but probably wrong parts of the files. They do not affect the exit code. */
+  /** Warnings about input that is valid but probably a mistake. They do not affect the exit code. */
   readonly warnings: readonly Problem[];
   /** Errors without a location in a file. */
   readonly errors: readonly ReportedError[];
 }
 
-/** An error from the error table, for display. */
+/** A `QuorateError` as plain data, for display. */
 export interface ReportedError {
   readonly code: string;
   readonly message: string;
@@ -123,9 +123,9 @@ export interface ReporterOptions {
   readonly colour: boolean;
   /** Width of the terminal; undefined if the output is not a terminal. */
   readonly columns: number | undefined;
-  /** Show all sessions, not only those of failures and of a single scenario. */
+  /** Print the transcript of every run. By default, only failed runs and a lone scenario get one. */
   readonly verbose: boolean;
-  /** The session was already displayed while it ran. */
+  /** True if the transcript was already displayed live during the run. */
   readonly watched?: boolean;
   /** Returns the text of a file that a span refers to, or undefined. */
   readonly readFile: (file: string) => string | undefined;

@@ -1,4 +1,4 @@
-/** Decides whether reports use colour: by the flag, then NO_COLOR, FORCE_COLOR, and the terminal. */
+/** Decides whether reports use colour. Precedence: the `--color` flag, NO_COLOR, FORCE_COLOR, TTY detection. */
 
 import picocolors from 'picocolors';
 import { concat, type Text } from '../errors/message.ts';

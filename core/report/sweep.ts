@@ -1,4 +1,4 @@
-/** Reports many seeds of one scenario: the first failure in full, others on one line. */
+/** Reports a sweep of one scenario: the first failure in full, and later failures on one line each. */
 
 import { uniqueBy } from '../plugin/lists.ts';
 import { formatCaveat, outcomeBadge } from './outcome.ts';
@@ -10,7 +10,7 @@ import { humanDuration, pluralize } from './units.ts';
 /** Maximum number of seeds listed on a line. */
 const MAX_NAMED = 12;
 
-/** Kinds of failures that concern all seeds. */
+/** Failure kinds that apply to the sweep as a whole rather than to one seed. */
 const SWEEP_FAILURE_KINDS = ['sometimes', 'over-seeds'];
 
 function describeSweepFailure(kind: string, seedCount: string): string {
@@ -40,7 +40,7 @@ export class SweepSummary {
     return this.reports.filter(({ passed, interrupted }) => !passed && !interrupted);
   }
 
-  /** ` FAIL  name   fails with 3 of 20 seeds: 4, 9, 17`. */
+  /** Formats the sweep's verdict, such as ` FAIL  name   fails with 3 of 20 seeds: 4, 9, 17`. */
   verdict(style: Style): string[] {
     const { reports, failing } = this;
     const [scenarioReport] = reports;

@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, readFileSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 
-/** Program -> the Debian package that has it. */
+/** Program name -> the Debian package that provides it. */
 const SANDBOX_PROGRAMS = {
   unshare: 'util-linux',
   nsenter: 'util-linux',
@@ -12,7 +12,7 @@ const SANDBOX_PROGRAMS = {
   bwrap: 'bubblewrap',
 };
 const SBIN_FOLDERS = ['/usr/sbin', '/sbin'];
-/** The folders of this machine's programs that hosts can use. */
+/** The folders on this machine whose programs the sandboxed hosts can run. */
 const HOST_PATH = ['/usr/bin', '/bin', ...SBIN_FOLDERS];
 /** Hadoop 3.3 uses APIs that no longer work in Java 23. */
 const JAVA = { oldest: 11, newest: 22 };
@@ -22,7 +22,7 @@ export interface Jdk {
   readonly version: string;
 }
 
-/** Returns the user's PATH plus the sbin folders, which hold `ip` and `nft` and are often missing from it. */
+/** Returns the user's PATH plus the sbin folders, since PATH often lacks them and `ip` and `nft` are there. */
 export function searchPath(): string {
   return [process.env.PATH ?? '', ...SBIN_FOLDERS].join(delimiter);
 }
@@ -48,7 +48,7 @@ export function missingSandboxTools(): string[] {
   return describeMissing(SANDBOX_PROGRAMS);
 }
 
-/** @param onHosts programs that hosts need -> their packages */
+/** @param onHosts the programs that the sandboxed hosts need, each mapped to its package name */
 export function missingSoftware(
   onHosts: Readonly<Record<string, string>>,
   needsMaven: boolean,

@@ -1,6 +1,6 @@
 /**
- * Bubblewrap's arguments for a real host. It gets its own namespaces, a scratch folder as its root,
- * and read-only access to this machine's programs. It sees no home folder, environment or network.
+ * Builds the Bubblewrap arguments that sandbox a host in a real run. The host gets its own namespaces, a scratch root
+ * and read-only access to this machine's programs, but not this machine's home folder, environment or network.
  */
 
 import {
@@ -30,17 +30,17 @@ const PROGRAMS = ['/usr/bin', '/usr/sbin', '/usr/lib64', '/usr/libexec', '/usr/s
 const IN_ETC = /^(alternatives|ld\.so\.cache|crypto-policies|protocols|services|java(-.*)?)$/;
 const CERTIFICATES = ['/etc/ssl/certs/java', '/etc/pki/java'];
 const DEVICES = ['null', 'zero', 'full', 'random', 'urandom'];
-/** Folders that are made mount points, so that a scenario cannot replace them with symlinks before a reboot. */
+/** These folders are made mount points, so that a scenario cannot replace them with symlinks before a reboot. */
 const MOUNT_PARENTS = ['/usr', '/usr/lib', '/etc', '/etc/ssl', '/etc/ssl/certs', '/etc/pki'];
 
-/** Makes the folder that becomes `/`. */
+/** Creates the folder that becomes `/` in the sandbox. */
 export function makeRoot(root: string): void {
   for (const path of [...MOUNT_PARENTS, '/tmp']) mkdirSync(join(root, path), { recursive: true });
   writeFileSync(join(root, 'etc/passwd'), `root:x:${ROOT_ID}:${ROOT_ID}:root:/root:/bin/bash\n`);
   for (const path of TOP_FOLDERS.filter(isLink)) symlinkSync(readlinkSync(path), join(root, path));
 }
 
-/** Whether a path is mounted read-only from this machine, so that no image can put a file there. */
+/** Whether the path is mounted read-only from this machine, in which case a host image cannot put a file there. */
 export function isReadOnly(path: string): boolean {
   return [...TOP_FOLDERS, ...PROGRAMS].some((folder) => path.startsWith(`${folder}/`));
 }

@@ -12,7 +12,7 @@ export function describeLostHostOrDaemon({ isWholeHost, lost }: FaultResult): st
   return isWholeHost ? lost.host : `the ${lost.role} of ${lost.host}`;
 }
 
-/** `ends the quorum of JournalNode and stops HDFS` */
+/** Describes a fault's effect, such as `ends the quorum of JournalNode and stops HDFS`. */
 export function describeFaultEffect(fault: FaultResult): string {
   const { endsQuorum, stopped, harm, recovers } = fault;
   if (!isUnsurvivedFault(fault)) return 'is survived';
@@ -29,7 +29,7 @@ export function describeFaultTiming({ down, step }: FaultResult): string {
   return `${down ? 'during' : 'after'} step ${step}`;
 }
 
-/** `During steps 4 to 6, losing m2 ends the quorum…` */
+/** Returns one sentence per risk, such as `During steps 4 to 6, losing m2 ends the quorum…` */
 export function describeRisks(faults: readonly FaultResult[]): string[] {
   const kindOf = (fault: FaultResult) =>
     `${fault.down !== undefined} ${fault.lost.role} ${describeFaultEffect(fault)}`;
@@ -45,7 +45,7 @@ export function describeRisks(faults: readonly FaultResult[]): string[] {
   });
 }
 
-/** `steps 1, 4 to 6 and 9` */
+/** Formats step numbers as ranges, such as `steps 1, 4 to 6 and 9`. */
 function stepsText(steps: readonly number[]): string {
   const numbers = [...new Set(steps)];
   const runs = groupBy([...numbers.entries()], ([at, step]) => String(step - at)).flatMap((run) =>

@@ -1,10 +1,10 @@
-/** The report of a command such as `assess` or `explore`. Each format has one renderer for it. */
+/** The format-independent report of a command such as `assess` or `explore`. Each output format has a renderer. */
 
 import type { ConfEdit } from '../../import/index.ts';
 import type { WebPage } from '../web/page.ts';
 import type { XmlElement } from '../xml.ts';
 
-/** Backticks mark code in all texts, except in quote blocks. */
+/** In every text of a document except quote blocks, backticks mark inline code. */
 export interface ReportDocument {
   /** The name of the command, such as `assess`. */
   readonly command: string;
@@ -20,13 +20,13 @@ export interface ReportDocument {
   readonly scores: readonly Score[];
   /** The whole report, with the most important section first. */
   readonly sections: readonly Section[];
-  /** The terminal form: `details`, then a one-screen `summary`. `-v` replaces `details` with `sections`. */
+  /** What the terminal shows: `details`, then a one-screen `summary`. `-v` replaces `details` with `sections`. */
   readonly brief: Readonly<Record<'details' | 'summary', readonly Section[]>>;
   /** The test cases for a CI server. */
   readonly checks: readonly Check[];
   /** With `keepsUndefined`, undefined fields are written as `null` instead of omitted. */
   readonly json: { readonly schema: string; readonly data: object; readonly keepsUndefined?: true };
-  /** Only called for HTML. Undefined if there is nothing to replay. */
+  /** Returns the files for replaying runs, or undefined if there are none. Only the HTML renderer calls it. */
   replays(): Promise<ReplayFiles | undefined>;
 }
 
@@ -84,7 +84,7 @@ export type Block =
 
 export interface Table {
   readonly head: readonly string[];
-  /** The first field names the row. */
+  /** The first field of each row is its header. */
   readonly rows: readonly (readonly Field[])[];
 }
 
@@ -115,7 +115,7 @@ export interface Field {
   readonly note?: string | undefined;
   /** The scenario file that reproduces this value. */
   readonly scenario?: string | undefined;
-  /** Drawn as a bar with a mark at the limit: 2 is twice the limit. */
+  /** The value as a multiple of its limit. Drawn as a bar with a mark at the limit. */
   readonly timesLimit?: number | undefined;
 }
 
@@ -129,14 +129,14 @@ export function isAlarming({ tone }: Field): boolean {
 export interface Check {
   readonly name: string;
   readonly failure?: { readonly message: string; readonly blocks: readonly Block[] } | undefined;
-  /** Why the check has no result. */
+  /** The reason why the check was skipped, if it was. */
   readonly skipped?: string | undefined;
 }
 
 /** The files and plugins that an HTML report needs to replay its scenarios. */
 export interface ReplayFiles extends Pick<WebPage, 'plugins' | 'ownPlugins' | 'folder'> {
   readonly files: ReadonlyMap<string, string>;
-  /** `files` differ from the user's files that the runs used: values that the simulation ignores are removed. */
+  /** True if `files` were stripped of values that the simulation ignores, and so differ from what the runs used. */
   readonly isReduced?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Renders a document as one HTML file with the simulator in it. A field with a scenario opens its replay. */
+/** Renders a document as one HTML file that embeds the simulator. Clicking a field replays its scenario, if any. */
 
 import { groupBy } from '../../plugin/lists.ts';
 import { humanDuration } from '../units.ts';

@@ -1,4 +1,4 @@
-/** The formats of a document, by the name that `--reporter` takes. */
+/** Maps each `--reporter` name to its document renderer. */
 
 import type { RenderOptions, ReportDocument } from './document.ts';
 import { renderHtml } from './html.ts';

@@ -7,7 +7,7 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** `a, b and c`, or `a, b and 4 more`. */
+/** Joins names as `a, b and c`, or as `a, b and 4 more` if there are more than `max`. */
 export function joinNames(names: readonly string[], max = Infinity): string {
   const shown =
     names.length > max ? [...names.slice(0, max - 1), `${names.length - max + 1} more`] : names;
