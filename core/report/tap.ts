@@ -67,7 +67,7 @@ class TapReporter implements Reporter {
     else this.line(`1..${this.number}`);
   }
 
-  /** `not ok 3 - lab.yaml > the lab`, followed by the YAML block. */
+  /** Writes one test point, such as `not ok 3 - lab.yaml > the lab`, followed by its YAML block. */
   private async point(
     passed: boolean,
     description: string,
@@ -111,7 +111,7 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
     at: `${at.file}:${at.line}:${at.column}`,
     step,
     expected,
-    // A defect in code has no actual value.
+    // Exit code 3 is a bug in the code, so there is no actual value to report.
     actual: failure.exit === 3 ? undefined : actual,
     ...(attempts > 1 && { attempts }),
     ...(said.length > 0 && { said }),

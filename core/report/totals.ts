@@ -19,7 +19,7 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   return ['', ...lines, `      time  ${time}`];
 }
 
-/** `2 failed`, `5 passed`, `1 not run`; zero counts are omitted. */
+/** Formats counts such as `2 failed`, `5 passed` and `1 not run`. Zero counts are omitted. */
 export function formatOutcomeCounts(summary: RunSummary, style: Style): string[] {
   const { scenarios, notRun, problems } = summary;
   const number = (is: (scenario: ScenarioReport) => boolean) => scenarios.filter(is).length;

@@ -1,5 +1,5 @@
 /**
- * The trace as text, for `--trace`: one JSON object per line, in merged order. Times are in
+ * Formats the trace for `--trace`: one JSON object per event, with all hosts merged. Times are in
  * microseconds, 64-bit numbers are decimal strings and bytes are hexadecimal.
  */
 
@@ -11,7 +11,7 @@ export interface TraceLine {
   readonly scenario: string;
   readonly time: number;
   readonly host: string;
-  /** Position in the trace of its host. `cause` refers to an event by host and sequence. */
+  /** The event's position in its host's trace. `cause` refers to an event by host and sequence number. */
   readonly sequence: number;
   readonly pid: number;
   /** The program; empty for the host itself and the timeline. */
@@ -22,10 +22,10 @@ export interface TraceLine {
 }
 
 const TIMELINE = 'timeline';
-/** The host name of real programs that take part in a run. */
+/** The host name shown for external (not simulated) programs that take part in a run. */
 const OUTSIDE = 'outside';
 
-/** `programs`: running programs by `lane/pid`. Programs that start in these events are added. */
+/** Converts trace records to lines. `programs` maps `lane/pid` to a program, and is updated as processes start. */
 export function traceLines(
   scenario: ScenarioModel,
   trace: readonly TraceRecord[],

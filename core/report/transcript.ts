@@ -146,7 +146,7 @@ class TranscriptBuilder {
     const time = formatTimestamp(isTyped || terminal === undefined ? command.startMs : step.endMs);
     const margin = { mark: this.mark(passed), time, host: hostLabel(command) };
     const typed = { stream: 'typed', prompt, text } as const;
-    // Add the command if the output lacks it, except in a named terminal, which can print without one.
+    // Prepend the command line if the output lacks it. Skip named terminals, which can print without a new command.
     const screen = isTyped || terminal !== undefined ? command.output : [typed, ...command.output];
     const maxLines = this.brief && passed ? BRIEF_OUTPUT : Number.POSITIVE_INFINITY;
     for (const [at, part] of screen.entries()) this.part(part, at === 0 ? margin : BLANK, maxLines);
@@ -156,7 +156,7 @@ class TranscriptBuilder {
     if (remarks.length > 0) this.row(BLANK, `[${remarks.join(', ')}]`, style.dim);
   }
 
-  /** Prints a command with its prompt, with `> ` before here-document lines; or output. */
+  /** Prints either output, or a command with its prompt (and `> ` before each here-document line). */
   private part(part: ScreenPart, margin: Margin, maxLines: number): void {
     const { style } = this;
     if (part.stream === 'typed') {

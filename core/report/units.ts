@@ -1,6 +1,6 @@
 /** Formats values for reports: durations in a suitable unit, counts with a noun, and versions. */
 
-/** `0.21 s`, `3.2 s`, `2 min 5 s`, `1 h 3 min`. */
+/** Formats a duration as `0.21 s`, `3.2 s`, `2 min 5 s` or `1 h 3 min`. */
 export function humanDuration(ms: number): string {
   const seconds = ms / 1_000;
   if (seconds < 0.995) return `${seconds.toFixed(2)} s`;
@@ -20,7 +20,7 @@ export function formatTimestamp(ms: number): string {
   return (ms / 1_000).toFixed(3);
 }
 
-/** `hadoop 3.3.6, java 17`. */
+/** Formats product versions as `hadoop 3.3.6, java 17`. */
 export function formatVersions(versions: object = {}, separator = ' '): string {
   const pairs = Object.entries(versions).map((pair) => pair.join(separator));
   return pairs.join(', ');

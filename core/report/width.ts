@@ -5,7 +5,7 @@
 
 import { stripVTControlCharacters } from 'node:util';
 
-/** Characters of width 1: Latin, Greek, Cyrillic, punctuation, arrows, boxes, our marks. */
+/** Matches text whose characters are all one column wide: Latin, Greek, Cyrillic, punctuation, arrows, boxes, ✓✗. */
 const NARROW = /^[\x20-\x7e\u00a0-\u02ff\u0370-\u0482\u2010-\u2027\u2190-\u21ff\u2500-\u257f✓✗]*$/u;
 
 let measure: ((text: string) => number) | undefined;

@@ -43,7 +43,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '<': '&lt;',
   '>': '&gt;',
   '"': '&quot;',
-  // XML parsers would convert these to spaces, and a carriage return to a line end.
+  // Escape whitespace too, since XML parsers would normalize it to spaces or line feeds.
   '\t': '&#9;',
   '\n': '&#10;',
   '\r': '&#13;',

@@ -6,11 +6,11 @@ export const MAX_PORT = 65_535;
 export interface PortForward {
   readonly host: string;
   readonly port: number;
-  /** 0: a free port. */
+  /** The local port. 0 picks a free port. */
   readonly at: number;
 }
 
-/** When a simulated host connects to a neighbour's `port`, the connection goes to the real `address:at`. */
+/** Redirects a simulated host's connections to `port` of a neighbour (an external program) to `address:at`. */
 export interface NeighbourRoute {
   readonly port: number;
   readonly at: number;
@@ -27,23 +27,23 @@ export interface Neighbour {
 export interface Endpoint {
   readonly host: string;
   readonly port: number;
-  /** `127.0.0.1:40123`. */
+  /** The local address, such as `127.0.0.1:40123`. */
   readonly address: string;
 }
 
-/** A port of this machine with the web pages of a daemon. */
+/** A local port that serves a simulated daemon's web UI. */
 export interface WebEndpoint extends Endpoint {
   readonly daemon: string;
 }
 
 export interface Endpoints {
   readonly clients: readonly Endpoint[];
-  /** For clients with TLS. */
+  /** The endpoints for TLS clients. */
   readonly secure: readonly Endpoint[];
   readonly doors: readonly Endpoint[];
 }
 
-/** `127.0.0.1:2181,127.0.0.1:2182`: the connect string for clients. */
+/** Returns the connect string for clients, such as `127.0.0.1:2181,127.0.0.1:2182`. */
 export function connectString(endpoints: readonly Endpoint[]): string {
   return endpoints.map(({ address }) => address).join(',');
 }

@@ -1,6 +1,6 @@
 /**
- * Validates the extra connections of a served cluster: `forward`, from local ports to any port
- * of a host, and `neighbours`, real programs that hosts reach by name or loopback address.
+ * Validates two options of `quorate serve`: `forward`, which maps local ports to any port of a simulated host,
+ * and `neighbours`, the external programs that simulated hosts can reach by name or loopback address.
  */
 
 import { QuorateError } from '../errors/quorate-error.ts';
@@ -11,7 +11,7 @@ import type { Endpoint, Neighbour, PortForward } from './endpoints.ts';
 import { MAX_PORT } from './endpoints.ts';
 import { LOOPBACK } from './listen.ts';
 
-/** Port of a host -> port of this machine, or 0 for a free one. */
+/** Maps a simulated port to a local port. 0 picks a free local port. */
 export type PortMap = Readonly<Record<number, number>>;
 
 export interface ForwardingOptions {
@@ -62,7 +62,7 @@ function portPairs(ports: PortMap, minLocalPort: number): [number, number][] {
   ]);
 }
 
-/** Returns the port. @throws QuorateError serve/bad-port */
+/** Returns `port` if it is an integer from `min` to 65535. @throws QuorateError serve/bad-port */
 export function checkPort(port: number, min: number): number {
   if (Number.isInteger(port) && port >= min && port <= MAX_PORT) return port;
   throw new QuorateError('serve/bad-port', { text: String(port) });

@@ -28,7 +28,7 @@ export class Gateway {
 
   /** Called when a host has opened or closed ports. */
   onListening: () => void = () => {};
-  /** Rewrites the replies to real clients. Set when the run starts. */
+  /** The role's hooks for rewriting replies to external clients. Set when the run starts. */
   serving: RoleServing | undefined;
 
   constructor(
@@ -37,7 +37,7 @@ export class Gateway {
     readonly tls: readonly TlsPort[] = [],
   ) {}
 
-  /** Creates the real-socket end of an outside lane, with the routes to its real programs. */
+  /** Creates the socket side of a lane that represents external programs. `routes` has their addresses. */
   createGate(lane: number, routes: readonly NeighbourRoute[]): LaneGateway {
     const gate = new LaneGateway(this, routes, (input) => this.push(lane, input));
     this.lanes.set(lane, gate);
@@ -57,7 +57,7 @@ export class Gateway {
 class LaneGateway implements OutsideGateway {
   private readonly listeners: PortListener[] = [];
   private readonly endpoints: Endpoint[] = [];
-  /** `m1:9870`: ports with web pages. */
+  /** The simulated ports that serve web pages, such as `m1:9870`. */
   private readonly web = new Set<string>();
   /** Listeners that are still opening or closing. */
   private readonly changing = new Set<PortListener>();
@@ -66,7 +66,7 @@ class LaneGateway implements OutsideGateway {
   private readonly connections = new Map<number, RealConnection>();
   /** Connections with data to send. */
   private readonly dirty = new Set<RealConnection>();
-  /** Sockets that are not connections yet, because they are still connecting or in a TLS handshake. */
+  /** Sockets that are not in `connections` yet, because they are still connecting or in a TLS handshake. */
   private readonly pending = new Set<Socket>();
   /** Connections whose TLS handshake failed. The simulated server is notified and closes them. */
   private readonly failedHandshakes = new Set<number>();
@@ -251,7 +251,7 @@ class RealConnection {
   constructor(
     readonly socket: Socket,
     private readonly notify: (kind: 'full' | 'ready') => void,
-    /** On web ports only. */
+    /** Rewrites links in HTTP responses. Set only on web ports. */
     readonly links: LinkRewriter | undefined,
     readonly guard: WebGuard | undefined,
   ) {
@@ -266,7 +266,7 @@ class RealConnection {
     this.buffered.push(bytes);
   }
 
-  /** Flushes all remaining data of the server. */
+  /** Sends the client all data that is still buffered from the simulated server. */
   finish(): void {
     if (this.links) this.put(this.links.rest());
     this.flush();
@@ -284,8 +284,8 @@ class RealConnection {
   }
 
   /**
-   * Resets the connection where possible. libuv sends no RST while a FIN is pending, and Node would
-   * then keep the connection and its thread forever. TLS sockets cannot be reset either.
+   * Resets the connection, unless it uses TLS or a FIN is pending. With a FIN pending, libuv sends no RST, and Node
+   * would keep the connection and its thread alive forever.
    */
   breakOff(): void {
     const { socket } = this;

@@ -1,4 +1,4 @@
-/** Opens ports of this machine, for local programs only. */
+/** Listens on loopback ports, which only local programs can reach. */
 
 import type { AddressInfo, Server } from 'node:net';
 import { getSystemErrorMap } from 'node:util';
@@ -7,7 +7,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 export const LOOPBACK = '127.0.0.1';
 
 /**
- * Returns the port, which is a free one if `port` is 0. `what` names the server in errors.
+ * Starts listening and returns the bound port. Port 0 picks a free port. `what` names the server in errors.
  * @throws QuorateError serve/port-in-use, serve/port-refused
  */
 export function listenOnLoopback(server: Server, port: number, what: string): Promise<number> {

@@ -1,4 +1,4 @@
-/** Assigns ports of this machine to the client ports of hosts. */
+/** Assigns local ports to the client ports of simulated hosts. */
 
 import { QuorateError } from '../errors/quorate-error.ts';
 import { formatList } from '../plugin/problem.ts';
@@ -10,24 +10,24 @@ import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding
 import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
 
 export interface PortPlan {
-  /** Ports of this machine for the hosts' client ports. 0 or a missing host: a free port. */
+  /** The local port for each host's client port. A free port is picked if the entry is 0 or missing. */
   readonly ports: Readonly<Record<string, number>>;
-  /** Further host ports for real programs, such as peer ports. */
+  /** Additional simulated ports to forward, such as peer ports. */
   readonly doors?: readonly PortForward[];
   /** The ports with TLS, and their certificates. */
   readonly tls?: ServedTls;
   /** Opens the web ports of all daemons. */
   readonly web?: boolean;
-  /** Real programs that hosts reach by name, such as peers of a server. */
+  /** External programs that simulated hosts can reach by name, such as a server's peers. */
   readonly neighbours?: readonly Neighbour[];
 }
 
 export interface PortOptions {
   /** The first host's port; the other hosts get consecutive ports. Undefined: any free ports. */
   readonly first?: number;
-  /** 0: a free port. */
+  /** The local port for individual hosts. 0 picks a free port. */
   readonly byHost?: Readonly<Record<string, number>>;
-  /** Web ports are served too, so a cluster without client ports is allowed. */
+  /** If true, web ports are forwarded too, so the cluster need not have client ports. */
   readonly web?: boolean | undefined;
 }
 

@@ -27,7 +27,7 @@ export interface Recording extends Pick<RecordingHeader, 'scenario' | 'seed' | '
   readonly traceHash: string | undefined;
 }
 
-/** Extra microseconds for a recording without an end, so that the last inputs take effect. */
+/** How long to keep replaying a truncated recording after its last input, so that the input takes effect. */
 const EXTRA_TIME_MICROS = 10_000_000;
 
 /** @throws QuorateError serve/no-recording, serve/plugin-moved */
@@ -49,7 +49,7 @@ export function readRecording(path: string): Recording {
   return { scenario, seed, neighbours, inputs, isOwnBuild, traceHash: end?.traceHash };
 }
 
-/** Returns the source id of input messages: one above the highest lane, including outside lanes. */
+/** Returns the source id for input messages: one above the highest lane, counting the lanes of external programs. */
 export function inputSourceId(
   { cluster }: ScenarioModel,
   neighbours: readonly NeighbourPlan[],
@@ -85,7 +85,7 @@ function parseHeader(line: Line | undefined, path: string): RecordingHeader {
   const { seed, neighbours, scenario } = header;
   const lists = [neighbours, scenario?.cluster?.hosts, scenario?.cluster?.plugins];
   if (!Number.isSafeInteger(seed) || !lists.every(Array.isArray)) throw notAHeader();
-  // Older recordings lack `seedLimits`.
+  // Default `seedLimits`, which older recordings lack.
   const { seedLimits = [] } = scenario!;
   return {
     ...(header as RecordingHeader),
@@ -93,7 +93,7 @@ function parseHeader(line: Line | undefined, path: string): RecordingHeader {
   };
 }
 
-/** Inputs must be for the timeline or an outside lane, in ascending time. */
+/** Returns a check that inputs are in time order and target the timeline or the lane of an external program. */
 function inputValidator(
   hosts: number,
   neighbours: number,

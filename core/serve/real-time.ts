@@ -1,6 +1,6 @@
 /**
- * The clock of a served run. Virtual time follows the wall clock and is never ahead of it. It does not
- * catch up after a large lag, which would expire sessions. This clock also timestamps inputs.
+ * The clock of `quorate serve`, which also timestamps inputs. Virtual time follows the wall clock and is never ahead
+ * of it. After a large lag, virtual time does not catch up, since the jump would expire sessions.
  */
 
 import type { Pacer } from '../kernel/coordinator.ts';
@@ -15,12 +15,12 @@ const realSetTimeout = setTimeout;
 /** Shorter waits are polled, because event loop timers fire up to a millisecond late. */
 const POLLED_MICROS = 2_000;
 const TIMER_SLACK_MICROS = 1_000;
-/** Interval for checking real sockets while there is work. */
+/** While the simulation is busy, it yields to the event loop at this interval, so that sockets are serviced. */
 const YIELD_INTERVAL_MS = 0.5;
 /** If virtual time lags the wall clock by more than this, the excess lag is not caught up. */
 const MAX_LAG_MICROS = 100_000;
 const MAX_WAIT_MS = 60_000;
-/** Limits how far a host runs ahead before real time begins, since inputs are stamped after the latest host. */
+/** Limits how far a host may run ahead before pacing begins, since inputs are timestamped after the furthest host. */
 const MAX_AHEAD_MICROS = 1_000;
 const NO_MESSAGES: readonly Message[] = [];
 
@@ -28,9 +28,9 @@ export class RealTimeClock implements Pacer {
   horizon = Number.POSITIVE_INFINITY;
   /** Called before the event loop runs, to send buffered data. */
   onPause: () => void = () => {};
-  /** Called with inputs and their time before they take effect. Defines the recording's order. */
+  /** Called with each batch of inputs before it takes effect. The recording keeps the order of these calls. */
   onInputs: (arrivals: readonly ExternalInput[], time: number) => void = () => {};
-  /** Wall clock in milliseconds at virtual time 0. Undefined before real time begins. */
+  /** The wall-clock time, in milliseconds, that corresponds to virtual time 0. Undefined until `begin` is called. */
   private origin: number | undefined;
   private arrived: ExternalInput[] = [];
   private sequence = 0;
@@ -38,10 +38,10 @@ export class RealTimeClock implements Pacer {
   private lastYieldAt = now();
   private wake: (() => void) | undefined;
 
-  /** @param source the source number of inputs, which is not a lane */
+  /** @param source the source id for input messages. Must differ from every lane number */
   constructor(private readonly source: number) {}
 
-  /** Starts real time at `at` microseconds of virtual time. */
+  /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). */
   begin(at: number): void {
     this.origin = now() - at / 1_000;
   }
@@ -51,14 +51,14 @@ export class RealTimeClock implements Pacer {
     this.wake?.();
   }
 
-  /** Virtual time by the wall clock, microseconds. 0 before real time begins. */
+  /** Returns the virtual time, in microseconds, that corresponds to the wall clock now. 0 until `begin` is called. */
   wall(): number {
     return this.origin === undefined ? 0 : Math.floor((now() - this.origin) * 1_000);
   }
 
   take(executed: number, next: number): readonly Message[] {
     if (this.arrived.length === 0) return NO_MESSAGES;
-    // Set back a lagging clock first: otherwise later inputs would get earlier times.
+    // Drop any excess lag before timestamping. Otherwise later inputs would get earlier timestamps.
     this.updateHorizon(next);
     const time = Math.max(this.wall(), executed, this.latest);
     this.latest = time;
@@ -74,7 +74,7 @@ export class RealTimeClock implements Pacer {
     return this.pause(0);
   }
 
-  /** Sets the horizon and returns the wall clock in milliseconds. */
+  /** Updates the virtual time up to which the simulation may run. Returns the wall-clock time in milliseconds. */
   private updateHorizon(next: number): number {
     const wall = now();
     if (this.origin === undefined) {

@@ -1,6 +1,6 @@
 /**
- * The recording of a served run: the complete scenario and all inputs with their times, for a
- * replay in virtual time on any machine, without the original files except plugins.
+ * The recording of a `quorate serve` run: the complete scenario and all timestamped inputs. It can be replayed
+ * in virtual time on any machine, and needs none of the original files except plugins.
  * Each line is a JSON object:
  *   header   version, seed and scenario
  *   inputs   `time` in microseconds, `lane` (0 is the timeline), and the input
@@ -39,14 +39,14 @@ export interface RecordedInput {
 }
 
 export interface RecordingEnd {
-  /** End of the run, microseconds. Later events do not count. */
+  /** The virtual time at which the run ended, in microseconds. Later events are ignored. */
   readonly ended: number;
   readonly traceHash: string;
 }
 
 export const RECORDING_FORMAT = 'quorate/1';
 
-/** Writes a recording. If the disk fills up, the run continues, and ends with an error. */
+/** Writes a recording. If the disk fills up, the run continues and the error is reported at the end. */
 export class Recorder {
   private readonly descriptor: number;
   private failure: QuorateError | undefined;

@@ -1,4 +1,4 @@
-/** The thread of a served run and its real sockets. Answers the main thread with plain data. */
+/** The worker thread of `quorate serve`. Runs the simulation and its sockets, and answers the main thread. */
 
 import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, toPlainError } from '../errors/plain-error.ts';
@@ -27,7 +27,7 @@ import {
 import type { TlsPort } from './tls/served-tls.ts';
 
 export interface ServeTask extends PortPlan {
-  /** The cluster, and a timeline that runs in real time. An empty timeline waits for steps. */
+  /** The cluster and its timeline, which is paced by the wall clock. With an empty timeline, the run awaits steps. */
   readonly scenario: ScenarioModel;
   readonly seed: number;
   readonly executor: 'threads' | 'inline';
@@ -78,11 +78,11 @@ export default async function serveWorker(
 class ServedWorker {
   private readonly time: RealTimeClock;
   private readonly gateway: Gateway;
-  /** The outside lane for clients. The lanes of the neighbours follow. */
+  /** The lane that represents external clients. The neighbours' lanes are numbered after it. */
   private readonly clients: number;
   private readonly neighbours: readonly NeighbourPlan[];
   private readonly recorder: Recorder | undefined;
-  /** Daemons whose web ports are open: `NameNode m1`. */
+  /** The daemons whose web ports are already forwarded, such as `NameNode m1`. */
   private readonly web = new Set<string>();
   /** The ids of the step requests, in order. */
   private readonly stepRequestIds: number[] = [];
@@ -91,7 +91,7 @@ class ServedWorker {
   /** Callbacks deferred until no simulated code is running, since Node's APIs are blocked in such code. */
   private readonly deferred: (() => void)[] = [];
   private api: ServedRunApi | undefined;
-  /** The error that prevents connections. */
+  /** The error that prevented the local ports from opening, if any. */
   private listenError: unknown;
 
   constructor(private readonly task: ServeTask) {
@@ -246,7 +246,7 @@ function createQueries(api: ServedRunApi, scenario: ScenarioModel, clock: RealTi
     /** The state needed to validate a step, and the prompts of the terminals. */
     place(): PauseState {
       const place = api.place();
-      // The timeline's time stops at its last event, so use the wall clock if it is later.
+      // The timeline's clock stops at its last event, so use the wall clock if that is later.
       return { ...place, timeMs: Math.max(place.timeMs, clock.wall() / 1_000) };
     },
     /** Trace lines in the format of `--trace`, starting with event number `from`. */

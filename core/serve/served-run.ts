@@ -1,4 +1,4 @@
-/** A served run, seen from the main thread. The run has its own thread, so all data is plain. */
+/** The main thread's handle to a `quorate serve` run. The run is on a worker thread, so only plain data passes. */
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { fromPlainError } from '../errors/plain-error.ts';
@@ -30,9 +30,9 @@ export class ServedRun {
   readonly ready: Promise<Endpoints>;
   /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */
   readonly ended: Promise<ScenarioResult>;
-  /** The open web ports. Grows when a command starts a daemon on an unplanned host. */
+  /** The forwarded web ports. Grows when a command starts a daemon on a host that the cluster file gave no such role. */
   readonly web: WebEndpoint[] = [];
-  /** Files for clients with TLS. */
+  /** The certificate files that TLS clients need. */
   readonly certificates: ServedTls['files'] | undefined;
   private readonly port: MessagePort;
   private readonly closed: Promise<void>;
@@ -61,7 +61,7 @@ export class ServedRun {
     this.ended = this.run(port2);
   }
 
-  /** Like {@link ready}, but returns undefined if the run ended first; its result has the reason. */
+  /** Like {@link ready}, but returns undefined if the run ends first. {@link ended} then has the reason. */
   waitUntilReady(): Promise<Endpoints | undefined> {
     return this.ready.catch((error: unknown) => {
       if (error instanceof QuorateError && error.code === 'serve/ended') return undefined;

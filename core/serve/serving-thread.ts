@@ -1,11 +1,11 @@
-/** The thread of a served run. It loads its code while the caller is still reading files. */
+/** Starts the worker thread for `quorate serve`, so that it loads its code while the caller is still reading files. */
 
 import { Piscina } from 'piscina';
 import { compiledModule } from '../executor/compiled.ts';
 import type { PreloadTask, ServeResult, ServeTask } from './serve-worker.ts';
 
 export interface ServeLimits {
-  /** Maximum duration of a process's wake-up, in real seconds. */
+  /** How long a simulated process may run without yielding, in wall-clock seconds. */
   readonly watchdogSeconds: number;
   /** Maximum heap size of a thread. */
   readonly memoryMb: number;

@@ -1,4 +1,4 @@
-/** Checks steps against the current state, and starts them in the order of arrival. */
+/** Validates submitted steps against the run's current state, and starts them in order of arrival. */
 
 import type { Registry } from '../plugin/registry.ts';
 import type { StandaloneStepContext } from '../scenario/check/standalone-step.ts';

@@ -5,10 +5,10 @@
 
 type Tagged = readonly [kind: 'number' | 'bigint' | 'bytes', text: string];
 
-/** Writes a single line. */
+/** Serializes a value as one line of JSON. */
 export function stringifyTagged(value: unknown): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, key) {
-    // Not the `value` parameter: `toJSON` has already converted bytes there.
+    // Read `this[key]` instead of the `value` parameter, in which `toJSON` has already converted byte buffers.
     const original = this[key];
     const tagged = tag(original);
     return tagged ? { $: tagged } : original;

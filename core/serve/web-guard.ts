@@ -1,6 +1,6 @@
 /**
- * Blocks cross-site requests to web ports, which could read `/conf` or delete files. Like the real
- * daemons, the simulated ones check nothing, so requests are checked before they are forwarded.
+ * Blocks cross-site requests to forwarded web ports, which could otherwise read `/conf` or delete files. The check
+ * happens before forwarding, because the simulated daemons, like the real ones, have no such protection.
  */
 
 import { isIP } from 'node:net';
@@ -21,7 +21,7 @@ export const FORBIDDEN_RESPONSE = `HTTP/1.1 403 Forbidden\r\nContent-Type: text/
 /** Checks the requests of one connection. */
 export class WebGuard {
   private buffered = EMPTY;
-  /** True after a response. Until then, further bytes of the client are the request body. */
+  /** True if the client's next bytes start a new request. False while they are the body of the current request. */
   private expectsHead = true;
 
   constructor(private readonly isSimulatedHost: (name: string) => boolean) {}
@@ -48,7 +48,7 @@ export class WebGuard {
     if (!start.startsWith('HTTP/1.1 100') || bytes.length > 64) this.expectsHead = true;
   }
 
-  /** Checks `Host` and `Origin` without ports, which tunnels change. An IP in `Host` cannot be DNS-rebound. */
+  /** Checks `Host` and `Origin`, ignoring ports (tunnels change them). An IP in `Host` is safe from DNS rebinding. */
   private isAllowed(head: string): boolean {
     const valuesOf = (header: string) =>
       [...head.matchAll(new RegExp(`^${header}:[ \\t]*(\\S*)`, 'gim'))].map(([, value = '']) =>

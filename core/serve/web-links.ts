@@ -13,7 +13,7 @@ export type LocalAuthority = (authority: string) => string | undefined;
 
 const LINK_HEADER =
   /^((?:content-)?location:[ \t]*http:\/\/|refresh:[^\r\n]*?url=http:\/\/)([^/?#\s]+)/gim;
-/** The response of WebHDFS to `noredirect=true`, which may follow a chunk size. */
+/** The start of WebHDFS's response body for `noredirect=true`. A chunk size may precede it. */
 const JSON_START = '{"Location":"http://';
 const JSON_LINK = /^(?:([\da-f]+)\r\n)?\{"Location":"http:\/\/([^"/?#\s]+)(?=["/?#])/i;
 const JSON_TYPE = /^content-type:[ \t]*application\/json/im;

@@ -2,7 +2,7 @@
 
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 
-/** Picks or adds a host without daemons, which no fault hits. A single-host cluster uses its only host. */
+/** Picks or adds a host without daemons, so that faults spare the clients. A single-host cluster uses that host. */
 export function ensureClientHost(hosts: readonly HostPlan[]): {
   client: string;
   everyHost: readonly HostPlan[];

@@ -25,7 +25,7 @@ export interface ClusterDraft {
   readonly secrets: Secrets;
   readonly edits: readonly ConfEdit[];
   readonly startTimes?: StartTimes;
-  /** Replaces stages, to leave out services that do not start. */
+  /** Overrides the cluster's stages, in order to leave out services that fail to start. */
   readonly stages?: Readonly<Record<string, unknown>>;
 }
 

@@ -1,4 +1,4 @@
-/** Reads the typed facts of a failure from the result of a run. */
+/** Extracts structured facts about a failure from the result of a run. */
 
 import type { FailureFacts, FaultFacts } from '../plugin/failure-mode.ts';
 import type { Violation } from '../plugin/world.ts';
@@ -89,7 +89,7 @@ export function violationsOfKind<K extends Violation['kind']>(
   );
 }
 
-/** Returns the only violation if it is a measure that must be 0, such as `lost`. Otherwise undefined. */
+/** Returns the violation if there is exactly one and it is a must-be-zero measure, such as `lost`. */
 export function findOnlyDataViolation([first, more]: readonly Violation[]) {
   const isHarm = !more && first?.kind === 'measure' && first.mustBeZero;
   return isHarm && first.value !== undefined ? first : undefined;

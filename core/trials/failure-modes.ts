@@ -1,4 +1,4 @@
-/** The failure modes that a cluster's plugins declare, including the legacy `cures` and `causes`. */
+/** Lists the failure modes that a cluster's plugins declare, including those in the legacy `cures` and `causes`. */
 
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { FailureFacts, FailureMode, FaultFacts, KeyChange } from '../plugin/failure-mode.ts';

@@ -12,7 +12,7 @@ import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import { formatYaml, type Plain, toPlainData } from './yaml-text.ts';
 
-/** How many validated clusters are cached. Trying different key values creates many clusters. */
+/** Caps the cache of validated clusters, since every configuration value that is tried creates a new cluster. */
 const MAX_CLUSTERS = 64;
 
 /** Merges `layers` on top of a cluster, which is given as a path or a map. */
@@ -30,7 +30,7 @@ function clusterMap(cluster: unknown): Plain {
 
 export class TrialRunner {
   private known = new ClusterCache();
-  /** The text of a cluster -> the name of its file. */
+  /** Maps a cluster's YAML text to its in-memory file name. */
   private readonly clusters = new Map<string, string>();
 
   /** `folder` is relative to `cwd`, and neither needs to exist. */

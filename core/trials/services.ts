@@ -1,4 +1,4 @@
-/** Lists the services of a cluster, and builds the workloads, steps and checks that test them. */
+/** Lists the services (such as HDFS) that a cluster provides, and builds workloads, steps and checks to test them. */
 
 import type { ClusterPlan, PluginDefinition } from '../plugin/define.ts';
 import { rootPluginOf } from '../plugin/reserved.ts';
@@ -10,9 +10,9 @@ import { violationsOfKind } from './facts.ts';
 export interface Service {
   readonly name: string;
   readonly plugin: PluginDefinition;
-  /** The name of its workload in scenarios. */
+  /** The name of the service's workload in generated scenarios. */
   readonly handle: string;
-  /** Its entry under `workloads:`, without `host`. */
+  /** The service's entry under `workloads:`, without `host`. */
   readonly workload: Readonly<Record<string, unknown>>;
   /** The measures that must be 0. */
   readonly harms: readonly string[];
@@ -58,13 +58,13 @@ export function listServices(
   });
 }
 
-/** Returns the names of the measures that must be 0: the standard ones, and those among a workload's `own`. */
+/** Returns the names of the measures that must be 0, among the standard measures and the workload's `own` ones. */
 export function measuresThatMustBeZero(own: WorkloadDefinition['measures']): string[] {
   const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
   return measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
 }
 
-/** Returns the services whose clients missed a measure or could not verify their data. */
+/** Returns the services whose clients violated the limit on a measure or could not verify their data. */
 export function servicesWithFailedClients(
   services: readonly Service[],
   { violations = [] }: Failure,

@@ -5,7 +5,7 @@ import { formatDuration } from '../plugin/duration.ts';
 import { formatList } from '../plugin/problem.ts';
 import type { ClusterModel } from '../scenario/model.ts';
 
-/** Role -> milliseconds. */
+/** Each role's restart time, in milliseconds. */
 export type StartTimes = Readonly<Record<string, number>>;
 
 /** Merges the cluster file's restart times with `--startup` (roles are case-insensitive). @throws QuorateError */

@@ -12,17 +12,17 @@ import {
 } from './facts.ts';
 
 export interface Symptom {
-  /** Lower-case words with `-`, or the name of an invariant. */
+  /** A kebab-case identifier for the kind of failure, or the name of the violated invariant. */
   readonly name: string;
   /** What broke, as a sentence without a full stop. */
   readonly title: string;
-  /** Two failures have the same symptom if both `name` and `detail` are equal. */
+  /** Two failures count as the same if both `name` and `detail` are equal. */
   readonly detail: string;
-  /** True if the symptom identifies the cause, as a broken invariant does. Otherwise the faults tell causes apart. */
+  /** True if this alone identifies the cause, as a broken invariant does. If false, compare the faults as well. */
   readonly isExact: boolean;
 }
 
-/** The name of a step that checks the service -> when it runs, for titles. */
+/** Maps the name of each availability check to a phrase for titles that says when the check runs. */
 const SERVICE_CHECKS = new Map([
   [CLIENTS_WORK_STEP, 'without a fault'],
   [RECOVERY_AFTER_HEALING_STEP, 'after healing'],
@@ -43,7 +43,7 @@ export function classifyFailure({
   if (kind === 'invariant')
     return { name: by, title: `the rule "${expected}" is broken`, detail: '', isExact: true };
   if (failure.exit !== 1) {
-    // Leave out the host, since the same bug can occur on any of them.
+    // Leave the host out of the signature, since the same bug can occur on any host.
     const { process, error } = failure.messages?.message?.facts ?? {};
     const thrown = error ? `${process} threw ${error}` : message;
     const detail = kind === 'machine/program-threw' ? messageSignature(thrown) : '';
@@ -63,7 +63,7 @@ export function classifyFailure({
   return inexact(slugify(title), `\`${title}\` fails`, detail);
 }
 
-/** Returns the symptom of a failed service check. Prefers a daemon's or leader's violation to a client's. */
+/** Classifies a failed availability check. A daemon's or leader's violation takes precedence over a client's. */
 function ofService(violations: readonly Violation[], check: string): Symptom {
   const [first = violations[0]] = violationsOfKind(
     violations,

@@ -22,7 +22,7 @@ import { patchCluster } from './patch.ts';
 /** The cluster that was detected in the user's files. */
 export interface DetectedCluster {
   readonly path: string;
-  /** "a folder of configuration files" */
+  /** Describes the kind of source, such as "a folder of configuration files". */
   readonly source: string;
   readonly hosts: readonly ImportedHost[];
   readonly assumptions: readonly string[];

@@ -12,20 +12,20 @@ import type { ScenarioResult } from '../../scenario/result.ts';
 export const PAGE_ELEMENT_IDS = {
   /** `<script type="application/json">` that contains the `PageData`. */
   data: 'quorate',
-  /** `<script type="text/plain">` with the engine. Without it, the engine is `engine.js`. */
+  /** `<script type="text/plain">` with the bundled simulator. If it is absent, the page loads `engine.js`. */
   engine: 'engine',
   /** An empty element for the app. */
   app: 'app',
-  /** The text report and pictures for readers without scripts. The page removes it. */
+  /** The static report, shown when JavaScript is disabled. The app removes this element. */
   still: 'still',
 } as const;
 
 export interface PageData extends Translatable {
   readonly mode: 'ui' | 'report' | 'site';
   readonly title: string;
-  /** Path -> text: scenarios, clusters, and the files that they name. */
+  /** File contents by path: scenarios, clusters, and the files that they refer to. */
   readonly files: Readonly<Record<string, string>>;
-  /** Values that the simulation ignores were removed from `files`, so a replay that prints them differs. */
+  /** True if `files` lack the values that the simulation ignores. A replay that prints those files will differ. */
   readonly isReduced?: boolean | undefined;
   /** The base folder of relative paths. Set only if a file refers to it by an absolute path. */
   readonly folder?: string | undefined;
@@ -41,13 +41,13 @@ export interface PageData extends Translatable {
   readonly omittedRuns?: number;
   /** Keeps the static content as the front page, instead of the list of scenarios. */
   readonly hasFrontPage?: boolean;
-  /** Only for `ui`. */
+  /** The source of live updates. Set only by `quorate ui`. */
   readonly live?: LiveSource | undefined;
   /** If set, the page opens with this course instead of the list of scenarios. */
   readonly course?: Course | undefined;
-  /** Used for hints when a command fails. Omitted on a homework site, since troubles contain the fixes. */
+  /** Known errors, used for hints when a command fails. Omitted on a homework site, as they give away the fixes. */
   readonly troubles?: readonly Trouble[];
-  /** Only for `quorate grade`. */
+  /** The grading results. Set only by `quorate grade`. */
   readonly grades?: Grades;
   /** Other pages of a site, such as its tutorial. */
   readonly links?: readonly PageLink[];
@@ -97,7 +97,7 @@ export interface CourseLesson extends LocalizedTitle {
   readonly level: (typeof LESSON_LEVELS)[number];
   /** The error message of an exercise. */
   readonly message: string | undefined;
-  /** The name of a step -> its name in Chinese. */
+  /** Maps step names to their Chinese translations. */
   readonly steps: Readonly<Record<string, string>>;
 }
 
@@ -118,10 +118,10 @@ export interface GradedAnswer extends Translatable {
   /** Undefined if the answer matches no exercise of the course. */
   readonly exercise: ScenarioPlace | undefined;
   readonly solved: boolean;
-  /** The points earned for each item of `eventually`. */
+  /** The points earned for each final check (`eventually`). */
   readonly points: readonly number[];
   readonly note: string;
-  /** Why a teacher should review this failed answer, which may work on real hosts. */
+  /** Why a teacher should review this answer: it failed in the simulation, but may work on real hosts. */
   readonly review: string;
   readonly seed: number;
   /** The answer as scenario steps. Empty if it is invalid or does not terminate. */

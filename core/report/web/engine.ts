@@ -1,5 +1,5 @@
 /**
- * Bundles the simulator into one script for a Web Worker. It reuses the built code that runs under Node,
+ * Bundles the simulator into one script for a Web Worker. The bundle reuses the code built for Node,
  * so that the package ships only one copy. Plugins that the page does not need are left out.
  */
 

@@ -1,6 +1,6 @@
 /**
- * Limits the size of an HTML report. Failures come first. Past the limit, runs lose their steps and
- * charts, which the page can compute again; past a second limit they are only counted.
+ * Limits the size of an HTML report, giving priority to failed runs. Past the size limit, runs lose their steps and
+ * charts, which the page can recompute. Past the limit on the number of runs, further runs are only counted.
  */
 
 import type { EmbeddedRun } from './embedded.ts';

@@ -1,5 +1,5 @@
 /**
- * Compiles user plugins for the engine of a page. Relative imports are bundled; imported packages
+ * Compiles user plugins for the simulator that an HTML page embeds. Relative imports are bundled; imported packages
  * are not.
  */
 
@@ -9,7 +9,7 @@ import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { toPosixPath } from '../../plugin/paths.ts';
 import type { ClusterModel } from '../../scenario/model.ts';
 
-/** A plugin's name in the page -> the absolute path of its file. */
+/** Maps a plugin's name in the HTML page to the absolute path of its file. */
 export type UserPlugins = ReadonlyMap<string, string>;
 
 /** Returns the user plugins of these clusters, named by their paths relative to `folder`. */
@@ -21,7 +21,7 @@ export function collectUserPlugins(clusters: Iterable<ClusterModel>, folder: str
 const IMPORTS = /\brequire\("(\.[^"]*)"\)/g;
 const ENDINGS = ['', '.ts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
 
-/** Path -> function body, for the plugins and all files that they import. */
+/** Compiles the plugins and every file that they import. Returns each file's code as a function body, by path. */
 export async function compileUserPlugins(
   plugins: UserPlugins,
 ): Promise<ReadonlyMap<string, string>> {

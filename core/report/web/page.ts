@@ -1,5 +1,5 @@
 /**
- * Builds one self-contained HTML file: static content, data, the app and the engine. It loads nothing,
+ * Builds one self-contained HTML file: static content, data, the app and the simulator. The page fetches nothing,
  * so it works from a file, a CI artefact or any server.
  */
 
@@ -14,7 +14,7 @@ export interface WebPage {
   readonly embedded: PageData;
   /** The static content, shown without scripts. Every element needs a child, since HTML has no `<div/>`. */
   readonly still: readonly XmlElement[];
-  /** The style sheet and the script of `still`. */
+  /** The style sheet and script for the static content. */
   readonly assets?: { readonly style: string; readonly script: string } | undefined;
   readonly language?: string;
   /** The built-in plugins to include in the page's engine. Default: all. */
@@ -92,7 +92,7 @@ export async function buildWebPage(page: WebPage): Promise<string> {
       ? buildEngineScript(plugins, ownPlugins).then(pack)
       : packedOnce(`engine ${plugins}`, () => buildEngineScript(plugins)),
   ]);
-  // Embed the folder only if a file refers to it: paths can be private.
+  // Paths can be private, so embed the folder's path only if a file refers to it.
   const texts = Object.values(embedded.files);
   const named = texts.some((text) => folder && text.includes(folder)) ? folder : undefined;
   const data = pack(JSON.stringify({ ...embedded, folder: named }));
@@ -107,7 +107,7 @@ export async function buildWebPage(page: WebPage): Promise<string> {
   return renderHtmlPage(embedded.title, page, scripts);
 }
 
-/** Without scripts, the page has only static content, as for a report with nothing to replay. */
+/** Renders the HTML. If no scripts are passed, the page is purely static, as for a report with nothing to replay. */
 export function renderHtmlPage(
   title: string,
   { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,

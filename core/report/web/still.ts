@@ -50,7 +50,7 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
   return parts;
 }
 
-/** `2 of 50 scenarios failed`, `the lab: passed`. */
+/** Returns the report's headline, such as `2 of 50 scenarios failed` or `the lab: passed`. */
 export function headline({ scenarios, problems }: RunSummary, mode: RunInfo['mode']): Text {
   const failed = scenarios.filter(({ passed }) => !passed).length;
   const [only] = scenarios;

@@ -1,6 +1,6 @@
 /**
  * Access control for local servers. The control endpoint accepts local programs, which must send the token
- * if one is set. It rejects web pages, based on `Host` and the headers that browsers add. `quorate ui`
+ * if one is set, and rejects web pages, based on `Host` and the headers that browsers add. `quorate ui`
  * reuses these checks.
  */
 
@@ -9,7 +9,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { QuorateError } from '../../errors/quorate-error.ts';
 
 /**
- * Without a token, every local program has access.
+ * Checks that a request may use the control endpoint. If no token is set, every local program has access.
  * @throws QuorateError serve/foreign-host, serve/foreign-origin, serve/no-token
  */
 export function checkAccess(headers: IncomingHttpHeaders, port: number, token?: string): void {

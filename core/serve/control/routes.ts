@@ -16,7 +16,7 @@ export interface RouteContext extends StepTarget {
   readonly hasEnded: () => boolean;
 }
 
-/** The state that a shell needs when it connects to a served cluster from another process. */
+/** The state that a shell in another process needs to attach to a `quorate serve` cluster. */
 export interface ShellState {
   readonly cluster: string;
   readonly hosts: readonly string[];
@@ -66,7 +66,7 @@ export class Routes {
       const paths = formatList(Object.keys(this.#routes));
       throw new QuorateError('serve/no-such-path', { path, paths });
     }
-    // For HEAD, node:http omits the body.
+    // GET routes also serve HEAD: node:http omits the body by itself.
     const allowed = route.method ? [route.method] : ['GET', 'HEAD'];
     if (!allowed.includes(method)) {
       const parameters = { path, allowed: allowed.join(', '), method };

@@ -1,4 +1,4 @@
-/** The control endpoint of a served cluster: HTTP on loopback, for the steps of a timeline. */
+/** The control endpoint of `quorate serve`: an HTTP server on loopback that accepts scenario steps and queries. */
 
 import { createServer, type ServerResponse } from 'node:http';
 import { QuorateError } from '../../errors/quorate-error.ts';
@@ -9,18 +9,18 @@ import { jsonResponse, type RouteContext, type RouteResponse, Routes } from './r
 import { WrongStep } from './step-request.ts';
 
 export interface ControlOptions extends RouteContext {
-  /** 0: a free port. */
+  /** The port to listen on. 0 picks a free port. */
   readonly port: number;
   readonly token: string | undefined;
 }
 
 export interface ControlServer {
-  /** `http://127.0.0.1:40123`. */
+  /** The base URL, such as `http://127.0.0.1:40123`. */
   readonly url: string;
   close(): Promise<void>;
 }
 
-/** Errors with a status other than 400. */
+/** The HTTP status for each error code. Codes that are not listed get 400. */
 const STATUS: Partial<Record<ErrorCode, number>> = {
   'serve/no-token': 401,
   'serve/foreign-host': 403,
@@ -69,7 +69,7 @@ function errorResponse(error: unknown): RouteResponse {
   const headers: Record<string, string> = {};
   if (code === 'serve/no-token') headers['WWW-Authenticate'] = 'Bearer';
   if (known && code === 'serve/no-such-method') headers.Allow = String(error.parameters.allowed);
-  // Do not read the rest of a body that is too large.
+  // Close the connection to avoid reading the rest of an oversized body.
   if (code === 'serve/too-large') headers.Connection = 'close';
   return { ...answer, status, headers };
 }

@@ -1,4 +1,4 @@
-/** Reads and checks a step sent as JSON or YAML, like a step in a file. */
+/** Parses and validates a scenario step that was sent to the control endpoint as JSON or YAML. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Problem } from '../../plugin/source.ts';
@@ -12,10 +12,10 @@ import {
 import { readYaml } from '../../scenario/load/read-yaml.ts';
 import type { Step } from '../../scenario/model.ts';
 
-/** The placeholder file name of such a step in errors and results. */
+/** The file name shown in errors and results for a step that was sent over HTTP. */
 export const SENT_FILE_NAME = '(sent)';
 
-/** Maximum number of reported problems. A megabyte of garbage causes a hundred thousand. */
+/** Caps the number of reported problems, since a megabyte of garbage can yield a hundred thousand. */
 const MAX_PROBLEMS = 20;
 
 /** Thrown for an invalid step. `text` contains the formatted problems. */

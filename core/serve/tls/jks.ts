@@ -18,7 +18,7 @@ const PRIVATE_KEY = 1;
 export const isJks = (bytes: Buffer): boolean =>
   bytes.length > 4 && bytes.readUInt32BE(0) === MAGIC;
 
-/** Undefined if the password is wrong. @throws RangeError for a damaged file */
+/** Parses a JKS file. Returns undefined if the password is wrong. @throws RangeError for a damaged file */
 export function readJks(bytes: Buffer, password: string): JavaStore | undefined {
   const secret = Buffer.from(password, 'utf16le').swap16();
   const end = bytes.length - SALT_BYTES;

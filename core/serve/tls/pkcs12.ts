@@ -1,6 +1,6 @@
 /**
- * Reads the certificates of a PKCS#12 file without a key, such as a `keytool` trust store. Node can
- * only read files that contain a key.
+ * Reads the certificates of a PKCS#12 file that has no private key, such as a `keytool` trust store.
+ * Needed because Node only reads PKCS#12 files that contain a key.
  */
 
 import { createDecipheriv, pbkdf2Sync } from 'node:crypto';

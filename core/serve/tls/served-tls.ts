@@ -1,4 +1,4 @@
-/** Finds the TLS ports of a served cluster, and chooses the certificates for real clients. */
+/** Finds the TLS ports of a cluster under `quorate serve`, and chooses the certificates for external clients. */
 
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -91,7 +91,7 @@ function pemFile(host: HostPlan, path: string | undefined): string | undefined {
   return text?.includes('-----BEGIN ') ? text : undefined;
 }
 
-/** Returns undefined if real TLS cannot use the host's key store, as with simulated keys. */
+/** Returns the host's configured key and certificate, or undefined if OpenSSL cannot use them (simulated keys). */
 function configuredIdentity(host: HostPlan, { keyStore }: RoleTls): TlsIdentity | undefined {
   const text = pemFile(host, keyStore.path);
   if (text === undefined) return undefined;

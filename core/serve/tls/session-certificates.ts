@@ -1,4 +1,4 @@
-/** Generates the certificates of one served run: a CA, and server and client certificates signed by it. */
+/** Generates certificates for one `quorate serve` run: a CA, and the server and client certificates that it signs. */
 
 import { createSign, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';

@@ -11,9 +11,9 @@ import type { TlsPort } from './served-tls.ts';
 import { secureContextOptions } from './user-store.ts';
 
 export interface TlsTerminatorHandlers {
-  /** A client is connected. The server gets `first` before its data. */
+  /** Called when a client has connected. `first` must reach the server ahead of the client's own data. */
   open(socket: Socket, first?: Uint8Array): void;
-  /** A handshake has failed. */
+  /** Called when a TLS handshake has failed. */
   fail(from: number, why: Uint8Array): void;
 }
 

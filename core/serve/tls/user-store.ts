@@ -1,4 +1,4 @@
-/** Reads a user's key store or trust store. The content decides the format: PEM, PKCS#12 or JKS. */
+/** Reads a user's key store or trust store. Detects the format (PEM, PKCS#12 or JKS) from the content. */
 
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
@@ -12,7 +12,7 @@ import { readPkcs12Certificates } from './pkcs12.ts';
 export interface TlsIdentity {
   readonly key?: string;
   readonly cert?: string;
-  /** In base64. */
+  /** A PKCS#12 file, base64-encoded. */
   readonly pfx?: string;
   readonly passphrase?: string;
 }

@@ -1,4 +1,4 @@
-/** The admin server (`JettyAdminServer`): JSON over HTTP on its own port, in every role. */
+/** The admin server (`JettyAdminServer`): JSON over HTTP on its own port, whatever the server's quorum role. */
 
 import { type HttpRequest, type HttpResponse, serveHttp, urlDecoded } from '../../http/index.ts';
 import { httpDate, prettyJson } from '../../java/index.ts';

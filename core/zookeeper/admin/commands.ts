@@ -1,4 +1,4 @@
-/** The commands of the admin server (`Commands.java`). Some need a running server. */
+/** The commands of the admin server (`Commands.java`). Some work only while the server is serving clients. */
 
 import { jsonMembers } from '../../java/index.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';

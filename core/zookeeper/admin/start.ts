@@ -1,4 +1,4 @@
-/** Starts the web ports of a process: the admin server, and the metrics for Prometheus. */
+/** Starts a ZooKeeper process's HTTP servers: the admin server and the Prometheus metrics endpoint. */
 
 import { SystemError } from '../../machine/system.ts';
 import { Exit } from '../exit-codes.ts';

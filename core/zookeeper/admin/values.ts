@@ -1,4 +1,4 @@
-/** Server values as the admin server returns them, with fields in the order of the real server. */
+/** Builds the JSON objects that the admin server returns, with fields in the same order as in ZooKeeper. */
 
 import type { ConnectedClient } from '../server/connected-client.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
@@ -37,7 +37,7 @@ export function serverStats(server: ZooKeeperServer, clients: ConnectedClients):
   };
 }
 
-/** One client in the command `connections`. */
+/** Returns one client's entry in the response to the `connections` command. */
 export function connectionInfo(connection: ConnectedClient, brief: boolean): object {
   const { remote, stats, outstanding, session, timeoutMs } = connection;
   const fields = {
@@ -64,7 +64,7 @@ export function connectionInfo(connection: ConnectedClient, brief: boolean): obj
   };
 }
 
-/** The command `configuration`. */
+/** Returns the response to the `configuration` command. */
 export function serverConf({ config }: ZooKeeperServer): object {
   return {
     client_port: config.clientPort || -1,

@@ -1,10 +1,10 @@
 /**
- * A client's session across connections. The ensemble does not know a session that a read-only
- * server created, so the client does not try to resume it.
+ * A client's session across connections. A session created by a read-only server is never resumed,
+ * because the rest of the ensemble does not know about it.
  */
 import type { ConnectRequest, ConnectResponse } from '../protocol/records.ts';
 
-/** Data to continue the session of another handle. */
+/** The credentials with which another client instance can resume a session. */
 export interface SessionTicket {
   readonly id: bigint;
   readonly password: Uint8Array;
@@ -16,10 +16,10 @@ export class ClientSession {
   lastZxid = 0n;
   timeoutMs: number;
   private seenReadWrite = false;
-  /** The last session id from a server. */
+  /** The session id that a server assigned most recently. */
   private lastAssignedId = 0n;
 
-  /** @param readOnly whether a server without a quorum is acceptable */
+  /** @param readOnly whether the client accepts a read-only server, which has no quorum */
   constructor(
     private readonly requestedTimeoutMs: number,
     private readonly readOnly: boolean,
@@ -43,7 +43,7 @@ export class ClientSession {
     };
   }
 
-  /** Stores the server's response. Returns true if the session is new for this handle. */
+  /** Stores the server's connect response. Returns true if the session is new to this client. */
   accept({ sessionId, password, timeoutMs, readOnly }: ConnectResponse): boolean {
     const isNew = sessionId !== this.lastAssignedId;
     this.lastAssignedId = sessionId;

@@ -1,4 +1,4 @@
-/** The ZooKeeper client for simulated programs ({@link connect}). It handles lost replies. */
+/** The ZooKeeper client for simulated programs ({@link connect}), with helpers that tolerate lost replies. */
 import type { System } from '../../machine/system.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';
 import type { Stat } from '../protocol/records.ts';
@@ -13,13 +13,13 @@ import { ZooKeeper } from './zookeeper.ts';
 export interface ConnectOptions extends Omit<ClientOptions, 'timeoutMs' | 'renew' | 'session'> {
   /** Requested session time-out, milliseconds. Default: 30 s, as in zkCli.sh. */
   readonly timeout?: number;
-  /** Time until ConnectionLoss. Default: wait forever, as daemons do. */
+  /** How long to try connecting before failing with ConnectionLoss. Default: forever, as daemons do. */
   readonly waitMs?: number;
 }
 
 /**
  * Connects and waits for the session. `quorum` is a connect string or a list of `host:port`. If the
- * session expires, the next request opens a new session; {@link Client.lost} reports lost nodes.
+ * session expires, the next request opens a new session. Use {@link Client.lost} to detect lost ephemeral znodes.
  * @throws KeeperException ConnectionLoss after `waitMs`
  */
 export async function connect(
@@ -59,8 +59,8 @@ export class Client extends ZooKeeper {
   }
 
   /**
-   * Creates a node and returns its Stat, or undefined if it exists. If the reply for an ephemeral
-   * node is lost, checks its owner; if the session is lost, tries again in the next one.
+   * Creates a znode and returns its Stat, or undefined if it already exists. If the reply for an ephemeral znode is
+   * lost, reads the znode's owner to learn the outcome. If the session is lost, retries in the next session.
    */
   async tryCreate(
     path: string,
@@ -89,7 +89,7 @@ export class Client extends ZooKeeper {
     }
   }
 
-  /** Waits until a node is deleted, across lost sessions. False after `waitMs`. */
+  /** Waits until a znode is deleted, even across session expiry. Returns false if it still exists after `waitMs`. */
   async untilDeleted(path: string, waitMs?: number): Promise<boolean> {
     const deadline = new Deadline(this.sys, waitMs);
     for (;;) {
@@ -132,8 +132,8 @@ export class Client extends ZooKeeper {
   }
 
   /**
-   * Increments a counter, which starts at 1. A guard makes this atomically conditional on a node existing.
-   * Returns undefined if that node is missing or the outcome is unknown, so no number is returned twice.
+   * Increments a counter and returns its value, starting at 1. With `guard`, does so only if the guard's znode exists.
+   * Returns undefined if that znode is missing or the outcome is unknown, so no number is ever returned twice.
    */
   increment(path: string, guard?: Guard): Promise<number | undefined> {
     return guardedAdd(this, path, 1, guard);

@@ -103,7 +103,7 @@ export class ClientCnxn {
     this.#attempt();
   }
 
-  /** Queues a request. `done` is always called once, in a separate event. */
+  /** Queues a request. Its `done` callback is called exactly once, and never synchronously. */
   request(request: Request): void {
     const packet: Packet = { ...request, xid: 0 };
     if (!this.isAlive || this.#closing) return this.#fail(packet);
@@ -113,7 +113,7 @@ export class ClientCnxn {
     this.#flush();
   }
 
-  /** Adds an identity to the current and all later connections. */
+  /** Adds credentials, which are sent on the current connection and on every later one. */
   addAuth(scheme: string, auth: Uint8Array): void {
     if (!this.isAlive) return;
     this.#auth.push({ scheme, auth });
@@ -147,7 +147,7 @@ export class ClientCnxn {
     if (this.#hasOutlivedSession()) this.#endSession('CLOSED', KeeperState.expired);
   }
 
-  /** Newer clients expire the session locally after 4/3 of its time-out without a packet from a server. */
+  /** Whether to expire the session locally, as newer clients do after 4/3 of its time-out without any packet. */
   #hasOutlivedSession(): boolean {
     const { id, timeoutMs } = this.session;
     if (id === 0n || !this.#sys.release.behaviours.includes(BEHAVIOURS.clientExpiresSession))
@@ -155,7 +155,7 @@ export class ClientCnxn {
     return this.#sys.clock.monotonic() - this.#lastReceivedMs >= (timeoutMs * 4) / 3;
   }
 
-  /** Sends the connect request, and queues identities and watches ahead of all other packets. */
+  /** Sends the connect request, and queues the auth and setWatches packets ahead of all others. */
   #requestSession(link: ServerLink): void {
     this.#liveness.connecting(this.#hosts.shareOf(this.session.timeoutMs));
     this.#everConnected = true;
@@ -163,7 +163,7 @@ export class ClientCnxn {
     const request = this.session.request();
     link.send((output) => ConnectRequest.write(output, request));
     const watches = setWatchesPackets(this.#watches, this.chroot, this.session.lastZxid);
-    // The Java client sends both kinds in reverse order, the identities first.
+    // Match the Java client, which sends auth packets first, then watches, each in reverse order.
     this.#outgoing.unshift(...[...watches, ...this.#auth.map(authPacket)].reverse());
   }
 
@@ -171,7 +171,7 @@ export class ClientCnxn {
     if (response.timeoutMs <= 0) return this.#endSession('CLOSED', KeeperState.expired);
     this.#hosts.connected();
     const held = { session: response.sessionId, timeoutMs: response.timeoutMs };
-    // Not traced if the session only moved to another server.
+    // Trace only a new session, not one that moved to another server.
     if (this.session.accept(response)) this.#sys.observe('zookeeper/session-held', held);
     const readOnly = response.readOnly === true;
     this.#state = readOnly ? 'CONNECTEDREADONLY' : 'CONNECTED';
@@ -187,7 +187,7 @@ export class ClientCnxn {
   #flush(): void {
     if (!this.#initialized || !this.#link || this.#sasl.isRunning) return;
     for (const packet of this.#outgoing.splice(0)) {
-      // An auth packet has a fixed xid, and no request waits for its reply.
+      // Don't track auth packets: they have a fixed xid, and no request waits for their reply.
       if (packet.type !== Op.auth) {
         packet.xid = this.#newXid();
         this.#pending.push(packet);
@@ -234,7 +234,7 @@ export class ClientCnxn {
       if (packet) this.#fail(packet);
       return this.#dropConnection();
     }
-    // Failed and special packets carry a zxid of 0 or less.
+    // Ignore a zxid of 0 or less, which failed and special packets carry.
     if (header.zxid > 0n) this.session.lastZxid = header.zxid;
     this.#finish(packet, { err: header.err, zxid: header.zxid, body });
   }
@@ -248,7 +248,7 @@ export class ClientCnxn {
     this.#events.add(() => this.#catchMalformed(link, () => packet.done({ ...reply, err })));
   }
 
-  /** Closes the connection if a reply cannot be parsed. */
+  /** Runs `read`, and closes the connection if the reply is malformed. */
   #catchMalformed(link: ServerLink | undefined, read: () => void): void {
     try {
       read();

@@ -1,6 +1,6 @@
 /**
- * The event thread of a client (`ClientCnxn.EventThread`). Each reply and event is delivered in a
- * separate event, so that awaiting code continues first. Repeated session states are skipped.
+ * A client's event thread (`ClientCnxn.EventThread`). Each reply and watch event is delivered in its own simulator
+ * event, so that promise continuations run in between. A session event that repeats the last state is dropped.
  */
 import type { System } from '../../machine/system.ts';
 import { Code } from '../protocol/codes.ts';
@@ -51,7 +51,7 @@ export class EventThread {
     if (this.waiting.length === 1) this.sys.soon(() => this.next());
   }
 
-  /** Delivers the first item. It stays queued meanwhile, so that `add` does not schedule a second event. */
+  /** Delivers the first item. The item is dequeued only afterwards, so that `add` does not schedule a second event. */
   private next(): void {
     this.waiting[0]?.();
     this.waiting.shift();

@@ -19,7 +19,7 @@ export async function guardedAdd(
 ): Promise<number | undefined> {
   for (;;) {
     try {
-      // Read the counter before checking the guard: a later holder's write then fails our version check.
+      // Read the counter before checking the guard. If a later holder writes in between, our version check fails.
       const counter = await zk.tryGet(path);
       const held = guard && (await zk.exists(guard.held));
       if (guard && held?.czxid !== guard.czxid) return undefined;

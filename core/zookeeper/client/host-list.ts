@@ -1,6 +1,6 @@
 /**
  * The order in which a client tries the servers of its connect string: shuffled once, then round
- * robin. After a whole round without a session it waits a second. Reconnects also get a random
+ * robin. After a whole round without a session, the client waits a second. Reconnects also get a random
  * delay, so that the clients of a dead server do not all reconnect at once.
  */
 
@@ -15,7 +15,7 @@ const ROUND_DELAY_MS = 1000;
 const MAX_JITTER_MS = 999;
 
 export class HostList {
-  /** The next server is first, the current one last. */
+  /** Rotated so that the next server to try is first and the current server is last. */
   readonly #servers: ServerAddress[];
   readonly #random: Random;
   /** Connection attempts since a session was last established. The very first attempt does not count. */

@@ -1,16 +1,16 @@
 /**
- * A client's pings and read time-outs. It pings after a third of the session time-out without
- * sending, and drops the connection after two thirds without a packet. While connecting, each
+ * A client's pings and read time-outs. The client pings after being idle for a third of the session time-out,
+ * and drops the connection after receiving nothing for two thirds of it. While connecting, each
  * server gets an equal share of the time-out.
  */
 import type { AwaitedPeer, System, Timer } from '../../machine/system.ts';
 
-/** A ping is sent at least every 10 s, and up to 1 s early so that the second ping is not missed. */
+/** Pings are sent at least every 10 s, and up to 1 s early so that a second ping fits before the read time-out. */
 const PING_INTERVAL_MAX_MS = 10_000;
 const PING_MARGIN_MS = 1000;
 /**
- * No ping is sent this close to the read time-out. The second unanswered ping is due one round trip before
- * the time-out, but a real client wakes up too late to send it.
+ * Skip a ping that is due this close to the read time-out. The second unanswered ping is due one round trip before
+ * the time-out, but the Java client wakes up too late to send it.
  */
 const OVERSLEEP_MS = 3;
 
@@ -43,7 +43,7 @@ export class Liveness {
     this.arm();
   }
 
-  /** The session is established. `readTimeoutMs` is two thirds of its time-out. */
+  /** Starts pinging once the session is established. `readTimeoutMs` is two thirds of the session time-out. */
   established(readTimeoutMs: number): void {
     this.readTimeoutMs = readTimeoutMs;
     this.pingMs = Math.trunc(readTimeoutMs / 2);

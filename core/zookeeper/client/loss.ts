@@ -105,7 +105,7 @@ export class Deadline {
     return this.sys.clock.monotonic() >= this.endMs;
   }
 
-  /** Waits for a signal until the time limit. Returns the event, if any. */
+  /** Waits until the watcher fires or the deadline passes. Returns the event, or undefined on time-out. */
   async wait(signal: AwaitableWatcher): Promise<WatchedEvent | undefined> {
     if (this.endMs === Number.POSITIVE_INFINITY) return signal.fired;
     let received: WatchedEvent | undefined;

@@ -16,7 +16,7 @@ export class Lost implements PromiseLike<string> {
     return this.#settled;
   }
 
-  /** Only the first reason is kept. */
+  /** Signals the loss. If called more than once, the first reason is kept. */
   settle(reason: string): void {
     this.#settled = true;
     this.#settle(reason);

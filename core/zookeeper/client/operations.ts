@@ -18,7 +18,7 @@ export interface CreateOptions {
   readonly mode?: Mode;
   /** Default: `OPEN_ACL_UNSAFE`. */
   readonly acl?: readonly Acl[];
-  /** Required for the two modes with a time to live. */
+  /** The znode's time to live. Required for the two TTL modes. */
   readonly ttlMs?: number;
 }
 
@@ -160,7 +160,7 @@ function readResult(op: ReadOp, result: MultiResult): ReadOpResult {
   return { error: new KeeperException(code, 'get' in op ? op.get : op.children) };
 }
 
-/** Adds the data as text. */
+/** Returns the node's data and Stat, plus the data decoded as UTF-8. */
 export function withText({ data, stat }: Omit<NodeData, 'text'>): NodeData {
   return { data, stat, text: data ? decodeUtf8(data) : '' };
 }

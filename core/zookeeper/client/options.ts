@@ -7,12 +7,12 @@ import type { Watcher } from './events.ts';
 export interface ClientOptions {
   /** Requested session time-out. Default: 30 s, as in zkCli.sh. */
   readonly timeoutMs?: number;
-  /** Gets session events, and events of watches set with `true`. */
+  /** The default watcher. Receives session events, and the events of watches set by passing `true`. */
   readonly watcher?: Watcher;
   /** If true, the next call after an expired session opens a new one. */
   readonly renew?: boolean;
   /**
-   * Accepts a server without a quorum (`canBeReadOnly`): it answers reads, possibly with old data,
+   * Allows connecting to a server without a quorum (`canBeReadOnly`). Such a server answers reads, possibly stale,
    * and refuses writes (NotReadOnly). The client continues to look for a read-write server.
    */
   readonly readOnly?: boolean;

@@ -1,4 +1,4 @@
-/** The packets of a client: requests, and the identities and watches sent after a reconnect. */
+/** A client's outgoing packets: requests, and the auth and setWatches packets that are resent after a reconnect. */
 import type { Timer } from '../../machine/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteReader, type JuteWriter } from '../protocol/jute.ts';
@@ -33,7 +33,7 @@ export interface Request {
   done(reply: Reply): void;
   /** A watch to register when the reply confirms it. */
   readonly watch?: Watch;
-  /** Watches to remove after the reply, or after its loss. */
+  /** The watches to remove once the reply arrives or is lost. */
   readonly unwatch?: Unwatch;
 }
 
@@ -69,8 +69,8 @@ export function authPacket({ scheme, auth }: Identity): Packet {
 }
 
 /**
- * All watches of a client, in packets of at most about 128 KiB. Servers before 3.6 do not support
- * the newer packet for persistent watches. As in Java, the xid is an ordinary one, not -8.
+ * Packs all of a client's watches into packets of at most about 128 KiB. Persistent watches need a newer packet
+ * type, which servers before 3.6 reject. As in the Java client, the packets get ordinary xids, not -8.
  */
 export function setWatchesPackets(
   watches: Watches,

@@ -15,7 +15,7 @@ export function validatePath(path: string, isSequential = false): void {
 /** A parsed `host:port,host:port/chroot`. */
 export interface ConnectString {
   readonly servers: readonly { readonly host: string; readonly port: number }[];
-  /** Without a trailing slash. Empty if there is none. */
+  /** The chroot path without a trailing slash, or empty if there is no chroot. */
   readonly chroot: string;
 }
 

@@ -1,5 +1,5 @@
 /**
- * A client's watches. Those set by reads fire once; persistent ones stay until they are removed.
+ * A client's watches. Watches set by reads fire once; persistent watches stay until they are removed.
  * After a reconnect, the client registers them with the new server.
  */
 import { Code } from '../protocol/codes.ts';
@@ -43,7 +43,7 @@ const TABLES_TO_CHECK: Readonly<Record<WatchKind, readonly WatchTable[]>> = {
   data: ['data', 'exists', ...PERSISTENT_TABLES],
   any: WATCH_TABLES,
 };
-/** Only the kind `any` removes persistent watches, although the existence check includes them for every kind. */
+/** The tables that each kind of removal clears. Only `any` clears persistent watches, though all kinds find them. */
 const TABLES_TO_CLEAR: Readonly<Record<WatchKind, readonly WatchTable[]>> = {
   children: ['children'],
   data: ['data', 'exists'],

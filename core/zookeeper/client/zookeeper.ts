@@ -54,7 +54,7 @@ import { parseConnectString, validatePath, withChroot, withoutChroot } from './p
 import type { WatchKind } from './watches.ts';
 
 const NOTHING = () => {};
-/** Not affected by the chroot. */
+/** The znode that holds the ensemble's configuration. The chroot does not apply to this path. */
 const CONFIG_NODE = '/zookeeper/config';
 /** The modes of addWatch on the wire. */
 const WATCH_MODES = { persistent: 0, recursive: 1 } as const;
@@ -103,12 +103,12 @@ export class ZooKeeper {
     return this.#cnxn.isAlive;
   }
 
-  /** 0n before the first connection. */
+  /** The session id, or 0n before the first connection. */
   get sessionId(): bigint {
     return this.#cnxn.session.id;
   }
 
-  /** Data for another handle to continue this session: `new ZooKeeper(…, { session })`. */
+  /** The credentials with which another client can resume this session: `new ZooKeeper(…, { session })`. */
   get ticket(): SessionTicket {
     const { id, password } = this.#cnxn.session;
     return { id, password };
@@ -126,8 +126,8 @@ export class ZooKeeper {
   }
 
   /**
-   * Resolves when connected, also to a read-only server if allowed. Rejects with AuthFailed, with
-   * ConnectionLoss after `waitMs`, or with SessionExpired if there is no next session.
+   * Resolves once connected (to a read-only server too, if allowed). Rejects with AuthFailed, with
+   * ConnectionLoss after `waitMs`, or with SessionExpired if the session has ended and will not be renewed.
    */
   connected(waitMs?: number): Promise<void> {
     this.#renew();
@@ -161,7 +161,7 @@ export class ZooKeeper {
     return new KeeperException(failed ? Code.authFailed : Code.sessionExpired);
   }
 
-  /** Adds an identity. If the server rejects it, the session ends with an event AuthFailed. */
+  /** Adds credentials. If the server rejects them, the session ends with an AuthFailed event. */
   addAuth(scheme: string, auth: Uint8Array | string): void {
     const bytes = typeof auth === 'string' ? encodeUtf8(auth) : auth;
     this.#identities.push([scheme, bytes]);
@@ -239,11 +239,11 @@ export class ZooKeeper {
     return this.#callWithPath(Op.getAllChildrenNumber, path, read);
   }
 
-  /** The session's ephemeral znodes. As in Java, `prefix` and results are server paths. */
+  /** Returns the session's ephemeral znodes. As in Java, the chroot applies to neither `prefix` nor the results. */
   async getEphemerals(prefix = '/'): Promise<readonly string[]> {
     validatePath(prefix);
     const write = (out: JuteWriter) => PathRecord.write(out, { path: prefix });
-    // GetEphemeralsResponse has the same format: a list of strings.
+    // Reuse GetChildrenResponse: GetEphemeralsResponse is also just a list of strings.
     const read = (body: JuteReader) => GetChildrenResponse.read(body).children;
     return this.call(Op.getEphemerals, undefined, write, read);
   }
@@ -260,12 +260,12 @@ export class ZooKeeper {
     return this.call(Op.setACL, path, (out) => SetAclRequest.write(out, record), Stat.read);
   }
 
-  /** Later reads of this client see everything committed before this call. */
+  /** Syncs with the leader, so that this client's later reads see everything committed before the call. */
   async sync(path: string): Promise<void> {
     return this.#callWithPath(Op.sync, path, NOTHING);
   }
 
-  /** Atomic. Rejects with the code of the failed operation; `results` has the code of each. */
+  /** Runs the operations atomically. On failure, rejects with the failed operation's code and all `results`. */
   async multi(operations: readonly MultiOp[]): Promise<readonly MultiOpResult[]> {
     const records = operations.map((operation) => multiOperation(this.chroot, operation));
     if (records.length === 0) return [];
@@ -307,8 +307,8 @@ export class ZooKeeper {
   }
 
   /**
-   * Only the kind `any` removes persistent watches. The server only checks that the watch exists
-   * (checkWatches) and keeps it; its later events are ignored.
+   * Removes one watcher on the client. The server only confirms that the watch exists (checkWatches) and keeps
+   * it, so the client ignores its later events. Only the kind `any` removes persistent watches.
    * @param options `local`: remove it even if no server can be reached
    * @throws KeeperException NoWatcher
    */

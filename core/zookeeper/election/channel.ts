@@ -1,6 +1,6 @@
 /**
  * The connection to one peer's election port. Only the newest vote matters, so there is no queue:
- * that vote is sent again on each new connection, because the previous one may have lost it.
+ * that vote is resent on each new connection, because the previous connection may have lost it.
  */
 
 import type { Connection } from '../../machine/system.ts';

@@ -111,7 +111,7 @@ export class ElectionConnections {
     for (const [sid, { state }] of this.channels) if (state !== 'unused') this.connectTo(sid);
   }
 
-  /** @param isCallBack true in reply to a handshake. A failed lookup then does not fall back to the last known address. */
+  /** @param isCallBack true when answering a handshake. A failed DNS lookup then skips the last known address. */
   connectTo(sid: number, isCallBack = false): void {
     if (sid === this.members.sid || this.isStopped) return;
     const channel = this.channelTo(sid);

@@ -33,15 +33,15 @@ export interface LocalPeer {
 }
 
 export class Election {
-  /** The result of the last search, or the leader designated by a reconfiguration. */
+  /** The result of the last election, or the leader designated by a reconfiguration. */
   currentVote: Vote;
   private readonly connections: ElectionConnections;
-  /** The last search. It is running while `found` is set. */
+  /** The tally of the latest election, which is in progress while `found` is set. */
   private search: VoteTally | undefined;
   private found: ((vote: Vote) => void) | undefined;
   private resendDelayMs = 0;
   private timer: Timer | undefined;
-  /** Votes that came before the search began. */
+  /** Votes that arrived before this server began its election. */
   private readonly earlyVotes: ReceivedVote[] = [];
 
   /** @param current the vote to keep if the election is restarted while the server has a leader */
@@ -68,7 +68,7 @@ export class Election {
     this.connections.start();
   }
 
-  /** Closes the port and all connections. A running search ends without a result. */
+  /** Closes the port and all connections. An election in progress is abandoned. */
   stop(): void {
     this.timer?.cancel();
     this.found = undefined;
@@ -90,7 +90,7 @@ export class Election {
       if (this.found === found) this.count(search, received);
   }
 
-  /** Sets the epoch in the vote that is sent to peers that look for a leader. */
+  /** Updates the epoch in the vote that this server sends to LOOKING peers. */
   updateVoteEpoch(peerEpoch: bigint): void {
     this.currentVote = { ...this.currentVote, peerEpoch };
   }

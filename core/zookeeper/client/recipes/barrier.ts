@@ -17,7 +17,7 @@ import {
   type SequentialNode,
 } from './protected-node.ts';
 
-/** Blocks while its znode exists. It survives its creator. All operations are idempotent. */
+/** Blocks callers while its znode exists. The znode outlives its creator's session. All operations are idempotent. */
 export class Barrier {
   readonly #zk: Client;
   readonly #path: string;
@@ -45,7 +45,7 @@ export class Barrier {
 export interface Inside {
   /** Settles when the other participants may consider this one gone. */
   readonly lost: Held['lost'];
-  /** Leaves, and waits until all others have left. False if some remain after `waitMs`. */
+  /** Leaves, and waits until all other participants have left. Returns false if some remain after `waitMs`. */
   leave(waitMs?: number): Promise<boolean>;
 }
 
@@ -99,7 +99,7 @@ export class DoubleBarrier {
         return 'open';
       }
       if (deadline.isOver) return 'late';
-      // Rely on the event: the ready node may already be deleted again.
+      // Trust the watch event instead of reading the ready znode, which may already have been deleted.
       const event = await deadline.wait(ready);
       if (event?.type === EventType.nodeCreated) return 'open';
     }

@@ -6,7 +6,7 @@ import { isOutcomeUnknown, retrying } from '../loss.ts';
 
 /**
  * A number in a znode, as decimal text. A missing znode counts as 0.
- * Limitations: if the reply to an addition is lost, its outcome is unknown. It is never repeated.
+ * Limitations: if the reply to an addition is lost, its outcome is unknown and the addition is not retried.
  * To get a unique number in this case, add again, which leaves a gap.
  */
 export class Counter {
@@ -18,7 +18,7 @@ export class Counter {
     this.#path = path;
   }
 
-  /** Returns the value known to this client's server. Call `zk.sync(path)` first for the newest. */
+  /** Reads the value from the connected server, which may lag. Call `zk.sync(path)` first to get the latest value. */
   async value(): Promise<number> {
     const node = await retrying(this.#zk, () => this.#zk.tryGet(this.#path));
     return Number(node?.text ?? 0);
@@ -32,7 +32,7 @@ export class Counter {
     return guardedAdd(this.#zk, this.#path, delta, guard);
   }
 
-  /** Sets the value if it is `expected`. Undefined if the outcome is unknown. */
+  /** Sets the value to `next` if it equals `expected`. Returns whether it did, or undefined if that is unknown. */
   async compareAndSet(expected: number, next: number): Promise<boolean | undefined> {
     for (;;) {
       const node = await retrying(this.#zk, () => this.#zk.tryGet(this.#path));

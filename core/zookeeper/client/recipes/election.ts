@@ -1,4 +1,4 @@
-/** Leader election: the first in line leads until it leaves (Curator's `LeaderLatch`). */
+/** Leader election (Curator's `LeaderLatch`): the earliest candidate leads until it withdraws or loses its session. */
 import type { Client } from '../client.ts';
 import type { Data, NodeData } from '../operations.ts';
 import type { Held } from './held.ts';
@@ -24,9 +24,9 @@ export class Election {
     this.#line = new WaitQueue(zk, path, 'candidate');
   }
 
-  /** Waits until this session leads. `data` identifies it to others. */
+  /** Waits until this session is the leader. `data` identifies the leader to other clients. */
   async lead(data: Data = null): Promise<Held> {
-    // Never undefined without a time limit.
+    // The cast is safe: without a time limit, `acquire` never returns undefined.
     return (await this.#line.acquire(data)) as Held;
   }
 

@@ -1,7 +1,7 @@
 /**
  * Follows a znode or its children: reads now, and again after each change (kazoo's `DataWatch` and
- * `ChildrenWatch`). A watch only says that something has changed, so values between two reads are
- * missed, but never the last one. Both continue across lost connections and sessions.
+ * `ChildrenWatch`). Intermediate values between two reads may be missed, but the latest value is always
+ * delivered. Both functions keep working across lost connections and sessions.
  */
 import type { Client } from '../client.ts';
 import { is } from '../keeper-exception.ts';
@@ -26,7 +26,7 @@ export async function followData(
   }
 }
 
-/** Calls `onChange` with the sorted names of the children; none while the znode does not exist. */
+/** Calls `onChange` now and after each change with the sorted child names, or `[]` while the znode is missing. */
 export async function followChildren(
   zk: Client,
   path: string,

@@ -1,4 +1,4 @@
-/** A lock, leadership or barrier place that a session holds through a znode. */
+/** A lock, leadership or barrier membership that a session holds through a znode. */
 import type { Client } from '../client.ts';
 import type { Guard } from '../guarded-addition.ts';
 import { deleteOwnEphemeral } from '../loss.ts';
@@ -34,12 +34,12 @@ export class Held implements Guard {
     zk.sys.show({ takes: lock, session });
   }
 
-  /** The fencing token, higher for each later holder. External stores must reject lower ones. */
+  /** The fencing token, which increases with each holder. External stores must reject writes with a lower token. */
   get token(): bigint {
     return this.czxid;
   }
 
-  /** A guard for writes: `zk.multi([held.check, { set: … }])` fails with NoNode after a loss. */
+  /** A guard for writes: `zk.multi([held.check, { set: … }])` fails with NoNode once the lock's znode is gone. */
   get check(): MultiOp {
     return { check: this.held, version: -1 };
   }

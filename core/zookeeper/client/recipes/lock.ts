@@ -19,7 +19,7 @@ export class Mutex {
     this.#line = new WaitQueue(zk, path, 'lock');
   }
 
-  /** Waits without a time limit. `data` identifies the holder to others. */
+  /** Acquires the lock, waiting indefinitely. `data` identifies the holder to other clients. */
   async acquire(data: Data = null): Promise<Held> {
     return acquired(this.#line, data);
   }
@@ -41,7 +41,7 @@ export interface SideOfLock {
 }
 
 /**
- * A lock for any number of readers or one writer, in the order of requests, so neither starves. A
+ * A lock for any number of readers or one writer. It is granted in request order, so neither side starves. A
  * reader must release before it can write. The limitations of {@link Mutex} apply.
  */
 export class ReadWriteLock {
@@ -62,6 +62,6 @@ function side(line: WaitQueue): SideOfLock {
 }
 
 async function acquired(line: WaitQueue, data: Data): Promise<Held> {
-  // Never undefined without a time limit.
+  // The cast is safe: without a time limit, `acquire` never returns undefined.
   return (await line.acquire(data)) as Held;
 }

@@ -24,7 +24,7 @@ export interface SequentialNode {
   readonly sequence: number;
 }
 
-/** Returns the znodes of recipes among `names`, in the order of creation. */
+/** Parses the names that `createProtected` generated, ignoring all others, and sorts them by creation order. */
 export function parseSequentialNodes(names: readonly string[]): readonly SequentialNode[] {
   const found: SequentialNode[] = [];
   for (const name of names) {
@@ -34,7 +34,7 @@ export function parseSequentialNodes(names: readonly string[]): readonly Sequent
   return found.sort((a, b) => a.sequence - b.sequence);
 }
 
-/** Lists the znodes of recipes below `parent`, in the order of creation. Empty if it is missing. */
+/** Lists the children of `parent` that `createProtected` made, oldest first. Empty if `parent` is missing. */
 export async function listNodes(zk: Client, parent: string): Promise<readonly SequentialNode[]> {
   try {
     return parseSequentialNodes((await retrying(zk, () => zk.getChildren(parent))).children);

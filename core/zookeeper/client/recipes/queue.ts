@@ -34,7 +34,7 @@ export class Queue {
     this.#claims = `${path}/claims`;
   }
 
-  /** Adds an item after all of the same priority (0 to 999, lower ones come first). */
+  /** Enqueues an item behind those of the same priority. Priorities are 0 to 999, and lower values come first. */
   async put(data: Data, priority = 500): Promise<void> {
     if (!(Number.isInteger(priority) && priority >= 0 && priority <= PRIORITY_MAX)) {
       throw new RangeError(`a priority is a whole number from 0 to ${PRIORITY_MAX}`);
@@ -43,7 +43,7 @@ export class Queue {
     await createProtected(this.#zk, this.#items, kind, data, 'persistentSequential');
   }
 
-  /** Takes the first unclaimed item, or waits for one. Undefined after `waitMs`. */
+  /** Claims the first unclaimed item, waiting for one if necessary. Returns undefined if `waitMs` passes first. */
   async take(waitMs?: number): Promise<Taken | undefined> {
     await this.#zk.ensure(this.#items);
     await this.#zk.ensure(this.#claims);
@@ -91,7 +91,7 @@ export class Queue {
     if (!(await this.#zk.tryCreate(claim, null, { mode: 'ephemeral' }))) return undefined;
     const session = this.#zk.sessionId;
     const lost = this.#zk.lost(claim);
-    // The previous consumer may have finished it in the meantime.
+    // Check that the item still exists, since the previous consumer may have finished it in the meantime.
     const node = await retrying(this.#zk, () => this.#zk.tryGet(item));
     if (node && !lost.settled) return new Taken(this.#zk, { item, claim, session }, node, lost);
     lost.settle('it was not taken');
@@ -116,7 +116,7 @@ export class Taken {
     zk: Client,
     claim: Claim,
     node: NodeData,
-    /** Settles as soon as another consumer may take the item. */
+    /** Settles as soon as the claim may be lost, which would let another consumer take the item. */
     readonly lost: Lost,
   ) {
     this.#zk = zk;
@@ -133,7 +133,7 @@ export class Taken {
     this.lost.settle('it is done');
     const { item, claim, session } = this.#claim;
     let isInDoubt = false;
-    // The claim lasts as long as its session. A request is never carried over to a new session.
+    // Retry only within the session that made the claim, since the claim expires with that session.
     while (this.#zk.isAlive && this.#zk.sessionId === session) {
       try {
         await this.#zk.multi([{ delete: claim }, { delete: item }]);

@@ -1,6 +1,6 @@
 /**
  * A queue of sessions that wait for their turn. Each watches only the nearest blocking znode ahead
- * (no herd effect). A session that expires while waiting goes to the end.
+ * (no herd effect). A client whose session expires while waiting rejoins at the back of the queue.
  */
 import type { Client } from '../client.ts';
 import { AwaitableWatcher, Deadline, deleteOwnEphemeral, retrying } from '../loss.ts';
