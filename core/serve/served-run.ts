@@ -30,7 +30,7 @@ export class ServedRun {
   readonly ready: Promise<Endpoints>;
   /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */
   readonly ended: Promise<ScenarioResult>;
-  /** The forwarded web ports. Grows when a command starts a daemon on a host that the cluster file gave no such role. */
+  /** The forwarded web ports. Grows when a command starts a daemon on a host that was not configured for it. */
   readonly web: WebEndpoint[] = [];
   /** The certificate files that TLS clients need. */
   readonly certificates: ServedTls['files'] | undefined;

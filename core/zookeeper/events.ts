@@ -19,7 +19,7 @@ export interface EventSpec {
 
 const hex = (value: TraceValue | undefined): string => hexId(BigInt(value as bigint));
 
-/** A history is identified by its last zxid and the digest of the resulting tree. */
+/** The fields that identify a server's transaction history: its last zxid, and the digest of the resulting tree. */
 const HISTORY = { zxid: 'long', tree: 'integer' } as const;
 const TRANSACTION = { zxid: 'long', digest: 'text' } as const;
 const SESSION = { session: 'long', timeoutMs: 'integer' } as const;
@@ -141,7 +141,7 @@ export const ZOOKEEPER_EVENTS = {
     fields: { epoch: 'integer', ...TRANSACTION },
     sentence: (d) => `proposed ${hex(d.zxid)}`,
   },
-  /** Everything up to this zxid is on this server's disk. The server now acknowledges it. */
+  /** All transactions up to this zxid are durable in this server's log, so the server acknowledges them. */
   'zookeeper/logged': {
     teaches: 'little',
     fields: { zxid: 'long' },
@@ -221,7 +221,7 @@ export const ZOOKEEPER_EVENTS = {
     fields: { connection: 'integer', session: 'long', seen: 'long' },
     sentence: (d) => `is connected as ${hex(d.session)}`,
   },
-  /** Emitted before the server receives the identity. Later requests on this connection use it. */
+  /** Emitted just before a client's credentials reach the server. They apply to the connection's later requests. */
   'zookeeper/client-identified': {
     teaches: 'little',
     fields: { connection: 'integer', scheme: 'text', id: 'text' },

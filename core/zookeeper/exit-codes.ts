@@ -1,4 +1,4 @@
-/** The exit codes of the real server. */
+/** The exit codes of a ZooKeeper server process. */
 export const Exit = {
   unexpectedError: 1,
   invalidInvocation: 2,

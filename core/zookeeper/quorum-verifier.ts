@@ -20,7 +20,7 @@ export interface QuorumVerifier {
   /** Sids of the participants, ascending. */
   readonly voters: readonly number[];
   isVoter(sid: number): boolean;
-  /** 0 for a server that must never become leader. */
+  /** Returns the server's voting weight, which is 0 if the server must never become leader. */
   weight(sid: number): number;
   /** Whether these servers are a quorum. Non-voters are ignored. */
   containsQuorum(acks: Iterable<number>): boolean;
@@ -91,7 +91,7 @@ class Hierarchy {
     return fewest.slice(0, (fewest.length >> 1) + 1).reduce((sum, count) => sum + count, 0);
   }
 
-  /** Groups with a total weight of 0 are ignored. */
+  /** Whether `acks` has a weighted majority in a majority of the groups. Groups with zero weight are ignored. */
   containsQuorum(acks: ReadonlySet<number>): boolean {
     let groups = 0;
     let won = 0;

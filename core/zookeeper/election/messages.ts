@@ -77,7 +77,7 @@ export function encodeNotification(vote: Vote, configText: string): Uint8Array {
   return encode(VoteMessage, { ...vote, state, leader, version: MESSAGE_VERSION, configText });
 }
 
-/** Undefined for a message that the real server skips: too short, malformed, or of unknown state. */
+/** Decodes a notification. Returns undefined if ZooKeeper would skip it: too short, malformed, or unknown state. */
 export function decodeNotification(bytes: Uint8Array): Notification | undefined {
   if (bytes.length < SIZE_28) return undefined;
   const input = view(bytes);

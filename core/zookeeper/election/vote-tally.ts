@@ -1,13 +1,13 @@
 /**
- * The vote counting of one leader election, without clock or network. The rules are ZooKeeper's, so
- * that real servers can take part.
+ * Counts the votes of one leader election, with no clock or network access. Follows ZooKeeper's rules exactly, so
+ * that real ZooKeeper servers can take part.
  *
  * - A server votes for the best candidate that it has seen in the newest round. When a newer round starts, it
  *   resets its vote to itself. Votes of older rounds are ignored.
  * - Once a quorum votes for the same candidate, only a better candidate can change the result.
  * - A server joins peers that already have a leader if they are a quorum and that leader itself
  *   reports LEADING. Followers alone may be following a dead leader.
- * - Only voters vote and are voted for. A server without data (zxid -1) can only join.
+ * - Only voters can vote or be elected. A server without data (zxid -1) can only join an existing leader.
  */
 
 import { assert } from '../../kernel/assert.ts';
@@ -105,7 +105,7 @@ export class VoteTally {
     return hasAllQuorums({ among: this.members.verifiers, acks: new Set(backers) });
   }
 
-  /** Whether the vote's candidate reports LEADING or, if it is this server, the vote is from the current round. */
+  /** Whether the candidate reports LEADING. If the candidate is this server, whether the vote is from this round. */
   private leads({ leader, electionEpoch }: Vote, view: VoteLookup): boolean {
     return leader === this.members.sid
       ? electionEpoch === this.round

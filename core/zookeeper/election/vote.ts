@@ -7,7 +7,7 @@ export type PeerState = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING';
 export interface Vote {
   /** The sid voted for. */
   readonly leader: number;
-  /** The last logged zxid of that server. */
+  /** The last logged zxid of the server voted for. */
   readonly zxid: bigint;
   /** The logical clock of the vote's round. */
   readonly electionEpoch: bigint;
@@ -18,7 +18,7 @@ export interface Vote {
 
 export type Candidate = Pick<Vote, 'leader' | 'zxid' | 'peerEpoch'>;
 
-/** `Long.MIN_VALUE`: an observer's vote, which cannot win. Exact as a double. */
+/** `Long.MIN_VALUE`, which an observer puts in its vote so that it cannot win. A double represents it exactly. */
 export const NO_LEADER = -(2 ** 63);
 export const NO_ZXID = -(2n ** 63n);
 

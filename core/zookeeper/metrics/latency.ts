@@ -7,7 +7,7 @@ import type { System } from '../../machine/system.ts';
 import { JuteReader } from '../protocol/jute.ts';
 import type { Summary } from './summary.ts';
 
-/** Offset in `TxnHeader`, after session, cxid and zxid. */
+/** The byte offset of `time` in `TxnHeader`, after the session id, cxid and zxid. */
 const TIME_OFFSET = 20;
 
 /** @param preparedMs the time in the transaction's header */

@@ -1,6 +1,6 @@
 /** The metrics of `ServerMetrics`, in the order in which `mntr` prints them (Java hash table order). */
 
-/** Printed as one integer. */
+/** The metrics that `mntr` prints as a single integer. */
 export const COUNTERS = [
   'proposal_count',
   'watch_bytes',
@@ -51,7 +51,7 @@ export const COUNTERS = [
   'revalidate_count',
 ] as const;
 
-/** Printed as five lines: avg, min, max, cnt and sum. */
+/** The metrics that `mntr` prints as five lines: avg, min, max, cnt and sum. */
 export const SUMMARIES = [
   'socket_closing_time',
   'proposal_process_time',
@@ -123,7 +123,7 @@ export const PERCENTILES = [
   'write_commitproc_time_ms',
 ] as const;
 
-/** One summary per key. The key is the prefix of the metric's name. */
+/** The metrics that have one summary per key. `mntr` prefixes the metric's name with the key. */
 export const SUMMARY_SETS = [
   'learner_handler_qp_size',
   'read_per_namespace',

@@ -9,7 +9,7 @@ import { quotaSums } from '../server/quota-gauges.ts';
 import type { MetricsConfig } from '../zoo-cfg/quorum-config.ts';
 import type { MetricLine } from './summary.ts';
 
-/** Closes connections after each response. @throws SystemError if the port cannot be opened */
+/** Serves `/metrics`, without keep-alive. @throws SystemError if the port cannot be opened */
 export function serveMetrics(clients: ConnectedClients, { address, port }: MetricsConfig): void {
   serveHttp(clients.sys, { address, port }, ({ path }) => {
     const respond = (status: number, type: string, body: string) => ({

@@ -27,13 +27,13 @@ type Metrics = All<typeof COUNTERS, Counter> &
   All<typeof PERCENTILE_SETS, MetricSet<PercentileSummary>>;
 
 export interface ServerMetrics extends Metrics {
-  /** In the order of `mntr`. */
+  /** Yields each metric's name and value, in the order in which `mntr` prints them. */
   lines(): Generator<MetricLine>;
   all(): Iterable<readonly [name: string, Metric]>;
   reset(): void;
 }
 
-/** Created once per process. */
+/** Creates the metrics. Called once per server process. */
 export function serverMetrics(): ServerMetrics {
   const metrics: Record<string, Metric> = {};
   for (const name of COUNTERS) metrics[name] = new Counter(name);

@@ -11,7 +11,7 @@ export function roundedAverage(sum: number, count: number): RawJson {
 export type MetricLine = readonly [name: string, value: MetricValue];
 
 export interface Metric {
-  /** Names as in `mntr`, without the prefix `zk_`. */
+  /** Returns name and value pairs, named as in `mntr` but without the `zk_` prefix. */
   lines(): Iterable<MetricLine>;
   /** The Prometheus type. */
   readonly kind: 'counter' | 'summary';
@@ -52,7 +52,7 @@ export class Summary implements Metric {
 
   constructor(protected readonly name: string) {}
 
-  /** @param value times in ms are truncated, like Java's clock */
+  /** Adds a sample, rounded down, since Java's clock reports whole milliseconds. */
   add(value: number): void {
     const whole = Math.floor(value);
     if (this.count === 0 || whole < this.min) this.min = whole;
@@ -120,14 +120,14 @@ export class PercentileSummary extends Summary {
   }
 }
 
-/** A deterministic pseudo-random number from 0 to below 1 (the final steps of murmur). */
+/** Hashes `count` to a deterministic pseudo-random number in [0, 1), using MurmurHash3's finalizer. */
 function pseudoRandom(count: number): number {
   let bits = Math.imul(count ^ (count >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
   return ((bits ^ (bits >>> 16)) >>> 0) / 0x1_0000_0000;
 }
 
-/** Definition 6 of Hyndman and Fan: the k-th of n samples is the quantile k / (n + 1). */
+/** Computes a quantile by Hyndman and Fan's definition 6: the k-th of n samples is the quantile k / (n + 1). */
 function quantileOf(sorted: readonly number[], quantile: number): number {
   const rank = Math.min(Math.max(quantile * (sorted.length + 1), 1), sorted.length);
   const [low = 0, high = 0] = [sorted[Math.floor(rank) - 1], sorted[Math.ceil(rank) - 1]];

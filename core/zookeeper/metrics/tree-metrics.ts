@@ -5,7 +5,7 @@ import { topNamespace } from '../tree/path.ts';
 import type { ServerMetrics } from './server-metrics.ts';
 import type { Summary } from './summary.ts';
 
-/** The size that the real server adds for the Stat of each read. */
+/** The size of a Stat, which ZooKeeper adds to the byte count of each read. */
 const STAT_BYTES = 68;
 
 export class TreeMetrics {

@@ -8,7 +8,7 @@ import { JUTE_MAX_BUFFER, JuteReader, type JuteWriter, NO_BYTES } from './jute.t
 
 export interface FrameHandlers {
   frame(bytes: Uint8Array): void;
-  /** The length is negative or exceeds the limit. No more frames follow. */
+  /** Called if a frame's length is negative or exceeds the limit. No more frames are delivered. */
   badLength(length: number): void;
   /** Receives the first four bytes and the rest. Returns true for a four-letter command, which ends framing. */
   firstWord?(word: number, rest: Uint8Array): boolean;
@@ -24,7 +24,7 @@ export class FrameAssembler {
     private readonly maxLength = JUTE_MAX_BUFFER,
   ) {}
 
-  /** Stops the delivery of frames, including received ones. */
+  /** Stops delivering frames, and discards any that are already buffered. */
   end(): void {
     this.ended = true;
     this.pending = NO_BYTES;
@@ -61,7 +61,7 @@ export class FrameAssembler {
   }
 }
 
-/** Returns one frame with its length. `scratch` is empty before and after. */
+/** Encodes one length-prefixed frame. The `scratch` buffer must be empty, and is left empty. */
 export function encodeFrame(scratch: JuteWriter, write: (output: JuteWriter) => void): Uint8Array {
   const at = beginFrame(scratch);
   write(scratch);

@@ -7,7 +7,7 @@ type Properties = ReadonlyMap<string, string>;
 
 const MIN_EXTRA_BYTES = 1_024;
 
-/** A number in a system property, decimal or `0x…`. Java ignores anything else, such as `4m`. */
+/** Parses a decimal or `0x…` system property. Like Java, treats anything else, such as `4m`, as unset. */
 export function propertyInt(text = ''): number | undefined {
   return javaInt(/^0x[\da-f]+$/i.test(text) ? String(Number(text)) : text);
 }

@@ -6,7 +6,7 @@
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** Shared for performance: a DataView per packet would be the largest cost. */
+/** A shared scratch view, because allocating a DataView per packet would dominate the cost. */
 const LONG = new DataView(new ArrayBuffer(8));
 
 /** `jute.maxbuffer`: maximum size of a client's packet, bytes. */
@@ -23,7 +23,7 @@ export class JuteError extends Error {
   override name = 'JuteError';
 }
 
-/** The data ends within a record. A stream reader waits for more. */
+/** Thrown when the data ends in the middle of a record. Stream readers catch it and wait for more bytes. */
 export class JuteUnderflow extends JuteError {
   constructor() {
     super('Unexpected end of input');
@@ -69,7 +69,7 @@ export class JuteWriter {
     this.view.setBigInt64(at, value);
   }
 
-  /** A 64-bit integer stored as a number: a time in milliseconds, a counter or a digest. */
+  /** Writes a JavaScript number as a 64-bit integer. Used for times, counters and digests. */
   longNumber(value: number): void {
     const at = this.reserve(8);
     const high = Math.floor(value / 0x1_0000_0000);
@@ -117,7 +117,7 @@ export class JuteWriter {
     this.bytes.set(value, at);
   }
 
-  /** Overwrites the int at offset `at`, for lengths that are known later. */
+  /** Overwrites the int at offset `at`. Used to fill in a length prefix afterwards. */
   patchInt(at: number, value: number): void {
     this.view.setInt32(at, value);
   }
@@ -131,7 +131,7 @@ export class JuteWriter {
     return this.bytes.subarray(0, this.end);
   }
 
-  /** Returns a copy. */
+  /** Returns a copy of the bytes written so far. */
   finish(): Uint8Array {
     return this.bytes.slice(0, this.end);
   }
@@ -206,7 +206,7 @@ export class JuteReader {
     return high * 0x1_0000_0000 + (this.int() >>> 0);
   }
 
-  /** Returns a view, not a copy. */
+  /** Reads a length-prefixed buffer. Returns a view of the input, not a copy. */
   buffer(): Uint8Array | null {
     const length = this.int();
     if (length === -1) return null;
@@ -222,12 +222,12 @@ export class JuteReader {
     return bytes === null ? null : decodeUtf8(bytes);
   }
 
-  /** For fields that are never null in practice. Null reads as empty. */
+  /** Reads a string, treating null as empty. For fields that are never null in practice. */
   text(): string {
     return this.string() ?? '';
   }
 
-  /** For fields that must not be null in the real server. @throws JuteError */
+  /** Reads a string that ZooKeeper requires to be non-null. @throws JuteError if it is null */
   presentText(): string {
     const text = this.string();
     if (text === null) throw new JuteError(NULL_FIELD);

@@ -72,7 +72,7 @@ export function readOperation(input: JuteReader, type: number): MultiOperation {
   return { type, request: codec.read(input) } as MultiOperation;
 }
 
-/** Reads are allowed only in a multiRead, all others only in a multi. */
+/** Whether the operation is a read. Reads are allowed only in a multiRead, and writes only in a multi. */
 export function isReadOperation(operation: MultiOperation): boolean {
   return operation.type === Op.getData || operation.type === Op.getChildren;
 }
@@ -99,7 +99,7 @@ export const MultiRequest: Codec<readonly MultiOperation[]> = {
   },
 };
 
-/** The record after the header of each result. For an error, it repeats the code. */
+/** The codec for the record that follows each result's header. An error's record repeats the error code. */
 const RESULTS: ReadonlyMap<number, Codec<unknown>> = new Map<number, Codec<unknown>>([
   [Op.create, PathRecord],
   [Op.create2, Create2Response],

@@ -36,12 +36,12 @@ export const Op = {
   error: -1,
 } as const;
 
-/** Names in the trace and the four-letter commands. */
+/** Operation names by opcode, as shown in the trace and by the four-letter commands. */
 export const OP_NAMES: ReadonlyMap<number, string> = new Map(
   Object.entries(Op).map(([name, code]) => [code, name]),
 );
 
-/** Names of a connection's last operation in `cons`. */
+/** The abbreviations that `cons` prints for a connection's last operation, by opcode. */
 export const LAST_OPERATIONS: ReadonlyMap<number, string> = new Map([
   [Op.ping, 'PING'],
   [Op.createSession, 'SESS'],

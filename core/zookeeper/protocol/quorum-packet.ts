@@ -76,7 +76,7 @@ function encodePlain(type: number, zxid: bigint, data: Uint8Array | null): Uint8
 /** The body of FOLLOWERINFO and OBSERVERINFO. */
 export const LearnerInfo = record({ sid: long, protocolVersion: int, configVersion: long });
 
-/** Reassembles packets. While `raw` is set, it receives the bytes instead and returns -1 to wait for more. */
+/** Splits a stream into packets. While `raw` is set, that callback gets the bytes, and returns -1 to await more. */
 export class QuorumPacketReader {
   raw: ((bytes: Uint8Array) => number) | undefined;
   private pending: Uint8Array = new Uint8Array(0);

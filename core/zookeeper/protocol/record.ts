@@ -48,7 +48,7 @@ export const nullableText: Codec<string | null> = {
   read: (input) => input.string(),
   write: (output, value) => output.string(value),
 };
-/** Null reads as empty. */
+/** A string. Null is decoded as an empty string. */
 export const text: Codec<string> = {
   read: (input) => input.text(),
   write: (output, value) => output.string(value),
@@ -71,7 +71,7 @@ export function nullableList<T>({ read, write }: Codec<T>): Codec<readonly T[] |
   };
 }
 
-/** Null reads as empty. */
+/** Returns a codec for a vector. Null is decoded as an empty list. */
 export function list<T>({ read, write }: Codec<T>): Codec<readonly T[]> {
   return {
     read: (input) => input.vector(read) ?? [],

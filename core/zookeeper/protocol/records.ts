@@ -13,7 +13,7 @@ export interface Acl {
   readonly id: string;
 }
 
-/** Schemes that reject a null id, because the real server parses it. In other schemes it just never matches. */
+/** ACL schemes that reject a null id, because ZooKeeper parses it. In other schemes, a null id just never matches. */
 const WITH_ID: ReadonlySet<string> = new Set(['world', 'digest', 'ip']);
 
 export const Acl: Codec<Acl> = {
@@ -49,7 +49,7 @@ const STAT_FIELDS = {
 export const Stat = record({ ...STAT_FIELDS, dataLength: int, numChildren: int, pzxid: long });
 export type Stat = ValueOf<typeof Stat>;
 
-/** The Stat of a znode as stored by servers. `cversion` counts only creations. */
+/** The Stat of a znode as stored by servers. Here `cversion` counts only child creations, not deletions. */
 export const StatPersisted = record({ ...STAT_FIELDS, pzxid: long });
 export type StatPersisted = {
   -readonly [K in keyof ValueOf<typeof StatPersisted>]: ValueOf<typeof StatPersisted>[K];
@@ -66,7 +66,7 @@ const password: Codec<Uint8Array> = {
   write: (output, value) => output.buffer(value),
 };
 
-/** Undefined for clients that do not send this byte. */
+/** The optional trailing read-only flag. Decoded as undefined for older clients, which omit it. */
 const readOnly: Codec<boolean | undefined> = {
   read: (input) => (input.remaining > 0 ? input.bool() : undefined),
   write: (output, value) => (value === undefined ? undefined : output.bool(value)),

@@ -1,4 +1,4 @@
-/** Requests and replies of `org.apache.zookeeper.proto`. Equal formats share a codec. */
+/** Requests and replies of `org.apache.zookeeper.proto`. Records with the same wire format share a codec. */
 
 import { type Codec, JuteError, NULL_FIELD } from './jute.ts';
 import {
@@ -23,7 +23,7 @@ export type CreateRequest = ValueOf<typeof CreateRequest>;
 export const CreateTtlRequest = record({ ...CreateRequest.fields, ttlMs: long });
 export type CreateTtlRequest = ValueOf<typeof CreateTtlRequest>;
 
-/** delete and check (inside multi); version -1 matches any. */
+/** The request of delete, and of check inside a multi. Version -1 matches any version. */
 export const PathVersionRequest = record({ path: presentText, version: int });
 export type PathVersionRequest = ValueOf<typeof PathVersionRequest>;
 
@@ -34,7 +34,7 @@ export type PathWatchRequest = ValueOf<typeof PathWatchRequest>;
 export const SetDataRequest = record({ path: text, data: buffer, version: int });
 export type SetDataRequest = ValueOf<typeof SetDataRequest>;
 
-/** `version` is compared with aversion; -1 matches any. */
+/** The request of setACL. `version` is compared with the znode's `aversion`; -1 matches any version. */
 export const SetAclRequest = record({ path: text, acl: acls, version: int });
 export type SetAclRequest = ValueOf<typeof SetAclRequest>;
 
@@ -76,7 +76,7 @@ export const SetWatches2 = record({
 export type SetWatches2 = ValueOf<typeof SetWatches2>;
 
 /**
- * reconfig: server lines to add or change and ids to remove, separated by commas, or all members.
+ * The request of reconfig: comma-separated server lines to add or change and ids to remove, or a full member list.
  * `curConfigId` is the version to change; -1n matches any. The reply is a `GetDataResponse`.
  */
 export const ReconfigRequest = record({
@@ -107,7 +107,7 @@ export const GetChildrenResponse = record({ children: texts });
 export const GetChildren2Response = record({ children: texts, stat: Stat });
 export type GetChildren2Response = ValueOf<typeof GetChildren2Response>;
 
-/** `id` contains only the user. */
+/** The reply to whoAmI. Each `id` contains only the user name. */
 export const WhoAmIResponse = record({ clients: list(Id) });
 
 export const GetAllChildrenNumberResponse = record({ totalNumber: int });

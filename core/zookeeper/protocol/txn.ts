@@ -40,7 +40,7 @@ const pathWithParent: Codec<string> = {
   write: presentText.write,
 };
 
-/** The ephemerals to delete. Missing if closeSessionTxn.enabled=false. */
+/** The ephemeral znodes that a closeSession deletes. The field is absent if `closeSessionTxn.enabled=false`. */
 const ephemerals: Codec<readonly string[]> = {
   read: (input) => (input.remaining > 0 ? input.strings() : []),
   write: texts.write,
@@ -54,7 +54,7 @@ const Delete = record({ path: pathWithParent });
 /** `version` is the new version. */
 const SetData = record({ path: presentText, data: buffer, version: int });
 const SetAcl = record({ path: presentText, acl: acls, version: int });
-/** Only in a multi. Changes nothing. */
+/** A version check, which occurs only inside a multi and changes nothing. */
 const CheckVersion = record({ path: text, version: int });
 const CreateSession = record({ timeoutMs: int });
 const CloseSession = record({ paths: ephemerals });
@@ -101,7 +101,7 @@ const SINGLE: ReadonlyMap<number, Codec<unknown>> = new Map<number, Codec<unknow
   [Op.error, ErrorTxn],
 ]);
 
-/** Includes types that are not allowed in a multi. */
+/** The codec for each transaction type, including the types that are not allowed in a multi. */
 const RECORDS = new Map([
   ...SINGLE,
   [Op.createSession, CreateSession] as const,

@@ -2,7 +2,7 @@
  * Decides whether a proposal has a quorum, and who leads after a reconfiguration.
  *
  * - During a reconfiguration, both memberships need a quorum.
- * - A new membership needs no election. The leader stays if it still votes, at the same address.
+ * - A reconfiguration needs no election. The leader stays if it is still a voter, at the same address.
  * - Otherwise its successor is the voter that acknowledged the change and the longest run of later proposals.
  *   The lowest id breaks a tie.
  */
@@ -26,7 +26,7 @@ export function isSameVoter(a: ServerSpec | undefined, b: ServerSpec | undefined
   return areVoters && a.host === b.host && a.quorumPort === b.quorumPort;
 }
 
-/** @param later the proposals after the change, in order */
+/** Returns the sid of the leader after the reconfiguration `change`. `later` has the proposals after it, in order. */
 export function nextLeader(leader: ServerSpec, change: AckSet, later: readonly AckSet[]): number {
   const members = change.among.at(-1) as QuorumVerifier;
   if (isSameVoter(leader, members.member(leader.sid))) return leader.sid;

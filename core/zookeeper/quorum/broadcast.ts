@@ -28,7 +28,7 @@ interface Proposal extends AckSet {
   readonly request: Request;
   readonly entry: LogEntry;
   readonly acks: Set<number>;
-  /** Learners whose sync is answered when this proposal is committed. */
+  /** The learners whose sync requests are answered when this proposal commits. */
   readonly syncs: LearnerHandler[];
 }
 
@@ -48,7 +48,7 @@ export class Broadcast implements Proposer {
   private lastCommitted: bigint;
   /** False once a reconfiguration designates another leader. That leader commits the remaining proposals. */
   isAllowedToCommit = true;
-  /** Entries that the leader logs only after the membership proposed before them is on disk. */
+  /** Log entries that are held back until an earlier proposed membership has been written to disk. */
   private deferredEntries: LogEntry[] | undefined;
   /** Number of proposed memberships that are not on disk yet. Can exceed 1 if the disk is slow. */
   private unwrittenMemberships = 0;

@@ -1,5 +1,5 @@
 /**
- * The files of a membership that changes at run time: `zoo.cfg.dynamic.next` for a proposal,
+ * Writes the configuration files of dynamic reconfiguration: `zoo.cfg.dynamic.next` for a proposed membership,
  * `zoo.cfg.dynamic.<version>` for a committed one, and `zoo.cfg`, which points to the committed file.
  */
 
@@ -40,7 +40,7 @@ export class ConfigFiles {
     });
   }
 
-  /** Writes a committed membership. `endsProposal` is true if no newer one is proposed. */
+  /** Writes a committed membership. `endsProposal` is true if no newer membership has been proposed. */
   activate(verifier: QuorumVerifier, erasesClientPort: boolean, endsProposal: boolean): void {
     const { disk } = this.sys;
     const dynamic = `${this.path}.dynamic.${verifier.version.toString(16)}`;
@@ -85,7 +85,7 @@ export class ConfigFiles {
   }
 }
 
-/** Sorted lines without a trailing newline. */
+/** Returns the content of a dynamic configuration file: sorted lines without a trailing newline. */
 function dynamicText(verifier: QuorumVerifier, keepsVersion: boolean): string {
   const lines = verifier.text
     .split('\n')
@@ -93,7 +93,7 @@ function dynamicText(verifier: QuorumVerifier, keepsVersion: boolean): string {
   return lines.sort().join('\n');
 }
 
-/** The remaining lines of `zoo.cfg`, in the order of `java.util.Properties`. */
+/** Returns `zoo.cfg` without the keys that moved to the dynamic file, in the order of `java.util.Properties`. */
 function staticText(text: string, dynamic: string, erasesClientPort: boolean): string {
   const table = lastOfEach(readProperties(text));
   const kept = concurrentMapOrder(readProperties(text).map(({ key }) => key)).filter(

@@ -15,7 +15,7 @@ import { receiveSnapshot } from './snapshot-receiver.ts';
 
 export interface HistorySyncCallbacks {
   readonly blocking: BlockingDiskStep;
-  /** Writes a snapshot of the tree. Packets wait until it is done. */
+  /** Writes a snapshot of the tree. Incoming packets are buffered until the write completes. */
   blockingSnapshot(next: () => void): void;
   stop(why: string): void;
   fatal(exit: number, message: string): never;
@@ -45,7 +45,7 @@ export class HistorySync {
     }
   }
 
-  /** The tree now matches a prefix of the leader's history. The missing transactions follow. */
+  /** Called once the tree matches a prefix of the leader's history. The leader sends the missing transactions next. */
   private begin(method: 'DIFF' | 'TRUNC' | 'SNAP', zxid: bigint): void {
     this.method = method;
     this.parts.writeConfigNode();

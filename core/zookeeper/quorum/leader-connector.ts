@@ -11,7 +11,7 @@ const MAX_ATTEMPTS = 5;
 /** `zookeeper.leaderConnectDelayDuringRetryMs`. */
 const RETRY_DELAY_MS = 100;
 
-/** The server to synchronize with. It has no address if it is no longer a member. */
+/** The server to synchronize with. `host` is undefined if that server is no longer a member. */
 export interface LeaderAddress {
   readonly sid: number;
   readonly host?: string;

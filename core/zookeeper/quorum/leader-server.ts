@@ -41,7 +41,7 @@ export class LeaderServer extends PrimaryServer {
     if (isWrite(request.type)) this.accept(request);
   }
 
-  /** Orders a sync of a learner's client after the writes before it. */
+  /** Handles a sync that a learner forwarded, ordering it after all earlier writes. */
   syncFor(handler: LearnerHandler): void {
     this.prep.recordRequest();
     this.leader.syncFor(handler);

@@ -7,7 +7,7 @@ import type { PeerContext, TimeLimit } from './role.ts';
 
 export interface LeaderTicksOptions {
   readonly handlers: ReadonlySet<LearnerHandler>;
-  /** How long a quorum may fail to respond. */
+  /** How long the leader waits for a quorum to respond before it steps down. */
   readonly syncLimit: TimeLimit;
   readonly lastProposed: () => bigint;
   readonly stop: (why: string) => void;
@@ -79,7 +79,7 @@ export class LeaderTicks {
     for (const handler of [...this.parts.handlers]) handler.ping(this.parts.lastProposed());
   }
 
-  /** Steps down through a timer whose label explains why: too few connections, or syncLimit passed. */
+  /** Steps down via a timer, so that the timer's label puts the reason in the trace: lost connections or syncLimit. */
   private stepDown(why: string): void {
     const { sys, sid, config } = this.peer;
     const connected = new Set([sid, ...[...this.parts.handlers].map((handler) => handler.sid)]);

@@ -36,7 +36,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
   private readonly joinedSids = new Set<number>();
   private readonly epochAcks = new Set<number>();
   private readonly newLeaderAcks = new Set<number>();
-  /** The new epoch is on the leader's own disk. */
+  /** True once the leader has persisted the new epoch. */
   private isEpochSet = false;
   private readonly waiting = new Set<LearnerHandler>();
   private phase: 'discovery' | 'epoch' | 'ack-epoch' | 'sync' | 'broadcast' = 'discovery';
@@ -66,7 +66,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
       return this.stop('the quorum port is in use');
     }
     this.waitFor('a quorum to join', 'Timeout while waiting for epoch from quorum');
-    // Runs in a separate event: a quorum of one would otherwise finish during construction.
+    // Defer the leader's own join. In a one-server quorum, discovery would otherwise finish inside the constructor.
     sys.soon(() => this.countJoined(this.parts.sid, this.parts.epochs.accepted));
   }
 
@@ -210,7 +210,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     return leader;
   }
 
-  /** Starts to serve. A quorum has the leader's history, so all of it is committed. */
+  /** Starts serving clients. Called once a quorum has the leader's history, which makes all of it committed. */
   private establish(): void {
     const { sys, db, clients, logger, epochs, config, membership, sid } = this.parts;
     assert(

@@ -54,7 +54,7 @@ export class LearnerHandler {
    */
   private unacked: { readonly zxid: bigint; readonly sentMs: number }[] = [];
   private phase: Phase = 'info';
-  /** Set from the start of synchronization until the learner acknowledges NEWLEADER. */
+  /** How the learner is being synchronized. Undefined before that starts and after NEWLEADER is acknowledged. */
   private syncKind: 'snap' | 'diff' | undefined;
   private queued = 0;
   private closed = false;
@@ -82,7 +82,7 @@ export class LearnerHandler {
     tcp.onError = () => this.close();
   }
 
-  /** The fields of this learner in the admin server's command `observers`. */
+  /** Returns this learner's entry in the response to the admin server's `observers` command. */
   info(): object {
     const { address, port } = this.tcp.remote;
     return {
@@ -107,7 +107,7 @@ export class LearnerHandler {
     this.write(bytes);
   }
 
-  /** The packet queue is always empty here. */
+  /** Records the packet queue metrics. The simulation sends packets at once, so the queue is always empty. */
   private sampleQueue(): void {
     const { metrics } = this.parts;
     const size = metrics.learner_handler_qp_size.of(`${this.sid}`);
@@ -130,7 +130,7 @@ export class LearnerHandler {
     this.send(packet);
   }
 
-  /** LEADERINFO: a quorum has joined. Sends the new epoch. */
+  /** Sends LEADERINFO with the new epoch. Called once a quorum has joined. */
   proposeEpoch(epoch: number): void {
     if (this.closed) return;
     this.phase = 'ack-epoch';
@@ -138,7 +138,7 @@ export class LearnerHandler {
     this.write(encodePacket(PacketType.leaderInfo, BigInt(epoch) << 32n, version));
   }
 
-  /** Sends the plan, then the uncommitted proposals, then NEWLEADER. */
+  /** Sends the DIFF, TRUNC or SNAP that `plan` describes, then the uncommitted proposals, then NEWLEADER. */
   synchronise(plan: SyncPlan, outstanding: Iterable<LogEntry>, epochZxid: bigint): void {
     const { metrics, syncsInFlight, membership } = this.parts;
     const kind = plan.method === 'SNAP' ? 'snap' : 'diff';
@@ -161,7 +161,7 @@ export class LearnerHandler {
     this.phase = 'ack-new-leader';
   }
 
-  /** UPTODATE: the learner may serve clients. */
+  /** Sends UPTODATE, which lets the learner serve clients. */
   upToDate(): void {
     if (this.phase !== 'ack-new-leader') return;
     this.phase = 'broadcast';
@@ -169,7 +169,7 @@ export class LearnerHandler {
     this.send(encodePacket(PacketType.upToDate, -1n));
   }
 
-  /** The leader's heartbeat. It also checks for an overdue acknowledgement. */
+  /** Sends the leader's heartbeat, and checks whether the learner's acknowledgement is overdue. */
   ping(lastProposed: bigint): void {
     if (this.phase !== 'ack-new-leader' && this.phase !== 'broadcast') return;
     const [timed] = this.unacked;
@@ -275,7 +275,7 @@ export class LearnerHandler {
   private ack(zxid: bigint): void {
     const kind = this.syncKind;
     if (kind !== undefined) {
-      // The learner need not send anything while the leader waits for a quorum.
+      // Stop the read time-out: the learner has nothing to send while the leader waits for a quorum.
       this.deadline.stop();
       this.parts.metrics[`inflight_${kind}_count`].add(--this.parts.syncsInFlight[kind]);
       this.syncKind = undefined;

@@ -21,7 +21,7 @@ export function countsTowardEpochQuorum({ currentEpoch, lastZxid }: StateSummary
 
 /** `Handler` is always `LearnerHandler`; the type parameter avoids an import cycle. */
 export interface LearnerMaster<Handler> {
-  /** True for a follower that serves observers. It rejects other followers. */
+  /** True if this server is a follower acting as observer master, which rejects connections from followers. */
   readonly isForObserversOnly: boolean;
   readonly syncReadLimit: TimeLimit;
   /** A learner that responds now counts as alive until this tick. */
@@ -33,9 +33,9 @@ export interface LearnerMaster<Handler> {
   newLeaderAcked(handler: Handler, zxid: bigint): void;
   acked(handler: Handler, zxid: bigint): void;
   touch(session: bigint, timeoutMs: number): void;
-  /** Replies through `LearnerHandler.revalidated`. */
+  /** Checks whether a session is still alive. Replies through `LearnerHandler.revalidated`. */
   revalidate(session: bigint, timeoutMs: number, handler: Handler): void;
-  /** Replies through `LearnerHandler.synced`. */
+  /** Handles a sync that a learner forwarded. Replies through `LearnerHandler.synced`. */
   sync(request: Request, handler: Handler): void;
   requested(request: Request): void;
 }

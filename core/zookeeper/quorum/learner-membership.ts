@@ -26,7 +26,7 @@ export class LearnerMembership {
     this.persist(verifier, next);
   }
 
-  /** On UPTODATE: activates the leader's membership. @returns whether this ends the role */
+  /** Activates the leader's membership on UPTODATE. @returns whether the server must leave its current role */
   activateFromLeader(): boolean {
     return this.fromLeader !== undefined && this.parts.reconfigured(this.fromLeader);
   }
@@ -38,7 +38,7 @@ export class LearnerMembership {
     this.persist(this.membershipIn(entry), next);
   }
 
-  /** Commits a reconfiguration. @returns whether this ends the role */
+  /** Commits a reconfiguration. @returns whether the server must leave its current role */
   activate(entry: LogEntry | undefined, { zxid, data }: QuorumPacket): boolean {
     if (entry === undefined || data === null) return false;
     const sid = Number(new JuteReader(data).long());

@@ -18,7 +18,7 @@ import type { LogEntry } from '../storage/txn-log.ts';
 import type { ObserverMaster } from './observer-master.ts';
 import type { PeerContext } from './role.ts';
 
-/** A pending SYNC of a client of this server, or of an observer if `answered` is set. */
+/** A sync that awaits the leader's reply. `answered` is set if it came from an observer, not a local client. */
 interface PendingSync {
   readonly request: Request;
   readonly answered?: () => void;
@@ -54,7 +54,7 @@ export class LearnerServer extends ZooKeeperServer {
     return this.proposals[0]?.entry;
   }
 
-  /** COMMIT: must match the oldest proposal, otherwise the process ends. */
+  /** Handles COMMIT. Exits the process if the zxid is not that of the oldest pending proposal. */
   committed(zxid: bigint): void {
     if (mutant(this.sys, 'deliver-before-commit') && zxid <= this.db.lastZxid) return;
     const swapped = mutant(this.sys, 'commit-out-of-order') && this.proposals.length > 1;
@@ -78,7 +78,7 @@ export class LearnerServer extends ZooKeeperServer {
     this.queue.commit(this.proposals.shift() as Request);
   }
 
-  /** INFORM: proposal and commit in one packet, for observers. */
+  /** Handles INFORM, which gives an observer the proposal and the commit in one packet. */
   informed(entry: LogEntry): void {
     const request = Request.fromEntry(entry);
     this.measureCommit(request);
@@ -89,20 +89,20 @@ export class LearnerServer extends ZooKeeperServer {
     if (header) addLatency(this.metrics.commit_propagation_latency, this.sys, header.time);
   }
 
-  /** SYNC: the leader's reply, in order with the commits. */
+  /** Handles SYNC, the leader's reply to a sync request, which arrives in order with the commits. */
   synced(): void {
     const sync = this.syncs.shift();
     if (sync?.answered !== undefined) sync.answered();
     else if (sync !== undefined) this.queue.commit(sync.request);
   }
 
-  /** REVALIDATE: the leader's reply for a session that moved to this server or to one of its observers. */
+  /** Handles REVALIDATE, the leader's verdict on a session that moved to this server or to one of its observers. */
   revalidated(session: bigint, valid: boolean): void {
     const at = this.revalidations.findIndex((request) => request.session === session);
     if (at >= 0) this.revalidations.splice(at, 1)[0]?.done(valid);
   }
 
-  /** PING: replies with the sessions that were active since the last reply. */
+  /** Handles PING by replying with the sessions that were active since the last reply. */
   pinged(zxid: bigint): void {
     const touched = this.sessions.takeUnreported();
     const data = new JuteWriter(12 * touched.size);
@@ -154,7 +154,7 @@ export class LearnerServer extends ZooKeeperServer {
     });
   }
 
-  /** REVALIDATE: asks whether a session is alive, for a client of this server or of an observer. */
+  /** Sends REVALIDATE to ask the leader whether a session is alive, for a client of this server or of an observer. */
   requestRevalidation(session: bigint, timeoutMs: number, done: (valid: boolean) => void): void {
     this.revalidations.push({ session, done });
     const question = new JuteWriter(12);
@@ -180,7 +180,7 @@ export class LearnerServer extends ZooKeeperServer {
     return this.observerMaster;
   }
 
-  /** The request queue of a learner is always empty here. */
+  /** Records the size of the learner's request queue, which is always 0 in the simulation. */
   private sampleRequestQueue(): void {
     this.metrics.learner_request_processor_queue_size.add(0);
   }
@@ -191,7 +191,7 @@ export class LearnerServer extends ZooKeeperServer {
     data.int(request.cxid);
     data.int(request.type);
     data.raw(request.body);
-    // A createSession has no ids: the client has not authenticated yet.
+    // Send no auth ids with a createSession, since the client has not authenticated yet.
     const ids = request.type === Op.createSession ? null : request.ids;
     this.send(encodePacket(PacketType.request, -1n, data.finish(), ids));
   }

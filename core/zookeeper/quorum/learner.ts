@@ -43,7 +43,7 @@ export class Learner extends Role {
   private readonly historySync: HistorySync;
   private readonly incoming: ProposalLogger;
   private readonly membership: LearnerMembership;
-  /** Set on UPTODATE. */
+  /** The server that handles clients. Undefined until UPTODATE arrives. */
   private server: LearnerServer | undefined;
 
   /** `master` is the leader, or for an observer possibly a follower that serves observers. */
@@ -93,7 +93,7 @@ export class Learner extends Role {
     this.stop(why);
   }
 
-  /** Ends the role because of an unacceptable packet. The leader would send it again, so the retry is delayed. */
+  /** Stops following after an unacceptable packet. The retry is delayed, as the leader would send the packet again. */
   private rejectLeader(why: string): void {
     if (!this.stopped) this.ending = 'futile';
     this.fail(why, `java.io.IOException: ${why}`);
@@ -274,7 +274,7 @@ export class Learner extends Role {
     sys.observe('zookeeper/serving', { mode, epoch: this.epoch, ...history });
   }
 
-  /** Serves observers if `observerMasterPort` is set. A port in use ends the role. */
+  /** Acts as observer master if `observerMasterPort` is set. Stops following if that port is in use. */
   private serveObservers(server: LearnerServer): void {
     if (this.isObserver || this.parts.config.observerMasterPort <= 0) return;
     this.parts.logger.info('Follower', 'Starting ObserverMaster');

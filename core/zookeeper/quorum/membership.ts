@@ -26,7 +26,7 @@ export class Membership {
   self: ServerSpec | undefined;
   proposed: ((verifier: QuorumVerifier) => void) | undefined;
 
-  /** `files` is undefined if reconfiguration is disabled. Nothing is written then. */
+  /** `files` is undefined if reconfiguration is disabled, in which case no configuration files are written. */
   constructor(
     config: MembershipConfig,
     readonly sid: number,
@@ -45,7 +45,7 @@ export class Membership {
       : [this.current];
   }
 
-  /** The voters of both memberships, ascending. */
+  /** The sids of the voters in the committed or the proposed membership, in ascending order. */
   get voters(): readonly number[] {
     if (this.lastSeen === this.current) return this.current.voters;
     return [...new Set([...this.current.voters, ...this.lastSeen.voters])].sort((a, b) => a - b);

@@ -34,7 +34,7 @@ interface ObserversServer {
 
 export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerReports {
   readonly isForObserversOnly = true;
-  /** Followers have no ticks. A silent observer is detected by syncLimit. */
+  /** Unused, since followers do not count ticks. A silent observer is detected by the syncLimit read time-out. */
   readonly nextAckDeadline = 0;
   private readonly handlers = new Set<LearnerHandler>();
   /** The last committed transactions, for synchronizing observers. */
@@ -81,7 +81,7 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
 
   // Packets from the leader.
 
-  /** COMMIT: sends the transaction to the observers. */
+  /** Relays a committed transaction to the observers as INFORM. */
   committed({ zxid, bytes }: LogEntry): void {
     this.parts.metrics.om_commit_process_time_ms.add(0);
     this.relay(zxid, bytes, encodePacket(PacketType.inform, zxid, bytes));

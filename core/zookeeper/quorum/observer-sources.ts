@@ -1,6 +1,6 @@
 /**
  * Chooses the server that an observer connects to: the leader or, with `observerMasterPort`, each
- * voter in turn, in a random order per membership. The leader does not listen on that port. The
+ * voter in turn, reshuffled when the membership changes. The leader does not listen on that port. The
  * observer waits before each attempt to connect to the leader, and after it has tried all voters.
  */
 

@@ -1,5 +1,5 @@
 /**
- * Writes the proposals that a learner receives to its log, and acknowledges them. Those acks are
+ * Writes the proposals that a learner receives to its transaction log, and acknowledges them. The acks are
  * held back until NEWLEADER has been acknowledged.
  */
 
@@ -31,7 +31,7 @@ export class ProposalLogger {
     private readonly acknowledge?: (zxid: bigint) => void,
   ) {}
 
-  /** @returns the log, which the caller must stop when the role ends */
+  /** Opens the transaction log. @returns its writer, which the caller must stop when the role ends */
   open(onWriteError: () => void): LogWriter {
     const { sys, db, config, logger } = this.parts;
     const logged = (entry: LogEntry) => this.logged(entry);
@@ -62,7 +62,7 @@ export class ProposalLogger {
     this.parts.sys.soon(done);
   }
 
-  /** NEWLEADER is acknowledged: sends the held acknowledgements. */
+  /** Sends the acks that were held back. Called once NEWLEADER has been acknowledged. */
   releaseAcks(): void {
     const held = this.heldAcks ?? [];
     this.heldAcks = undefined;

@@ -29,7 +29,7 @@ import { Reconfiguration } from './reconfiguration.ts';
 import type { EndReason, PeerContext } from './role.ts';
 import { RoleMetrics } from './role-metrics.ts';
 
-/** Delay before a retry that is likely to fail again. The real server retries hundreds of times a second. */
+/** Slows down retries that are likely to fail again. ZooKeeper itself retries hundreds of times a second. */
 const RETRY_DELAY_MS = 500;
 
 export class QuorumPeer {
@@ -119,7 +119,7 @@ export class QuorumPeer {
     }
   }
 
-  /** Syncs the log that an earlier process may have left in the page cache, and writes missing files. */
+  /** Fsyncs the transaction log, which an earlier process may have left unsynced, and writes missing files. */
   private syncDisk(next: () => void): void {
     const unlessFailed = (then: () => void) => (error?: SystemError) => {
       if (error !== undefined) this.exitWithError(error);
@@ -193,10 +193,10 @@ export class QuorumPeer {
     this.afterRandomDelay(delayMs, () => new Learner(this.parts, source, true).start());
   }
 
-  /** Replays the whole log and schedules the next role. The next leader decides which transactions are kept. */
+  /** Replays the whole transaction log and schedules the next role. The next leader may truncate the log's tail. */
   private roleEnded(ending: EndReason): void {
     const isDiskError = ending === 'disk';
-    // After a disk error, memory may be ahead of the disk. The disk is authoritative.
+    // After a disk error, reload from disk, because the in-memory state may be ahead of it.
     const catchUp = () => (isDiskError ? this.db.load() : this.db.fastForward());
     const replayed = this.exitOnDiskError(catchUp);
     if (isDiskError) this.writeConfigNode();
@@ -210,7 +210,7 @@ export class QuorumPeer {
     else this.sys.soon(() => this.startNextRole());
   }
 
-  /** A random delay, so that observers do not all reconnect at once. */
+  /** Calls `next` after a random delay, so that observers do not all reconnect at once. */
   private afterRandomDelay(limitMs: number, next: () => void): void {
     if (limitMs <= 0) return next();
     const delayMs = this.sys.random('observerElectionDelay').int(0, limitMs - 1);

@@ -7,7 +7,7 @@ import type { Timer } from '../../machine/system.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import type { PeerContext } from './role.ts';
 
-/** The minimum grace period. One tick is used if that is longer. */
+/** The minimum wait before read-only mode starts. If `tickTime` is longer, it is used instead. */
 const GRACE_MS = 2000;
 
 export class ReadOnlyPhase {

@@ -22,7 +22,7 @@ export class ReadOnlyServer extends ZooKeeperServer {
     this.queue.enqueue(request);
   }
 
-  /** Does not resume global sessions: they may have ended elsewhere. */
+  /** Refuses to resume a global session, since it may have expired elsewhere in the ensemble. */
   protected revalidate(connection: ConnectedClient): void {
     const { session, timeoutMs } = connection;
     if (this.db.sessions.has(session)) return connection.close();

@@ -1,6 +1,6 @@
 /**
- * A read time-out on a socket. The labelled timer is set only after half the limit has passed
- * without data, so that the trace is not filled with timers that are reset.
+ * A read time-out on a socket. The timer that appears in the trace is armed only after half the time-out has passed
+ * without data, so that the trace is not flooded with timers that are soon cancelled.
  */
 
 import type { Connection, System, Timer, TimerOrigin } from '../../machine/system.ts';

@@ -1,5 +1,5 @@
 /**
- * Applies a new membership to this server. If it has a newer version and different members:
+ * Applies a new membership to this server. If the membership has a newer version and different members:
  *
  * - The election restarts with the new addresses.
  * - The client port moves to the address in the server's own `server.N` line.
@@ -23,14 +23,14 @@ const ROLE_TEXTS = {
 };
 
 export class Reconfiguration {
-  /** The next role is already known and needs no election. */
+  /** True if a reconfiguration has already determined the server's next role, so that no election is needed. */
   hasPendingRoleChange = false;
 
   constructor(
     private readonly parts: PeerContext,
     private readonly clientPort: ClientPort,
     private readonly election: () => Election | undefined,
-    /** Opens a new listener and new connections, and keeps the current vote. */
+    /** Reopens the election port and its connections, keeping the current vote. */
     private readonly restartElection: () => void,
   ) {
     parts.membership.proposed = ({ servers }) => {

@@ -5,7 +5,7 @@ import type { PeerState } from '../election/vote.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 
 export class RoleMetrics {
-  /** 0 outside an election. As in 3.8, a role that skips the election measures its election time from 0. */
+  /** When the election began, or 0 outside one. As in ZooKeeper 3.8, a skipped election is then timed from 0. */
   private lookingSinceMs = 0;
   private unavailableSinceMs: number | undefined;
   private syncingSinceMs = 0;
@@ -21,7 +21,7 @@ export class RoleMetrics {
     if (this.lookingSinceMs === 0) this.lookingSinceMs = this.sys.clock.monotonic();
   }
 
-  /** The election time of observers is not measured. */
+  /** Records the election time, except on observers. */
   leaderFound(isObserver: boolean): void {
     this.unavailable();
     if (isObserver) return;

@@ -20,7 +20,7 @@ export interface PeerContext extends ServerContext {
   readonly epochs: Epochs;
   readonly membership: Membership;
   readonly times: RoleMetrics;
-  /** The number of learners that are being synchronized. TRUNC counts as a diff. */
+  /** The number of learners being synchronized, by method. TRUNC counts as `diff`. */
   readonly syncsInFlight: { snap: number; diff: number };
   /** Connections to other servers. */
   readonly net: PeerNetwork;
@@ -121,7 +121,7 @@ export abstract class Role {
     this.takeSnapshot();
   }
 
-  /** A disk error ends the process. */
+  /** Takes a snapshot. Exits the process on a disk error. */
   protected takeSnapshot(done?: () => void): void {
     try {
       this.parts.db.takeSnapshot((error) => {

@@ -22,7 +22,7 @@ export function receiveSnapshot(
       snapshot = readSnapshotBody(input);
       if (input.string() !== SNAPSHOT_SIGNATURE) throw new JuteError('Missing signature');
     } catch (error) {
-      // The signature was part of a node's data and the snapshot is incomplete, so wait for more bytes.
+      // Underflow means that the signature appeared inside a znode's data, so wait for the rest of the snapshot.
       if (error instanceof JuteUnderflow) return -1;
       throw error;
     }

@@ -1,8 +1,8 @@
 /**
  * Chooses how to synchronize a learner, from the last zxid that it shares with the leader:
  *
- * - DIFF, if that is the learner's last zxid: the leader sends the later transactions.
- * - TRUNC, if the learner has logged uncommitted transactions after it: it drops them first.
+ * - DIFF, if the learner has nothing after the shared zxid: the leader sends the later transactions.
+ * - TRUNC, if the learner has logged uncommitted transactions after the shared zxid: the learner drops them first.
  * - SNAP, if the leader no longer has that part of its history, or if the learner's extra
  *   transactions and its missing ones are from different epochs.
  */
@@ -17,7 +17,7 @@ export interface SyncPlan {
   /** The zxid of the DIFF, TRUNC or SNAP packet. */
   readonly zxid: bigint;
   readonly entries: readonly LogEntry[];
-  /** The learner's last zxid afterwards. Later proposals are forwarded. */
+  /** The learner's last zxid once the plan is applied. Later proposals are forwarded to the learner. */
   readonly upTo: bigint;
 }
 
@@ -79,7 +79,7 @@ function historySince(history: LeaderHistory, zxid: bigint): readonly LogEntry[]
 
 /** The last zxid that the learner, which is at `peer`, has in common with the leader, which is at `end`. */
 function lastSharedZxid(known: readonly LogEntry[], peer: bigint, end: bigint): bigint | undefined {
-  // No transaction has the first zxid of an epoch, so there is nothing to truncate.
+  // Don't truncate a learner at the start of an epoch: no transaction has that zxid.
   if (isEpochStart(peer)) return peer <= end ? peer : undefined;
   if (peer > end) return end;
   const before = known.findLast(({ zxid }) => zxid <= peer)?.zxid;

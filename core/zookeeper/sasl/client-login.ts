@@ -14,8 +14,8 @@ export interface SaslClient extends SaslMechanism {
 }
 
 /**
- * Undefined if the JVM has no JAAS file. @throws LoginError or JaasError if the file has no usable
- * login; the real client then continues unauthenticated.
+ * Starts the client's SASL login. Returns undefined if the JVM has no JAAS file.
+ * @throws LoginError or JaasError if the file has no usable login. The Java client then continues unauthenticated
  */
 export function clientLogin(
   sys: System,
@@ -64,7 +64,7 @@ class KerberosClient implements SaslClient {
     return clientToken(this.user);
   }
 
-  /** The server's last answer is empty. */
+  /** Answers the server's token. An empty token means that the login is complete. */
   answer(token: Uint8Array): Uint8Array | undefined {
     this.isComplete = token.length === 0;
     return this.isComplete ? undefined : clientToken(this.user);

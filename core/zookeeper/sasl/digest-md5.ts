@@ -7,7 +7,7 @@ import { SaslError } from './mechanism.ts';
 /** ZooKeeper's clients and servers hard-code this realm. */
 export const REALM = 'zk-sasl-md5';
 export const DIGEST_URI = `zookeeper/${REALM}`;
-/** Each nonce is used once. */
+/** The nonce count is always 1, since each nonce is used once. */
 const NONCE_COUNT = '00000001';
 const NONCE_LETTERS = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'];
 const NONCE_LENGTH = 40;
@@ -16,7 +16,7 @@ const VIOLATION = 'DIGEST-MD5: digest response format violation.';
 
 type Directives = ReadonlyMap<string, string>;
 
-/** `realm="…",nonce="…"`: quotes are optional, and a later directive replaces an earlier one. */
+/** Parses directives such as `realm="…",nonce="…"`. Quotes are optional, and the last duplicate wins. */
 export function parseDirectives(token: Uint8Array): Directives {
   const text = new TextDecoder().decode(token);
   const found = text.matchAll(/([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^,\s]*))/g);

@@ -1,12 +1,12 @@
 /** Parses a JAAS file, which has the login settings of a JVM in named sections. */
 
 export interface LoginModule {
-  /** `org.apache.zookeeper.server.auth.DigestLoginModule` */
+  /** The module's class, such as `org.apache.zookeeper.server.auth.DigestLoginModule`. */
   readonly className: string;
   readonly options: ReadonlyMap<string, string>;
 }
 
-/** The first login module of each section, by name. ZooKeeper uses no others. */
+/** Maps each section's name to its first login module. ZooKeeper ignores any further modules. */
 export type JaasConfig = ReadonlyMap<string, LoginModule>;
 
 /** An unreadable JAAS file. The message matches Java's `IOException`. */
@@ -54,7 +54,7 @@ class Parser {
     if (this.next.kind !== 'end') this.at++;
   }
 
-  /** `{ class flag key=value …; … };` */
+  /** Parses the body of a section: `{ class flag key=value …; … };` */
   modules(): LoginModule[] {
     const modules: LoginModule[] = [];
     this.sign('{');

@@ -6,7 +6,7 @@ interface KerberosName {
   readonly realm?: string | undefined;
 }
 
-/** Undefined for a malformed name. */
+/** Parses a principal. Returns undefined if it is malformed. */
 export function kerberosName(text: string): KerberosName | undefined {
   const match = /^([^/@]*)(?:\/([^/@]*))?@([^/@]*)$/.exec(text);
   if (match) return { service: match[1]!, host: match[2], realm: match[3] };

@@ -1,5 +1,5 @@
 /**
- * Logs a JVM in, from a section of its JAAS file. There is no KDC: a Kerberos login with a keytab
+ * Performs the JAAS login of a simulated JVM. No KDC is simulated, so a Kerberos login with a keytab
  * always succeeds, even if the keytab is missing. A login with the ticket cache succeeds after `kinit`.
  */
 

@@ -11,7 +11,7 @@ import { JAAS_KEY, type Login, LoginError, logIn, readJaas } from './login.ts';
 import { SaslError, type SaslMechanism } from './mechanism.ts';
 import { parseClientPrincipal, SERVER_OFFER } from './simulated-kerberos.ts';
 
-/** The server's side of one login. `user` is known when it is complete. */
+/** The server's side of one client's login. `user` is valid once the login is complete. */
 export interface SaslServer extends SaslMechanism {
   readonly user: string;
 }
@@ -28,7 +28,7 @@ export class ServerLogin {
     this.random = sys.random('sasl');
   }
 
-  /** Undefined if the server has no login. @throws LoginError with the message of the `IOException` */
+  /** Logs the server in. Returns undefined if no login is configured. @throws LoginError with ZooKeeper's message */
   static of(sys: System, config: QuorumConfig, logger: Logger): ServerLogin | undefined {
     const properties = config.jvmProperties;
     const section = serverSection(sys, properties, logger);

@@ -11,7 +11,7 @@ export function clientToken(principal: string): Uint8Array {
   return new TextEncoder().encode(`${PREFIX}${principal}`);
 }
 
-/** @throws SaslError for a real token, or none */
+/** Returns the principal in a fake token. @throws SaslError if the token is empty or a genuine GSSAPI token */
 export function parseClientPrincipal(token: Uint8Array): string {
   const text = new TextDecoder().decode(token);
   if (text.startsWith(PREFIX)) return text.slice(PREFIX.length);

@@ -70,7 +70,7 @@ export class ClientConnection implements ConnectedClient {
     tcp.onError = () => this.close();
   }
 
-  /** @returns the size of the frame in bytes, without the length in front */
+  /** Sends a reply. @returns the size of the frame in bytes, excluding the length prefix */
   reply(xid: number, zxid: bigint, err: number, body?: (output: JuteWriter) => void): number {
     const { output } = this.clients;
     const frame = beginFrame(output);
@@ -142,7 +142,7 @@ export class ClientConnection implements ConnectedClient {
     this.clients.forget(this);
   }
 
-  /** The client disconnected without closing its session. */
+  /** Called when the client disconnects without closing its session. */
   private dropped(): void {
     if (!this.closed) this.clients.metrics.connection_drop_count.add();
     this.close();
@@ -189,7 +189,7 @@ export class ClientConnection implements ConnectedClient {
     this.sendsReadOnly = request.readOnly !== undefined;
     if (!this.sendsReadOnly) this.log.oldClient();
     if (server.readOnly && request.readOnly !== true) return this.close();
-    // A client that has seen a later zxid must use another server, or it would go back in time.
+    // Refuse a client that has seen a later zxid than this server has. Its reads would go back in time.
     const isAhead = request.lastZxidSeen > server.db.lastZxid;
     if (isAhead && !mutant(this.clients.sys, 'ignore-last-zxid-seen')) {
       this.log.zxidAhead(request.lastZxidSeen, server.db.lastZxid);

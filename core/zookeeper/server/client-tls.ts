@@ -10,7 +10,7 @@ import type { ConnectedClients } from './connected-clients.ts';
 
 const PROVIDER = 'X509AuthenticationProvider';
 const FACTORY = 'NettyServerCnxnFactory';
-/** The default of Netty's `SslHandler`. */
+/** The TLS handshake time-out, which is the default of Netty's `SslHandler`. */
 const HANDSHAKE_MS = 10_000;
 const TIMED_OUT = 'javax.net.ssl.SSLException: handshake timed out';
 

@@ -1,6 +1,6 @@
 /**
  * Metrics of a {@link CommitQueue} (`CommitProcessor`). Every request and every commit counts as
- * one wake-up of the real thread.
+ * one wake-up of ZooKeeper's `CommitProcessor` thread.
  */
 
 import type { System } from '../../machine/system.ts';
@@ -64,7 +64,7 @@ export class CommitMetrics {
     this.issued(this.sys.clock.monotonic() - read.queuedMs);
   }
 
-  /** Records a finished commit. `reads` counts the reads it released; undefined if its session had no queue. */
+  /** Records a finished commit. `reads` counts the reads that it unblocked, or is undefined if none were queued. */
   done(reads: number | undefined): void {
     const { metrics } = this;
     if (reads !== undefined) metrics.reads_after_write_in_session_queue.add(reads);

@@ -9,7 +9,7 @@ import { isWrite } from './prep.ts';
 import type { Request } from './request.ts';
 
 export class CommitQueue {
-  /** Per session: an uncommitted write, then all later requests. */
+  /** Each blocked session's queue: an uncommitted write, followed by all of the session's later requests. */
   private readonly waiting = new Map<bigint, Request[]>();
 
   constructor(
@@ -35,7 +35,7 @@ export class CommitQueue {
     this.metrics?.waits(request, queue?.length ?? 1);
   }
 
-  /** Applies the next committed request, from any server. */
+  /** Applies the next committed request, whichever server it came from. */
   commit(committed: Request): void {
     this.metrics?.committed();
     const queue = this.waiting.get(committed.session);
@@ -60,7 +60,7 @@ export class CommitQueue {
     this.metrics?.clear();
   }
 
-  /** @returns the number of reads released */
+  /** Serves the session's queued reads up to its next uncommitted write. @returns the number of reads served */
   private drain(session: bigint, queue: Request[]): number {
     let reads = 0;
     for (let next = queue[0]; next !== undefined; next = queue[0]) {

@@ -7,12 +7,12 @@ import type { Watcher } from '../tree/watches.ts';
 import type { ConnectionStats } from './server-stats.ts';
 
 export interface ConnectedClient extends Watcher {
-  /** 0n until the session is established. */
+  /** The session id, or 0n until the session is established. */
   session: bigint;
   readonly timeoutMs: number;
   readonly tcp: Connection;
   readonly remote: SocketAddress;
-  /** Whether it came through the TLS port. `cons` and `stat` list only the clients of one port. */
+  /** Whether the client connected to the TLS port. `cons` and `stat` list only the clients of the queried port. */
   readonly isSecure: boolean;
   /** The authenticated ids. Every client has at least its IP address. */
   readonly ids: readonly Id[];

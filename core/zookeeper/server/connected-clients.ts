@@ -12,21 +12,21 @@ import type { ZooKeeperServer } from './server.ts';
 import type { MembershipView } from './server-context.ts';
 import { ConnectionStats, ServerStats } from './server-stats.ts';
 
-/** `ZooTrace`: client requests, server packets, sessions, events and warnings. */
+/** The default `ZooTrace` mask: client requests, server packets, sessions, events and warnings. */
 const DEFAULT_TRACE_MASK = 306n;
 
 /** One member's view of the ensemble, for reports. */
 export interface EnsembleView {
   readonly sid: number;
   readonly membership: MembershipView;
-  /** Undefined before an election. */
+  /** Returns the leader's sid, or undefined before an election. */
   leaderId(): number | undefined;
 }
 
 export class ConnectedClients {
   /** Reset whenever a new role starts to serve. */
   stats: ServerStats;
-  /** For `gtmk` and `stmk`; nothing is written to a `ZooTrace` log. */
+  /** The mask that `gtmk` reads and `stmk` sets. It has no other effect, as no `ZooTrace` log is written. */
   traceMask = DEFAULT_TRACE_MASK;
   /** Undefined for a server without an ensemble. */
   peer: EnsembleView | undefined;
@@ -40,7 +40,7 @@ export class ConnectedClients {
   private serving: ZooKeeperServer | undefined;
   private readonly bySession = new Map<bigint, ConnectedClient>();
 
-  /** @throws LoginError if this server cannot log in itself */
+  /** @throws LoginError if the server's own JAAS login fails */
   constructor(
     readonly sys: System,
     readonly config: QuorumConfig,
@@ -83,7 +83,7 @@ export class ConnectedClients {
     return this.bySession.has(session);
   }
 
-  /** @returns whether the session was connected here */
+  /** Closes the session's connection. @returns whether the session was connected to this server */
   closeSession(session: bigint): boolean {
     const client = this.bySession.get(session);
     client?.close();

@@ -9,7 +9,7 @@ export function usesNetty({ connectionFactory }: QuorumConfig): boolean {
   return connectionFactory === NETTY_FACTORY;
 }
 
-/** @returns the exception on which the server exits during start-up, if any */
+/** Validates `serverCnxnFactory`. @returns the Java exception that aborts start-up, or undefined if it is valid */
 export function factoryProblem(config: QuorumConfig): string | undefined {
   const { connectionFactory: name, secureClientPort } = config;
   const isKnown = name === undefined || usesNetty(config) || name === NIO_FACTORY;

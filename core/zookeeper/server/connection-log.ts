@@ -7,7 +7,7 @@ import type { Logger } from './logger.ts';
 import { javaException } from './request-log.ts';
 
 export class ConnectionLog {
-  /** `/10.0.0.1:40322`. */
+  /** The client's address as Java prints it, such as `/10.0.0.1:40322`. */
   private readonly remote: string;
 
   constructor(
@@ -96,7 +96,7 @@ export class ConnectionLog {
     this.logger.warn('EnsembleAuthenticationProvider', text);
   }
 
-  /** `schemes` are the supported ones. */
+  /** Logs a failed authentication. `schemes` lists the schemes that the server supports. */
   authFailed(scheme: string | null, schemes: readonly string[]): void {
     const text =
       scheme !== null && schemes.includes(scheme)

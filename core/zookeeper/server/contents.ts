@@ -1,6 +1,6 @@
 /**
- * Writes the changes of each transaction to the trace, with checksums instead of data, if the hook
- * is enabled. Invariants replay them on their own tree and check every reply against it.
+ * Traces the changes that each transaction makes, with checksums instead of data, if the `contents` hook is
+ * enabled. Invariants replay these changes on a model tree and check every reply against that tree.
  */
 
 import type { System } from '../../machine/system.ts';
@@ -19,7 +19,7 @@ export type Change =
       readonly create: string;
       readonly data: string | null;
       readonly length: number;
-      /** The limits, for a quota node. */
+      /** The quota limits, if the znode is a `zookeeper_limits` node. */
       readonly limits?: string;
       readonly mode: 'persistent' | 'ephemeral' | 'container' | 'ttl';
       readonly ttlMs?: number;
@@ -41,12 +41,12 @@ export type Change =
   /** Error code and index of the failed operation (0 unless it is a multi). */
   | { readonly refused: number; readonly at: number };
 
-/** The checksum of the data in an event; null for no data. */
+/** Returns the checksum that trace events carry in place of a znode's data, or null if there is no data. */
 export function dataDigest(data: Uint8Array | null): string | null {
   return data === null ? null : crc32(data).toString(16);
 }
 
-/** The access list in an event; empty if everyone has all permissions. */
+/** Returns the `acl` field for a trace event, or no field if the ACL is open to everyone. */
 export function aclTexts(acl: readonly Acl[] | null): { readonly acl?: readonly string[] } {
   const texts = (acl ?? []).map(({ perms, scheme, id }) => `${perms}:${scheme}:${id}`);
   return texts.join() === OPEN_TEXT ? {} : { acl: texts };
@@ -54,7 +54,7 @@ export function aclTexts(acl: readonly Acl[] | null): { readonly acl?: readonly 
 
 const OPEN_TEXT = OPEN_ACL.map(({ perms, scheme, id }) => `${perms}:${scheme}:${id}`).join();
 
-/** The limits of a quota node; empty for other nodes. */
+/** Returns the `limits` field for a trace event, or no field unless the znode holds quota limits. */
 export function limitsText(path: string, data: Uint8Array | null): { readonly limits?: string } {
   if (!path.startsWith('/zookeeper/quota/') || !path.endsWith('/zookeeper_limits')) return {};
   return { limits: decodeUtf8(data ?? new Uint8Array(0)) };

@@ -1,5 +1,5 @@
 /**
- * Members that expire unless they are touched within their time-out. Deadlines are rounded up to a
+ * Expires members (sessions or connections) that are not touched in time. Deadlines are rounded up to a
  * multiple of the interval, so that all members of one bucket expire on one timer.
  */
 
@@ -45,7 +45,7 @@ export class ExpiryQueue<T> {
     if (bucket && --bucket.count === 0) bucket.timer?.cancel();
   }
 
-  /** For `dump`: members by deadline, in order, on the monotonic clock. */
+  /** Returns the members grouped by deadline (monotonic clock), earliest first, as `dump` lists them. */
   sets(): readonly { readonly timeMs: number; readonly members: readonly T[] }[] {
     this.dropPastBuckets();
     const times = [...this.buckets.keys()].sort((a, b) => a - b);

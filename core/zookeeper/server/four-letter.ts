@@ -20,7 +20,7 @@ import {
 import type { ZooKeeperServer } from './server.ts';
 
 export const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
-/** Sent by an interrupted telnet. It counts as a word without a response. */
+/** The bytes that telnet sends when interrupted. Treated as a four-letter word that has no response. */
 const TELNET_CLOSE = { code: 0xfff4fffd | 0, name: 'telnet close' } as const;
 const SET_TRACE_MASK = 'stmk';
 /** The real server sends a response in packets of at most this many characters. */

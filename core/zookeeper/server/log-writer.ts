@@ -1,6 +1,6 @@
 /**
- * Group commit: writes transactions to the log and reports when they are durable. Those that arrive
- * during an fsync share the next one. A failed fsync ends the process.
+ * Writes the transaction log with group commit, and reports when transactions are durable. Transactions that
+ * arrive during an fsync share the next fsync. If an fsync fails, the process exits.
  */
 
 import { assert } from '../../kernel/assert.ts';
@@ -48,7 +48,7 @@ export class LogWriter {
     private readonly logger: Logger,
     /** Called for each transaction, in order, once it is durable. */
     private readonly logged: (entry: LogEntry) => void,
-    /** Called after a write error in an ensemble. Without it, the process exits. */
+    /** Called after a write error on an ensemble member. If undefined, a write error exits the process. */
     private readonly onWriteError?: () => void,
   ) {
     this.snapshotAt = this.nextSnapshotAt();
@@ -77,7 +77,7 @@ export class LogWriter {
     metrics.sync_processor_queue_size.add(0);
   }
 
-  /** Logs the remaining queue, then stops. On a hung disk, `done` never runs. */
+  /** Writes the queued transactions, then stops. If the disk hangs, `done` is never called. */
   stop(done: () => void): void {
     this.stopped = true;
     if (this.isIdle) done();
@@ -125,7 +125,7 @@ export class LogWriter {
   private takeBatch(): Batch {
     const entries = this.queue.splice(0, MAX_BATCH);
     const queuedMs = this.queuedMs.splice(0, MAX_BATCH);
-    // The real server dequeues requests one at a time, so these metrics have a sample for each.
+    // Record one sample per request, because ZooKeeper dequeues requests one at a time.
     const { metrics } = this.db;
     const flushedMs = this.sys.clock.monotonic();
     let left = queuedMs.length + this.queue.length;

@@ -1,7 +1,7 @@
 /**
  * The server log, in the pattern of ZooKeeper's `logback.xml`: `%d{ISO8601} [myid:%X{myid}] - %-5p
- * [%t:%C{1}@%L] - %m%n`, without line numbers and stacks. Only messages that people search for are
- * written.
+ * [%t:%C{1}@%L] - %m%n`, without line numbers and stack traces. Only the messages that operators commonly search
+ * for are logged.
  */
 
 import { logDate } from '../../java/index.ts';
@@ -40,7 +40,7 @@ export class Logger {
     private readonly myid?: number,
   ) {}
 
-  /** `place` is the logging class. `cause` is the exception, printed on lines of its own. */
+  /** Writes one log entry. `place` is the name of the logging Java class, and `cause` is an exception's text. */
   log(level: LogLevel, place: string, message: string, cause?: string): void {
     const time = logDate(this.sys.clock.wall());
     const head = `${time} [myid:${this.myid ?? ''}] - ${level.padEnd(5)} [${this.thread}:${PACKAGE_OF.get(place) ?? 'o.a.z.s'}.${place}]`;
