@@ -1,6 +1,6 @@
 /**
  * Checks at start-up for settings that are valid in `zoo.cfg` but prevent a server from serving, or
- * whose effect is not modelled. The messages are those of 3.8.4.
+ * whose effect is not modelled. The error messages match ZooKeeper 3.8.4.
  */
 
 import { msg } from '../errors/message.ts';
@@ -31,7 +31,7 @@ const THROTTLES = [
 /** An ensemble member exits if one of these properties is not a number, instead of using the default. */
 const STRICT_NUMBERS = ['cnxTimeout', 'multiAddress.reachabilityCheckTimeoutMs'];
 
-/** Whether `name` is in ZooKeeper's package but does not exist. Records a caveat for any other package. */
+/** Whether `name` is a nonexistent class in ZooKeeper's package. Records a caveat for a third-party class. */
 export function isMissingClass(
   sys: System,
   key: keyof typeof BUILT_IN_CLASSES,
@@ -47,7 +47,7 @@ export function isMissingClass(
   return false;
 }
 
-/** @returns the exception for a malformed number, on which the server exits with code 2 */
+/** Returns the exception text if a numeric property is malformed. The server then exits with code 2. */
 export function argumentError({ standalone, jvmProperties }: QuorumConfig): string | undefined {
   const texts = STRICT_NUMBERS.flatMap((name) => jvmProperties.get(`zookeeper.${name}`) ?? []);
   const bad = standalone ? undefined : texts.find((text) => javaInt(text) === undefined);

@@ -19,7 +19,7 @@ import { StorageError } from './storage/files.ts';
 import { schedulePurges } from './storage/purge-task.ts';
 import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
 
-/** Starts the configured server. @returns a promise that never settles, for a role's `main` */
+/** Starts the configured server. @returns a promise that never settles, which a daemon's `main` can return */
 export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<never> {
   const logger = new Logger(sys, config.myid);
   const invalid = argumentError(config);
@@ -97,7 +97,7 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
   });
 }
 
-/** A standalone server exits if its admin server is enabled but cannot start. */
+/** Starts the admin server, if enabled. The standalone server exits if that fails. */
 function startAdmin(clients: ConnectedClients): void {
   const { sys, logger } = clients;
   const problem = startWebServers(clients);

@@ -7,7 +7,7 @@ import type { ConnectedClients } from './connected-clients.ts';
 import { quotaSums } from './quota-gauges.ts';
 import type { ZooKeeperServer } from './server.ts';
 
-/** Fixed values for the file descriptor gauges: the count with one connection, and the host's limit. */
+/** The file descriptor gauges are not simulated. They report a typical open count and a typical limit. */
 const OPEN_FILES = 48;
 const MAX_OPEN_FILES = 20_000;
 
@@ -17,7 +17,7 @@ export function formatMonitorValues(server: ZooKeeperServer, clients: ConnectedC
     .join('');
 }
 
-/** Names have no prefix `zk_`. */
+/** Yields the values of `mntr`, with names that lack the `zk_` prefix. */
 export function* monitorValues(
   server: ZooKeeperServer,
   clients: ConnectedClients,
@@ -40,7 +40,7 @@ const PEER_STATES: Readonly<Record<string, string>> = {
   observer: 'observing',
 };
 
-/** The gauges that the server's role has, in the order of the real server. */
+/** Returns the gauges for the server's current role, in the order in which ZooKeeper prints them. */
 export function gaugeValues(server: ZooKeeperServer, clients: ConnectedClients): MetricLine[] {
   const { tree, sessions } = server.db;
   const { stats } = clients;

@@ -36,7 +36,7 @@ export class PacketReader {
     this.paused = true;
   }
 
-  /** Stops reading from the socket until {@link resume}, so that the client's window closes. */
+  /** Stops reading from the socket until {@link resume}, so that TCP flow control blocks the client. */
   throttle(): void {
     if (!this.throttled) this.tcp.pause();
     this.throttled = true;

@@ -1,7 +1,7 @@
 /**
  * The tree as it will be once all prepared transactions are applied. Writes are validated against
  * it, so that many can be in flight. Each transaction edits its own draft, which is kept if the
- * transaction succeeds and dropped once it is applied to the real tree.
+ * transaction succeeds and dropped once the transaction is applied to the `DataTree`.
  */
 
 import type { JavaStringSet } from '../../java/hash-order.ts';
@@ -25,7 +25,7 @@ export interface PendingNode extends Content {
 type Change = Partial<Omit<Content, 'stat'>> & { readonly stat: Partial<StatPersisted> };
 
 export class PendingTree {
-  /** By zxid, oldest first. */
+  /** The drafts of unapplied transactions, keyed by zxid, oldest first. */
   private readonly drafts = new Map<bigint, Draft>();
   /** Maps each edited path to the newest draft that edited it. */
   private readonly latestDrafts = new Map<string, Draft>();
@@ -77,7 +77,7 @@ export class PendingTree {
 }
 
 export class Draft {
-  /** Undefined for a node that is deleted. */
+  /** The edited nodes by path. The value is undefined for a deleted node. */
   readonly nodes = new Map<string, PendingNode | undefined>();
   edits = 0;
   /** The digest of the whole tree with these edits. */

@@ -24,7 +24,7 @@ export class PrepContext {
     readonly draft: Draft,
   ) {}
 
-  /** Only a global session may own an ephemeral node. */
+  /** Validates the request's session. Set `mustBeGlobal` for an ephemeral create, which a local session may not do. */
   checkSession(mustBeGlobal = false): void {
     const { session, owner, upgradeError } = this.request;
     if (mustBeGlobal && upgradeError !== Code.ok) throw new KeeperError(upgradeError);
@@ -32,7 +32,7 @@ export class PrepContext {
     if (code !== Code.ok) throw new KeeperError(code);
   }
 
-  /** `bytes` and `count` (of nodes) are the growth of the subtree. */
+  /** Checks that the quota allows the subtree to grow by `bytes` bytes and `count` nodes. */
   checkQuota(path: string, bytes: number, count: number): void {
     if (!mutant(this.parts.sys, 'ignore-quota')) this.quotas?.(path, { bytes, count });
   }
@@ -67,7 +67,7 @@ export class PrepContext {
   }
 }
 
-/** Versions overflow like a Java int. */
+/** Checks the expected version (-1 matches any) and returns the next version, which wraps like a Java int. */
 export function nextVersion(current: number, expected: number, path: string): number {
   if (expected !== -1 && expected !== current) throw new KeeperError(Code.badVersion, path);
   return (current + 1) | 0;

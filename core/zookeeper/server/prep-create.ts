@@ -1,4 +1,4 @@
-/** The checks of a create. Their order decides which error a client gets. */
+/** Validates create requests. The order of the checks decides which error a client gets. */
 
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { Code } from '../protocol/codes.ts';
@@ -48,7 +48,7 @@ export function prepareCreate(context: PrepContext, operation: Create): SingleTx
   return { type, path, data, acl, ephemeral: mode.ephemeral, parentCVersion };
 }
 
-/** Decodes the flags of a create. As in the real server, the error's path field holds a message. */
+/** Decodes the create flags. For invalid flags, the error's `path` holds a message, as in ZooKeeper. */
 function modeOf(flags: number): Mode {
   if (flags < CreateMode.persistent || flags > CreateMode.persistentSequentialWithTtl) {
     const words = `Received an invalid flag value: ${flags} to convert to a CreateMode`;

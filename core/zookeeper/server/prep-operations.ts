@@ -67,7 +67,7 @@ function prepareDelete(context: PrepContext, { path, version }: PathVersionReque
   return { type: Op.delete, path };
 }
 
-/** Deletes an expired container or TTL node if it is still childless. Only session 0, the clean-up, may do so. */
+/** Deletes an expired container or TTL node if it is still childless. Only the server (session 0) may request this. */
 function prepareDeleteContainer(context: PrepContext, path: string): SingleTxn {
   if (context.header.clientId !== 0n) throw new KeeperError(Code.badArguments, path);
   parentForDelete(context, path);

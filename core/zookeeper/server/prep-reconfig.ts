@@ -15,7 +15,7 @@ import { KeeperError } from './request.ts';
 
 const CONFIG_NODE = '/zookeeper/config';
 
-/** Whether enough voters of a membership follow the leader to form a quorum. */
+/** Whether a quorum of the given membership is in sync with the leader. */
 export type QuorumCheck = (verifier: QuorumVerifier) => boolean;
 
 /** @throws KeeperError with the error for the client; JuteError for an invalid request */

@@ -21,7 +21,7 @@ import { logRefusal, logUnreadable } from './request-log.ts';
 import type { ServerContext } from './server-context.ts';
 import type { Sessions } from './sessions.ts';
 
-/** Types that become a transaction. All others are reads here. */
+/** The opcodes that produce a transaction. Every other opcode is treated as a read. */
 const WRITES: ReadonlySet<number> = new Set([
   Op.create,
   Op.create2,
@@ -90,7 +90,7 @@ export class WritePreparer {
     }
   }
 
-  /** Records the metrics for one request. The queue is always empty here and takes no time. */
+  /** Records the metrics for one request. The simulator has no prep queue, so the queue metrics show no waiting. */
   recordRequest(): void {
     const { metrics } = this.parts;
     metrics.prep_processor_request_queued.add();
@@ -146,7 +146,7 @@ export class WritePreparer {
     return { type: Op.multi, txns };
   }
 
-  /** Lists the ephemeral nodes to delete, including those not applied yet. */
+  /** Prepares a closeSession, which deletes the session's ephemeral nodes, including any whose create is pending. */
   private closeSession(session: bigint, context: PrepContext): Txn {
     const list = this.pending.ephemeralsOf(session).list();
     for (const path of list) context.draft.delete(path);
@@ -169,7 +169,7 @@ export class WritePreparer {
 }
 
 /**
- * In a multi, the flags of a create decide its kind, not its opcode.
+ * Corrects the opcode of a create inside a multi, where the create flags determine the node type.
  * @throws JuteError if the flags ask for a TTL and the request has none
  */
 function normalizeMultiOp(operation: MultiOperation): MultiOperation {
@@ -184,7 +184,7 @@ function normalizeMultiOp(operation: MultiOperation): MultiOperation {
   throw new JuteError('a time to live is needed');
 }
 
-/** The error code for the client. Unreadable bytes are a marshalling error. */
+/** Maps an exception to the error code for the client. A decoding failure becomes MarshallingError. */
 export function errorCodeOf(error: unknown): number {
   if (error instanceof KeeperError) return error.code;
   if (error instanceof JuteError) return Code.marshallingError;

@@ -31,7 +31,7 @@ export abstract class PrimaryServer extends ZooKeeperServer {
     );
   }
 
-  /** Handles a prepared request: a write must be logged and committed. */
+  /** Receives each request after validation. The subclass must log and commit the writes. */
   protected abstract prepared(request: Request): void;
 
   protected accept(request: Request): void {

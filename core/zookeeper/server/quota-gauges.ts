@@ -12,7 +12,7 @@ interface Gauge {
   readonly of: (numbers: QuotaNumbers) => number;
 }
 
-/** In the order of the real server. */
+/** The quota gauges, in the order in which ZooKeeper prints them. */
 const GAUGES: readonly Gauge[] = [
   { name: 'quota_bytes_limit', kind: 'limits', of: (q) => limit(q.byteHardLimit, q.bytes) },
   { name: 'quota_count_usage', kind: 'stats', of: (q) => q.count },

@@ -1,4 +1,4 @@
-/** The requests that change nothing. Each reads the tree of this server, and may set a watch. */
+/** Handles read requests. Each reads this server's local tree, and may set a watch. */
 
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
@@ -34,7 +34,7 @@ import { addWatch, checkWatches, removeWatches, setWatches, setWatches2 } from '
 /** A marshalling error whose reply still has a body. */
 export class ErrorWithBody extends JuteError {}
 
-/** The body of the reply to one request. */
+/** Executes one read request and writes the body of its reply. */
 export class ReadReply {
   private readonly input: JuteReader;
 
@@ -192,7 +192,7 @@ export class ReadReply {
     MultiResponse.write(this.output, results);
   }
 
-  /** Sets no watches. */
+  /** Executes one operation of a multiRead, without setting a watch. */
   private readOne(operation: MultiOperation): MultiResult {
     const { path } = operation.request;
     const node = this.readableNode(path);
@@ -201,7 +201,7 @@ export class ReadReply {
     return { type: Op.getChildren, children: this.childrenOf(path, node) };
   }
 
-  /** The session's own ephemeral nodes. The prefix is compared as text, not as a path. */
+  /** Lists the calling session's ephemeral nodes. The prefix is matched as a string, not by path component. */
   private getEphemerals(): void {
     const prefix = this.input.string() ?? '';
     const all = this.tree.ephemeralsOf(this.request.session).list();
@@ -209,7 +209,7 @@ export class ReadReply {
     this.output.strings(isAll ? all : all.filter((path) => path.startsWith(prefix)));
   }
 
-  /** Counts descendants. As in the real server, the node count has the root twice: "/" subtracts 2, "" only 1. */
+  /** Counts descendants. The node count includes the root twice, so ZooKeeper subtracts 2 for "/", but 1 for "". */
   private getAllChildrenNumber(): void {
     const path = this.input.presentText();
     this.readableNode(path);

@@ -87,7 +87,7 @@ export class Replies {
   }
 }
 
-/** Whether the request failed because its session moved to another server. It gets no reply. */
+/** Whether the request failed because its session moved to another server. Such a request gets no reply. */
 export function isSessionMoved(request: Request, result: TxnResult | undefined): boolean {
   return replyCode(request, result) === Code.sessionMoved;
 }

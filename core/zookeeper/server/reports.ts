@@ -28,7 +28,7 @@ export function formatServerStatus(server: ZooKeeperServer, clients: ConnectedCl
   return `${lines.join('\n')}\n`;
 }
 
-/** One client in `cons` or `stat`, without a newline. */
+/** Formats one connection's line of `cons` or `stat`, without a newline. */
 export function formatConnectionStats(
   connection: ConnectedClient,
   how: { readonly brief: boolean; readonly isBeingRead: boolean },
@@ -70,7 +70,7 @@ export function formatSessionDump(server: ZooKeeperServer, clients: ConnectedCli
   ].join('');
 }
 
-/** Lists local sessions, then global ones. A global expiry queue is labelled "Global" only after a local one. */
+/** Formats the local sessions, then the global sessions. The "Global" heading appears only if both are listed. */
 function sessionsText(server: ZooKeeperServer): string {
   const { db } = server;
   const { queues } = server.sessions;
@@ -111,12 +111,12 @@ function ephemeralsText({ db }: ZooKeeperServer): string {
   return `Sessions with Ephemerals (${blocks.length}):\n${blocks.join('')}`;
 }
 
-/** Paths by session, without sessions that have none. */
+/** Returns the ephemeral paths of each session that owns any. */
 export function ephemeralsBySession({ tree }: Database): [bigint, readonly string[]][] {
   return [...tree.sessionsWithEphemerals()].map((id) => [id, tree.ephemeralsOf(id).list()]);
 }
 
-/** Counts only data watches, as the real server does. */
+/** Summarizes the watches for `wchs`. Counts only data watches, as ZooKeeper does. */
 export function watchSummary(server: ZooKeeperServer): {
   readonly connections: number;
   readonly paths: number;
@@ -188,7 +188,7 @@ export function formatConfiguration(server: ZooKeeperServer): string {
   return lines.join('\n');
 }
 
-/** Sizes of both directories in bytes. Without a separate log directory, both are the same. */
+/** Returns the sizes in bytes of the snapshot and log directories, which are equal if `dataLogDir` is unset. */
 export function directorySizes(server: ZooKeeperServer): { data: number; log: number } {
   const { disk } = server.sys;
   const sizeOf = (directory: string): number =>

@@ -22,13 +22,13 @@ const WITHOUT_PATH: ReadonlySet<number> = new Set([
   Op.closeSession,
 ]);
 
-/** The name of an operation in the log. ZooKeeper 3.8.0 has none for addWatch. */
+/** Returns an opcode's name for log messages. addWatch is logged as `unknown`, as in ZooKeeper 3.8.0. */
 function opName(type: number): string {
   if (type === Op.createTTL) return 'createTtl';
   return type === Op.addWatch ? `unknown ${type}` : (OP_NAMES.get(type) ?? `unknown ${type}`);
 }
 
-/** A request as the real server's log prints it. */
+/** Formats a request as ZooKeeper does in log messages. */
 function describe(request: Request, header: TxnHeader | undefined, path = 'n/a'): string {
   const { session, type, cxid } = request;
   const zxid = hexId(header?.zxid ?? NO_ZXID);
@@ -37,7 +37,7 @@ function describe(request: Request, header: TxnHeader | undefined, path = 'n/a')
   return `${id} zxid:${zxid} txntype:${txnType} reqpath:${path}`;
 }
 
-/** The path of a request that was not read completely. */
+/** Extracts the path from the raw body of a request that could not be decoded. */
 function pathIn({ type, body }: Request): string {
   if (WITHOUT_PATH.has(type) || body.length < 4) return 'n/a';
   const length = new JuteReader(body).int();
@@ -56,7 +56,7 @@ export function logInvalidPath(
   logger.info('PrepRequestProcessor', `Invalid path ${path} with session ${session}${why}`);
 }
 
-/** Logs only errors that a client library should prevent (codes above `APIERROR`). */
+/** Logs a rejected request, but only if the client library should have prevented it (codes above `APIERROR`). */
 export function logRefusal(logger: Logger, request: Request, error: KeeperError): void {
   if (error.code <= Code.apiError) return;
   const multi = request.header?.type === Op.multi ? ' aborting remaining multi ops.' : '';
@@ -65,7 +65,7 @@ export function logRefusal(logger: Logger, request: Request, error: KeeperError)
   logger.info('PrepRequestProcessor', `Got user-level KeeperException ${what} ${why}`);
 }
 
-/** Logs a request that cannot be read. `place` is the processor that read it. */
+/** Logs a request that cannot be decoded. `place` names the request processor that tried to decode it. */
 export function logUnreadable(
   logger: Logger,
   place: 'PrepRequestProcessor' | 'FinalRequestProcessor',

@@ -19,7 +19,7 @@ export class Request {
   owner: SessionOwner = THIS_SERVER;
   /** Arrival time on the monotonic clock in ms, for latency statistics. */
   createdMs = 0;
-  /** Monotonic time in ms at which it was queued for processing or for its commit. */
+  /** Monotonic time in ms at which the request was queued for processing or for commit. */
   queuedMs = 0;
   header: TxnHeader | undefined;
   txn: Txn | undefined;
@@ -27,18 +27,18 @@ export class Request {
   digest: TxnDigest | undefined;
   /** Header, transaction and digest, as logged and proposed. */
   entry: LogEntry | undefined;
-  /** `Code` of an error before or during preparation. */
+  /** The error `Code` if the request failed before or during preparation, otherwise 0. */
   error = 0;
-  /** Creates or closes a local session, without a transaction. */
+  /** True if the request creates or closes a local session, which needs no transaction. */
   isLocal = false;
-  /** `Code` of a failed upgrade of the local session, for an ephemeral create. */
+  /** The error `Code` if an ephemeral create could not upgrade its local session to a global session. */
   upgradeError = 0;
 
   constructor(
     readonly session: bigint,
     readonly cxid: number,
     readonly type: number,
-    /** The record after the request header. */
+    /** The serialized request, without its header. */
     readonly body: Uint8Array = NO_BYTES,
     /** Authenticated ids of the client. */
     readonly ids: readonly Id[] = [],
@@ -75,7 +75,7 @@ export class Request {
 /** The error of an operation (`KeeperException`). */
 export class KeeperError extends Error {
   constructor(
-    /** `Code`. */
+    /** One of the `Code` constants. */
     readonly code: number,
     readonly path?: string,
   ) {

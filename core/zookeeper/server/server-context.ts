@@ -9,7 +9,7 @@ import type { ConnectedClient } from './connected-client.ts';
 import type { Logger } from './logger.ts';
 import type { ServerStats } from './server-stats.ts';
 
-/** Shared by all roles of a process. */
+/** The state that a server process keeps across role changes, such as from follower to leader. */
 export interface ServerContext {
   readonly sys: System;
   readonly config: QuorumConfig;

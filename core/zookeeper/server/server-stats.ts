@@ -39,7 +39,7 @@ export class ServerStats {
 export class ConnectionStats {
   received = 0;
   sent = 0;
-  /** Four letters, or `NA`. */
+  /** The four-letter abbreviation of the last operation, or `NA` if there was none. */
   lastOperation = 'NA';
   /** -1 before the first request of the client. */
   lastCxid = -1;
@@ -60,7 +60,7 @@ export class ConnectionStats {
     this.latencies.add(this.lastLatencyMs);
   }
 
-  /** Rounded down, as in the real server. */
+  /** The mean latency, rounded down as in ZooKeeper. */
   get averageLatencyMs(): number {
     const { count, sum } = this.latencies;
     return count === 0 ? 0 : Math.floor(sum / count);

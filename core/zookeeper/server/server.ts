@@ -27,7 +27,7 @@ import type { SizeStats } from './server-stats.ts';
 import { isSessionPassword } from './session-id.ts';
 import { Sessions } from './sessions.ts';
 
-/** An observer, as the admin server's commands `observers` and `orst` see it. */
+/** A connected observer, as used by the admin server's `observers` and `orst` commands. */
 interface ConnectedObserver {
   info(): object;
   resetStats(): void;
@@ -45,8 +45,8 @@ export interface LearnerReports {
 export type ServerMode = 'standalone' | 'leader' | 'follower' | 'observer' | 'read-only';
 
 /**
- * Opcodes that are not accepted from clients. `check` is valid only inside a multi: the real server
- * accepts it alone, but then cannot read its own log.
+ * Opcodes that are rejected from clients. They include `check` outside a multi, which ZooKeeper
+ * accepts although it then cannot read its own transaction log.
  */
 const REJECTED_OPS: ReadonlySet<number> = new Set([
   Op.notification,
@@ -159,7 +159,7 @@ export abstract class ZooKeeperServer {
     const { connection } = request;
     if (connection === undefined) return;
     this.countArrival();
-    // No reply if the leader has expired the session. Its connection will be closed.
+    // Drop the request if the leader has expired the session: the connection is about to be closed.
     if (!this.sessions.touch(request.session, connection.timeoutMs)) return;
     if (!OP_NAMES.has(request.type) || REJECTED_OPS.has(request.type)) {
       if (request.type === Op.check) this.sys.caveat(KNOWN_BUGS.loneCheck);
@@ -172,7 +172,7 @@ export abstract class ZooKeeperServer {
     this.start(request);
   }
 
-  /** Requests are never throttled here, so the queue time is 0. */
+  /** Records the metrics for a new request. The throttler is not modelled, so its queue time is always 0. */
   private countArrival(): void {
     this.metrics.request_throttle_queue_time_ms.add(0);
   }
@@ -195,7 +195,7 @@ export abstract class ZooKeeperServer {
     const { connection, header } = request;
     const isClose = request.type === Op.closeSession;
     if (request.isLocal && isClose) this.closeLocal(request.session);
-    // A session that expired, or was closed through another server, may be connected here.
+    // If the session expired or was closed through another server, close its connection to this server.
     if (connection === undefined && isClose && this.clients.closeSession(request.session)) return;
     if (header !== undefined) addLatency(this.metrics.propagation_latency, this.sys, header.time);
     if (connection === undefined) return;
@@ -261,7 +261,7 @@ export abstract class ZooKeeperServer {
     return this.mode === 'read-only';
   }
 
-  /** Statistics about connected learners; undefined if this role serves none. */
+  /** Statistics about connected learners. Undefined if learners cannot connect to a server in this role. */
   get learners(): LearnerReports | undefined {
     return undefined;
   }

@@ -10,15 +10,15 @@ const MASK_48 = (1n << 48n) - 1n;
 const MULTIPLIER = 0x5deece66dn;
 const PASSWORD_LENGTH = 16;
 
-/** The sid in the top byte, 40 bits of the monotonic clock, then a counter. */
+/** Returns a server's first session id: the server id in the top byte, 40 clock bits, then a 16-bit counter. */
 export function firstSessionId(serverId: number, elapsedMs: number): bigint {
   const clock = BigInt(Math.floor(elapsedMs) % 2 ** 40);
   const id = BigInt.asIntN(64, (BigInt(serverId) << 56n) + (clock << 16n));
-  // As an ephemeral owner, this id would mark a container.
+  // Skip the value that is reserved for the `ephemeralOwner` of container nodes.
   return id === CONTAINER_OWNER ? id + 1n : id;
 }
 
-/** Sixteen bytes from `java.util.Random` with the id as seed. */
+/** Derives a session's password: 16 bytes from `java.util.Random`, seeded from the session id. */
 export function sessionPassword(session: bigint): Uint8Array {
   let seed = (BigInt.asUintN(64, session) ^ PASSWORD_SEED_MASK ^ MULTIPLIER) & MASK_48;
   const password = new Uint8Array(PASSWORD_LENGTH);

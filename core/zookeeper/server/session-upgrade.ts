@@ -26,7 +26,7 @@ export function sessionUpgradeFor(
   return Request.ofNewSession(request.session, sessions.beginUpgrade(request.session));
 }
 
-/** Returns false for a malformed request, which is rejected later, when it is prepared. */
+/** Whether the request creates an ephemeral node. False for a malformed request, which is rejected later. */
 function makesEphemeral(request: Request): boolean {
   try {
     return flagsOf(request).some(

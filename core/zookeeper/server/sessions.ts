@@ -46,7 +46,7 @@ export class Sessions {
   private unreported = new Map<bigint, number>();
   private nextId: bigint;
 
-  /** Each session in the database starts with its full time-out. */
+  /** Restores the sessions in the database, each with its full time-out remaining. */
   constructor(
     sys: System,
     private readonly rules: SessionOptions,
@@ -76,7 +76,7 @@ export class Sessions {
     return this.table.get(id)?.scope;
   }
 
-  /** Assigns a session id. Skips ids of an earlier process that started at the same clock value. */
+  /** Assigns a new session id. Skips ids that are still in use from before a restart. */
   open(timeoutMs: number): bigint {
     while (this.rules.known().has(this.nextId)) this.nextId++;
     if (this.hasLocal) this.put({ id: this.nextId, scope: 'local', timeoutMs });
@@ -138,7 +138,7 @@ export class Sessions {
     if (session) session.owner = owner;
   }
 
-  /** Later requests of the session fail with SessionExpired. */
+  /** Marks a session as closing, so that its later requests fail with SessionExpired. */
   setClosing(id: bigint): void {
     const session = this.table.get(id);
     if (session) session.isClosing = true;

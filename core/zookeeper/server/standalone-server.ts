@@ -11,7 +11,7 @@ const SERVER_ID = 1;
 
 export class StandaloneServer extends PrimaryServer {
   private readonly log: LogWriter;
-  /** Requests being logged. They are committed in this order. */
+  /** Requests that are being written to the transaction log, in commit order. */
   private readonly pending: Request[] = [];
 
   constructor(parts: ServerContext) {

@@ -1,6 +1,6 @@
 /**
- * Read-only views of a server for probes: a znode by path, and the sessions. They are read between
- * events and also work while the server is not running.
+ * Exposes a server's znodes and sessions to probes, read-only. Probes read these views between
+ * simulation events, even while the server is not serving.
  */
 
 import { hexId } from '../../java/index.ts';
@@ -13,7 +13,7 @@ export function exposeViews(sys: System, db: Database, clients: ConnectedClients
   sys.expose('sessions', () => sessionsView(db, clients));
 }
 
-/** `exists` is false for a missing node. `zxid` is the last one applied here. */
+/** Describes a znode. `exists` is false if the znode is missing. `zxid` is the server's last applied zxid. */
 function znodeView(db: Database, clients: ConnectedClients, path: string): TraceValue {
   const serving = clients.server !== undefined;
   const mode = clients.server?.mode ?? null;

@@ -46,14 +46,14 @@ const RESTORED_WATCHES = [
   { list: 'childWatches', table: 'childWatches', missedEvent: childrenChanged },
 ] as const;
 
-/** Persistent watches get no events for missed changes. */
+/** Like {@link setWatches}, but also restores persistent watches, which get no events for missed changes. */
 export function setWatches2(tree: DataTree, watcher: Watcher, request: SetWatches2): void {
   setWatches(tree, watcher, request);
   for (const path of request.persistentWatches) addWatch(tree, watcher, path, 'persistent');
   for (const path of request.persistentRecursiveWatches) addWatch(tree, watcher, path, 'recursive');
 }
 
-/** Checks neither the path nor the ACL. */
+/** Adds a persistent watch without validating the path or checking the ACL. */
 export function addWatch(
   tree: DataTree,
   watcher: Watcher,
@@ -64,7 +64,7 @@ export function addWatch(
   tree.childWatches.add(path ?? NO_PATH, watcher, mode);
 }
 
-/** Succeeds if any client watches the path, not only the caller, as in 3.8. */
+/** Checks that a watch exists on the path. As in ZooKeeper 3.8, a watch of any client counts. */
 export function checkWatches(tree: DataTree, request: PathTypeRequest): void {
   const { path } = request;
   if (path === null) throw new JuteError(NULL_FIELD);
@@ -74,7 +74,7 @@ export function checkWatches(tree: DataTree, request: PathTypeRequest): void {
   if (!found) throw new KeeperError(Code.noWatcher, path);
 }
 
-/** Like the real server, throws for a path without a slash if any recursive watch exists. */
+/** Whether the path is watched. Like ZooKeeper, throws if the path has no slash and any recursive watch exists. */
 function isWatched(table: WatchTable, path: string): boolean {
   if (table.watchesSubtrees && path !== '' && !path.includes('/')) {
     throw new JuteError(`begin 0, end -1, length ${path.length}`);

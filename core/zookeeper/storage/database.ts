@@ -32,11 +32,11 @@ import {
 } from './snapshot.ts';
 import { type LogEntry, TxnLog } from './txn-log.ts';
 
-/** How many of the newest snapshots are tried when loading. */
+/** The maximum number of snapshots to try when loading, newest first. */
 const MAX_SNAPSHOTS_TRIED = 100;
 /** The string `/`, the end mark of a complete snapshot. */
 const END_MARK: readonly number[] = [0, 0, 0, 1, 0x2f];
-/** `snapshotSizeFactor`: maximum size of a log to send, relative to a snapshot. */
+/** `snapshotSizeFactor`: a learner is synced from the log only if that is at most this fraction of a snapshot. */
 const SNAPSHOT_SIZE_FACTOR = 0.33;
 
 export interface DatabaseOptions {
@@ -44,19 +44,19 @@ export interface DatabaseOptions {
   readonly dataLogDir: string;
   readonly commitLogCount: number;
   readonly autoCreateDb: boolean;
-  /** Loads a log without any snapshot instead of refusing it. Default: false. */
+  /** If true, a transaction log is loaded even if no snapshot exists. Default: false. */
   readonly trustEmptySnapshot?: boolean;
   readonly maxFieldBytes?: number;
 }
 
-/** The zxid of a server that may have lost its data and therefore must not vote. */
+/** The zxid reported by a server that may have lost its data. Such a server must not vote. */
 const NO_HISTORY = -1n;
 
 export class Database {
   tree = DataTree.fresh();
   /** Negotiated time-outs in ms, by session id. */
   sessions = new Map<bigint, number>();
-  /** True if the server started with an empty disk and was allowed to. The caller must write a first snapshot. */
+  /** True if the server found no data on disk and created an empty database. The caller must write a snapshot. */
   isNew = false;
   readonly log: TxnLog;
   readonly snapshotDirectory: string;
@@ -90,7 +90,7 @@ export class Database {
     return this.tree.lastProcessedZxid;
   }
 
-  /** A copy of the last `commitLogCount` committed transactions, to synchronize learners. */
+  /** Returns a copy of the last `commitLogCount` committed transactions, for synchronizing learners. */
   committedLog(): LogEntry[] {
     return this.recent.slice(Math.max(0, this.recent.length - this.options.commitLogCount));
   }
@@ -135,8 +135,8 @@ export class Database {
   }
 
   /**
-   * Deletes the marker file of `zkServer-initialize.sh`, which allows one start with an empty disk. Returns
-   * whether it existed. Looks next to the log directory, although the script writes next to the snapshots.
+   * Deletes the `initialize` marker, which allows one start with an empty disk, and returns whether it existed. The
+   * marker is expected beside the log directory, although `zkServer-initialize.sh` puts it beside the snapshots.
    */
   private consumeInitializeFile(): boolean {
     const path = this.logDirectory.replace(/[^/]*$/, 'initialize');
@@ -208,8 +208,8 @@ export class Database {
   }
 
   /**
-   * Writes a snapshot, which is durable when `done` runs. The real server does not sync most
-   * snapshots, so a power cut can destroy its only snapshot.
+   * Writes a snapshot, which is durable when `done` runs. This deliberately differs from ZooKeeper, which
+   * skips the fsync for most snapshots and can lose them in a power cut.
    */
   takeSnapshot(done: (error?: SystemError) => void): void {
     const startedMs = this.sys.clock.monotonic();
@@ -227,7 +227,7 @@ export class Database {
     replaceFile(this.sys.disk, path, encodeSnapshotFile(this), done, temporary);
   }
 
-  /** The transactions from `zxid` on. Empty if some are missing or they exceed a third of a snapshot. */
+  /** Reads the logged transactions from `zxid` on. Returns none if there is a gap or they exceed the size limit. */
   proposalsFromLog(zxid: bigint): LogEntry[] {
     const newest = this.snapshots().at(-1);
     const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;

@@ -1,5 +1,5 @@
 /**
- * The two epochs that a server keeps on disk. `acceptedEpoch` is the lowest leader epoch that it will follow.
+ * The two epochs that a server keeps on disk. `acceptedEpoch` is the lowest leader epoch that the server may follow.
  * `currentEpoch` is the epoch of the last leader that it synchronized with.
  */
 
@@ -22,7 +22,7 @@ export class Epochs {
   ) {}
 
   /**
-   * Reads both epochs, or takes a missing one from the last zxid. The log may be ahead of currentEpoch
+   * Reads both epochs, deriving a missing epoch from the last zxid. The last zxid's epoch may exceed currentEpoch
    * only after a crash before {@link commitCurrent}. @throws StorageError
    */
   load(lastZxid: bigint): void {
@@ -60,7 +60,7 @@ export class Epochs {
     });
   }
 
-  /** Durable when `done` is called. */
+  /** Stores the accepted epoch, which is durable when `done` is called. */
   setAccepted(epoch: number, done: (error?: SystemError) => void): void {
     assert(epoch >= this.accepted, 'the accepted epoch never decreases');
     replaceFile(this.disk, `${this.directory}/${ACCEPTED}`, `${epoch}`, (error) => {
@@ -69,7 +69,7 @@ export class Epochs {
     });
   }
 
-  /** Writes the new value to a temporary file. {@link commitCurrent} activates it. */
+  /** Writes the new current epoch to a temporary file, which {@link commitCurrent} renames into place. */
   prepareCurrent(epoch: number, done: (error?: SystemError) => void): void {
     const path = `${this.directory}/${CURRENT}.tmp`;
     this.disk.write(path, `${epoch}`);

@@ -22,7 +22,7 @@ export function zxidFileName(prefix: string, zxid: bigint): string {
   return `${prefix}.${hex(zxid)}`;
 }
 
-/** Java parses the zxid in a file name as a signed long, and ignores files whose zxid overflows it. */
+/** Files with a larger zxid in their name are ignored, because Java parses the zxid as a signed long. */
 const MAX_ZXID = 0x7fffffffffffffffn;
 
 /** Returns the files with this prefix by ascending zxid. Empty if the directory is missing. */

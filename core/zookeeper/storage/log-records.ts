@@ -1,6 +1,6 @@
 /**
- * The format of a log (`FileHeader`, `FileTxnLog`), for servers and tools: a header, then records
- * of Adler-32, length, payload and the byte `B`.
+ * The file format of the transaction log (`FileHeader`, `FileTxnLog`): a header, then records that
+ * each consist of an Adler-32 checksum, a length, the payload and the byte `B`.
  */
 
 import { type JuteReader, JuteUnderflow, type JuteWriter } from '../protocol/jute.ts';
@@ -38,7 +38,7 @@ export function writeLogHeader(output: JuteWriter, header: LogHeader): void {
   output.long(header.dbid);
 }
 
-/** Undefined at the end of the data or the start of the padding. @throws JuteError */
+/** Reads the next record. Returns undefined at end of file or where the zero padding starts. @throws JuteError */
 export function readRecord(input: JuteReader): LogRecord | undefined {
   try {
     const record = { checksum: input.long(), bytes: input.buffer() };

@@ -1,4 +1,4 @@
-/** Purges at the start and every `autopurge.purgeInterval` hours (`DatadirCleanupManager`). */
+/** Purges old snapshots and logs at start-up and every `autopurge.purgeInterval` hours (`DatadirCleanupManager`). */
 
 import { mediumDate } from '../../java/index.ts';
 import { type System, SystemError } from '../../machine/system.ts';
@@ -9,8 +9,8 @@ import { Database } from './database.ts';
 const HOUR_MS = 3_600_000;
 
 /**
- * Deletes files older than the `retained` newest snapshots. `removing` receives the real server's
- * log message before each deletion. @throws SystemError
+ * Deletes files older than the `retained` newest snapshots. Before each deletion, calls `removing`
+ * with the message that ZooKeeper would log. @throws SystemError
  */
 export function purgeTxnLog(
   sys: System,

@@ -21,9 +21,9 @@ export const NO_ROOT_MESSAGE = 'Invalid Datatree, without a root';
 
 export interface Snapshot {
   readonly tree: DataTree;
-  /** Time-outs in ms by session id. */
+  /** Session time-outs in ms, keyed by session id. */
   readonly sessions: Map<bigint, number>;
-  /** The tree digest after the last transaction, or 0 if there was none. Only snapshot files have it. */
+  /** The tree digest after the last transaction (0 if none). Absent from snapshots sent over the network. */
   readonly digest?: SnapshotDigest;
 }
 
@@ -94,7 +94,7 @@ export function readSnapshotBody(input: JuteReader): Snapshot {
   return { tree, sessions };
 }
 
-/** Returns a view of a new buffer, which may be larger than the view. */
+/** Encodes a snapshot file. The result is a view of a new buffer that may be larger than the view. */
 export function encodeSnapshotFile(snapshot: Snapshot): Uint8Array {
   const output = new JuteWriter(8192);
   output.int(MAGIC);
@@ -125,7 +125,7 @@ function seal(output: JuteWriter, before?: PrefixChecksum): PrefixChecksum {
   return { length, checksum };
 }
 
-/** Reverses {@link encodeSnapshotFile}; the zxid is only in the file's name. @throws JuteError */
+/** Decodes a snapshot file. The caller passes `zxid`, which only the file name records. @throws JuteError */
 export function decodeSnapshotFile(
   bytes: Uint8Array,
   zxid: bigint,
@@ -135,7 +135,7 @@ export function decodeSnapshotFile(
   const snapshot = readUnsealed(input);
   checkSeal(input, bytes);
   snapshot.tree.lastProcessedZxid = zxid;
-  // Files of servers before 3.6, or with `digest.enabled=false`, end here.
+  // The file has no digest if it was written before ZooKeeper 3.6 or with `digest.enabled=false`.
   if (input.remaining === 0) return snapshot;
   const digest = readDigest(input);
   checkSeal(input, bytes);
@@ -151,7 +151,7 @@ export function readUnsealed(input: JuteReader): Snapshot {
   return readSnapshotBody(input);
 }
 
-/** Version 1 stored the digest as text, which is skipped. */
+/** Reads the digest of a snapshot. Skips a version 1 digest, which is stored as text. */
 function readDigest(input: JuteReader): SnapshotDigest {
   const zxid = input.long();
   const version = input.int();

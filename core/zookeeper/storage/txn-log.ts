@@ -1,6 +1,6 @@
 /**
- * The transaction log of a server (`FileTxnLog`). Its files have no padding; the real server
- * extends them by 64 MiB at a time.
+ * The transaction log of a server (`FileTxnLog`). Log files are not preallocated, whereas ZooKeeper
+ * pads them in steps of 64 MiB.
  */
 
 import { assert } from '../../kernel/assert.ts';
@@ -40,7 +40,7 @@ interface DecodedLogEntry extends LogEntry {
 
 export class TxnLog {
   private readonly output = new JuteWriter(4096);
-  /** The file for appends. Undefined after a start, a roll or a truncation. */
+  /** The path of the file being appended to. Undefined after start-up, a roll or a truncation. */
   private current: string | undefined;
   /** The size of the current file in bytes. */
   size = 0;
@@ -50,7 +50,7 @@ export class TxnLog {
     private readonly directory: string,
     private readonly reading: {
       readonly maxFieldBytes?: number | undefined;
-      /** Called for a file that ends inside its header. */
+      /** Called when a log file is skipped because its header is truncated. */
       skipped?(path: string): void;
     } = {},
   ) {}
@@ -92,8 +92,8 @@ export class TxnLog {
   }
 
   /**
-   * Makes an earlier process's log durable. Copies the newest file: after a failed fsync, the
-   * kernel considers pages clean that were never written.
+   * Makes the log left by the previous process durable, by rewriting the newest file. An fsync is not
+   * enough: after a failed fsync, the kernel marks unwritten pages as clean.
    */
   syncExisting(done: (error?: SystemError) => void): void {
     const newest = this.files().at(-1)?.path;
@@ -118,7 +118,7 @@ export class TxnLog {
     return undefined;
   }
 
-  /** True if there is no log file. Even an empty log file shows that a server has run here. */
+  /** True if no log file exists, not even an empty file, so that no server has run in this directory. */
   get isNew(): boolean {
     return this.files().length === 0;
   }
@@ -167,7 +167,7 @@ export class TxnLog {
   }
 }
 
-/** An incomplete record counts as the end of the file (`EOFException`). @throws StorageError */
+/** Reads the next entry. Treats an incomplete record as end of file (`EOFException`). @throws StorageError */
 function nextEntry(input: JuteReader): DecodedLogEntry | undefined {
   try {
     const { checksum = 0n, bytes = null } = readRecord(input) ?? {};

@@ -22,10 +22,10 @@ import { encodeName, formatDistinguishedName } from './distinguished-name.ts';
 
 export interface Certificate {
   readonly der: Uint8Array;
-  /** `CN=alice,O=Lab`. */
+  /** The subject's distinguished name, such as `CN=alice,O=Lab`. */
   readonly subject: string;
   readonly issuer: string;
-  /** Hex digits. */
+  /** The serial number in hex. */
   readonly serial: string;
   readonly fromMs: number;
   readonly untilMs: number;

@@ -17,7 +17,7 @@ export function connectSecurely(
   return new SecureConnection(sys.net.connect(host, port, options), role);
 }
 
-/** Fetches a server's chain without verifying it: empty if it has no TLS, an error message if unreachable. */
+/** Fetches a server's certificate chain unverified: empty for a non-TLS server, an error message if unreachable. */
 export function fetchChain(
   sys: System,
   { host, port }: { readonly host: string; readonly port: number },

@@ -73,7 +73,7 @@ export function integer(digits: Uint8Array): Uint8Array {
 export const bitString = (bytes: Uint8Array): Uint8Array =>
   der(DerTag.bits, Uint8Array.of(0), bytes);
 
-/** @param text `1.2.840.113549.1.1.11` */
+/** Encodes an object identifier, such as `1.2.840.113549.1.1.11`. */
 export function oid(text: string): Uint8Array {
   const [first = 0, second = 0, ...rest] = text.split('.').map(Number);
   const bytes = [first * 40 + second, ...rest].flatMap((value) => {

@@ -32,7 +32,7 @@ const OTHER_KEYWORDS: Readonly<Record<string, string>> = {
   SERIALNUMBER: '2.5.4.5',
 };
 
-/** Encodes a name as DER, which has its parts in reverse order. Undefined if it is malformed. */
+/** Encodes a distinguished name as DER, which reverses the components. Returns undefined for a malformed name. */
 export function encodeName(text: string): Uint8Array | undefined {
   const parts = text.match(/(?:\\.|"(?:\\.|[^"])*"|[^,;\\"])+/g) ?? [];
   if (parts.length === 0 || parts.join(',').length !== text.length) return undefined;

@@ -8,7 +8,7 @@ import { type Certificate, readCertificate } from './certificate.ts';
 
 export interface Entry {
   readonly alias: string;
-  /** The private key in PEM; undefined for a certificate that is trusted. */
+  /** The private key in PEM. Undefined for a trusted-certificate entry. */
   readonly key?: string;
   /** The key's certificate, followed by its issuers. */
   readonly chain: readonly Certificate[];

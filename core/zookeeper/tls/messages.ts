@@ -10,15 +10,15 @@ const ALERT = 21;
 const VERSION = [3, 3] as const;
 const HEAD_BYTES = 5;
 
-/** Certificates are in base64. */
+/** A handshake message. Certificates are base64-encoded. */
 export interface TlsMessage {
   readonly hello?: 'TLSv1.2';
   readonly chain?: readonly string[];
-  /** Sent by a server: the accepted issuers of client certificates. Undefined if it requests no certificate. */
+  /** The CAs from which the server accepts client certificates. Undefined if it requests no client certificate. */
   readonly accepts?: readonly string[];
   readonly finished?: true;
   readonly alert?: string;
-  /** The result of a real client's TLS handshake with `quorate serve`. */
+  /** The result of the TLS handshake that a client outside the simulation made with `quorate serve`. */
   readonly outside?: { readonly chain: readonly string[] } | { readonly failure: string };
 }
 
@@ -29,8 +29,8 @@ export function encodeMessage(message: TlsMessage): Uint8Array {
 }
 
 /**
- * Reads the first record. Returns undefined while it is incomplete, and `plain` if it is not TLS.
- * `message` is undefined for a record that no simulated program wrote, such as a real handshake.
+ * Reads the first TLS record. Returns undefined if it is incomplete, and `plain` if the bytes are not TLS.
+ * `message` is undefined if the record comes from a real TLS implementation rather than a simulated program.
  */
 export function readMessage(
   bytes: Uint8Array,

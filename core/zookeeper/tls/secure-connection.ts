@@ -29,13 +29,13 @@ export interface TlsRole {
   /** @throws TlsSetupError */
   readonly context: () => TlsContext;
   readonly nowMs: () => number;
-  /** For a server: accept clients without TLS too. */
+  /** Server only: whether plaintext clients are accepted too. */
   readonly allowsPlain?: boolean;
-  /** For a client: the name that it connected to. */
+  /** Client only: the host name that was used to connect. */
   readonly host?: string;
 }
 
-/** Opens when the handshake is complete. If it fails, `onError` gets a {@link TlsError}. */
+/** A connection that opens once its TLS handshake completes. On failure, `onError` gets a {@link TlsError}. */
 export class SecureConnection implements Connection {
   state: Connection['state'] = 'connecting';
   onOpen: Connection['onOpen'];
@@ -76,7 +76,7 @@ export class SecureConnection implements Connection {
     return this.tcp.pendingBytes;
   }
 
-  /** The process at the other end, for time-outs. */
+  /** The peer process, which is recorded as the process that a time-out was waiting for. */
   get remoteProcess(): string | undefined {
     return 'remoteProcess' in this.tcp ? String(this.tcp.remoteProcess) : undefined;
   }
@@ -220,7 +220,7 @@ export class SecureConnection implements Connection {
     this.onOpen?.();
   }
 
-  /** Fails the handshake. Sends no alert to a real client, which would read it as application data. */
+  /** Fails the handshake. A client outside the simulation gets no alert, as it would read that as application data. */
   private refuse(refusal: CertificateRejection, isRealClient = false): void {
     if (!isRealClient) this.send({ alert: refusal.alert });
     this.fail(formatHandshakeException(refusal));

@@ -15,7 +15,7 @@ const EXPONENT = integer(Uint8Array.of(1, 0, 1));
 
 export interface KeyPair {
   readonly publicKey: Uint8Array;
-  /** In PEM. */
+  /** The private key in PEM format. */
   readonly key: string;
 }
 

@@ -14,7 +14,7 @@ export interface CertificateRejection {
   readonly alert: Alert;
   /** The message of the `SSLHandshakeException`. */
   readonly message: string;
-  /** The texts of the exceptions that caused it. */
+  /** The messages of the chained Java exceptions (`Caused by`). */
   readonly causes: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export class TlsError extends SystemError {
     return /^(org\.apache\.zookeeper|java\.lang\.Ill)/.test(this.exception);
   }
 
-  /** The other side has closed the connection without an alert. */
+  /** Whether the peer closed the connection during the handshake without sending an alert. */
   get isEnd(): boolean {
     return this.exception.endsWith(HANDSHAKE_TERMINATED);
   }
@@ -54,7 +54,7 @@ export function formatHandshakeException({ message, causes }: CertificateRejecti
   return [`${HANDSHAKE_EXCEPTION}${message}`, ...causes].join('\nCaused by: ');
 }
 
-/** The server log's term for a failed connection: `secure channel` after a key store error, else `channel`. */
+/** Returns the log's wording for a failed connection: `secure channel` after a key store error, else `channel`. */
 export function describeFailedChannel(error: SystemError): string {
   return error instanceof TlsError && error.isSetup ? 'secure channel' : 'channel';
 }

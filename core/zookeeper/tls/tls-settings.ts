@@ -49,7 +49,7 @@ export class TlsSettings {
     return this.context;
   }
 
-  /** Reads the files again for the next connection. */
+  /** Discards the cached context, so that the next connection rereads the key store and trust store. */
   reload(): void {
     this.context = undefined;
   }

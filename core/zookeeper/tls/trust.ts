@@ -35,7 +35,7 @@ export function refusalOf(
   };
 }
 
-/** Reports the invalid certificate closest to the root, as Java does. */
+/** Checks the validity periods. If several certificates fail, reports the closest to the root, as Java does. */
 function expiryOf(path: readonly Certificate[], nowMs: number): CertificateRejection | undefined {
   const invalid = path.findLast(({ fromMs, untilMs }) => nowMs < fromMs || nowMs > untilMs);
   if (invalid === undefined) return undefined;

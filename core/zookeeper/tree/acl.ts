@@ -68,14 +68,14 @@ function isInRange(address: string, text: string): boolean {
   return bits !== undefined && range !== undefined && Math.clz32(bits ^ range.bits) >= range.length;
 }
 
-/** `user:` and the base64 hash of `user:password`. */
+/** Returns the id for the `digest` scheme: `user:` followed by the base64 hash of `user:password`. */
 export function digestId(userAndPassword: Uint8Array, hashName: string): string {
   const text = decodeUtf8(userAndPassword);
   const hash = createHash(hashName).update(userAndPassword).digest('base64');
   return `${text.split(':', 1)[0]}:${hash}`;
 }
 
-/** The available schemes, in the order of the real registry's `HashMap`. */
+/** Returns the enabled schemes, in the iteration order of the `HashMap` in ZooKeeper's `ProviderRegistry`. */
 export function enabledAuthSchemes(auth: AuthProviders): readonly string[] {
   const all = ['x509', 'sasl', 'ip', 'digest', 'ensemble'] as const;
   return all.filter((scheme) => scheme === 'ip' || auth[scheme] !== undefined);
@@ -94,7 +94,7 @@ export function authenticate(
   return id === auth.superDigest ? [{ scheme: 'super', id: '' }, ...ids] : ids;
 }
 
-/** Checks the ensemble name in an auth packet. Undefined if the packet has another scheme or this one is off. */
+/** Checks the ensemble name in an auth packet. Returns undefined unless the scheme is `ensemble` and is enabled. */
 export function ensembleCheck(
   scheme: string,
   name: Uint8Array | null,
@@ -111,7 +111,7 @@ export function mergeIds(known: readonly Id[], more: readonly Id[]): readonly Id
   for (const id of more) {
     if (!all.some((other) => other.scheme === id.scheme && other.id === id.id)) all.push(id);
   }
-  // The real set is a ConcurrentHashMap, which resizes one entry earlier than a HashMap: hence the + 1.
+  // Add 1 because ZooKeeper uses a ConcurrentHashMap, which resizes one entry earlier than a HashMap.
   return inHashOrder(all, idHash, capacityFor(all.length + 1));
 }
 

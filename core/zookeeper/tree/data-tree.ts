@@ -25,7 +25,7 @@ type NewNode = Pick<CreateTxn, 'path' | 'data' | 'acl' | 'parentCVersion'> & { t
 /** The result of a transaction, for the reply. */
 export interface TxnResult {
   readonly type: number;
-  /** `Code`. */
+  /** The error `Code`, or 0 on success. */
   readonly err: number;
   readonly path?: string;
   readonly stat?: Stat;
@@ -38,12 +38,12 @@ export class DataTree {
   readonly childWatches = new WatchTable();
   readonly calculator = new DigestCalculator();
   lastProcessedZxid = 0n;
-  /** The zxid of the last applied transaction, or 0. Snapshots store it with the digest. */
+  /** The zxid of the last applied transaction, or 0. Snapshots store this zxid next to the digest. */
   digestZxid = 0n;
   /** The sum of the digests of all nodes. */
   digest = 0;
   readonly digestLog = new DigestLog();
-  /** Containers and nodes with a time to live, which the cleaner checks. */
+  /** The paths of container nodes and TTL nodes, which are checked periodically for deletion. */
   readonly containers = new Set<string>();
   readonly ttls = new Set<string>();
   private readonly nodes = new Map<string, ZNode>();
@@ -66,7 +66,7 @@ export class DataTree {
     return tree;
   }
 
-  /** As in `srvr`: the real map contains the root twice, as "" and "/". */
+  /** The node count that `srvr` reports. Counts the root twice, because ZooKeeper stores it as both "" and "/". */
   get nodeCount(): number {
     return this.nodes.size + 1;
   }
@@ -75,7 +75,7 @@ export class DataTree {
     return this.nodes.get(nodeKey(path));
   }
 
-  /** Parents precede their children. */
+  /** Iterates over all nodes, parents before children. */
   entries(): IterableIterator<[string, ZNode]> {
     return this.nodes.entries();
   }
@@ -84,7 +84,7 @@ export class DataTree {
     return this.ephemerals.keys();
   }
 
-  /** The ephemerals of a session, in the order of a cloned `HashSet`. */
+  /** Returns a session's ephemeral paths, in the iteration order of a cloned Java `HashSet`. */
   ephemeralsOf(session: bigint): JavaStringSet {
     const paths = this.ephemerals.get(session);
     return paths === undefined ? new JavaStringSet() : JavaStringSet.cloneOf(paths);
@@ -100,7 +100,7 @@ export class DataTree {
     this.digest += node.digest;
   }
 
-  /** Changes a node's data without a transaction: the membership in /zookeeper/config. */
+  /** Changes a node's data without a transaction. Used for the membership in /zookeeper/config. */
   setLocally(path: string, data: Uint8Array, version: number, zxid: bigint, time: number): void {
     const node = this.get(path);
     if (node === undefined) return;
@@ -138,7 +138,7 @@ export class DataTree {
         return { type: txn.type, err: Code.ok };
       case Op.closeSession:
         for (const path of txn.paths) this.delete(path, header.zxid);
-        // Logs of older servers list no paths.
+        // Also delete by session, because a closeSession logged by an older ZooKeeper version lists no paths.
         for (const path of this.ephemerals.get(header.clientId)?.list() ?? [])
           this.delete(path, header.zxid);
         return { type: txn.type, err: Code.ok };
@@ -180,7 +180,7 @@ export class DataTree {
     }
   }
 
-  /** If an operation fails, earlier operations get code 0 and later ones get RuntimeInconsistency. */
+  /** Applies a multi. If an operation failed, earlier operations get code 0 and later ones RuntimeInconsistency. */
   private applyMulti(header: TxnHeader, txns: readonly SingleTxn[]): TxnResult {
     const failed = txns.findIndex((txn) => txn.type === Op.error);
     const results = txns.map((txn, i): TxnResult => {
@@ -199,7 +199,7 @@ export class DataTree {
     const name = nodeName(path);
     const fresh = !parent.hasChild(name);
     const version = txn.parentCVersion === -1 ? parent.stat.cversion + 1 : txn.parentCVersion;
-    // When replaying on a fuzzy snapshot, the parent may already have a later version: keep it.
+    // Never lower the parent's cversion: a fuzzy snapshot may already contain a later value.
     if (version > parent.stat.cversion) {
       parent.stat.cversion = version;
       parent.stat.pzxid = zxid;

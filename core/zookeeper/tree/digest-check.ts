@@ -8,7 +8,7 @@ import type { TxnDigest } from '../protocol/txn.ts';
 import type { DataTree } from './data-tree.ts';
 import { DIGEST_VERSION } from './digest.ts';
 
-/** The digest in a snapshot file, and the transaction after which it is valid. */
+/** The digest in a snapshot file, with the zxid of the last transaction that the digest covers. */
 export interface SnapshotDigest extends TxnDigest {
   readonly zxid: bigint;
 }

@@ -1,6 +1,6 @@
 /**
  * The digest of the tree (`DigestCalculator`, version 2): the sum over all nodes of a CRC-32 of
- * path, data and persisted stat. For two million nodes it is below 2^53, so a number is sufficient.
+ * path, data and persisted stat. The sum is a `number`, which is exact for up to two million nodes.
  */
 
 import type { StatPersisted } from '../protocol/records.ts';
@@ -9,15 +9,15 @@ import { nodeKey } from './path.ts';
 
 export const DIGEST_VERSION = 2;
 
-/** Three versions, three zxids, two times and the owner. */
+/** The size in bytes of a serialized stat: three versions, three zxids, two timestamps and the ephemeral owner. */
 const STAT_LENGTH = 60;
 
-/** Each tree needs a separate instance, because it holds a scratch buffer. */
+/** Computes node digests. An instance holds a scratch buffer, so trees must not share it. */
 export class DigestCalculator {
   private readonly stat = new Uint8Array(STAT_LENGTH);
   private readonly view = new DataView(this.stat.buffer);
 
-  /** 0 for nodes that servers change locally: quota counters and the membership. */
+  /** Returns a node's digest, or 0 for the quota and config nodes, which servers change without transactions. */
   nodeDigest(path: string, data: Uint8Array | null, stat: StatPersisted): number {
     if (path.startsWith('/zookeeper/quota') || path.startsWith('/zookeeper/config')) return 0;
     const view = this.view;
@@ -46,7 +46,7 @@ function setLong(view: DataView, at: number, value: number): void {
 const DIGEST_LOG_MASK = 127n;
 const DIGEST_LOG_LIMIT = 1024;
 
-/** The digests after every 128th transaction, limited to the latest 1024 (`hash`). */
+/** The history that the `hash` command prints: the digest after every 128th transaction, up to 1024 entries. */
 export class DigestLog {
   readonly entries: { readonly zxid: bigint; readonly digest: number }[] = [];
 

@@ -1,12 +1,12 @@
 /**
- * The meanings of ephemeralOwner (`EphemeralType`): none, a session, a container or a time to live.
- * Clients see only sessions.
+ * Encodes and decodes `ephemeralOwner` (`EphemeralType`), which holds 0, a session id, a container mark or a TTL.
+ * Clients are shown only session ids.
  */
 
-/** Only the top bit is set. */
+/** The `ephemeralOwner` of a container node: Java's `Long.MIN_VALUE`. */
 export const CONTAINER_OWNER = -(2n ** 63n);
 
-/** `0xff` in the top byte, the feature id 0 in the next two, then the time to live. */
+/** The `ephemeralOwner` of a TTL node has `0xff` in the top byte, then two zero bytes, then the TTL. */
 const TTL_MARK = 0xffn << 56n;
 const TTL_MASK = 0xffffffn << 40n;
 /** The TTL field has 40 bits. */

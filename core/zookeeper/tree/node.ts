@@ -1,4 +1,4 @@
-/** A znode in a server (`DataNode`): data, access list, persisted stat, names of the children. */
+/** A znode in a server (`DataNode`): data, ACL, persisted stat and child names. */
 
 import { JavaStringSet } from '../../java/index.ts';
 import type { Acl, Stat, StatPersisted } from '../protocol/records.ts';
@@ -20,7 +20,7 @@ export class ZNode {
     return this.names?.size ?? 0;
   }
 
-  /** Names in Java's order. Do not modify the array. */
+  /** Returns the child names in Java's `HashSet` order. Do not modify the array. */
   children(): readonly string[] {
     return this.names?.list() ?? NO_CHILDREN;
   }

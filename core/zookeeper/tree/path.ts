@@ -4,7 +4,7 @@
  */
 
 /**
- * The real error message for an invalid path, or undefined for a valid one. For sequential creates,
+ * Returns ZooKeeper's error message for an invalid path, or undefined if the path is valid. For sequential creates,
  * the client validates the path with a digit appended.
  */
 export function pathProblem(
@@ -15,7 +15,7 @@ export function pathProblem(
   return problemOf(isSequential ? `${path}1` : path);
 }
 
-/** Matches the first invalid character, at the index that the message reports. Includes surrogates. */
+/** Finds the first invalid character (surrogates included), whose index the error message reports. */
 const INVALID_CHARACTER =
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern must match control characters.
   /(?<=\/)\/|(?<=\/\.?)\.(?=\/|$)|[\0-\x1f\x7f-\x9f\ud800-\uf8ff\ufff0-\uffff]/;
@@ -35,7 +35,7 @@ function problemOf(path: string): string | undefined {
   return `Invalid path string "${path}" caused by ${reason} @${found.index}`;
 }
 
-/** Returns `/a` for `/a/b`, and the empty path, an alias of the root, for `/a`. */
+/** Returns the parent path: `/a` for `/a/b`. For `/a`, returns the empty path, which denotes the root. */
 export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
 }
@@ -44,7 +44,7 @@ export function nodeName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** The root is stored under the empty path, as in `DataTree`. `/` is the same node. */
+/** Returns the map key for a path. The root `/` is stored under the empty string, as in `DataTree`. */
 export function nodeKey(path: string): string {
   return path === '/' ? '' : path;
 }
