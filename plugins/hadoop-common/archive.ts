@@ -6,7 +6,7 @@ import { VERSION } from './daemon/version.ts';
 
 const ARCHIVE_NAME = `hadoop-${VERSION}.tar.gz`;
 
-/** A script of the distribution, run by a simulated program. */
+/** Returns a stub for one of Hadoop's scripts. Executing the stub runs the simulated `program`. */
 export function scriptFile(program: string): FileContent {
   const text = `${programHeader(program)}
 # This file stands for the script of the same name in Apache Hadoop ${VERSION}. What it does is
@@ -26,7 +26,7 @@ export function scriptFiles(name: string): FileTree {
   return { [`bin/${name}`]: scriptFile(name), [`libexec/${name}-config.sh`]: SOURCED_SCRIPT };
 }
 
-/** Path of a jar in the distribution; `name` is `hdfs/hadoop-hdfs`. */
+/** Returns the path of a jar in the distribution, for a `name` such as `hdfs/hadoop-hdfs`. */
 export const jarFile = (name: string): string => `share/hadoop/${name}-${VERSION}.jar`;
 
 export function hadoopArchive(files: FileTree): Readonly<Record<string, FileTree>> {

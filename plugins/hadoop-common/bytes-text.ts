@@ -6,7 +6,7 @@ import { joinBytes as copyJoined } from '../../core/plugin/internal.ts';
 
 export { hexOf as hex };
 
-/** Unlike core's `joinBytes`, it does not copy a single part. */
+/** Concatenates byte arrays. Unlike core's `joinBytes`, returns a lone array without copying it. */
 export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   return parts.length === 1 ? parts[0]! : copyJoined(parts);
 }

@@ -9,7 +9,7 @@ export type KeyReaders = Required<Pick<KeyChange, 'readers' | 'restart'>>;
 /** The lowest sensible value of a limit. */
 export type Floor = KeyReaders & Omit<KeyFloor, 'present' | 'unit'> & { readonly value: number };
 
-/** Proposes new values for keys, each in the file that sets it now. Unchanged values are left out. */
+/** Proposes new values for configuration keys, each in the file that currently sets it. Omits unchanged values. */
 export class KeyChanges {
   private readonly hosts: readonly PlannedConf[];
 
@@ -17,7 +17,7 @@ export class KeyChanges {
     this.hosts = plannedHosts(cluster);
   }
 
-  /** The value on the first host, parsed as Hadoop does. */
+  /** Returns the key's parsed value on the cluster's first host. */
   valueOf<T>(key: HadoopKey<T>): T | undefined {
     return this.hosts[0] && valueOn(this.hosts[0], key);
   }
@@ -27,7 +27,7 @@ export class KeyChanges {
     return changes.map((change) => ({ ...change, ...readBy }));
   }
 
-  /** Lowers a limit to its floor, unless it is already lower. A limit of 0 means none. */
+  /** Lowers a limit to its floor (lowest sensible value), unless it is already lower. 0 counts as unlimited. */
   lower(key: HadoopKey<number>, { value, readers, restart, ...why }: Floor): KeyChange[] {
     const limitOf = (now = 0) => (now <= 0 ? Infinity : now);
     const present = Math.max(...this.hosts.map((host) => limitOf(valueOn(host, key))));
@@ -50,7 +50,7 @@ function valueOn<T>(host: PlannedConf, key: HadoopKey<T>): T | undefined {
   try {
     return text === undefined ? undefined : key.parse(text);
   } catch {
-    // An invalid value is reported by the daemon that reads it.
+    // Ignore an invalid value here: the daemon that reads the key reports the error.
     return undefined;
   }
 }

@@ -2,7 +2,7 @@
 
 import type { FailureFacts, FaultFacts } from '../../core/plugin/index.ts';
 
-/** Matches an outage over the limit, during which the time-out of one of these keys expired. */
+/** Matches a run whose outage was longer than allowed and included a time-out set by one of these keys. */
 export function delayedBy(...keys: readonly string[]): (facts: FailureFacts) => boolean {
   return ({ isOverLimit, timeouts }) => isOverLimit && keys.some((key) => timeouts.includes(key));
 }

@@ -5,7 +5,7 @@ import type { HadoopKey } from './conf/hadoop-key.ts';
 import { commonKeys } from './keys.ts';
 
 export const HBASE_GUIDE = "HBase's reference guide, on the mean time to recover";
-/** The source of a floor for which neither Apache nor a vendor names a value. */
+/** Cited as the source of a key's lowest sensible value when neither Apache nor a vendor recommends a value. */
 export const OWN_ESTIMATE = "Quorate's own estimate";
 
 /** Keys of the RPC client are read by clients and by every daemon. */

@@ -16,9 +16,9 @@ export interface HistoricalBug {
   /** The root cause. */
   readonly wrong: string;
   readonly afterFix: string;
-  /** The first release with the fix in each line, oldest first. Empty if none has it yet. */
+  /** The first fixed release of each release line, oldest first. Empty if the bug is not fixed yet. */
   readonly fixedIn: readonly string[];
-  /** `old` if the bug is on by default. A release that the cluster names can also turn it on. */
+  /** `old` if the bug is enabled by default. Otherwise a fault or an old release in the cluster file enables it. */
   readonly usual?: 'old';
 }
 
@@ -38,8 +38,8 @@ function isOldWithoutFault<N extends string>(bugs: Bugs<N>, bug: N, release?: Re
 }
 
 /**
- * Turns bugs into differences between releases: a release before the fix has the bug. A bug that the
- * modelled release still has is only a caveat of the run, which releases with the fix leave out.
+ * Converts bugs to release differences, so that releases older than a fix have the bug. If the fix is newer than
+ * the modelled release, the difference only suppresses the bug's caveat for releases that have the fix.
  */
 export function bugDifferences(bugs: Bugs<string>): ReleaseDifference[] {
   return Object.entries(bugs).flatMap(([bug, { fixedIn, story }]): ReleaseDifference[] => {
@@ -50,7 +50,7 @@ export function bugDifferences(bugs: Bugs<string>): ReleaseDifference[] {
   });
 }
 
-/** Defines the fault `PLUGIN/behaviour`, which acts on all daemons of the bug's role, also on later ones. */
+/** Defines the fault `PLUGIN/behaviour`, which toggles a bug in all affected daemons, even if they start later. */
 export function behaviourFault<N extends string>(plugin: string, bugs: Bugs<N>, example: N) {
   const names = Object.keys(bugs) as N[];
   return defineFault({

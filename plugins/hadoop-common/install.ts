@@ -1,4 +1,4 @@
-/** Hadoop's files in the stages: `bare` has a JDK and the unpacked archive, `configured` adds the defaults. */
+/** Installs Hadoop on hosts. Stage `bare` has a JDK and the unpacked archive; `configured` adds default settings. */
 
 import {
   type ClusterPlan,
@@ -48,7 +48,7 @@ export function bareImage(): FileTree {
 
 /**
  * Default `workers` and `hadoop-env.sh`.
- * @param workerRole runs on the hosts of `workers`; without such hosts, all hosts are listed
+ * @param workerRole the role whose hosts `workers` lists. If no host has the role, all hosts are listed
  * @param users `HDFS_NAMENODE_USER` and similar variables
  */
 export function defaultConfFiles(
@@ -82,7 +82,7 @@ function serviceFolders(host: HostPlan, installations: readonly string[]): FileT
     .map((path) => (dirname(path) === '/' ? path : dirname(path)));
   const shared = { directory: true, shared: true } as const;
   const ofScripts = assignmentsOf(host).flatMap(([name, value]) => {
-    // Daemons create the part after a variable themselves, as in `/var/log/hadoop/$USER`.
+    // Cut the path at the first variable, as in `/var/log/hadoop/$USER`: daemons create the rest themselves.
     const path = value.replace(/^\$\{?HADOOP_HOME\}?/, HADOOP_HOME).replace(/\/?[^/]*[$`].*/, '');
     return /_(LOG|PID)_DIR$/.test(name) && /^\/./.test(path) ? [path] : [];
   });

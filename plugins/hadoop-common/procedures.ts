@@ -1,4 +1,4 @@
-/** Helpers for the procedures of HDFS, YARN and HBase: the readers of each key, and lists of masters and workers. */
+/** Helpers for operating procedures of HDFS, YARN and HBase: which roles read a key, and edits to host lists. */
 
 import {
   type ClusterPlan,
@@ -13,12 +13,12 @@ import { hostsIn, plannedKeys } from './conf/planned.ts';
 import { readList } from './conf/values.ts';
 import { principalOnHost } from './security/auth-to-local.ts';
 
-/** The files that every daemon of Hadoop loads, also as a client of HDFS. */
+/** The configuration files that every daemon loads, if only because it is an HDFS client. */
 const COMMON_FILES = ['core-site.xml', 'hdfs-site.xml', 'hadoop-env.sh'];
 const HBASE = ['HMaster', 'HRegionServer'];
 const HDFS_CLIENTS = ['ResourceManager', 'NodeManager', 'JobHistoryServer', ...HBASE];
 
-/** Keys that only some daemons read. The first match counts; all daemons that load a file read its other keys. */
+/** Maps key patterns to the roles that read them; the first match wins. Other keys are read by every role. */
 const READERS: readonly (readonly [RegExp, readonly string[] | 'all'])[] = [
   [/kerberos|keytab/, 'all'],
   [/^(ha\.(zookeeper\.quorum|health-monitor)|dfs\.ha\.fencing)/, ['DFSZKFailoverController']],
@@ -34,7 +34,7 @@ const READERS: readonly (readonly [RegExp, readonly string[] | 'all'])[] = [
   [/^yarn\.(scheduler\.|resourcemanager\.nodes\.)/, ['ResourceManager']],
 ];
 
-/** The `reads` of a role that loads these files beside the common ones. */
+/** Builds a role's `reads` predicate, given the files that the role loads in addition to `COMMON_FILES`. */
 export function readsOf(role: string, ...files: readonly string[]): Procedure['reads'] {
   return ({ file, key = '' }) => {
     const [, readers = 'all'] = READERS.find(([pattern]) => pattern.test(key)) ?? [];
@@ -43,7 +43,7 @@ export function readsOf(role: string, ...files: readonly string[]): Procedure['r
   };
 }
 
-/** Builds the `refuses` of a role from patterns of keys, each with the reason for refusing a change. */
+/** Builds a role's `refuses` function from key patterns, each paired with the reason why the key may not change. */
 export function refuseKeys(
   ...rules: readonly (readonly [RegExp, string])[]
 ): NonNullable<Procedure['refuses']> {
@@ -65,7 +65,7 @@ export function hostsWith(role: string, { hosts }: ClusterPlan): HostPlan[] {
   return hosts.filter(({ roles }) => roles.includes(role));
 }
 
-/** A key that lists the ids of masters, each of which has keys that end with its suffix. */
+/** A key that lists master ids, such as `dfs.ha.namenodes.ns`. Per-master keys end with `suffixOf(id)`. */
 export interface IdList {
   readonly key: string;
   suffixOf(id: string): string;
@@ -75,7 +75,7 @@ export function idsOn(host: HostPlan, { key }: IdList): readonly string[] {
   return readList(plannedKeys(host).get(key) ?? '');
 }
 
-/** The edits that make `host` list exactly these ids. It copies the keys of an id that it lacks from `source`. */
+/** Returns the edits that make `host` list exactly these ids, copying the keys of any new id from `source`. */
 export function listIds(
   host: HostPlan,
   list: IdList,
@@ -95,7 +95,7 @@ export function listIds(
   ];
 }
 
-/** The edits that give `host` the masters that `peer` lists, plus `id` with its keys from `added`. */
+/** Returns the edits that make `host` list the masters of `peer` plus the new master `id`, defined on `added`. */
 export function listMaster(
   host: HostPlan,
   list: IdList,
@@ -126,7 +126,7 @@ function keysOfId(host: HostPlan, list: IdList, id: string): SettingEdit[] {
   return settingsOf(host, (key) => key.endsWith(list.suffixOf(id)));
 }
 
-/** The keys of a host that pass a test, each as the edit that sets its value. */
+/** Returns an edit that sets the current value for each of the host's keys that passes `test`. */
 export function settingsOf({ conf }: HostPlan, test: (key: string) => boolean): SettingEdit[] {
   return Object.values(conf).flatMap(({ name, keys }) =>
     Object.entries(keys).flatMap(([key, after]) => (test(key) ? { file: name, key, after } : [])),
@@ -143,7 +143,7 @@ export function isHostList(
   return names.some((name) => plannedKeys(host).get(name)?.trim() === host.conf[file]?.path);
 }
 
-/** The edit that appends a worker to the list of hosts at `path`. None if it is listed. */
+/** Returns the edit that appends a worker to the hosts file at `path`, or no edit if it is already listed. */
 export function listWorker(host: HostPlan, path: string, worker: HostPlan): SettingEdit[] {
   const { name = path, text = '' } =
     Object.values(host.conf).find((file) => file.path === path) ?? {};
@@ -151,14 +151,14 @@ export function listWorker(host: HostPlan, path: string, worker: HostPlan): Sett
   return [{ file: name, after: `${text.replace(/[^\n]$/, '$&\n')}${worker.name}\n` }];
 }
 
-/** Like {@link listWorker}, for the file of allowed workers that `key` names. An empty list allows all. */
+/** Like {@link listWorker}, for the include file that `key` names. An empty include file allows every worker. */
 export function allowWorker(host: HostPlan, key: string, worker: HostPlan): SettingEdit[] {
   const path = plannedKeys(host).get(key)?.trim();
   const file = Object.values(host.conf).find((candidate) => candidate.path === path);
   return file && hostsIn(file.text).length > 0 ? listWorker(host, file.path, worker) : [];
 }
 
-/** Runs `command` with the Kerberos ticket of a daemon, given the keys of its key table and its principal. */
+/** Wraps `command` to run with a daemon's Kerberos ticket, given the configuration keys for keytab and principal. */
 export function withTicket(
   host: HostPlan,
   [keytabKey, principalKey]: readonly [string, string],

@@ -1,4 +1,4 @@
-/** The releases of Hadoop, and how their common parts differ from the modelled one. */
+/** The supported Hadoop releases, and how hadoop-common behaves differently in them than in the modelled release. */
 
 import type { Product, ReleaseTable } from '../../core/plugin/internal.ts';
 import { ZOOKEEPER } from '../zookeeper/api.ts';
@@ -20,7 +20,7 @@ export const HADOOP: Product = {
     'BIGTOP-3.2': '3.3.4',
     'BIGTOP-3.3': '3.3.6',
   },
-  // No covered release has the client of ZooKeeper 3.9.
+  // Always the modelled ZooKeeper client: no supported Hadoop release bundles ZooKeeper 3.9.
   bundles: () => ({ zookeeper: ZOOKEEPER.modelled }),
 };
 

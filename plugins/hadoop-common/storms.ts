@@ -6,11 +6,11 @@ export interface DecommissionOptions {
   readonly kind: string;
   readonly masters: readonly string[];
   readonly workers: readonly string[];
-  /** The file that lists the excluded hosts, and the `conf:` that names it. */
+  /** The path of the exclude file. `conf` holds the settings that point the masters to this file. */
   readonly path: string;
   readonly conf: Readonly<Record<string, unknown>>;
   readonly refresh: string;
-  /** A command that lists all workers. If it is given, an audit checks that excluded ones stay listed. */
+  /** A command that lists all workers. If given, an audit checks that an excluded worker is still listed. */
   readonly list?: string;
 }
 
@@ -21,7 +21,7 @@ export function decommissionCommands(exclusion: DecommissionOptions): OperatorCo
   const exclude = (text: string) => `echo ${text} > ${path}; sleep 1; ${refresh}`;
   const undo = onMasters(exclude("'#'"));
   return (workers.length > 1 ? workers : []).map((worker) => {
-    // The audit applies only if the master has listed the worker before, which a marker file records.
+    // Audit only workers that the master listed before their exclusion. A marker file records that.
     const [isListed, marker] = [`${list} | grep -qw ${worker}`, `${path}.${worker}`];
     const mark = list ? ` && ${isListed} && touch ${marker}` : '';
     const audit = {

@@ -1,4 +1,4 @@
-/** Advice about clusters in which HBase would not start. */
+/** Configuration checks that warn about clusters in which HBase would not start. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
 import { hostNamed, hostOf, hostsOf, partsOf, plannedKeys } from '../hadoop-common/api.ts';

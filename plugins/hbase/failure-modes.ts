@@ -1,4 +1,4 @@
-/** How the real HBase fails. clusters/explored has scenarios for the modes that storms find. */
+/** Known failure modes of HBase. clusters/explored has a scenario for each mode that `explore` has found. */
 
 import type { FailureFacts, FailureMode } from '../../core/plugin/index.ts';
 import {

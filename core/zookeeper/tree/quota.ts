@@ -18,7 +18,7 @@ export function statsPath(path: string): string {
   return `${QUOTA_ROOT}${path}/${STATS}`;
 }
 
-/** Returns the type and subtree of a node below `/zookeeper/quota`, or undefined. */
+/** Parses the path of a limits or stats node into its kind and its subtree. Undefined for any other path. */
 export function parseQuotaPath(path: string): { kind: 'limits' | 'stats'; of: string } | undefined {
   if (!path.startsWith(`${QUOTA_ROOT}/`)) return undefined;
   const cut = path.lastIndexOf('/');
@@ -35,7 +35,7 @@ export function isQuotaStatsPath(path: string): boolean {
   return path.endsWith(STATS);
 }
 
-/** Counts or limits of a subtree. -1: no limit. */
+/** The usage or the limits of a subtree. A limit of -1 means unlimited. */
 export interface QuotaNumbers {
   readonly count: number;
   readonly bytes: number;
@@ -85,7 +85,7 @@ export class Quotas {
     }
   }
 
-  /** The deepest subtree with limits that contains the path. */
+  /** Returns the root of the innermost subtree that has a quota and contains `path`. */
   above(path: string): string | undefined {
     if (this.limited.size === 0) return undefined;
     for (let at = path; at !== ''; at = at.slice(0, at.lastIndexOf('/'))) {
@@ -100,7 +100,7 @@ export class Quotas {
     return node === undefined ? 'missing' : parseQuota(node.data);
   }
 
-  /** The counts of a subtree. Undefined if they cannot be parsed. */
+  /** The usage of a subtree, read from its stats node. Undefined if that cannot be parsed. */
   countsOf(path: string): QuotaNumbers | 'missing' | undefined {
     const node = this.nodes.get(statsPath(path));
     return node === undefined ? 'missing' : parseQuota(node.data);
@@ -123,7 +123,7 @@ export class Quotas {
     this.count(path, -sizeOf(node.data), -1);
   }
 
-  /** Ignores limits on the root, on which the real server crashes. */
+  /** Registers a subtree as having a quota. Ignores a quota on the root, which crashes ZooKeeper. */
   private limit(path: string): void {
     const normal = normalised(path);
     if (normal !== '') this.limited.add(normal);

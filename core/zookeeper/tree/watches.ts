@@ -1,5 +1,5 @@
 /**
- * A watch table (`WatchManager` with `WatcherModeManager`), one for data and one for children.
+ * A watch table (`WatchManager` with `WatcherModeManager`). A tree has one for data and one for child watches.
  * Watchers are notified in registration order, whereas Java orders them by identity hash.
  */
 
@@ -7,11 +7,11 @@ import type { TreeMetrics } from '../metrics/tree-metrics.ts';
 import { EventType } from '../protocol/opcodes.ts';
 import type { Acl } from '../protocol/records.ts';
 
-/** A receiver of events, compared by identity. In a server: a connection. */
+/** A receiver of watch events, compared by identity. In a server, each client connection is a watcher. */
 export interface Watcher {
-  /** True if it can no longer receive events. */
+  /** True if the watcher can no longer receive events. */
   readonly closed: boolean;
-  /** With `acl`, only watchers with read permission are notified. */
+  /** Delivers an event. If `acl` is given, the event is dropped unless the watcher has read permission. */
   notify(type: number, path: string, acl?: readonly Acl[]): void;
 }
 
@@ -36,7 +36,7 @@ export class WatchTable {
     return this.recursive > 0;
   }
 
-  /** Repeated registration has no effect, but a new mode replaces the old one, as in 3.8. */
+  /** Adds a watch. As in ZooKeeper 3.8, a watcher has one watch per path, so a new mode replaces the old mode. */
   add(path: string, watcher: Watcher, mode: WatchMode = 'standard'): void {
     if (watcher.closed) return;
     const watchers = this.byPath.get(path) ?? new Map<Watcher, WatchMode>();

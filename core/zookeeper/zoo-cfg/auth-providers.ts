@@ -26,9 +26,9 @@ const HASHES: Readonly<Record<string, string>> = {
 };
 
 export interface AuthProviders {
-  /** Node's name for the hash of the scheme `digest`. Undefined if the scheme is disabled. */
+  /** The Node.js name of the hash algorithm for the `digest` scheme. Undefined if the scheme is disabled. */
   readonly digest: string | undefined;
-  /** A hash algorithm that Java does not support, which prevents the server's start. */
+  /** The configured hash algorithm, if Java does not support it. The server then fails to start. */
   readonly unknownHash: string | undefined;
   /** `super:<digest>`, when set. */
   readonly superDigest: string | undefined;

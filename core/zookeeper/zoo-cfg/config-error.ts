@@ -14,7 +14,7 @@ export const NUMBER_FORMAT = 'java.lang.NumberFormatException';
 export class ConfigError extends Error {
   constructor(
     message: string,
-    /** The JDK exception that caused it, if any. */
+    /** The class of the underlying JDK exception, if any. */
     readonly wrapped?: WrappedException,
     readonly key?: string,
     readonly line?: number,

@@ -26,7 +26,7 @@ export class ConfigKeys {
     throw this.errorAt(key, `Invalid option ${text} for ${key}. Choose 'true' or 'false.'`);
   }
 
-  /** @param wrapped the JDK exception that caused it, if any */
+  /** Creates an error located at the key's line. @param wrapped the class of the underlying JDK exception, if any */
   errorAt(key: string, message: string, wrapped?: WrappedException): ConfigError {
     return new ConfigError(message, wrapped, key, this.table.get(key)?.line);
   }

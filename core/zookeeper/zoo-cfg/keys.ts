@@ -7,12 +7,12 @@ export type ZooKeyType = 'int' | 'bool' | 'yes-no' | 'path' | 'text' | 'choice' 
 
 export interface ZooKey {
   readonly type: ZooKeyType;
-  /** As written in the file. */
+  /** The default value, as it would be written in `zoo.cfg`. */
   readonly default?: string;
   readonly unit?: 'ms' | 'ticks' | 'hours' | 'bytes' | 'KiB' | 'port';
   readonly choices?: readonly string[];
   readonly about: string;
-  /** Where it is set: in the file, as a system property that the file may set, or only by `-D`. */
+  /** `file`: a plain `zoo.cfg` key. `property`: a system property that `zoo.cfg` may set. `jvm`: set only by `-D`. */
   readonly source: 'file' | 'property' | 'jvm';
   /** Accepted, but without effect in the simulated server. */
   readonly inert?: true;
@@ -236,7 +236,7 @@ export const ZOO_KEYS = { ...FILE_KEYS, ...PROPERTY_KEYS, ...JVM_KEYS };
 
 export type ZooKeyName = keyof typeof ZOO_KEYS;
 
-/** Keys that contain a number or a name. */
+/** Families of keys that share a prefix followed by a number or a name, such as `server.1`. */
 export const ZOO_KEY_FAMILIES = {
   'server.': {
     example: 'server.1=m1:2888:3888',

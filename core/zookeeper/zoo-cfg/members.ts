@@ -83,7 +83,7 @@ function checkCount(servers: readonly ServerSpec[], { standaloneEnabled, log }: 
   );
 }
 
-/** Checks that every voter is in a group. The message lacks a space, as in the real server. */
+/** Checks that every voter is in a group. The missing space in the message is copied from ZooKeeper. */
 function checkGroups(servers: readonly ServerSpec[], grouped: ReadonlySet<number>): void {
   for (const { sid } of voters(servers)) {
     if (!grouped.has(sid)) throw new ConfigError(`Server ${sid}is not in a group`);

@@ -1,6 +1,6 @@
 /**
  * Reads a `zoo.cfg` as `QuorumPeerConfig` of ZooKeeper 3.8 does: with the same checks in the same
- * order, the same messages and the same log.
+ * order, the same error messages and the same log output.
  */
 
 import { lastOfEach, type Property, readProperties } from '../../formats/properties.ts';
@@ -16,11 +16,11 @@ import { learnerType } from './server-line.ts';
 import { readSystemProperties } from './tunables.ts';
 
 export interface ZooCfgOptions {
-  /** As passed to the server. Appears in "Error processing <path>". */
+  /** The path of `zoo.cfg` as passed to the server. Appears in "Error processing <path>". */
   readonly path: string;
-  /** The text of a file, or undefined if it is missing. For `myid` and `dynamicConfigFile`. */
+  /** Reads `myid` or the dynamic configuration file. Returns undefined if the file is missing. */
   readonly readFile: (path: string) => string | undefined;
-  /** `-D` flags of the JVM. Keys of the file that become properties override them. */
+  /** The JVM's `-D` flags. A key in `zoo.cfg` overrides the flag for the same system property. */
   readonly jvmProperties?: ReadonlyMap<string, string>;
 }
 
@@ -57,7 +57,7 @@ export function parseZooCfg(text: string, options: ZooCfgOptions): ZooCfgResult 
     const strict = dynamicFile !== undefined;
     const members = readMembership(source, { strict, standaloneEnabled, log });
     const config = { ...assemble(keys, basics, members, options, log), initialConfig: text };
-    // A membership that was proposed but not committed when the server ended.
+    // The `.next` file holds a membership that was proposed but not yet committed when the server stopped.
     const next = strict ? options.readFile(`${options.path}.dynamic.next`) : undefined;
     if (next === undefined) return { ok: true, config, log };
     const nextMembers = parseMembership(next, standaloneEnabled);
@@ -91,7 +91,7 @@ function readDynamicFile(path: string, options: ZooCfgOptions): ReadonlyMap<stri
   return table;
 }
 
-/** Undefined if there is no `myid` file. @throws ConfigError if it contains no number */
+/** Reads the server id. Undefined if there is no `myid` file. @throws ConfigError if the file holds no number */
 function readMyid(dataDir: string, options: ZooCfgOptions): number | undefined {
   const text = options.readFile(`${dataDir.replace(/\/$/, '')}/myid`);
   if (text === undefined) return undefined;
@@ -210,7 +210,7 @@ function secureListener(
   return { secureClientPort, ...(address !== undefined && { secureClientPortAddress: address }) };
 }
 
-/** Java's handling of unknown keys: `System.setProperty("zookeeper." + key, value)`. */
+/** Returns the system properties. Like ZooKeeper, turns each unknown `zoo.cfg` key into `zookeeper.<key>`. */
 function jvmProperties(keys: ConfigKeys, options: ZooCfgOptions): Map<string, string> {
   const properties = new Map(options.jvmProperties);
   for (const [name, { value }] of keys.table) {
@@ -220,7 +220,7 @@ function jvmProperties(keys: ConfigKeys, options: ZooCfgOptions): Map<string, st
     if (!known && family !== 'metricsProvider.') properties.set(`zookeeper.${name}`, value.trim());
   }
   if (keys.int('secureClientPort') === 0) return properties;
-  // TLS clients need a provider for their scheme. Only the `x509` provider is built in.
+  // Register the auth provider for TLS clients. Only the `x509` scheme has a built-in provider.
   const scheme = properties.get('zookeeper.ssl.authProvider') ?? 'x509';
   const key = `zookeeper.authProvider.${scheme}`;
   const provider = properties.get(key) ?? (scheme === 'x509' ? X509_PROVIDER : undefined);

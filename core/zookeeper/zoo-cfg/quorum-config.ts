@@ -22,9 +22,9 @@ export interface ServerSpec {
 /** `admin.*`. */
 export interface AdminConfig {
   readonly port: number;
-  /** `0.0.0.0`: all addresses. */
+  /** The bind address. `0.0.0.0` means all interfaces. */
   readonly address: string;
-  /** `/commands`. */
+  /** The URL path of the commands, `/commands` by default. */
   readonly commandUrl: string;
   readonly idleTimeoutMs: number;
 }
@@ -35,39 +35,39 @@ export const PROMETHEUS = 'org.apache.zookeeper.metrics.prometheus.PrometheusMet
 /** `metricsProvider.*` */
 export interface MetricsConfig {
   readonly port: number;
-  /** `0.0.0.0`: all addresses. */
+  /** The bind address. `0.0.0.0` means all interfaces. */
   readonly address: string;
 }
 
 export interface QuorumConfig {
   readonly tickTimeMs: number;
-  /** Ticks. */
+  /** Time limit for a learner to connect and synchronize, in ticks. */
   readonly initLimit: number;
-  /** Ticks. */
+  /** Time limit for replies between leader and learner, in ticks. */
   readonly syncLimit: number;
-  /** Ticks; 0: `initLimit`. */
+  /** In ticks. 0 means that `initLimit` applies. */
   readonly connectToLearnerMasterLimit: number;
   readonly dataDir: string;
   readonly dataLogDir: string;
-  /** 0: no client port. */
+  /** 0 if there is no plaintext client port. */
   readonly clientPort: number;
   readonly clientPortAddress?: string;
-  /** For clients with TLS; 0: none. */
+  /** The port for TLS clients, or 0 if there is none. */
   readonly secureClientPort: number;
   readonly secureClientPortAddress?: string;
   /** The class in `serverCnxnFactory`; undefined means `NIOServerCnxnFactory`. */
   readonly connectionFactory: string | undefined;
-  /** TLS between servers. */
+  /** Whether connections between servers use TLS. */
   readonly sslQuorum: boolean;
-  /** Servers may connect with and without TLS. */
+  /** Whether other servers may connect both with and without TLS. */
   readonly portUnification: boolean;
-  /** Certificates of servers are read again when they change. */
+  /** Whether the quorum key store and trust store are reloaded when their files change. */
   readonly reloadsCertificates: boolean;
   /** Maximum number of connections waiting to be accepted; -1: the system's default. */
   readonly clientPortListenBacklog: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** Per client address; 0: no limit. */
+  /** Maximum number of connections per client address, or 0 for no limit. */
   readonly maxClientCnxns: number;
   /** Sorted by sid. */
   readonly servers: readonly ServerSpec[];
@@ -84,43 +84,43 @@ export interface QuorumConfig {
   /** True if the membership is already in a separate file. */
   readonly hasDynamicFile: boolean;
   readonly reconfigEnabled: boolean;
-  /** New sessions are known only to the client's server. */
+  /** Whether new sessions are local, that is, known only to the server that the client connected to. */
   readonly localSessionsEnabled: boolean;
-  /** A local session becomes global when it creates an ephemeral node. */
+  /** Whether a local session is upgraded to a global session when it creates an ephemeral node. */
   readonly localSessionsUpgradingEnabled: boolean;
-  /** Serve read-only clients without a leader. */
+  /** Whether the server serves read-only clients while it has no leader. */
   readonly readOnlyMode: boolean;
-  /** A single server runs without a quorum. */
+  /** Whether a lone server runs in standalone mode instead of as an ensemble of one. */
   readonly standaloneEnabled: boolean;
   /** From `dataDir/myid`. Absent in standalone mode without the file. */
   readonly myid?: number;
   readonly peerType: LearnerType;
-  /** True for a single server without a quorum. */
+  /** True if this server runs in standalone mode. */
   readonly standalone: boolean;
   readonly fourLetterWords: ReadonlySet<string> | '*';
   /** Absent if the admin server is disabled. */
   readonly admin?: AdminConfig;
-  /** Absent without {@link PROMETHEUS}. */
+  /** Absent unless the metrics provider is {@link PROMETHEUS}. */
   readonly metrics?: MetricsConfig;
-  /** The complete text of `zoo.cfg` at the start. */
+  /** The complete text of `zoo.cfg` as read at start-up. */
   readonly initialConfig?: string;
   readonly snapCount: number;
-  /** Bytes of log between two snapshots. */
+  /** The number of bytes written to the transaction log that triggers a snapshot. */
   readonly snapSizeLimitBytes: number;
   /** Maximum size of a log file in bytes; below 1: no limit. */
   readonly txnLogSizeLimitBytes: number;
-  /** Maximum time before an observer looks for a leader again. */
+  /** Maximum delay before an observer that lost its leader starts a new election round. */
   readonly observerElectionDelayMs: number;
   /** Port on which followers serve observers; 0: disabled. */
   readonly observerMasterPort: number;
-  /** Maximum delay before an observer reconnects to the leader, or starts another round over the followers. */
+  /** Maximum delay before an observer reconnects to the leader, or tries the list of followers again. */
   readonly observerReconnectDelayMs: number;
   /** Bytes of committed transactions that a follower stores for observers. */
   readonly observerMasterBytesLimit: number;
   readonly commitLogCount: number;
-  /** `zookeeper.db.autocreate`: an empty disk means a new server, not lost data. */
+  /** `zookeeper.db.autocreate`: whether an empty data directory means a new server rather than lost data. */
   readonly autoCreateDb: boolean;
-  /** `zookeeper.snapshot.trust.empty`: a log without any snapshot is loaded. */
+  /** `zookeeper.snapshot.trust.empty`: whether a transaction log is loaded even if no snapshot exists. */
   readonly trustEmptySnapshot: boolean;
   /** Fsync before acknowledging. */
   readonly forceSync: boolean;
@@ -130,11 +130,11 @@ export interface QuorumConfig {
   readonly cnxTimeoutMs: number;
   /** Time-out for a peer's handshake; -1: syncLimit * tickTime. */
   readonly quorumCnxnTimeoutMs: number;
-  /** Number of attempts; 0: unlimited. */
+  /** The number of attempts to bind the election port, or 0 for no limit. */
   readonly electionPortBindRetry: number;
   readonly minNotificationIntervalMs: number;
   readonly maxNotificationIntervalMs: number;
-  /** Observers log to disk. */
+  /** Whether observers write transactions to disk. */
   readonly syncEnabled: boolean;
   readonly autopurgeSnapRetainCount: number;
   /** Hours; 0: disabled. */
@@ -143,7 +143,7 @@ export interface QuorumConfig {
   /** Enables TTL nodes. */
   readonly extendedTypesEnabled: boolean;
   readonly auth: AuthProviders;
-  /** Maximum silence of a connection without a session. */
+  /** The idle time after which a connection that has no session yet is closed. */
   readonly sessionlessTimeoutMs: number;
   /** `jute.maxbuffer`. */
   readonly maxBufferBytes: number;
@@ -151,21 +151,21 @@ export interface QuorumConfig {
   readonly maxFieldBytes: number;
   /** A log fsync that takes longer than this causes a warning. */
   readonly slowFsyncMs: number;
-  /** Undefined if pauses are not logged. */
+  /** The thresholds for logging JVM pauses. Undefined if pauses are not logged. */
   readonly pauseLimits: { readonly infoMs: number; readonly warnMs: number } | undefined;
   /** The class that collects metrics, if `zoo.cfg` names one. */
   readonly metricsProvider: string | undefined;
-  /** Whether SASL between servers is enabled. It is not modelled. */
+  /** Whether SASL between servers is enabled. The simulator does not model quorum SASL. */
   readonly quorumSasl: boolean;
   readonly hasOracle: boolean;
   readonly quorumListenOnAllIPs: boolean;
   readonly enforceQuota: boolean;
   readonly containerCheckIntervalMs: number;
   readonly containerMaxPerMinute: number;
-  /** 0: no limit. */
+  /** How long a container that never had a child is kept, or 0 to keep it forever. */
   readonly containerMaxNeverUsedIntervalMs: number;
   /** Limit for the connections of all clients; 0: no limit. */
   readonly maxCnxns: number;
-  /** Keys unknown to `QuorumPeerConfig`: JVM properties by their full names, `zookeeper.<key>`. */
+  /** System properties by full name. Each key unknown to `QuorumPeerConfig` appears as `zookeeper.<key>`. */
   readonly jvmProperties: ReadonlyMap<string, string>;
 }

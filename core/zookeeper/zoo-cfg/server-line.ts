@@ -60,7 +60,7 @@ function parseClient(whole: string, text: string): { clientAddress?: string; cli
   if (fields.length > 2) throw new ConfigError(whole + FORM);
   const digits = fields[fields.length - 1] ?? '';
   const clientPort = javaInt(digits);
-  // Java prints "null" because the host name is not known yet.
+  // The message says "null", as in ZooKeeper, which has not parsed the host name at this point.
   if (clientPort === undefined) throw new ConfigError(`Address unresolved: null:${digits}`);
   return fields.length === 2 ? { clientAddress: fields[0] ?? '', clientPort } : { clientPort };
 }

@@ -1,6 +1,6 @@
 /**
- * A real daemon parses its numeric keys at startup, including keys that Quorate reads later or never.
- * So a daemon here checks all numbers in its files, and adds a caveat if the real one might refuse a value.
+ * Validates all numeric keys when a simulated daemon starts, as a real daemon does, including keys that
+ * Quorate reads later or never. Records a caveat for a value that the real daemon might reject.
  */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
@@ -24,7 +24,7 @@ export interface NumberChecks {
 export const isPositive = (value: number): boolean => value > 0;
 export const isNotNegative = (value: number): boolean => value >= 0;
 
-/** The queue of an RPC server has room for 100 calls for each handler. */
+/** A handler count must be positive, because the RPC call queue is created with 100 slots per handler. */
 export const HANDLER_COUNT: Range = [
   isPositive,
   () => 'java.util.concurrent.LinkedBlockingQueue could not be constructed.',

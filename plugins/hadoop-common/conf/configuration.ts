@@ -21,17 +21,17 @@ import { CORE_SITE, type HadoopSite } from './hadoop-site.ts';
 
 const PARSING = 'com.ctc.wstx.exc.WstxParsingException';
 
-/** A value before its variables are expanded. */
+/** A configuration property, with its variables not yet expanded. */
 export interface Property {
   readonly name: string;
   readonly value: string;
   readonly isFinal: boolean;
-  /** The file that it comes from: `hdfs-site.xml`, `hdfs-default.xml`. */
+  /** The file that set the property, such as `hdfs-site.xml` or `hdfs-default.xml`. */
   readonly source: string;
 }
 
 export class Configuration {
-  /** The warnings about deprecated names that have been logged. */
+  /** The deprecation warnings that were already logged. */
   private readonly deprecations = new Set<string>();
   /** Values from the files, without defaults; undefined hides a default. */
   private readonly values = new Map<string, string | undefined>();
@@ -57,7 +57,7 @@ export class Configuration {
     this.log = loggerOf(sys);
   }
 
-  /** Reads `core-site.xml` first; missing ones are empty. @throws JavaException RuntimeException */
+  /** Loads `core-site.xml`, then `sites`. A missing file counts as empty. @throws JavaException RuntimeException */
   static load(sys: System, ...sites: readonly HadoopSite[]): Configuration {
     const configuration = new Configuration(sys, [CORE_SITE, ...sites]);
     for (const site of configuration.sites) {
@@ -70,7 +70,7 @@ export class Configuration {
   /** A value with its variables expanded. Accepts deprecated names and logs a warning. */
   get(name: string): string | undefined {
     const value = this.expanded(this.getRaw(this.currentName(name)));
-    // The key is missing from `read-names.ts`, so its value was dropped. That could change a result.
+    // `quorate assess` dropped this value because `read-names.ts` omits the key. Warn that results may differ.
     if (value === UNUSED_VALUE)
       this.sys.caveat({
         notModelled: name,
@@ -79,7 +79,7 @@ export class Configuration {
     return value;
   }
 
-  /** First of `key.ns.nn`, `key.ns`, `key` (`DFSUtil.addKeySuffixes`). @throws JavaException */
+  /** Parses the first key set among `key.ns.nn`, `key.ns`, `key` (`DFSUtil.addKeySuffixes`). @throws JavaException */
   read<T>(key: HadoopKey<T>, ...suffixes: readonly string[]): T {
     if (suffixes.length > 0) return this.parsed(key, suffixes);
     if (!this.known.has(key)) this.known.set(key, this.parsed(key, suffixes));
@@ -140,7 +140,7 @@ export class Configuration {
     return { declared, usual };
   }
 
-  /** Whether the real software has this key, but the simulation does not read it. */
+  /** Whether Hadoop knows this key but the simulation ignores it. */
   isWithoutEffect(name: string): boolean {
     const { declared } = this.about(name);
     return declared
@@ -148,7 +148,7 @@ export class Configuration {
       : this.sites.some(({ names }) => names.includes(name));
   }
 
-  /** Looks up the current name, not a deprecated one. */
+  /** Returns the unexpanded value. `name` must be the key's current name, not a deprecated alias. */
   private getRaw(name: string): string | undefined {
     const value = this.values.get(name);
     if (value !== undefined || this.values.has(name)) return value;
@@ -187,7 +187,7 @@ export class Configuration {
     return this.sites.find(({ renamed }) => renamed.has(name))?.renamed.get(name);
   }
 
-  /** `hdfs-default.xml` is loaded after `core-site.xml`, so it overrides values set there. */
+  /** Applies a defaults file. As in Hadoop, `hdfs-default.xml` overrides values from `core-site.xml`. */
   private addDefaults({ file, defaults }: HadoopSite): void {
     for (const name of [...this.values.keys()]) {
       const usual = defaults.get(name);
@@ -237,10 +237,10 @@ export class Configuration {
 
 const readWhole = remembered((text) => readHadoopXml(text));
 
-/** `hdfs-default.xml` for `hdfs-site.xml`. */
+/** Maps a site file to its defaults file: `hdfs-site.xml` to `hdfs-default.xml`. */
 const defaultsOf = (file: string): string => file.replace('site', 'default');
 
-/** `xi:include`: paths are relative to the folder of the file. */
+/** Returns a reader for `xi:include` that resolves paths relative to the including file. */
 function includesBeside(sys: System, path: string): IncludeReader {
   return (href) => {
     const file = resolvePath(dirname(path), href.replace(/^file:(\/\/)?/, ''));

@@ -7,12 +7,12 @@ import { illegalState } from '../../../core/java/index.ts';
 
 const MAX_SUBSTITUTIONS = 20;
 
-/** A name in braces, without spaces, `$` and `}`. */
+/** Matches `${name}`, where the name contains no space, `$` or `}`. */
 const VARIABLE = /\$\{([^}$ ]+)\}/;
 
 export interface Variables {
   env(name: string): string | undefined;
-  /** A JVM property, or else the raw value of a key. */
+  /** Looks up a JVM system property, falling back to the unexpanded value of the configuration key. */
   property(name: string): string | undefined;
 }
 

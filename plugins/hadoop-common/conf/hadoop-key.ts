@@ -15,29 +15,29 @@ import {
 export type KeyKind = 'text' | 'list' | 'choice' | 'number' | 'float' | 'bool' | 'time' | 'size';
 
 interface KeyOptions {
-  /** The id that may follow the name: `key.nameservice`, `key.nameservice.namenode`. */
+  /** Which ids may be appended to the key, as in `key.nameservice` or `key.nameservice.namenode`. */
   readonly suffixed?: 'nameservice' | 'namenode' | 'id';
   /** Hadoop reads the key, but it has no effect in this model. */
   readonly inert?: true;
 }
 
 interface KeySpec<T> extends KeyOptions {
-  /** One line without a full stop. */
+  /** A one-line description, without a final full stop. */
   readonly about: string;
   readonly kind: KeyKind;
   readonly default?: string;
-  /** The unit of a bare number, for times. */
+  /** For a duration: the unit of a number that has no unit suffix. */
   readonly unit?: TimeUnit;
-  /** Accepts only bare numbers, for times. */
+  /** For a duration: set if a unit suffix is not allowed. */
   readonly bare?: true;
   readonly choices?: readonly string[];
-  /** @throws JavaException, as Hadoop's getter */
+  /** Parses a value. @throws JavaException where Hadoop's `Configuration` would */
   readonly parse: (text: string) => T;
 }
 
 export interface HadoopKey<T> extends KeySpec<T> {
   readonly name: string;
-  /** `yarn-site.xml`; the default is in `yarn-default.xml`. */
+  /** The key's site file, such as `yarn-site.xml`. Its default is then in `yarn-default.xml`. */
   readonly file: string;
 }
 
@@ -79,13 +79,13 @@ export const long = kindOf('number', readLong);
 export const float = kindOf('float', readFloat);
 export const size = kindOf('size', readSize);
 
-/** A bare number of a unit of time, converted to milliseconds. */
+/** Declares durations that are written without a unit suffix. Values are converted from `unit` to ms. */
 const bareTime = (unit: TimeUnit, read: (text: string) => number) =>
   kindOf('time', (value) => readBareDuration(value, unit, read), { unit, bare: true });
 
 export const ms = bareTime('ms', readLong);
 export const seconds = bareTime('s', readLong);
-/** For keys that the real software reads with `getInt`, which refuses more than 2,147,483,647. */
+/** For durations that Hadoop reads with `getInt`, which rejects values above 2,147,483,647. */
 export const intMs = bareTime('ms', readInt);
 export const intSeconds = bareTime('s', readInt);
 

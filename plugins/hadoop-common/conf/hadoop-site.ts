@@ -1,4 +1,4 @@
-/** Keys of one Hadoop system; tools/HadoopKeys.java lists all keys of the Apache release. */
+/** The keys and defaults of one site file. tools/HadoopKeys.java extracts them from the Apache release. */
 
 import { commonKeys } from '../keys.ts';
 import known from '../known-keys.json' with { type: 'json' };
@@ -9,13 +9,13 @@ import { confDirOf } from './places.ts';
 export interface HadoopSite {
   readonly file: string;
   readonly keys: KeyTable;
-  /** Names of all keys; `*` is a variable part. */
+  /** The names of all keys, in which `*` is a wildcard. */
   readonly names: readonly string[];
   /** Values of `*-default.xml`. */
   readonly defaults: ReadonlyMap<string, string>;
   /** Deprecated name -> current name. */
   readonly renamed: ReadonlyMap<string, string>;
-  /** The folder of the file on a host. */
+  /** Returns the directory that holds the site file, given a process's environment. */
   folder(env: ReadonlyMap<string, string>): string;
 }
 

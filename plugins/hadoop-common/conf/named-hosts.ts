@@ -1,11 +1,11 @@
-/** Finds the host names in the configuration files of a host, each with its file and key or line. */
+/** Finds the host names that a host's configuration files mention, and where each name appears. */
 
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
 import { hostsIn, partsOf, plannedKeys, portIn } from './planned.ts';
 
 /** Files that list hosts. */
 const LISTS = ['workers', 'slaves', 'regionservers', 'backup-masters'];
-/** Keys that name the servers of ZooKeeper. */
+/** The configuration keys that list the ZooKeeper servers. */
 export const QUORUMS = [
   'ha.zookeeper.quorum',
   'hadoop.zk.address',
@@ -24,7 +24,7 @@ const KEYS: readonly (readonly [key: RegExp, role?: string])[] = [
   [/^mapreduce\.jobhistory\.address$/, 'JobHistoryServer'],
   [/^hbase\.master(\.hostname)?$/, 'HMaster'],
 ];
-/** Secondary addresses of a daemon, each with the keys that have its main address. */
+/** Keys for a daemon's secondary addresses (HTTP, admin), each paired with the keys for its main address. */
 const SECONDARY_ADDRESSES: readonly (readonly [key: RegExp, main: readonly string[]])[] = [
   [
     /^dfs\.namenode\.(?:servicerpc|lifeline\.rpc|http)-address(.*)/,
@@ -36,7 +36,7 @@ const SECONDARY_ADDRESSES: readonly (readonly [key: RegExp, main: readonly strin
   ],
 ];
 const LOCAL = /^(localhost(\.localdomain)?|127\..*|0\.0\.0\.0)$/i;
-/** Rejects variables and unfilled templates. */
+/** Matches a host name, but not a variable or an unfilled template placeholder. */
 const HOST_NAME = /^(?!\d+$)[\w.-]+$/;
 
 interface PlacedHost extends NamedHost {
@@ -47,7 +47,7 @@ export function namedHosts(host: HostPlan): PlacedHost[] {
   return allNamed(host).filter(({ name }) => !LOCAL.test(name));
 }
 
-/** Unlike {@link namedHosts}, includes `localhost` if clients would look for a daemon there. */
+/** Like {@link namedHosts}, but keeps `localhost` when it is the address of a NameNode or ZooKeeper server. */
 export function hostsToImport(host: HostPlan): NamedHost[] {
   return allNamed(host).flatMap((placedHost) => {
     if (!LOCAL.test(placedHost.name)) return [placedHost];
@@ -87,7 +87,7 @@ function allNamed(host: HostPlan): PlacedHost[] {
           : main.flatMap((key) => hostOf(values.get(key + suffix) ?? '') || []);
       }).filter((name) => !LOCAL.test(name) && !nameservices.includes(name));
       for (const address of (values.get(key) ?? '').split(/[,;]/)) {
-        // Other file systems, such as `viewfs://cluster` and `s3a://bucket`, name no host.
+        // Skip URIs other than `hdfs:`, such as `viewfs://cluster` and `s3a://bucket`, whose authority is not a host.
         if (key.startsWith('fs.') && !/^\s*hdfs:/i.test(address)) continue;
         const name = hostOf(address);
         const usual = key.startsWith('hbase.zookeeper')
@@ -108,7 +108,7 @@ function allNamed(host: HostPlan): PlacedHost[] {
   return named.filter(({ name }) => HOST_NAME.test(name));
 }
 
-/** `m1` of `m1:9000` and of `qjournal://m1:8485`. */
+/** Extracts the host from an address or URI: `m1` from `m1:9000` or `qjournal://m1:8485`. */
 export function hostOf(address: string): string {
   const [host = ''] = address
     .trim()

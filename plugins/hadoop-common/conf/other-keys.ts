@@ -1,9 +1,9 @@
 /**
  * Keys that real files contain but the Apache release does not list. They come from earlier releases,
- * from distributions, and from programs that read the same files. `*` is a variable part.
+ * from vendor distributions, and from programs that read the same files. `*` is a wildcard.
  */
 export const OTHER_KEYS: readonly string[] = [
-  // Other file systems, and programs beside Hadoop.
+  // Other file systems, and programs that run alongside Hadoop.
   ...['fs.s3a.*', 'fs.s3.*', 'fs.gs.*', 'fs.adl.*', 'fs.cosn.*', 'fs.oss.*', 'fs.alluxio.*'],
   ...['alluxio.*', 'phoenix.*', 'ranger.*', 'xasecure.*', 'spark.*', 'tez.*', 'hive.*', 'atlas.*'],
   ...['hadoop.kms.*', 'hadoop.registry.*', 'dfs.federation.router.*', 'dfs.nfs3.*', 'dfs.thrift.*'],

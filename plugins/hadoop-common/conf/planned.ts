@@ -1,4 +1,4 @@
-/** The Hadoop configuration that a cluster file plans for a host, with the location of each key. */
+/** A host's Hadoop configuration as declared in the cluster file, with the source location of each key. */
 
 import {
   type AdvicePlace,
@@ -16,7 +16,7 @@ type PlannedKey = Pick<HadoopKey<unknown>, 'name' | 'file'>;
 
 export interface PlannedConf {
   readonly host: HostPlan;
-  /** The first value that is set of `key.ns.nn`, `key.ns` and `key`. */
+  /** Returns the value of `key.ns.nn`, falling back to `key.ns` and then `key`. */
   get(key: PlannedKey, ...suffixes: readonly string[]): string | undefined;
   at(key: PlannedKey, ...suffixes: readonly string[]): AdvicePlace;
 }
@@ -32,7 +32,7 @@ export function plannedKeys(host: PlannedHost): { get(name: string): string | un
   return {
     get: (name) => {
       const text = property(name);
-      // Hadoop reads ` True` as `true`.
+      // Normalize booleans, because Hadoop ignores case and surrounding spaces.
       if (text && readBool(text) !== undefined) return String(readBool(text));
       return text && expandVariables(text, { property, env: () => undefined });
     },
@@ -40,8 +40,8 @@ export function plannedKeys(host: PlannedHost): { get(name: string): string | un
 }
 
 /**
- * The port in the value of a key, such as `0.0.0.0:9864` or `16010`, or in its default. Undefined if
- * there is none, as in `-1`, or if the system chooses it.
+ * Returns the port in a key's value or default, such as `0.0.0.0:9864` or `16010`. Undefined if the
+ * port is missing, disabled (`-1`) or ephemeral (`0`).
  */
 export function plannedPort(
   host: PlannedHost,
@@ -58,7 +58,7 @@ export function plannedHosts({ hosts }: ClusterPlan): readonly PlannedConf[] {
   return hosts.flatMap((host) => (siteFiles(host).length > 0 ? [planned(host)] : []));
 }
 
-/** The site files of a host. `core-site.xml` is read first, so the others override it. */
+/** Returns a host's site files in lookup order: `core-site.xml` is last, because the other files override it. */
 function siteFiles({ conf }: PlannedHost): readonly string[] {
   const files = Object.keys(conf).filter((file) => file.endsWith('-site.xml'));
   return files.sort((a, b) => Number(a === CORE_SITE) - Number(b === CORE_SITE));
@@ -88,7 +88,7 @@ function planned(host: HostPlan): PlannedConf {
 
 /**
  * Whether `workers` (`slaves` in Hadoop 2) lists the host. Undefined if the file is missing, or only
- * says `localhost` as the shipped one does.
+ * contains `localhost`, like the file that Hadoop ships.
  */
 export function isWorker(host: PlannedHost): boolean | undefined {
   const listed = listedIn(workersText(host));
@@ -96,7 +96,7 @@ export function isWorker(host: PlannedHost): boolean | undefined {
   return [host.address, ...namesOf(host)].some((name) => listed.has(name.toLowerCase()));
 }
 
-/** Cached, because each of thousands of hosts looks itself up in the same list. */
+/** Parses a workers file. Memoized, because thousands of hosts may look themselves up in the same file. */
 const listedIn = remembered(
   (text): ReadonlySet<string> =>
     new Set(hostsIn(text).map((name) => name.toLowerCase().replace(/\.$/, ''))),
@@ -110,7 +110,7 @@ function workersText({ conf }: PlannedHost): string {
   return conf.workers?.text || conf.slaves?.text || '';
 }
 
-/** The words of a file such as `workers`, without comments. Scripts split them at any blank. */
+/** Returns the host names in a file such as `workers`: drops comments and splits at whitespace, as Hadoop does. */
 export function hostsIn(text: string): readonly string[] {
   return text.replace(/#.*/g, '').match(/\S+/g) ?? [];
 }

@@ -1,6 +1,6 @@
 /**
- * The keys and variables that programs read without declaring them. `quorate assess` drops the values of
- * all other undeclared names. Keys with numbers, booleans or Apache's class names need no entry.
+ * Lists the undeclared keys and variables that simulated programs read, so that `quorate assess` keeps their values.
+ * It drops other undeclared values, except numbers, booleans and Apache class names, which need no entry here.
  */
 
 import { matchesNamePattern } from '../../../core/plugin/internal.ts';

@@ -38,7 +38,7 @@ function typeOf(key: HadoopKey<unknown>): Type<unknown> {
   }
 }
 
-/** Hadoop reads `True` and `FALSE` too. */
+/** Makes a boolean type case-insensitive, because Hadoop also accepts `True` and `FALSE`. */
 function inAnyCase(type: Type<unknown>): Type<unknown> {
   return {
     ...type,
@@ -49,7 +49,7 @@ function inAnyCase(type: Type<unknown>): Type<unknown> {
   };
 }
 
-/** The keys of a table; keys that accept id suffixes are added with a `*`. */
+/** Returns the schema type of each key. A key that accepts id suffixes also gets a `*` wildcard entry. */
 function typesOf(table: KeyTable): Readonly<Record<string, Type<unknown>>> {
   const types = Object.values(table).flatMap((key) => {
     const type = key.inert ? { ...typeOf(key), inert: true } : typeOf(key);

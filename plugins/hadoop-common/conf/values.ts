@@ -41,7 +41,7 @@ export function readInt(text: string): number {
   return value;
 }
 
-/** Like {@link readInt}, without its range. */
+/** Like {@link readInt}, but without the 32-bit range check. */
 export function readLong(text: string): number {
   const trimmed = text.trim();
   const hex = /^(-?)0x([0-9a-f]+)$/i.exec(trimmed);
@@ -67,7 +67,7 @@ export function readDuration(text: string, unit: TimeUnit): number {
   return Math.trunc(parseJavaLong(digits) * MILLISECONDS[suffix ?? unit]);
 }
 
-/** A time that Hadoop reads with `getInt` or `getLong`: a bare number. Returns milliseconds. */
+/** Parses a duration without a unit suffix, which Hadoop reads with `getInt` or `getLong`. Returns milliseconds. */
 export function readBareDuration(text: string, unit: TimeUnit, read = readLong): number {
   return read(text) * MILLISECONDS[unit];
 }
@@ -85,7 +85,7 @@ export function readSize(text: string): number {
   return parseJavaLong(trimmed.slice(0, -1)) * 1024 ** (power + 1);
 }
 
-/** `getBoolean`: undefined for any other word, for which Hadoop uses the default. */
+/** Parses `true` or `false` like `getBoolean`. Returns undefined for any other text, so that the default applies. */
 export function readBool(text: string): boolean | undefined {
   const word = text.trim().toLowerCase();
   return word === 'true' ? true : word === 'false' ? false : undefined;

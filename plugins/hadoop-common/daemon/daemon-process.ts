@@ -8,7 +8,7 @@ import { HadoopProcess } from './hadoop-process.ts';
 import { COMPILED_AT, COMPILED_BY, JAVA_VERSION, SOURCE, VERSION } from './version.ts';
 
 const RULE = '*'.repeat(60);
-/** The signals that end a JVM, after its shutdown hooks. */
+/** The signals on which a JVM runs its shutdown hooks and exits. */
 export const SIGNALS = { TERM: 15, HUP: 1, INT: 2 } as const;
 
 export class DaemonProcess extends HadoopProcess {
@@ -27,7 +27,7 @@ export class DaemonProcess extends HadoopProcess {
     this.args = sys.argv.slice(1);
   }
 
-  /** Prints STARTUP_MSG. A signal ends the process with exit code 128 + signal. */
+  /** Logs STARTUP_MSG and installs signal handlers, which exit with code 128 + the signal number. */
   begin(): void {
     const { sys, log, logger } = this;
     const lines = [
@@ -51,17 +51,17 @@ export class DaemonProcess extends HadoopProcess {
     }
   }
 
-  /** Adds a JVM shutdown hook. It runs at every exit except a kill. */
+  /** Adds a JVM shutdown hook, which runs on every exit except SIGKILL. */
   atExit(hook: () => void): void {
     this.hooks.push(hook);
   }
 
-  /** Adds a shutdown hook that takes time, such as leaving an election. */
+  /** Adds an asynchronous shutdown hook, for example to leave an election. */
   beforeExit(hook: () => Promise<void>): void {
     this.slowHooks.push(hook);
   }
 
-  /** Ends the process cleanly, after all hooks. */
+  /** Exits cleanly after running all shutdown hooks, including the asynchronous hooks. */
   async shutDown(code: number): Promise<void> {
     for (const hook of this.slowHooks.splice(0)) await hook();
     this.exit(code);

@@ -25,36 +25,36 @@ const STARTUP = { minMs: 800, maxMs: 1_400 };
 type DaemonRole = RoleDefinition & Required<Pick<RoleDefinition, 'jvm' | 'startup'>>;
 
 export interface DaemonSpec extends Omit<RoleDefinition, 'main' | 'jvm' | 'aliases'> {
-  /** The class without its package, as `jps` prints it. */
+  /** The simple name of the main class, as `jps` prints it. */
   readonly name: string;
-  /** The command that starts it: `hdfs namenode`. */
+  /** The command that starts the daemon, such as `hdfs namenode`. */
   readonly command: string;
   /** The logger name: `namenode.NameNode`. */
   readonly logger: string;
   readonly site: HadoopSite;
-  /** Address key -> the protocols that the service serves at that address. */
+  /** Maps each address key to the RPC protocols that the daemon serves at that address. */
   readonly rpc?: Readonly<Record<string, readonly string[]>>;
-  /** The numeric keys that are checked before it starts. */
+  /** The numeric keys to validate before the daemon starts. */
   readonly numbers?: NumberChecks;
-  /** Returns the keytab and the principal with which it logs in to Kerberos. */
+  /** Returns the keytab and principal for the daemon's Kerberos login. */
   login?(
     daemon: DaemonProcess,
   ): readonly [keytab: string | undefined, principal: string | undefined];
   /** Wraps the exception of a failed login, as the daemons of YARN do. */
   loginFailed?(why: JavaException): JavaException;
-  /** The id suffixes of the `rpc` keys on this host. */
+  /** Returns the ids, such as nameservice and NameNode id, to append to the `rpc` keys on this host. */
   ids?(daemon: DaemonProcess): readonly string[];
   /** Replaces Hadoop's STARTUP_MSG, signal handlers and SHUTDOWN_MSG. */
   begin?(daemon: DaemonProcess): void;
   /** Handles options such as `-help`. @returns the exit code, or undefined to continue */
   answer?(sys: System, args: readonly string[]): number | undefined;
-  /** Returns the service, or an exit code if it is done. @throws JavaException, SystemError */
+  /** Starts the daemon. Returns its service, or an exit code to exit at once. @throws JavaException, SystemError */
   start(daemon: DaemonProcess): Promise<Started> | Started;
   /** Logs a failed start: `Failed to start namenode.` */
   failed?(daemon: DaemonProcess, why: JavaException): void;
   /** The exit code after a failed start, 1 by default. */
   readonly failedCode?: number;
-  /** Whether it logs pauses of its JVM. JournalNodes and failover controllers do not. */
+  /** Whether the daemon logs JVM pauses. False for JournalNodes and failover controllers. */
   readonly logsPauses?: boolean;
 }
 
@@ -118,7 +118,7 @@ async function run(spec: DaemonSpec, sys: System): Promise<number> {
   return sys.forever();
 }
 
-/** Ignores sizes that do not begin with a digit: they are templates or variables of the user's hosts. */
+/** Returns the JVM heap options. Skips sizes that do not start with a digit, such as unexpanded templates. */
 function heapOptionsOf({ env }: System, command: string): string {
   const family = command.startsWith('hbase') ? 'HBASE' : 'HADOOP';
   const size = env.get(`${family}_HEAPSIZE_MAX`) || env.get(`${family}_HEAPSIZE`) || '';

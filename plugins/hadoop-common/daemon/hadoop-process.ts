@@ -1,4 +1,4 @@
-/** The log, the configuration and the RPC client of a Hadoop program. The last two are created on first use. */
+/** Gives a Hadoop program its logger, and a configuration and RPC client that are created on first use. */
 
 import type { SiteKeys, System } from '../../../core/plugin/index.ts';
 import { Configuration } from '../conf/configuration.ts';

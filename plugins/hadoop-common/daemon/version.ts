@@ -13,7 +13,7 @@ export const CHECKSUM = '5652179ad55f76cb287d9c633bb53bbd';
 export const JAVA_HOME = '/usr/lib/jvm/java-8-openjdk-amd64';
 export const JAVA_VERSION = '1.8.0_392';
 
-/** `Hadoop 3.4.2`: the release that the cluster names, or else the modelled one. */
+/** Returns a name such as `Hadoop 3.4.2`, for the cluster file's Hadoop version or else the modelled version. */
 export function releaseName({ release }: System): string {
   return `Hadoop ${release.versions.hadoop ?? VERSION}`;
 }

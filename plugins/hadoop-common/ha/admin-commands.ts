@@ -23,7 +23,7 @@ export interface AdminCall {
   resolve(id: string): HAServiceTarget;
 }
 
-/** Ends a command with this text and exit code 255. */
+/** Thrown to fail an admin command with this message and exit code 255. */
 export class Refusal extends Error {
   constructor(
     text: string,
@@ -34,7 +34,7 @@ export class Refusal extends Error {
 }
 
 export interface AdminCommand {
-  /** How many ids it takes; any number if undefined. */
+  /** The number of service ids that the command takes, or undefined for any number. */
   readonly ids?: number;
   /** @throws Refusal, JavaException */
   run(call: AdminCall, ...ids: string[]): Promise<unknown>;

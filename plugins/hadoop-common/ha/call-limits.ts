@@ -1,4 +1,4 @@
-/** How long controllers and `haadmin` wait for the answer of an HA service. */
+/** The RPC time-outs that failover controllers and `haadmin` use for calls to an HA service. */
 
 import type { Configuration } from '../conf/configuration.ts';
 import { commonKeys } from '../keys.ts';

@@ -1,4 +1,4 @@
-/** `org.apache.hadoop.ha.HAServiceTarget`: an HA service as its controllers reach it. */
+/** `org.apache.hadoop.ha.HAServiceTarget`: the addresses and RPC proxies through which an HA service is controlled. */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { socketAddressText } from '../ipc/net-utils.ts';
@@ -25,17 +25,17 @@ export interface Fencer {
   fence(from: HAServiceTarget, to?: HAServiceTarget): Promise<boolean>;
 }
 
-/** A proxy of a target retries a failed connect once. */
+/** Returns the options for RPC proxies to an HA service, which retry a failed connect once. */
 function proxyOptions({ timeoutMs, key }: CallLimit): ProxyOptions {
   return { rpcTimeoutMs: timeoutMs, rpcTimeoutKey: key, connectRetries: 1 };
 }
 
-/** By default a service with an embedded elector: no separate controller or external fencing. */
+/** An HA service. The defaults suit a service with an embedded elector, which has no ZKFC and no fencer. */
 export abstract class HAServiceTarget {
   /** Address of {@link HAServiceProtocol}. */
   abstract readonly address: NetAddress;
   abstract readonly isAutoFailoverEnabled: boolean;
-  /** Address for health checks, if different. */
+  /** The address for health checks, if it differs from `address`. */
   readonly healthMonitorAddress: NetAddress | undefined;
   readonly supportsObserver: boolean = false;
   /** The state that a manual failover is about to set. */
@@ -63,7 +63,7 @@ export abstract class HAServiceTarget {
     return this.context.rpc.proxy(HA_SERVICE_PROTOCOL, this.address, proxyOptions(limit));
   }
 
-  /** For the old active, with few retries on connect timeouts. */
+  /** Returns a proxy for asking the old active to step down. It makes few retries on connect time-outs. */
   gracefulFenceProxy(limit: CallLimit): Remote<HAServiceProtocol> {
     const { conf, rpc, sys } = this.context;
     const retries = haMutant(sys, 'hdfs-3561')
@@ -84,7 +84,7 @@ export abstract class HAServiceTarget {
     return this.context.rpc.proxy(ZKFC_PROTOCOL, this.zkfcAddress, proxyOptions(limit));
   }
 
-  /** Parameters for fencing scripts: name without `target_` -> value. */
+  /** Returns the variables for fencing scripts, keyed by name without the `target_` prefix. */
   fencingParameters(): Map<string, string> {
     const { host, port } = this.address;
     return new Map([

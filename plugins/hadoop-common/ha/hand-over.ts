@@ -1,9 +1,9 @@
 /**
- * A failover without controllers.
+ * A manual failover, without failover controllers (ZKFCs).
  *
- * The new service must be a standby that is ready and healthy. The old one is asked to step down,
- * and is fenced if it does not, or on request. If the new one then refuses to become active, the
- * old one is made active again by force, unless it was fenced.
+ * The target must be a ready and healthy standby. The old active is asked to step down, and is
+ * fenced if that fails or if fencing is forced. If the target then fails to become active, the
+ * old active is forced back to active, unless it was fenced.
  */
 
 import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
@@ -26,11 +26,11 @@ export interface ManualFailover {
 
 interface Failure {
   readonly why: string;
-  /** No service is active now, and the old one can become active again. */
+  /** Set if the failure left no service active, and failing back to the old active is possible. */
   readonly isReversible?: boolean;
 }
 
-/** Returns why it failed, if it did. @throws JavaException without a fencing method */
+/** Runs the failover. Returns the failure, if any. @throws JavaException if no fencing method is configured */
 export async function manualFailover(
   context: HAContext,
   plan: ManualFailover,
@@ -46,7 +46,7 @@ export async function manualFailover(
   return both;
 }
 
-/** Returns whether the service became standby when it was asked. */
+/** Asks the service to become standby. Returns whether it did. */
 export async function askToStepDown(
   { conf, log, sys }: HAContext,
   target: HAServiceTarget,

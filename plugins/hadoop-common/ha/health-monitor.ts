@@ -1,7 +1,7 @@
 /**
- * Polls the state and the health of the local service. It is healthy if both calls succeed, unhealthy if
- * the health check says so, and otherwise not responding. The monitor waits for its listener, which gets
- * bad health before the state, and good health after it.
+ * Polls the local service's HA state and health. The service is healthy if both calls succeed, unhealthy if the
+ * health check fails, and otherwise not responding. The listener is awaited. It is told of bad health before
+ * it gets the HA state, but of good health afterwards.
  */
 
 import { JAVA, type JavaException } from '../../../core/java/index.ts';
@@ -41,7 +41,7 @@ export interface HealthListener {
   state(state: HAServiceState): Promise<void>;
 }
 
-/** Returns a function that stops the monitor. */
+/** Starts polling the service. Returns a function that stops the monitor. */
 export function monitorHealth(
   { conf, log, sys }: HAContext,
   target: HAServiceTarget,

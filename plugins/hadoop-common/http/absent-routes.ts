@@ -2,20 +2,20 @@
 
 import { splitList } from '../../../core/plugin/internal.ts';
 
-/** In a path, `*` is any text within one part, and `/**` any further parts or none. */
+/** Unmodelled routes. In a path, `*` matches within one segment, and `/**` matches zero or more segments. */
 export interface AbsentRoutes {
   /** The prefix of paths that do not begin with a slash. */
   readonly root?: string;
-  /** Separated by commas: `GET|PUT apps/*` */
+  /** The routes to refuse as not modelled, separated by commas. Example: `GET|PUT apps/*` */
   readonly refused: string;
-  /** Path -> the parameters of its query that have no effect. */
+  /** Maps a path to the query parameters that are accepted but ignored. */
   readonly ignored?: Readonly<Record<string, string>>;
 }
 
 /** Routes that every daemon of Hadoop and HBase has. */
 export const COMMON_ABSENT_ROUTES = 'GET /logLevel, GET /logs/**, GET /static/**';
 
-/** The declared route with its full path: `PUT /ws/v1/cluster/scheduler-conf/**`. */
+/** Returns the unmodelled route that a request matches, such as `PUT /ws/v1/cluster/scheduler-conf/**`. */
 export function refusedRoute(
   routes: AbsentRoutes,
   method: string,

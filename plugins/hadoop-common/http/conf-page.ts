@@ -6,7 +6,7 @@ import type { Configuration, Property } from '../conf/configuration.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import { escapeMarkup, webPage } from './web-page.ts';
 
-/** As XML, or as JSON for clients that accept it. `?name=` asks for one property. */
+/** Serves the configuration as XML, or as JSON if the client accepts that. `?name=` selects one property. */
 export function confPage(
   sys: System,
   conf: Configuration,

@@ -5,7 +5,7 @@ import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
 import { parseAddress } from '../ipc/net-utils.ts';
 
-/** A time-out of 0 is none. */
+/** The time-outs of a request, where 0 means no time-out. */
 export type HttpOptions = Pick<HttpCall, 'connectTimeoutMs' | 'readTimeoutMs' | 'timeoutKey'>;
 
 type Call = HttpOptions & { readonly method: 'GET' | 'PUT'; readonly body: Uint8Array };

@@ -1,4 +1,4 @@
-/** `HttpServer2`: serves images and edits to daemons, and pages to commands. */
+/** `HttpServer2`: a daemon's web server, which serves fsimages, edit logs and web pages. */
 
 import {
   type HttpHandler,
@@ -23,7 +23,7 @@ interface Route {
 interface ServerOptions {
   readonly port: number;
   readonly bind?: string;
-  /** The name of the daemon in messages, and the routes of the real one that are not modelled. */
+  /** The daemon's name, for messages. */
   readonly daemon: string;
   readonly absent?: AbsentRoutes;
 }
@@ -58,22 +58,22 @@ export class HttpServer {
     private readonly options: ServerOptions,
   ) {}
 
-  /** @param path the full path: `/getJournal`, or `/webhdfs/v1/*` for all below */
+  /** Registers a handler. @param path an exact path such as `/getJournal`, or a prefix such as `/webhdfs/v1/*` */
   handle(path: string, handler: HttpHandler, methods: readonly string[] = ['GET']): void {
     this.handlers.set(path, { handler, methods });
   }
 
-  /** For all paths without a handler of their own. */
+  /** Registers the fallback handler for paths that match no other handler. */
   handleOthers(handler: HttpHandler, methods: readonly string[] = ['GET']): void {
     this.others = { handler, methods };
   }
 
-  /** The port that it listens on. */
+  /** The port that the server listens on. */
   get port(): number {
     return this.listener?.port ?? this.options.port;
   }
 
-  /** @throws JavaException BindException, wrapped as for Jetty */
+  /** @throws JavaException BindException, with the message that Jetty gives it */
   start(): void {
     const { port } = this.options;
     const bind = boundTo(this.options.bind);
@@ -100,7 +100,7 @@ export class HttpServer {
     return this.others;
   }
 
-  /** Handlers see `GET` also for `HEAD`. */
+  /** Routes a request to its handler. A `HEAD` request is passed on as `GET`. */
   private serve(request: HttpRequest): ReturnType<HttpHandler> {
     const query = request.target.slice(request.path.length);
     if (query.includes('%') && urlDecoded(query) === query) return { status: 400 };
@@ -119,7 +119,7 @@ export class HttpServer {
     }
     const { handler, methods } = this.routeOf(path);
     if (methods.includes(method)) return handler({ ...request, method });
-    // All routes of the REST services are known, but not how each servlet treats other methods.
+    // Unsupported method: REST paths return YARN's error. For servlets, Hadoop's response is not modelled.
     const isRest = path.startsWith('/ws/') && ALL_METHODS.includes(method);
     return isRest ? REST_ERROR : refusalPage(sys, daemon, `${method} ${path}`);
   }

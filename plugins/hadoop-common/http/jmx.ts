@@ -8,7 +8,7 @@ import type { Bean } from './metrics.ts';
 import { matchesObjectName, parseObjectName } from './object-name.ts';
 import { webPage } from './web-page.ts';
 
-/** Responds with status 200 even to an invalid query, as 3.3.6 does. */
+/** Serves `/jmx`. Like Hadoop 3.3.6, responds with status 200 even to an invalid query. */
 export function jmxPage(
   sys: System,
   beans: readonly Bean[],

@@ -6,14 +6,14 @@ export interface Bean {
   readonly modelerType: string;
   /** Called only if a request asks for the bean. Undefined attributes are left out. */
   readonly attributes: () => Readonly<Record<string, unknown>>;
-  /** Set for beans of metrics. */
+  /** Set if the bean is a `metrics2` source, which `/prom` also exports. */
   readonly record?: MetricsRecord;
 }
 
 export interface MetricsRecord {
   /** The first part of the names at `/prom`: `FSNamesystem`. */
   readonly name: string;
-  /** The metrics that only grow. All others are gauges. */
+  /** The names of the metrics that are counters. All other metrics are gauges. */
   readonly counters?: readonly string[];
 }
 

@@ -9,7 +9,7 @@ interface ObjectName {
 
 const PROPERTY = /^([^*?:="]+)=([^:=]*)$/;
 
-/** Returns undefined for a malformed name. An empty one matches all. */
+/** Parses a bean name or pattern. Returns undefined if it is malformed. An empty string matches every bean. */
 export function parseObjectName(text: string): ObjectName | undefined {
   const [, domain, list] = /^([^:\n]*):([^\n]+)$/.exec(text === '' ? '*:*' : text) ?? [];
   if (domain === undefined || list === undefined) return undefined;
@@ -36,7 +36,7 @@ export function matchesObjectName(pattern: ObjectName, name: string): boolean {
   });
 }
 
-/** `*` matches any text and `?` one character. The time does not depend on the number of stars. */
+/** Matches a glob with `*` and `?`. The running time does not grow with the number of stars. */
 function matches(pattern: string, text: string): boolean {
   let [at, star, retry] = [0, -1, 0];
   for (let read = 0; read < text.length; ) {

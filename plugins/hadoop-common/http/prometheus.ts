@@ -10,10 +10,10 @@ const TAG = 'tag.';
 /** The only tag that the page leaves out. */
 const PER_USER = 'numopenconnectionsperuser';
 
-/** The values of one metric, by their tags. A later value replaces one with the same tags. */
+/** A metric family: one value per set of tags. A later value with the same tags replaces the earlier value. */
 interface Family {
   readonly type: 'gauge' | 'counter';
-  /** The metric's name in the bean. For some metrics, Hadoop has a description here instead. */
+  /** The `# HELP` text: always the metric's bean name, although Hadoop prints a description for some metrics. */
   readonly help: string;
   readonly values: Map<string, unknown>;
 }

@@ -22,7 +22,7 @@ export interface WebApp extends Monitored {
   /** The HTML page that `/` redirects to: `dfshealth.html`. */
   readonly home: string;
   readonly title: string;
-  /** What the page shows; by default, the beans. */
+  /** Renders the body of the home page. By default, the page lists the daemon's JMX beans. */
   readonly body?: () => string;
   /** Pages that only this daemon has. */
   readonly links?: readonly Link[];
@@ -47,7 +47,7 @@ export function addMonitoringPages(server: HttpServer, sys: System, app: Monitor
   server.handle('/conf', (request) => confPage(sys, conf, request, headers));
 }
 
-/** The pages of a daemon of HDFS. */
+/** Adds the monitoring pages and the home page of an HDFS daemon. */
 export function addDefaultPages(server: HttpServer, sys: System, app: WebApp): void {
   addMonitoringPages(server, sys, app);
   addHomePage(server, sys, app);

@@ -84,7 +84,7 @@ export function tableRows(rows: readonly (readonly [name: string, value: unknown
     .join('');
 }
 
-/** Text for HTML and XML. */
+/** Escapes text for HTML and XML. */
 export function escapeMarkup(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -7,11 +7,11 @@ import type { Container, ImageKey } from '../../../core/plugin/index.ts';
 
 const APACHE = /^([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
 const EUROPE = /^(CORE|HDFS|YARN|MAPRED|HBASE)_((?:SITE_)?CONF|SITE)_(?!DIR$)(.+)$/;
-/** A character of a key -> its spelling in the variables of Big Data Europe's images. */
+/** How Big Data Europe's images encode a key's punctuation in environment variable names. */
 const SPELLING: Readonly<Record<string, string>> = { '-': '___', _: '__', '.': '_' };
 const DAEMON_COMMAND =
   /\b(hdfs|yarn|mapred|hbase)\b.* \w*(node|manager|server|master|zkfc)\b(?!.* -(format|bootstrap))/;
-/** The first word of a key -> the first word of its site file. */
+/** Maps a key's first component to the prefix of its site file, such as `dfs` to `hdfs`. */
 const SITE_OF: Readonly<Record<string, string>> = {
   dfs: 'hdfs',
   yarn: 'yarn',
@@ -41,7 +41,7 @@ export function imageKeys({ variables, command, image, names, roles }: Container
   return [...(hasOwnAddress ? [own] : []), ...keys, ...commandKeys(command)];
 }
 
-/** The keys in `hdfs datanode -Ddfs.x=1`. Ignores one-off commands such as `-format`. */
+/** Extracts the `-D` keys from a command like `hdfs datanode -Ddfs.x=1`. Ignores one-off commands like `-format`. */
 function commandKeys(command: readonly string[]): ImageKey[] {
   const last =
     command

@@ -25,7 +25,7 @@ export const importing: ImportHints = {
   racks,
   complete: (cluster) => [...rackTable(cluster), ...installation(cluster)],
   runtimeKeys(keys, setByProgram) {
-    // A daemon copies `key.id` to `key`, and a NameNode its own address to `fs.defaultFS`.
+    // Detect keys that a daemon sets at run time: it copies `key.id` to `key`, and a NameNode sets `fs.defaultFS`.
     const isCopy = (key: string) =>
       [...keys.keys()].some(
         (other) => other.startsWith(`${key}.`) && keys.get(other) === keys.get(key),

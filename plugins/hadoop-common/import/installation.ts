@@ -1,4 +1,4 @@
-/** Makes the environment scripts of real hosts work on simulated ones, which have other files. */
+/** Adapts imported environment scripts to simulated hosts, which lack the files of the original hosts. */
 
 import {
   type DraftCluster,
@@ -39,7 +39,7 @@ export function installation({ hosts }: DraftCluster): MissingConf[] {
   return [...java, ...new Set(standIns)];
 }
 
-/** Replaces a script that inspects the real host, or that the simulated shell cannot run, with its assignments. */
+/** Reduces a script to its variable assignments if it inspects the original host or uses unsupported shell syntax. */
 function standIn(name: string, text: string): MissingConf[] {
   const reason = whyNotRunnable(text);
   if (!reason) return [];

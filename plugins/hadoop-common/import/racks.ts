@@ -1,4 +1,4 @@
-/** Finds the racks of imported hosts. Topology scripts are often Python, so their tables are read instead. */
+/** Finds the racks of imported hosts by parsing host-to-rack tables. Topology scripts (often Python) are not run. */
 
 import type {
   DraftCluster,
@@ -12,7 +12,7 @@ import { plannedKeys } from '../conf/planned.ts';
 
 const TABLE = `${HADOOP_CONF_DIR}/racks.table`;
 const IPV4 = /^[\d.]+$/;
-/** A host and its rack, in a table, in a `case` of a shell script or in a dictionary of Python. */
+/** Matches a host and its rack in a table, a shell `case` branch or a Python dictionary. */
 const PAIR =
   /(?:^|[\s{,])["']?(\w[\w.-]*)["']?(?:[ \t]*[=:][ \t]*|[ \t]+|\)\s*echo\s+(?:-n\s+)?)["']?(\/[\w./-]+)/gm;
 
@@ -22,7 +22,7 @@ export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): R
     (kind) => keys.get(`net.topology.${kind}.file.name`)?.trim().split('/').at(-1) ?? [],
   );
   const script = named.map((name) => texts.get(name) ?? '').join('\n');
-  // The tables of Cloudera Manager and Ambari, and any table that the script names.
+  // Read the topology files of Cloudera Manager and Ambari, and any file that the topology script names.
   const tables = [...texts.keys()].filter(
     (name) =>
       /^topology(\.map|_mappings\.data)$/.test(name) ||
@@ -36,7 +36,7 @@ export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): R
     ([, name = '', rack = '']) => ({ name, rack }),
   );
   const isPaired = nodes.length > 0 || tables.includes('topology_mappings.data');
-  // Both tools write the address of a host after its name.
+  // Cloudera Manager and Ambari list each host twice, by name and then by address. Pair the two entries.
   return pairs.map((pair, at) => {
     const next = pairs[at + 1]?.name ?? '';
     return isPaired && !IPV4.test(pair.name) && IPV4.test(next) ? { ...pair, address: next } : pair;

@@ -8,7 +8,7 @@ export interface Release {
   readonly sign: string;
 }
 
-/** Undefined without evidence. Reliable signs are tested first, because files often outlive an upgrade. */
+/** Guesses the Hadoop major version, or returns undefined. Prefers strong evidence, as old files outlive upgrades. */
 export function releaseOf({ conf }: HostPlan, { releases }: ImportSource): Release | undefined {
   const version = releases?.hadoop;
   if (version) return { major: version.startsWith('2.') ? 2 : 3, sign: version };
@@ -20,7 +20,7 @@ export function releaseOf({ conf }: HostPlan, { releases }: ImportSource): Relea
   return has(/:500[79]0\b/) ? { major: 2, sign: 'they have its ports' } : undefined;
 }
 
-/** Cloudera Manager writes files for clients, which lack what only daemons read. */
+/** Whether `file` is a Cloudera Manager client configuration, which lacks the keys that only daemons read. */
 export function isForClients({ conf }: HostPlan, file: string, ofDaemons: RegExp): boolean {
   const { text = '', keys = {} } = conf[file] ?? {};
   return (

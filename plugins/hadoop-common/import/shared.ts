@@ -14,7 +14,7 @@ export function hostsRunning({ hosts }: DraftCluster, role: string): DraftHost[]
   return hosts.filter(({ roles }) => roles.includes(role));
 }
 
-/** `m1:2181,m2:2181`, from the hosts that run ZooKeeper. */
+/** Returns the cluster's ZooKeeper connect string, such as `m1:2181,m2:2181`. */
 export function quorumOf(cluster: DraftCluster): string {
   const servers = hostsRunning(cluster, 'QuorumPeerMain');
   return servers
@@ -22,7 +22,7 @@ export function quorumOf(cluster: DraftCluster): string {
     .join(',');
 }
 
-/** Places workers that no file lists: on the hosts where the source shows them, or else on `usual`. */
+/** Chooses hosts for a worker role that no file lists: hosts where the import saw the role, or else `usual`. */
 export function placeWorkers(
   cluster: DraftCluster,
   role: string,
@@ -45,7 +45,7 @@ export function isWrittenElsewhere(
   return isManaged || (isInImage && !texts.has(file));
 }
 
-/** Returns an error if several masters run in containers, and the file for their failover is only in the image. */
+/** Returns an error if several masters run in containers but `file`, with their HA settings, was not imported. */
 export function checkFailoverFile(
   { texts, listed }: ImportSource,
   file: string,
@@ -56,7 +56,7 @@ export function checkFailoverFile(
   return `It runs ${masters.length} ${role}s, but has no \`${file}\` and no variables for one. Copy the configuration files out of a running container, and put them beside it.`;
 }
 
-/** Returns those of `keys` that the host does not set yet. */
+/** Returns the entries of `keys` that are not yet set in the host's configuration. */
 export function unsetKeys(
   host: HostPlan,
   keys: Readonly<Record<string, string>>,
@@ -65,7 +65,7 @@ export function unsetKeys(
   return Object.fromEntries(Object.entries(keys).filter(([key]) => known.get(key) === undefined));
 }
 
-/** Wraps assumed keys as a `MissingConf`. Empty if there are no keys. */
+/** Wraps the keys that the import had to guess as a `MissingConf`. Returns an empty list if there are none. */
 export function assumedConf(
   why: string,
   conf: Readonly<Record<string, Readonly<Record<string, string>>>>,
@@ -79,7 +79,7 @@ export function assumedConf(
 
 /**
  * Adds keytabs, because client files name the principals of daemons but no keytabs.
- * @param logins the key of each keytab -> the key of its principal
+ * @param logins maps each keytab key to the matching principal key
  */
 export function keyTables(
   host: HostPlan,

@@ -8,7 +8,7 @@ interface Takeover {
   isFenced: boolean;
 }
 
-/** By controller. */
+/** The takeover state of each failover controller, keyed by host index and pid. */
 type State = Map<string, Takeover>;
 
 const controllerOf = ({ hostIndex, pid }: TraceEvent): string => `${hostIndex} ${pid}`;

@@ -1,6 +1,6 @@
 /**
  * `Client.Connection`: one RPC connection with concurrent calls, connect retries, timeouts and
- * pings. Closes when idle. When it ends, all pending calls fail.
+ * pings. Closes when idle. When the connection is lost, all pending calls fail.
  */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
@@ -39,7 +39,7 @@ export class ClientConnection {
   private waiting: Timer | undefined;
   private idle: Timer | undefined;
   private lastActivity = 0;
-  /** Waits for the server's answer during the login. */
+  /** Receives the server's next reply during the SASL handshake. */
   private saslReply: Pending<Decoder> | undefined;
   private saslFailures = 0;
   /** Set if the connection ended while the client was talking to the KDC. */
@@ -51,9 +51,9 @@ export class ClientConnection {
     private readonly id: ConnectionId,
     private readonly server: ServerAddress,
     private readonly framing: Framing,
-    /** The first frame. */
+    /** The connection header, which is sent before any call. */
     private readonly header: Uint8Array,
-    /** Undefined without security. */
+    /** The Kerberos identity. Undefined if security is disabled. */
     private readonly login: KerberosUser | undefined,
     private readonly onGone: () => void,
   ) {}
@@ -94,7 +94,7 @@ export class ClientConnection {
       }
       const tried = `${this.server}`;
       const isNew = this.updateAddress();
-      // The retries at a new address are counted anew.
+      // Reset the retry counters if the server's address has changed.
       const counts = isNew ? ([0, 0] as const) : ([failures, timeouts] as const);
       if (error.code === 'ETIMEDOUT') this.connectTimedOut(tried, ...counts);
       else this.connectFailed(error, isNew, ...counts);
@@ -109,7 +109,7 @@ export class ClientConnection {
     return true;
   }
 
-  /** Retries immediately. */
+  /** Handles a connect time-out by retrying at once, up to the retry limit. */
   private connectTimedOut(tried: string, failures: number, timeouts: number): void {
     const { connectTimeoutMs, connectRetriesOnTimeouts: max } = this.id;
     if (timeouts >= max) {
@@ -122,7 +122,7 @@ export class ClientConnection {
     this.connect(failures, timeouts + 1);
   }
 
-  /** Retries after a pause, as the retry policy says. */
+  /** Handles a failed connect by retrying after a pause, up to the retry limit. */
   private connectFailed(
     error: SystemError,
     isNewAddress: boolean,
@@ -132,7 +132,7 @@ export class ClientConnection {
     const { address, connectRetries: max, retryIntervalMs } = this.id;
     const cause = causeOf(error, true);
     if (failures >= max) {
-      // Java wraps an unknown host twice.
+      // Wrap an UnknownHostException an extra time, to match Hadoop's message.
       const isUnknown = cause.javaClass === JAVA.unknownHost;
       const wrapped = isUnknown ? wrapException(this.sys, address, cause) : cause;
       if (!isNewAddress || hasBehaviour(this.sys, 'noExtraAttempt')) return this.fail(wrapped);
@@ -201,7 +201,7 @@ export class ClientConnection {
 
   // --- waiting -----------------------------------------------------------------------------
 
-  /** One read of `PingInputStream`. It restarts with each byte that arrives. */
+  /** Starts the read time-out (`PingInputStream`). Called again whenever bytes arrive. */
   private waitForBytes(waited = 0): void {
     this.waiting?.cancel();
     const { rpcTimeoutMs, pingIntervalMs, rpcTimeoutKey } = this.id;
@@ -219,7 +219,7 @@ export class ClientConnection {
         this.socket?.write(pingFrame());
         this.waitForBytes(waited + readTimeout);
       },
-      // Without a timeout, every silent interval is traced, so that the trace explains the wait.
+      // If there is no RPC time-out, trace every ping interval instead, so that the trace explains the wait.
       isLast || rpcTimeoutMs <= 0 ? origin : undefined,
     );
   }
@@ -234,7 +234,7 @@ export class ClientConnection {
   private received(bytes: Uint8Array): void {
     for (const frame of this.reader.push(bytes)) this.settle(frame);
     if (this.isGone) return;
-    // During the login, the client may call the KDC next, which can take longer than this time-out.
+    // Cancel the read time-out during the SASL handshake, because the client may now wait longer for the KDC.
     if (!this.isOpen) this.waiting?.cancel();
     else if (this.calls.size > 0) this.waitForBytes();
     else this.rest();
@@ -254,7 +254,7 @@ export class ClientConnection {
     const reply = this.saslReply;
     this.saslReply = undefined;
     if (reply) return reply.resolve(frame);
-    // A server that demands a login refuses this client.
+    // The server requires authentication and has rejected this client.
     frame.value();
     this.failWith(readException(frame));
   }
@@ -268,7 +268,7 @@ export class ClientConnection {
     this.idle ??= this.sys.timer(this.id.maxIdleTimeMs, () => this.closeIfIdle());
   }
 
-  /** The idle time starts at the last response. */
+  /** Closes the connection if it has been idle for too long, measured from the last response. */
   private closeIfIdle(): void {
     this.idle = undefined;
     if (this.calls.size > 0) return;
@@ -278,9 +278,9 @@ export class ClientConnection {
     else this.forget();
   }
 
-  // --- the end -----------------------------------------------------------------------------
+  // --- closing -----------------------------------------------------------------------------
 
-  /** The end of a connection during its login is a failed login. */
+  /** Handles a lost connection. During the SASL handshake, the loss counts as a failed login. */
   private ended(cause: Cause): void {
     if (this.isOpen) return this.fail(cause);
     this.lost = new JavaException(cause.javaClass, cause.message ?? '');

@@ -13,12 +13,12 @@ import { joinBytes } from '../bytes-text.ts';
 
 const LENGTH_BYTES = 4;
 
-/** Tag of a signed integer, which the codec of core does not have. */
+/** The type tag for signed integers, which extends core's codec. */
 const SIGNED = 11;
-/** Larger numbers overflow when doubled. */
+/** The largest magnitude for zigzag encoding, which doubles the number and must stay exact. */
 const SIGNED_LIMIT = 2 ** 51;
 
-/** As in protocol buffers: self-contained messages, no unset fields, sign in the lowest bit. */
+/** Encodes like protocol buffers: each message is self-contained, omits unset fields and zigzags integers. */
 class MessageEncoder extends Encoder {
   override name(text: string): void {
     this.string(text);
@@ -73,7 +73,7 @@ export function pingFrame(): Uint8Array {
   return new Uint8Array(LENGTH_BYTES);
 }
 
-/** The frames of one client or server. */
+/** Encodes the outgoing frames of one client or server. */
 export class Framing {
   private readonly encoder = new MessageEncoder();
 

@@ -4,7 +4,7 @@ import { illegalArgument, JAVA, JavaException } from '../../../core/java/index.t
 import { ERRNO_TEXT, type System, SystemError } from '../../../core/plugin/index.ts';
 import type { NetAddress } from './types.ts';
 
-/** `NetUtils.getHostname`: `m3/192.168.0.4`, as `/etc/hosts` says. */
+/** Returns this host as `m3/192.168.0.4`, with the address from `/etc/hosts` (`NetUtils.getHostname`). */
 export function localHostName(sys: System): string {
   const { name } = sys.host;
   const address = addressOf(sys, name);
@@ -12,7 +12,7 @@ export function localHostName(sys: System): string {
   return `${JAVA.unknownHost}: ${name}: ${name}: ${ERRNO_TEXT.ENOTFOUND}`;
 }
 
-/** `InetSocketAddress.toString`: `m1/192.168.0.2:9000`; without the address for an unknown host. */
+/** Formats like `InetSocketAddress.toString`: `m1/192.168.0.2:9000`. Omits the IP if the host does not resolve. */
 export function socketAddressText(sys: System, address: NetAddress): string {
   return formatSocketAddress(address, pinnedAddress(sys, address));
 }
@@ -23,7 +23,7 @@ export function formatSocketAddress({ host, port }: NetAddress, ip: string | und
 
 const pinned = new WeakMap<System, WeakMap<NetAddress, string | undefined>>();
 
-/** Like an `InetSocketAddress`, each `NetAddress` object is resolved once in a process, at its first use. */
+/** Resolves a `NetAddress` object on first use and caches the IP for the process, like an `InetSocketAddress`. */
 export function pinnedAddress(sys: System, address: NetAddress): string | undefined {
   const ips = pinned.get(sys) ?? new WeakMap<NetAddress, string | undefined>();
   pinned.set(sys, ips);
@@ -43,7 +43,7 @@ export function addressOf(sys: System, host: string): string | undefined {
 
 const BYTE = '(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)';
 const LABEL = '[a-z\\d](?:[a-z\\d-]*[a-z\\d])?';
-/** As parsed by `java.net.URI`: the last of several labels must not start with a digit. */
+/** Matches a URI authority as `java.net.URI` does: the last label of a dotted name must not start with a digit. */
 const AUTHORITY = new RegExp(
   `^(?:[^@]*@)?((?:${BYTE}\\.){3}${BYTE}|${LABEL}\\.?|(?:${LABEL}\\.)+(?!\\d)${LABEL}\\.?)(?::(\\d*))?$`,
   'i',
@@ -51,7 +51,7 @@ const AUTHORITY = new RegExp(
 const LARGEST_INT = 2 ** 31 - 1;
 const HIGHEST_PORT = 65_535;
 
-/** `NetUtils.createSocketAddr` for `host:port`. @throws JavaException, as Hadoop's method */
+/** Parses `host:port` like `NetUtils.createSocketAddr`. @throws JavaException for an invalid address */
 export function parseAddress(text: string, defaultPort = -1): NetAddress {
   const target = text.trim();
   // A path is allowed only after a scheme.
@@ -99,7 +99,7 @@ export function causeOf(error: SystemError, isConnecting: boolean): Cause {
 const see = (page: string): string =>
   ` For more details see:  http://wiki.apache.org/hadoop/${page}`;
 
-/** `NetUtils.wrapException`: the same class with a more detailed message. */
+/** `NetUtils.wrapException`: returns an exception of the same class whose message names both endpoints. */
 export function wrapException(sys: System, remote: NetAddress, cause: Cause): JavaException {
   const here = localHostName(sys);
   const text =

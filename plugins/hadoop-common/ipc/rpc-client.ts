@@ -55,7 +55,7 @@ export class RpcClient {
   constructor(
     private readonly sys: System,
     private readonly conf: Configuration,
-    /** The user to act for: a name, or a user with a token. */
+    /** The user to impersonate: a user name, or a user that holds a delegation token. */
     other?: string | KerberosUser,
     /** A client that acts for another user has its own connections. */
     private readonly pool = other === undefined ? poolOf(sys) : new ConnectionPool(sys),
@@ -138,7 +138,7 @@ export function remoteOf<P>(
   const methods = new Map<string, (params: unknown) => Promise<unknown>>();
   return new Proxy(Object.freeze({}), {
     get: (_target, name) => {
-      // An object with a `then` method would be treated as a promise.
+      // Hide `then`, or `await` would mistake the proxy for a promise.
       if (typeof name !== 'string' || name === 'then') return undefined;
       const method = methods.get(name) ?? ((params: unknown) => call(name, params));
       methods.set(name, method);

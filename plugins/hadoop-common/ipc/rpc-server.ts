@@ -13,7 +13,7 @@ import { SaslRpcServer } from './sasl-rpc-server.ts';
 import type { RpcCall, RpcMethods, Served } from './types.ts';
 
 const LOGGER = 'ipc.Server';
-/** A first frame of more than this size does not come from an RPC client. */
+/** The maximum size of a connection header. A larger first frame cannot come from an RPC client. */
 const MAX_HEADER_BYTES = 65_536;
 /** `RECEIVED_HTTP_REQ_RESPONSE` */
 const NOT_HTTP = encodeMessage(
@@ -61,7 +61,7 @@ export class RpcServer {
   private readonly handlers: number;
   private readonly protocols = new Map<string, RpcMethods>();
   private readonly queue: QueuedCall[] = [];
-  /** Each connection with its user, once that is known. */
+  /** Maps each open connection to its user, which is undefined until the connection header arrives. */
   private readonly connections = new Map<Connection, string | undefined>();
   private readonly calls = { received: 0, started: 0, answered: 0 };
   private readonly framing = new Framing();
@@ -80,7 +80,7 @@ export class RpcServer {
     this.protocols.set(protocol, methods as RpcMethods);
   }
 
-  /** The port that it listens on. */
+  /** The port that the server listens on. */
   get port(): number {
     return this.listener?.port ?? this.options.port;
   }
@@ -224,16 +224,16 @@ export class RpcServer {
     }
     if (methods[method]) return methods[method](params, call);
     const unknown = `Unknown method ${method} called on ${protocol} protocol.`;
-    // Apache's protocols have methods that are not modelled. The protocol of a user's plugin has none.
+    // Report an unknown method as not modelled only for Apache's protocols, not for those of a user's plugin.
     const message = protocol.startsWith('org.apache.')
       ? `${unknown} ${recordRefusal(this.sys, protocol.split('.').at(-1)!, method)}`
       : unknown;
     throw new JavaException('org.apache.hadoop.ipc.RpcNoSuchMethodException', message);
   }
 
-  /** Other errors are bugs of the simulation and are rethrown. */
+  /** Sends a handler's exception to the caller. Rethrows anything but Java and system errors as a simulator bug. */
   private fail(call: QueuedCall, error: unknown): void {
-    // In Java, a system error that a method does not catch is an IOException.
+    // Convert an uncaught system error to an IOException, which is what Java would have thrown.
     const thrown =
       error instanceof SystemError ? ioError(causeOf(error, false).message ?? '') : error;
     if (!(thrown instanceof JavaException)) throw error;

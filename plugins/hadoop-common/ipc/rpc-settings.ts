@@ -14,12 +14,12 @@ export interface ProxyOptions {
   readonly connectRetries?: number;
   readonly connectRetriesOnTimeouts?: number;
   readonly retryIntervalMs?: number;
-  /** A time-out ends only the calls, so that the next one waits on the same connection. */
+  /** If true, a time-out fails the pending calls but keeps the connection open for later calls. */
   readonly outlivesTimeouts?: boolean;
   readonly maxIdleTimeMs?: number;
-  /** The end of an idle connection is noticed at once, not by the next call. */
+  /** If true, the client notices at once when an idle connection closes, instead of on the next call. */
   readonly readsWhileIdle?: boolean;
-  /** Each connection looks up the name of the server, as in HBase's client. */
+  /** If true, the server's host name is resolved again for each connection, as in HBase's client. */
   readonly resolvesEachConnection?: boolean;
   /** With Kerberos: the principal that the server must have, as `rm/_HOST@LAB`. Undefined accepts any. */
   readonly serverPrincipal?: string;

@@ -1,4 +1,4 @@
-/** `SaslRpcClient`: logs in on a new connection, and logs in to Kerberos again after a refusal. */
+/** `SaslRpcClient`: authenticates a new connection, and renews the Kerberos login if the server rejects it. */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Decoder, System } from '../../../core/plugin/index.ts';
@@ -17,7 +17,7 @@ const LOGGER = 'ipc.Client';
 const MAX_RETRIES = 5;
 const MAX_PAUSE_MS = 5_000;
 
-/** Sends a frame of the login, and returns the answer. */
+/** Sends one frame of the SASL handshake and returns the server's reply. */
 export type SaslExchange = (state: SaslState, ...values: readonly unknown[]) => Promise<Decoder>;
 
 /** @throws JavaException */
@@ -61,7 +61,7 @@ function checkServer(found: string, expected: string, { host }: NetAddress): voi
   throw new JavaException(JAVA.io, message, { rootClass: JAVA.illegalArgument });
 }
 
-/** @throws JavaException of the server */
+/** Checks the final SASL reply. @throws JavaException with the server's error */
 function finish(result: Decoder): void {
   if ((result.value() as SaslState) !== 'SUCCESS') throw readException(result);
 }
@@ -102,7 +102,7 @@ export async function recoverLogin(
   const what = `Couldn't setup connection for ${user.name} to ${server}`;
   loggerOf(sys).warn(LOGGER, what, asThrown(error));
   if (error.remote) throw error;
-  // Java wraps this exception twice, and names the first one each time.
+  // Wrap the exception twice and repeat the original cause in each message, as Hadoop does.
   const first = wrapException(sys, address, error);
   const caused = error.javaClass === SASL_EXCEPTION ? ` [Caused by ${error.text}]` : '';
   throw wrapped(error.javaClass, `${first.message}${caused}`);

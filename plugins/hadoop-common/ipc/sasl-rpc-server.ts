@@ -1,4 +1,4 @@
-/** `SaslRpcServer`: checks who a client is before it sends calls. */
+/** `SaslRpcServer`: authenticates a client before its calls are accepted. */
 
 import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Connection, Decoder, System } from '../../../core/plugin/index.ts';
@@ -12,7 +12,7 @@ import { MECHANISMS, SASL, SASL_EXCEPTION, type SaslState } from './sasl.ts';
 const LOGGER = 'ipc.Server';
 
 export class SaslRpcServer {
-  /** A client that has logged in. Only one with a ticket has a principal. */
+  /** The authenticated client. `principal` is set for a Kerberos ticket, but not for a delegation token. */
   client: { readonly user: string; readonly principal?: string } | undefined;
 
   constructor(
@@ -29,7 +29,7 @@ export class SaslRpcServer {
     return kerberosUserOf(this.sys) !== undefined;
   }
 
-  /** Answers a frame of the login, whose first value has been read. */
+  /** Handles one frame of the SASL handshake. The caller has already read the frame's first value. */
   receive(frame: Decoder): void {
     const self = kerberosUserOf(this.sys);
     const state = frame.value() as SaslState;
@@ -48,7 +48,7 @@ export class SaslRpcServer {
     }
   }
 
-  /** `SaslDigestCallbackHandler`: the holder of a token acts as its owner. */
+  /** Authenticates a client by delegation token, as the token's owner (`SaslDigestCallbackHandler`). */
   private holder(self: KerberosUser, frame: Decoder) {
     const token = frame.value() as unknown as Token;
     if (!isGenuine(token)) {
@@ -58,7 +58,7 @@ export class SaslRpcServer {
     return { user: self.shortNameOf(token.identifier.owner) };
   }
 
-  /** A client without Kerberos gets the exception as the answer to its call. */
+  /** Rejects a client that uses SIMPLE authentication. The exception is sent as the response to its call. */
   refuseSimple(): void {
     const message = `SIMPLE authentication is not enabled.  Available:${MECHANISMS}`;
     const error = new JavaException(JAVA.accessControl, message);

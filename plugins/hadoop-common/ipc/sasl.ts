@@ -1,5 +1,5 @@
 /**
- * How a connection begins if the client uses Kerberos (`RpcSaslProto`), with frames of their own:
+ * The frames of the SASL handshake (`RpcSaslProto`), which opens a connection if the client uses Kerberos:
  *   client  SASL, 'NEGOTIATE'
  *   server  SASL, 'NEGOTIATE', its principal | SASL, 'SIMPLE'
  *   client  SASL, 'INITIATE', ticket, clock | SASL, 'TOKEN', delegation token
@@ -7,7 +7,7 @@
  * The header and the calls follow, as without Kerberos.
  */
 
-/** `AuthProtocol.SASL`. It takes the place of the user in a client's frame, and of the call id in a response. */
+/** Marks a SASL frame (`AuthProtocol.SASL`). Replaces the user in a client's frame and the call id in a response. */
 export const SASL = -33;
 
 export type SaslState = 'NEGOTIATE' | 'SIMPLE' | 'INITIATE' | 'TOKEN' | 'SUCCESS' | 'ERROR';

@@ -7,7 +7,7 @@ import type { System } from '../../../core/plugin/index.ts';
 import { addressOf, formatSocketAddress, pinnedAddress } from './net-utils.ts';
 import type { NetAddress } from './types.ts';
 
-/** The names of these behaviours in the release table. */
+/** The ids under which the release table lists the differences in address resolution. */
 export const IPC_BEHAVIOURS = {
   noExtraAttempt: 'ipc-no-extra-attempt-after-address-change',
   staysUnresolved: 'ipc-stays-unresolved',
@@ -27,7 +27,7 @@ export class ServerAddress {
     public ip = pinnedAddress(sys, address),
   ) {}
 
-  /** Old releases update only the connection, so each new one starts at the proxy's first address. */
+  /** Returns the address for a new connection. Old releases get a copy, so the proxy never learns a changed IP. */
   forConnection(): ServerAddress {
     const isCopy = hasBehaviour(this.sys, 'forgetsNewAddress');
     return isCopy ? new ServerAddress(this.sys, this.address) : this;

@@ -18,7 +18,7 @@ export interface RpcCall {
   /** The same for all attempts of a call, so that the retry cache recognizes them. */
   readonly callId: number;
   readonly retryCount: number;
-  /** The principal of a client that has logged in with a ticket. */
+  /** The client's principal, if the client authenticated with a Kerberos ticket. */
   readonly principal?: string;
 }
 

@@ -1,4 +1,4 @@
-/** `org.apache.hadoop.ha.StreamPumper`: passes the output of a command on line by line. */
+/** `org.apache.hadoop.ha.StreamPumper`: forwards a command's output line by line. */
 
 export class LinePump {
   private readonly decoder = new TextDecoder();

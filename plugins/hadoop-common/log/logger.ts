@@ -29,7 +29,7 @@ export class Logger {
     this.log('FATAL', logger, text, exception);
   }
 
-  /** Java prints a stack trace below the exception; this model does not. */
+  /** Writes a log line, followed by the exception if given. Unlike Java, prints no stack trace. */
   log(level: LogLevel, logger: string, text: string, exception?: JavaException): void {
     const thrown = exception ? `${exception.text}\n` : '';
     const date = logDate(this.sys.clock.wall());

@@ -1,4 +1,4 @@
-/** `DNSToSwitchMapping`: the racks of hosts, from a script or from a table of the administrator. */
+/** `DNSToSwitchMapping`: maps hosts to racks, using a topology script or a mapping table. */
 
 import { ioError, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -23,7 +23,7 @@ export class RackMapping {
 
   private constructor(private readonly resolve: Resolve) {}
 
-  /** Undefined if all hosts are in {@link DEFAULT_RACK}. */
+  /** Returns the configured mapping, or undefined if there is none and all hosts are in {@link DEFAULT_RACK}. */
   static of(process: Context, conf: Configuration): RackMapping | undefined {
     if (conf.read(commonKeys['net.topology.node.switch.mapping.impl']) === TABLE_MAPPING) {
       const table = readTable(process, conf.read(commonKeys['net.topology.table.file.name']));
@@ -33,7 +33,7 @@ export class RackMapping {
     return script ? new RackMapping((address) => runScript(process, script, address)) : undefined;
   }
 
-  /** Returns undefined if the mapping fails, which it logs. */
+  /** Returns the rack of an address. If the lookup fails, logs the error and returns undefined. */
   async rackOf(address: string): Promise<string | undefined> {
     const rack = this.known.get(address) ?? (await this.resolve(address));
     if (rack !== undefined) this.known.set(address, rack);
@@ -41,7 +41,7 @@ export class RackMapping {
   }
 }
 
-/** `ScriptBasedMapping`: the script prints one word for each of its arguments. */
+/** Runs the topology script (`ScriptBasedMapping`), which prints one rack for each argument. */
 async function runScript(
   { sys, log }: Context,
   script: string,
@@ -60,7 +60,7 @@ async function runScript(
   const out: Uint8Array[] = [];
   const err: Uint8Array[] = [];
   const decode = (chunks: Uint8Array[]) => new TextDecoder().decode(joinBytes(chunks));
-  // The shell finds the program that the first line names.
+  // Run the script through bash, which resolves its `#!` line.
   const { code } = await sys.spawn(['bash', '-c', '"$0" "$@"', script, address], {
     stdin: 'null',
     stdout: { collect: (bytes) => out.push(bytes) },
@@ -76,7 +76,7 @@ async function runScript(
   return undefined;
 }
 
-/** `TableMapping`: a host and its rack in each line. */
+/** Reads a `TableMapping` file, in which each line has a host and its rack. */
 function readTable({ sys, log }: Context, file: string | undefined): ReadonlyMap<string, string> {
   const table = new Map<string, string>();
   const warn = (text: string) => log.warn('net.TableMapping', text);

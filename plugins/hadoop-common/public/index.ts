@@ -11,7 +11,7 @@ export interface ElectionOptions {
   readonly quorum: string;
   /** The znode of the election. It is created if it is missing. */
   readonly path: string;
-  /** The id of this candidate, which the `fence` of its successor receives. Default: the host name. */
+  /** This candidate's id, which is passed to the next leader's `fence` callback. Default: the host name. */
   readonly name?: string;
   /** The time-out of the session. Default: 10 s. */
   readonly timeoutMs?: number;
@@ -25,21 +25,21 @@ export interface ElectionOptions {
 }
 
 export interface Elector {
-  /** Waits until this candidate has won and has fenced. @throws ProgramError if it has left the election */
+  /** Waits until this candidate has won and fenced the old leader. @throws ProgramError if it left the election */
   lead(): Promise<Term>;
-  /** Leaves the election. Stop the work first: the next leader does not fence this one. */
+  /** Leaves the election. Stop acting as leader first, because the next leader will not fence this candidate. */
   leave(): Promise<void>;
 }
 
 /** A period of leadership. */
 export interface Term {
-  /** Settles as soon as the leadership is uncertain. A process that was paused learns it late. */
+  /** Settles once this candidate can no longer be sure that it leads. A paused process finds out late. */
   readonly lost: Lost;
   /** A fencing token: higher than that of any earlier leader. */
   readonly token: bigint;
 }
 
-/** Waits for ZooKeeper, and joins. The candidate stays in the election, also after its session expires. */
+/** Connects to ZooKeeper and joins the election. The candidate rejoins by itself if its session expires. */
 export async function joinElection(sys: System, options: ElectionOptions): Promise<Elector> {
   const { quorum, path, name = sys.host.name, timeoutMs = 10_000, timeoutKey, fence } = options;
   const zk = await connect(sys, quorum, { timeout: timeoutMs });

@@ -1,4 +1,4 @@
-/** Apache Hadoop itself: the jars of all its systems, as its one distribution has them. */
+/** Describes the real Apache Hadoop for runs against it: the jars of its distribution, and how to mask its output. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 
@@ -20,7 +20,7 @@ export default {
         ...['com.fasterxml', 'com.google.inject', 'com.sun.jersey', 'com.sun.xml', 'io.netty'],
       ],
     },
-    // The jars with the job `sleep`. They are separate because they contain configuration files.
+    // The test jars, which provide the `sleep` job. Kept separate because they bundle configuration files.
     'hadoop-tests': {
       artifacts: [
         'org.apache.hadoop:hadoop-mapreduce-client-jobclient:{hadoop}:tests',
@@ -32,7 +32,7 @@ export default {
   },
   needs: { fuser: 'psmisc', nc: 'netcat-openbsd' },
   masks: [
-    // Masks the usual ids of NameNodes and ResourceManagers, as their host names are masked.
+    // Mask ids such as `nn1` and `rm2`, just as host names are masked.
     [/\b(nn|rm)\d\b/g, '$1<n>'],
     [/\b(CID|DS|BP)-[\w.-]+/g, '$1-…'],
     [/\bblk_-?\d+(_\d+)?/g, 'blk_…'],

@@ -39,8 +39,8 @@ export function isDenied({ rootClass }: JavaException): boolean {
 }
 
 /**
- * The action for each kind of failure. The pause doubles with each failover, or with each attempt. An
- * interrupted call may have run, but all modelled methods are safe to repeat.
+ * The retry action for each kind of failure. `growsWith` names the counter with which the pause doubles.
+ * An interrupted call may have been executed, but is retried because all modelled methods are safe to repeat.
  */
 const ACTIONS = {
   notExecuted: { decision: 'failover', growsWith: 'failovers' },
@@ -52,13 +52,13 @@ const ACTIONS = {
 function kindOf(error: JavaException): keyof typeof ACTIONS {
   const { javaClass, remote } = error;
   if (javaClass === JAVA.retriable) return 'tooEarly';
-  // A connection error that the server reports is its answer.
+  // An exception from the server is a final answer even if it is a connection error. Only a standby causes failover.
   if (remote) return javaClass === JAVA.standby ? 'notExecuted' : 'refused';
   if (NOT_EXECUTED.includes(javaClass)) return 'notExecuted';
   return isDenied(error) ? 'refused' : 'interrupted';
 }
 
-/** The first repetition is immediate. Later pauses vary from half to one and a half of their length. */
+/** Returns the failover policy. The first retry is immediate; later pauses back off with ±50% jitter. */
 export function failoverOnNetworkException(sys: System, limits: FailoverLimits): RetryPolicy {
   const random = sys.random('RetryPolicies');
   return (error, attempts) => {

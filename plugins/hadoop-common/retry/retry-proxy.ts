@@ -20,10 +20,10 @@ export function retryProxy<P>(
   provider: FailoverProxyProvider<P>,
   policy: RetryPolicy,
 ): Remote<P> {
-  /** Servers that have failed once. Only their later failures are logged. */
+  /** The servers that have already failed. A server's first failure is not logged. */
   const failedBefore = new Set<string>();
   let hasSucceeded = false;
-  /** Concurrent failures cause only one failover. */
+  /** Counts failovers, so that calls that fail concurrently cause only one failover. */
   let failoverCount = 0;
 
   const note = (

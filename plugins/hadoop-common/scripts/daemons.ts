@@ -8,7 +8,7 @@ import { SystemError } from '../../../core/plugin/index.ts';
 import { complain, isDirectory, isFile } from './hadoop-config.ts';
 import { type JavaCall, launch, NOT_MODELLED, runJava } from './java.ts';
 
-/** The shell sleeps here until its background job has written the pid file. */
+/** How long the script sleeps while it waits for its background job to write the pid file. */
 const FORK_PAUSE_MS = 1000;
 const START_CHECK_MS = 1000;
 const STOP_POLL_MS = 1000;

@@ -1,6 +1,6 @@
 /**
- * Scripts of Hadoop 2 that still exist, and run their replacement: `hadoop-daemon.sh start namenode`
- * is `hdfs --daemon start namenode`.
+ * Deprecated Hadoop 2 scripts, which delegate to their replacements: `hadoop-daemon.sh start namenode`
+ * runs `hdfs --daemon start namenode`.
  */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
@@ -9,11 +9,11 @@ import { sbinScript } from './start-script.ts';
 
 interface FormerScript {
   readonly name: string;
-  /** The script that replaces it: `hdfs`. */
+  /** The replacement script, such as `hdfs`. */
   readonly now: string;
-  /** The name of the daemons in its warning: `HDFS daemons`. */
+  /** What the deprecation warning calls the daemons, such as `HDFS daemons`. */
   readonly daemons: string;
-  /** Whether it runs on all workers. */
+  /** Whether the script runs its command on all workers. */
   readonly onWorkers?: boolean;
 }
 

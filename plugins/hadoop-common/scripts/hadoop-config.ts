@@ -13,7 +13,7 @@ interface ScriptOptions {
   daemonMode: DaemonMode;
   /** `--workers`: runs on the hosts of the workers file or on the given hosts. */
   isWorkerMode?: boolean;
-  /** `--reexec`: root has already changed to the user of the daemon. */
+  /** `--reexec`: the script was started by root and has already re-executed itself as the daemon's user. */
   isReexecuted?: boolean;
   hostNames?: string;
   hostsFile?: string;
@@ -32,7 +32,7 @@ export interface HadoopScript extends Readonly<ScriptOptions> {
   readonly confDir: string;
 }
 
-/** An exit before the script runs a command; `usage` prints the help. */
+/** An early exit, before the script runs any command. If `usage` is set, the help text is printed. */
 export interface ScriptEnd {
   readonly code: number;
   readonly usage?: boolean;
@@ -132,7 +132,7 @@ async function readEnvFiles(
   return name === 'hadoop' ? undefined : runEnvFile(sys, envFile(name), variables);
 }
 
-/** Variables that start with the name of a system, as `YARN_PID_DIR`, have general names since 3.0. */
+/** The prefixes of variables that Hadoop 3.0 deprecated, such as `YARN_PID_DIR` in favour of `HADOOP_PID_DIR`. */
 const FORMER_PREFIXES: Readonly<Record<string, string>> = { yarn: 'YARN', mapred: 'HADOOP_MAPRED' };
 const RENAMED = ['LOG_DIR', 'LOGFILE', 'STOP_TIMEOUT', 'PID_DIR', 'ROOT_LOGGER', 'IDENT_STRING'];
 
@@ -176,7 +176,7 @@ function init(sys: System, variables: ScriptVariables): void {
   for (const name of [...homes, 'CLASSPATH']) variables.export(name);
 }
 
-/** A path that looks like a JDK counts as one, so that a user's cluster needs no file there. */
+/** Matches paths that look like a JDK. They are accepted as `JAVA_HOME` even if no `java` binary is there. */
 const JDK = /^\/.*(java|jdk|jre|jvm)[^/]*(\/[^/]*)?\/?$/i;
 
 /** `hadoop_java_setup`. Returns the error message, if any. */

@@ -17,9 +17,9 @@ interface ScriptSpec {
   readonly summary: string;
   readonly subcommands: Subcommands;
   readonly hasDaemons?: boolean;
-  /** Whether the help text mentions that the script also runs classes of the user. */
+  /** Whether the help text mentions that a Java class name may be given instead of a subcommand. */
   readonly takesClass?: boolean;
-  /** Subcommands that other scripts have taken over, by the script's name. */
+  /** Subcommands that have moved to another script, keyed by that script's name. */
   readonly replaced?: Readonly<Record<string, readonly string[]>>;
   /** Additional variables that `envvars` prints. */
   variables?(script: HadoopScript): Readonly<Record<string, string>>;
@@ -63,7 +63,7 @@ async function run(sys: System, spec: ScriptSpec): Promise<number> {
   }
   if (name === 'classpath') return classpath(script, args);
   if (name === 'envvars') return envvars(script, spec.variables?.(script) ?? {});
-  // A name with a dot is itself a class.
+  // Treat an unknown subcommand that contains a dot as a fully qualified class name.
   const javaClass = chosen ? chosen.javaClass : name.includes('.') && name;
   if (!javaClass) {
     complain(sys, `ERROR: ${name} is not COMMAND nor fully qualified CLASSNAME.`);

@@ -7,7 +7,7 @@ import { JAVA_VERSION } from '../daemon/version.ts';
 const UPDATE = JAVA_VERSION.split('_')[1];
 const PACKAGE = `${JAVA_VERSION}-8u${UPDATE}-ga-1~22.04-b08`;
 
-/** What Java 8 prints, all of it to stderr. */
+/** The exit code and stderr output of Java 8 for each supported option. */
 const ANSWERS: Readonly<Record<string, readonly [code: number, ...lines: string[]]>> = {
   '-version': [
     0,

@@ -13,7 +13,7 @@ export interface JavaCall {
   readonly args: readonly string[];
 }
 
-/** @returns undefined, after an error message, when the simulation has no such program */
+/** Spawns the simulated program for a Java class. If there is none, prints an error and returns undefined. */
 export function launch(call: JavaCall, options: SpawnOptions): Child | undefined {
   const { script, name, javaClass, args } = call;
   const env = script.variables.environment();
@@ -29,7 +29,7 @@ export function launch(call: JavaCall, options: SpawnOptions): Child | undefined
   }
 }
 
-/** The JVM options from `hadoop-env.sh` (`hadoop_subcommand_opts`), and the usual ones that `ps -ef` shows. */
+/** Returns the JVM options that `ps -ef` shows: Hadoop's defaults plus `*_OPTS` (`hadoop_subcommand_opts`). */
 function ownOptions({ script, name }: JavaCall): readonly string[] {
   const own = [script.name, 'hadoop'].map((program) => `${program}_${name}_OPTS`.toUpperCase());
   const given = ['HADOOP_OPTS', ...own].flatMap(
@@ -42,7 +42,7 @@ function ownOptions({ script, name }: JavaCall): readonly string[] {
 /** Exit code for commands that work in real Hadoop but are not modelled. */
 export const NOT_MODELLED = 2;
 
-/** `hadoop_java_exec`: real scripts are replaced by Java; here signals are forwarded. */
+/** Runs Java as a child and forwards signals to it, to imitate the `exec` in `hadoop_java_exec`. */
 export async function runJava(call: JavaCall, started?: (child: Child) => void): Promise<number> {
   const { sys } = call.script;
   const child = launch(call, {});

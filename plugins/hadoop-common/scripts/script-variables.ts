@@ -1,16 +1,16 @@
-/** The variables of a script of Hadoop. Child processes see only the exported ones. */
+/** The shell variables of a Hadoop script. Child processes see only exported variables. */
 
 import { Variables } from '../../zookeeper/api.ts';
 
 export class ScriptVariables {
-  /** The same variables, for the shell that runs the environment files. */
+  /** The underlying store, shared with the shell that runs files such as `hadoop-env.sh`. */
   readonly shell = new Variables();
 
   constructor(environment: ReadonlyMap<string, string>) {
     for (const [name, value] of environment) this.export(name, value);
   }
 
-  /** Empty when unset, as in bash. */
+  /** Returns a variable's value, or an empty string if it is unset, as in bash. */
   get(name: string): string {
     return this.shell.get(name) ?? '';
   }

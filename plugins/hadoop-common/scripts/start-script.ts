@@ -12,7 +12,7 @@ import { runAsDaemonUser } from './users.ts';
 export type StartMode = 'start' | 'stop';
 
 interface SbinScript extends Pick<CommandDefinition, 'summary' | 'usage'> {
-  /** The script whose configuration it reads: `hdfs`. */
+  /** The program whose configuration this script reads, such as `hdfs`. */
   readonly program: string;
   /** Printed for `--help`; by default the usage. */
   readonly help?: string;
@@ -44,7 +44,7 @@ export class StartScript {
     this.script.sys.print(`${this.mode === 'start' ? 'Starting' : 'Stopping'} ${what}`);
   }
 
-  /** Without `hosts`, runs on the hosts of the workers file. */
+  /** Starts or stops a daemon on `hosts`, or on the hosts in the workers file if `hosts` is undefined. */
   protected async onHosts(daemon: string, hosts: string | undefined): Promise<void> {
     const chosen = hosts === undefined ? [] : ['--hostnames', hosts];
     await this.runFor(daemon, ['--workers', '--config', this.script.confDir, ...chosen]);

@@ -3,7 +3,7 @@
 export type SubcommandKind = 'admin' | 'client' | 'daemon';
 
 export interface Subcommand {
-  /** A line for the help; none if the subcommand is not modelled. */
+  /** The description in the help text. Undefined if the subcommand is not modelled. */
   readonly about: string | undefined;
   readonly kind: SubcommandKind;
   /** Fully qualified name; undefined when the script itself handles the subcommand. */
@@ -16,7 +16,7 @@ export interface Subcommand {
   readonly usage?: string;
 }
 
-/** By name, spelled as in the help text: `app|application`, `jar <jar>`. */
+/** Subcommands keyed by their spelling in the help text, such as `app|application` or `jar <jar>`. */
 export type Subcommands = Readonly<Record<string, Subcommand>>;
 
 export function findSubcommand(subcommands: Subcommands, name: string): Subcommand | undefined {
@@ -44,7 +44,7 @@ export const COMMON_SUBCOMMANDS: Subcommands = {
   version: subcommand.client('org.apache.hadoop.util.VersionInfo', 'show the version'),
 };
 
-/** The simulated program of a class: its name without the package, `DFSZKFailoverController`. */
+/** Returns the name of the simulated program for a Java class, which is the class name without its package. */
 export function programOf(javaClass: string): string {
   return javaClass.slice(javaClass.lastIndexOf('.') + 1);
 }

@@ -34,7 +34,7 @@ function hostsOf({ sys, confDir, hostNames, hostsFile }: HadoopScript): string[]
   return lines.flatMap((line) => words(line.replace(/#.*/, '')));
 }
 
-/** Splits as bash does: a carriage return stays in the word, and no host has that name. */
+/** Splits at whitespace as bash does. A carriage return is kept, so a CRLF file yields unknown host names. */
 const words = (text: string): string[] => text.split(/[ \t\n]+/).filter((word) => word !== '');
 
 /** `ssh … 2>&1 | sed "s/^/$worker: /"` */

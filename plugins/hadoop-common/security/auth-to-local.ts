@@ -1,8 +1,8 @@
 /**
  * `hadoop.security.auth_to_local`: the first rule that applies turns a principal into a user.
  *
- * `DEFAULT` takes the first part of a name of the own realm. `RULE:[2:$1@$0](filter)s/from/to/g` is for
- * names with two parts: it fills in the template, tests the result, and edits it. `/L` lowers the case.
+ * `DEFAULT` takes the first component of a principal in the default realm. `RULE:[2:$1@$0](filter)s/from/to/g`
+ * formats a two-component principal, matches it against the filter, and substitutes. `/L` lowercases the result.
  */
 
 import { illegalArgument, JavaException } from '../../../core/java/index.ts';
@@ -75,7 +75,7 @@ function patternOf(source: string, flags = ''): RegExp {
   }
 }
 
-/** The user of a principal by the configuration of a host; its first part if no rule fits. */
+/** Maps a principal to a user with the host's `auth_to_local` rules, falling back to its first component. */
 export function userOfPrincipal(host: HostPlan, principal: string): string {
   const usual = principal.replace(/[/@].*/, '');
   const text = plannedKeys(host).get('hadoop.security.auth_to_local') ?? 'DEFAULT';

@@ -22,10 +22,10 @@ import { type Token, tokensOf } from './token.ts';
 const LOGGER = 'security.UserGroupInformation';
 const LOGIN_EXCEPTION = 'javax.security.auth.login.LoginException';
 
-/** The user of each process; null without security. */
+/** Caches the Kerberos user of each process, or null if security is disabled. */
 const users = new WeakMap<System, KerberosUser | null>();
 
-/** @param conf read from the disk if it is not given */
+/** Returns the process's Kerberos user, if security is enabled. @param conf loaded from disk if omitted */
 export function kerberosUserOf(sys: System, conf?: Configuration): KerberosUser | undefined {
   const known = users.get(sys);
   if (known !== undefined) return known ?? undefined;
@@ -36,7 +36,7 @@ export function kerberosUserOf(sys: System, conf?: Configuration): KerberosUser 
 
 function userWithTicket(sys: System, conf: Configuration): KerberosUser | undefined {
   if (conf.read(commonKeys['hadoop.security.authentication']) !== 'kerberos') return undefined;
-  // A container of YARN has only the tokens of its application.
+  // A YARN container does not use the ticket cache: it has only its application's tokens.
   const isContainer = sys.env.has('CONTAINER_ID');
   const login = isContainer ? undefined : JavaLogin.withCache(sys);
   const cache = sys.env.get('KRB5CCNAME');
@@ -44,7 +44,7 @@ function userWithTicket(sys: System, conf: Configuration): KerberosUser | undefi
   return new KerberosUser(sys, conf, login, `failure to login:${from}`);
 }
 
-/** `SecurityUtil.login`: with the key table of a daemon. Without security, this does nothing. */
+/** `SecurityUtil.login`: logs a daemon in from its keytab. Does nothing if security is disabled. */
 export async function logInFromKeytab(
   sys: System,
   conf: Configuration,
@@ -80,9 +80,9 @@ export async function logInFromKeytab(
 export class KerberosUser {
   /** The principal, or the user of the operating system if there is no ticket. */
   readonly name: string;
-  /** The name for permissions: `alice`, `nn`. */
+  /** The short user name for permission checks, such as `alice` or `nn`. */
   readonly shortName: string;
-  /** Set if no rule turns the principal into a user. Every call then fails with it. */
+  /** The error if no `auth_to_local` rule matches the principal. Every RPC then fails with this error. */
   readonly failure: JavaException | undefined;
   private readonly rules: AuthToLocal | undefined;
   private lastLoginMs: number;
@@ -91,12 +91,12 @@ export class KerberosUser {
     private readonly sys: System,
     private readonly conf: Configuration,
     private readonly login: JavaLogin | undefined,
-    /** The beginning of the message of a failed login. */
+    /** The prefix for the error message if the login fails. */
     what: string,
     readonly tokens: readonly Token[] = tokensOf(sys),
   ) {
     this.lastLoginMs = sys.clock.wall();
-    // The containers of YARN run for a user that the system may not know.
+    // Prefer `$USER`, because a YARN container may run for a user who has no account on the host.
     this.name = login?.principal ?? sys.env.get('USER') ?? sys.user;
     let shortName = this.name;
     try {
@@ -120,7 +120,7 @@ export class KerberosUser {
     return this.login !== undefined;
   }
 
-  /** `DelegationTokenSelector`: the token for a server. Without a ticket, any token will do. */
+  /** Selects the delegation token for a server (`DelegationTokenSelector`). Without a ticket, falls back to any. */
   tokenFor(address: string): Token | undefined {
     const own = this.tokens.find(({ service }) => service === address || /^ha-/.test(service));
     return own ?? (this.hasTicket ? undefined : this.tokens[0]);
@@ -131,7 +131,7 @@ export class KerberosUser {
     return this.login!.ticketFor(server);
   }
 
-  /** `GssKrb5Server`: the principal of a client. @throws JavaLoginError */
+  /** Verifies a service ticket and returns the client's principal (`GssKrb5Server`). @throws JavaLoginError */
   accept(ticket: ServiceTicket, clientMs: number): string {
     if (this.login) return this.login.accept(ticket, clientMs);
     throw new JavaLoginError('Failed to find any Kerberos Key');
@@ -147,7 +147,7 @@ export class KerberosUser {
     }
   }
 
-  /** Gets a new ticket from the key table or ticket cache, unless it has just tried. @throws JavaException */
+  /** Logs in again from the keytab or ticket cache, unless the last attempt was too recent. @throws JavaException */
   async logInAgain(): Promise<void> {
     const { sys, conf, login, lastLoginMs } = this;
     const pauseMs = conf.read(commonKeys['hadoop.kerberos.min.seconds.before.relogin']);

@@ -1,4 +1,4 @@
-/** `org.apache.hadoop.security.HadoopKerberosName` (`hadoop kerbname`): the users of principals. */
+/** `org.apache.hadoop.security.HadoopKerberosName` (`hadoop kerbname`): prints the short name of each principal. */
 
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { Krb5Conf } from '../../../core/plugin/kerberos.ts';

@@ -14,7 +14,7 @@ export interface TokenIdentifier {
   readonly kind: string;
   /** The principal: `ann@LAB`. */
   readonly owner: string;
-  /** The user that may renew it: `yarn`. */
+  /** The user that may renew the token, such as `yarn`. */
   readonly renewer: string;
   readonly issuedMs: number;
   readonly maxMs: number;
@@ -35,7 +35,7 @@ export function tokenFor(identifier: TokenIdentifier, service: string): Token {
   return { identifier, password: passwordOf(identifier), service };
 }
 
-/** `ClientToAMToken`: for an ApplicationMaster, which has no ticket. The ResourceManager gives it out. */
+/** Creates the `ClientToAMToken` that the ResourceManager issues for calls to an ApplicationMaster. */
 export function tokenForMaster(owner: string): Token {
   const none = { renewer: '', issuedMs: 0, maxMs: Number.MAX_SAFE_INTEGER, sequence: 0 };
   return tokenFor({ kind: 'YARN_CLIENT_TOKEN', owner, ...none }, '');

@@ -1,6 +1,6 @@
 /**
- * `org.apache.hadoop.util.ToolRunner.confirmPrompt`. At the end of input the real one loops
- * forever; here that counts as no.
+ * `org.apache.hadoop.util.ToolRunner.confirmPrompt`. End of input counts as "no", whereas Hadoop
+ * loops forever.
  */
 
 import type { System } from '../../../core/plugin/index.ts';

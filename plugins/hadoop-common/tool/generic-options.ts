@@ -42,7 +42,7 @@ export function applyGenericOptions(
   conf: Configuration,
   args: readonly string[],
 ): readonly string[] {
-  // These override a `-conf` file, regardless of the order.
+  // Collect the properties and apply them last, so that they override `-conf` files in any argument order.
   const properties: string[] = [];
   let at = 0;
   for (; at < args.length; at++) {

@@ -9,7 +9,7 @@ export interface CommandHelp {
 
 export type HelpTable = ReadonlyMap<string, CommandHelp>;
 
-/** Converts synopsis -> description to a table by command name, which is the first word: `rmdir`. */
+/** Builds a help table from a map of synopsis to description, keyed by command name, such as `rmdir`. */
 export function helpTable(lines: Readonly<Record<string, string>>): HelpTable {
   const entries = Object.entries(lines);
   return new Map(

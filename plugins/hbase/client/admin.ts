@@ -26,7 +26,7 @@ export class Admin {
     return this.cluster.master.call(send);
   }
 
-  /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
+  /** Submits a master procedure and waits for it to finish. @throws JavaException if the procedure fails */
   run(submit: (master: Remote<MasterService>) => Promise<SubmittedProcedure>): Promise<void> {
     return this.cluster.master.run(submit);
   }

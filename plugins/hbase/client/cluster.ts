@@ -1,4 +1,4 @@
-/** The parts of a connection that its tables and its admin share: locations, RPC clients and retries. */
+/** The state that the tables and the admin of one connection share: region locations, RPC clients and retries. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';

@@ -24,7 +24,7 @@ export class MasterCalls {
     return this.caller.call(async () => send(await this.master()));
   }
 
-  /** Submits a procedure and waits for its end. @throws JavaException the reason of its failure */
+  /** Submits a master procedure and waits for it to finish. @throws JavaException if the procedure fails */
   async run(submit: (master: Remote<MasterService>) => Promise<SubmittedProcedure>): Promise<void> {
     const { procId } = await this.call(submit);
     for (const pauses = this.caller.pauses(); ; ) {
@@ -36,7 +36,7 @@ export class MasterCalls {
     }
   }
 
-  /** Returns the cached master if it still runs, or else the one that ZooKeeper names. */
+  /** Returns the cached master if it is still running. Otherwise looks up the active master in ZooKeeper. */
   private async master(): Promise<Remote<MasterService>> {
     const { known } = this;
     // A concurrent call may replace or clear the cached master during the check.

@@ -1,4 +1,4 @@
-/** `MetaCache`: the locations that a client knows, by table and start key. */
+/** `MetaCache`: a client's cache of region locations, keyed by table and start key. */
 
 import type { Bytes } from '../protocols/bytes.ts';
 import { containsRow, serverAddress } from '../protocols/names.ts';

@@ -20,9 +20,9 @@ import type { Servers } from './servers.ts';
 const CATALOG = [{ family: 'info' }];
 /** Higher than all region ids (`HConstants.NINES`). */
 const HIGHEST_ID = '99999999999999';
-/** A reverse scan may meet the rows of split parents before that of the daughter. */
+/** A lookup reads several rows, because the reverse scan may hit split parents before the live daughter region. */
 const ROWS_PER_LOOKUP = 5;
-/** Errors that do not mean that the region has moved. */
+/** Overload errors, after which the cached region location is still valid. */
 const BUSY: readonly string[] = [X.regionTooBusy, X.callQueueTooBig];
 
 export class RegionLocator {
@@ -51,7 +51,7 @@ export class RegionLocator {
   async all(table: TableName): Promise<readonly RegionLocation[]> {
     if (table === META_TABLE) return [await this.locate(table, '')];
     const name = bytesOfText(table);
-    // The blank sorts before every character of a longer table name.
+    // A space sorts before every character allowed in table names, so the scan excludes longer names.
     const rows = await this.readMeta({ startRow: `${name},,`, stopRow: `${name} ,,` });
     const locations = rows.flatMap((row) => {
       const location = locationOf(row);
@@ -154,7 +154,7 @@ function regionOf(result: Result) {
   return readRegionInfo(valueIn(result, 'info', 'regioninfo') ?? '');
 }
 
-/** Undefined for a region that was never open. */
+/** Parses a row of `hbase:meta` into a location. Undefined if the region has never been opened. */
 function locationOf(result: Result): RegionLocation | undefined {
   const region = regionOf(result);
   const server = valueIn(result, 'info', 'server');
@@ -163,7 +163,7 @@ function locationOf(result: Result): RegionLocation | undefined {
   return { region, serverName: `${server.replace(':', ',')},${startCode}` };
 }
 
-/** Reads the message of a `RegionMovedException`. */
+/** Extracts the region's new server name from the message of a `RegionMovedException`. */
 function movedTo(message: string): string | undefined {
   const [, host, port, startCode] = /hostname=(\S+) port=(\d+) startCode=(\d+)/.exec(message) ?? [];
   return host && `${host},${port},${startCode}`;

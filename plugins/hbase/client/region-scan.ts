@@ -5,7 +5,7 @@ import type { Bytes } from '../protocols/bytes.ts';
 import type { Result, Scan } from '../protocols/cells.ts';
 import type { ClientService } from '../protocols/client-service.ts';
 
-/** Rows per answer. HBase limits the answer to 2 MB instead. */
+/** The maximum number of rows per scan response. The real HBase limits a response to 2 MB instead. */
 const ROWS = 1_000;
 
 export class RegionScan {
@@ -31,7 +31,7 @@ export class RegionScan {
     return answer.results;
   }
 
-  /** The server closes the scanner by itself after the last row. */
+  /** Closes the scanner. Skips the RPC after the last row, when the server has already closed the scanner. */
   async close(): Promise<void> {
     const { scannerId } = this;
     if (scannerId === undefined || this.isOver) return;

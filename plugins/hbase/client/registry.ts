@@ -48,7 +48,7 @@ export class ZooKeeperRegistry {
     return readMaster(znodeContent(await this.read('master')));
   }
 
-  /** Undefined while `hbase:meta` is being moved. @throws JavaException */
+  /** Returns the server that hosts `hbase:meta`, or undefined while that region is moving. @throws JavaException */
   async metaLocation(): Promise<ServerName | undefined> {
     // Listing the parent distinguishes a wrong `zookeeper.znode.parent` from a cluster that never ran.
     const names = await this.ask((zk) => zk.childNames(this.baseZNode));

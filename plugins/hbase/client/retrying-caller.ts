@@ -8,7 +8,7 @@ import { type Configuration, JAVA, JavaException } from '../../hadoop-common/api
 import { hbaseKeys } from '../conf/keys.ts';
 import { DO_NOT_RETRY, HBASE_EXCEPTION as X } from '../protocols/exceptions.ts';
 
-/** The pauses, in units of `hbase.client.pause`. */
+/** The backoff multipliers of `hbase.client.pause`, by attempt. */
 const BACKOFF = [1, 2, 3, 5, 10, 20, 40, 100, 100, 100, 100, 200, 200];
 
 /** Errors that this caller does not retry. The scanner errors are handled by `TableScanner`. */

@@ -31,7 +31,7 @@ const UNREACHABLE: readonly string[] = [
   JAVA.unknownHost,
 ];
 
-/** HBase has its own RPC: it tries to connect once, and keeps a connection on which a call timed out. */
+/** Returns options that imitate HBase's RPC client: one connect attempt, and connections survive call time-outs. */
 export function proxyOptions(conf: Configuration): ProxyOptions {
   const connect = hbaseKeys['hbase.ipc.client.socket.timeout.connect'];
   return {
@@ -51,7 +51,7 @@ export function proxyOptions(conf: Configuration): ProxyOptions {
 export class Servers {
   private readonly rpc: RpcClient;
   private readonly options: ProxyOptions;
-  /** `host:port` -> when it may be tried again, by the monotonic clock. */
+  /** Maps a failed server's `host:port` to the monotonic time at which it may be tried again. */
   private readonly failed = new Map<string, number>();
 
   constructor(
@@ -106,7 +106,7 @@ export class Servers {
       if (UNREACHABLE.includes(error.javaClass)) {
         this.failed.set(name, this.sys.clock.monotonic() + FAILED_SERVER_EXPIRY_MS);
       }
-      // HBase's message lacks the details that Hadoop's RPC adds.
+      // Strip the details that Hadoop's RPC client adds, to match HBase's message.
       throw error.javaClass === JAVA.connect
         ? new JavaException(JAVA.connect, 'Connection refused')
         : error;

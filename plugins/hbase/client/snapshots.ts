@@ -1,5 +1,5 @@
 /**
- * The snapshot operations of a client. Each waits for its end. Before an existing table is restored, it is
+ * A client's snapshot operations, which all wait for completion. Before an existing table is restored, it is
  * saved in a failsafe snapshot, to which a failed restore rolls back.
  */
 
@@ -19,7 +19,7 @@ export class Snapshots {
     return this.cluster.master.call((master) => master.getCompletedSnapshots({}));
   }
 
-  /** Without `ttlSeconds`, the master's default applies. */
+  /** Takes a snapshot. If `ttlSeconds` is omitted, the master's default TTL applies. */
   async take(
     name: string,
     table: TableName,

@@ -29,7 +29,7 @@ export class TableScanner {
     this.rest = scan;
   }
 
-  /** The next rows; none at the end. */
+  /** Returns the next batch of rows, which is empty at the end of the scan. */
   async next(): Promise<readonly Result[]> {
     while (this.rest && this.rowsLeft > 0) {
       const rows = await this.read(this.rest);

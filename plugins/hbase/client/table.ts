@@ -1,4 +1,4 @@
-/** `Table`: operations on the rows of one table. They wait while a region moves or its server is dead. */
+/** `Table`: row operations on one table. An operation is retried while its region moves or its server is down. */
 
 import type { Bytes } from '../protocols/bytes.ts';
 import type { Get, Mutation, Result, Scan } from '../protocols/cells.ts';
@@ -23,7 +23,7 @@ export class Table {
     return this.onRegion(get.row, (server, { regionName }) => server.get({ regionName, get }));
   }
 
-  /** Returns the new cells of an increment or append. */
+  /** Applies a mutation. For an increment or append, the result holds the new cells. */
   mutate(mutation: Mutation): Promise<Result> {
     const nonce = NEEDS_NONCE.includes(mutation.kind) ? this.cluster.nextNonce() : undefined;
     const sent = nonce === undefined ? mutation : { ...mutation, nonce };
@@ -51,7 +51,7 @@ export class Table {
     });
   }
 
-  /** A scanner does not retry if the znode of `hbase:meta` is missing, so it fails sooner than other calls. */
+  /** Locates a row for a scan. Unlike other calls, a scan fails without retries if the meta znode is missing. */
   private async locateForScan(row: Bytes): Promise<RegionLocation> {
     try {
       return await this.cluster.locator.locate(this.name, row);
@@ -61,7 +61,7 @@ export class Table {
     }
   }
 
-  /** A region of a disabled table is never served again, so waiting for it is pointless. */
+  /** Throws if the table is disabled, because retrying would be pointless. */
   private async requireEnabled(): Promise<void> {
     if ((await this.cluster.locator.tableState(this.name)) !== 'DISABLED') return;
     throw hbaseException('tableNotEnabled', `${this.name} is disabled.`);

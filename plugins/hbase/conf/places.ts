@@ -19,7 +19,7 @@ const hbaseTextFile = (name: string): ConfigurationFile => ({
   path: `${HBASE_CONF_DIR}/${name}`,
 });
 
-/** `regionservers` and `backup-masters` list hosts, one a line. */
+/** HBase's configuration files. `regionservers` and `backup-masters` list one host per line. */
 export const hbaseFiles: Readonly<Record<string, ConfigurationFile>> = {
   'hbase-site.xml': {
     ...siteFile(HBASE_SITE, ['core-site.xml', 'hdfs-site.xml']),

@@ -1,4 +1,4 @@
-/** `{ row: anna, table: orders, column: "item:name", is: tea }`: checks a row where it is served. */
+/** `{ row: anna, table: orders, column: "item:name", is: tea }`: checks a row on the RegionServer that hosts it. */
 
 import { defineExpectation, t } from '../../../core/plugin/index.ts';
 import { matcherToMessage, msg, render, term } from '../../../core/plugin/internal.ts';

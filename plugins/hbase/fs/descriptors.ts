@@ -37,7 +37,7 @@ export function tableSchema({ tableName, values, families }: TableDescriptor): T
   });
 }
 
-/** `.tableinfo.0000000001.351`: the version and the length are in the name. */
+/** Builds a descriptor file, whose name holds its version and length, as in `.tableinfo.0000000001.351`. */
 export function tableInfoFile(
   descriptor: TableDescriptor,
   version: number,
@@ -66,7 +66,7 @@ export function descriptorFromSchema(schema: TableSchema): TableDescriptor {
   };
 }
 
-/** The content of `.regioninfo`: the message of `info:regioninfo` with a length prefix. */
+/** Returns the content of `.regioninfo`: the same protobuf as in `info:regioninfo`, with a length prefix. */
 export function regionInfoFile(region: RegionInfo): Uint8Array {
   const message = rawBytes(regionInfoContent(region)).subarray(MAGIC.length);
   const length = new BinaryWriter().uint32(message.length).finish();

@@ -1,6 +1,6 @@
 /**
- * An append-only file in HDFS: the write-ahead log of a RegionServer, and the store of a master. Each
- * entry is one line of JSON. Entries that arrive while a flush runs share the next one.
+ * An append-only log in HDFS, used for a RegionServer's WAL and for the master's store. Each entry is
+ * one line of JSON. Entries that arrive during a flush are batched into the next flush.
  */
 
 import type { Lock, System } from '../../../core/plugin/index.ts';
@@ -11,7 +11,7 @@ import type { HBaseFileSystem } from './hbase-file-system.ts';
 
 const utf8 = new TextEncoder();
 
-/** The NameNode's answer if it has no DataNode for a block. */
+/** Part of the NameNode's error message when no DataNode is available for a block. */
 const NO_DATANODE = 'could only be written to 0 of the';
 
 interface Entry {
@@ -29,9 +29,9 @@ export class EditLog {
   private readonly lock: Lock;
 
   /**
-   * @param name of the lock that serializes writing and rolling
+   * @param name the name of the lock that serializes writing and rolling
    * @param nextPath returns the path of a new file
-   * @param failed called if the log cannot be written any more; must end the process
+   * @param failed called if the log can no longer be written; must terminate the process
    */
   constructor(
     private readonly sys: System,
@@ -45,8 +45,8 @@ export class EditLog {
   }
 
   /**
-   * Continues in a new file. Entries go to the old one until the new one has its DataNodes.
-   * @throws JavaException if the folder has gone
+   * Rolls to a new file. Entries go to the old file until the new file's pipeline is ready.
+   * @throws JavaException if the log directory no longer exists
    */
   async roll(): Promise<void> {
     const path = this.nextPath();
@@ -69,11 +69,11 @@ export class EditLog {
     return file;
   }
 
-  /** Resolves when the old file is closed. */
+  /** Makes `file` the current file. Resolves when the previous file is closed. */
   private async switchTo(path: string, file: DFSOutputStream): Promise<void> {
     const old = this.file;
     this.path = path;
-    // The real roller replaces a log that has lost a replica, and does not wait for the next edit.
+    // Roll an idle WAL as soon as it loses a replica, as HBase does, instead of waiting for the next edit.
     file.onBroken?.(({ message }) => {
       const isIdle = this.file === file && !this.isWriting;
       if (isIdle && message.includes('Failed to replace a bad datanode')) void this.mark();
@@ -120,7 +120,7 @@ export class EditLog {
     this.isWriting = false;
   }
 
-  /** HDFS replaces a failed DataNode by any other, even an excluded one. The real writer would have rolled. */
+  /** Whether the pipeline has only excluded DataNodes, which HDFS may pick as replacements. The WAL must then roll. */
   private hasOnlyExcludedNodes(): boolean {
     const nodes = this.file?.dataNodeUuids?.() ?? [];
     const excluded = this.fs.excludedFromLogs.uuids;
@@ -142,7 +142,7 @@ export class EditLog {
     }
   }
 
-  /** Returns false if the file is broken. @throws JavaException if a new one gets no DataNode */
+  /** Writes to the current file. Returns false if it is broken. @throws JavaException if no DataNode is available */
   private async tryStore(bytes: Uint8Array): Promise<boolean> {
     try {
       await this.file?.write(bytes);

@@ -1,5 +1,5 @@
 /**
- * Failed DataNodes, which the logs of a server avoid even after they have recovered
+ * Tracks failed DataNodes, which a server's WALs avoid even after the DataNodes have recovered
  * (HBASE-26347). If no other DataNode is left, the server aborts.
  */
 
@@ -10,7 +10,7 @@ import { hbaseKeys } from '../conf/keys.ts';
 const HOUR_MS = 3_600_000;
 
 export class ExcludedDataNodes {
-  /** By uuid: when the exclusion ends. Oldest first. */
+  /** Maps each DataNode's UUID to the time at which its exclusion expires, oldest first. */
   private readonly untilMs = new Map<string, number>();
   private readonly maxCount: number;
   private readonly ttlMs: number;
@@ -24,7 +24,7 @@ export class ExcludedDataNodes {
     const hours = conf.read(
       hbaseKeys['hbase.regionserver.async.wal.exclude.datanode.info.ttl.hour'],
     );
-    // The `filesystem` provider uses ordinary HDFS pipelines, which exclude a DataNode for one file only.
+    // Exclude nothing for the `filesystem` provider, whose ordinary HDFS pipelines exclude DataNodes per file.
     this.maxCount = conf.read(hbaseKeys['hbase.wal.provider']) === 'filesystem' ? 0 : count;
     this.ttlMs = hours * HOUR_MS;
   }

@@ -1,4 +1,4 @@
-/** The folder of HBase in HDFS, with the few operations that masters and RegionServers need. */
+/** HBase's root directory in HDFS, with the file operations that masters and RegionServers need. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import {
@@ -22,11 +22,11 @@ const fromUtf8 = new TextDecoder();
 
 export class HBaseFileSystem {
   readonly layout: Layout;
-  /** Whether a log waits for the disks of the DataNodes (`hsync`). */
+  /** Whether WAL writes wait until the DataNodes have synced to disk (`hsync`). */
   readonly syncsLogs: boolean;
   readonly excludedFromLogs: ExcludedDataNodes;
 
-  /** @param hdfs undefined if the root is not in HDFS. Only using it fails, so a backup master starts */
+  /** @param hdfs undefined if `hbase.rootdir` is not in HDFS. That fails on first use, so a backup master starts */
   private constructor(
     private readonly sys: System,
     private readonly log: Logger,
@@ -39,7 +39,7 @@ export class HBaseFileSystem {
     this.excludedFromLogs = new ExcludedDataNodes(sys, log, conf);
   }
 
-  /** A path without an authority is in `fs.defaultFS`. @throws JavaException for an unknown host */
+  /** Opens `hbase.rootdir`, on `fs.defaultFS` if it has no authority. @throws JavaException for an unknown host */
   static open(sys: System, conf: Configuration, log: Logger): HBaseFileSystem {
     const uri = conf.read(hbaseKeys['hbase.rootdir']) ?? '';
     const [, scheme = 'hdfs:', authority, path = ''] = /^(\w+:)?(?:\/\/([^/]*))?(.*)/.exec(uri)!;
@@ -64,12 +64,12 @@ export class HBaseFileSystem {
     return (await this.fs.status(path)) !== undefined;
   }
 
-  /** Names in a folder, sorted; none if it is missing. */
+  /** Returns the sorted names in a directory, or an empty list if the directory is missing. */
   async names(path: string): Promise<readonly string[]> {
     return (await this.files(path)).map(({ name }) => name);
   }
 
-  /** The files of a folder with their lengths; none if it is missing. */
+  /** Returns the files in a directory with their lengths, or an empty list if the directory is missing. */
   async files(path: string): Promise<readonly { readonly name: string; readonly bytes: number }[]> {
     try {
       return (await this.fs.list(path)).map(({ name, length }) => ({ name, bytes: length }));
@@ -79,7 +79,7 @@ export class HBaseFileSystem {
     }
   }
 
-  /** Names of the files that were last written before `limitMs`, and whether the folder has no others. */
+  /** Returns the names of the files last modified before `limitMs`, and whether that is all files in the directory. */
   async olderThan(
     path: string,
     limitMs: number,
@@ -118,7 +118,7 @@ export class HBaseFileSystem {
     return (await this.fs.open(path)).read();
   }
 
-  /** The complete lines of a file, without the empty one with which a log may begin. */
+  /** Reads the complete lines of a file, skipping the empty line with which a WAL may begin. */
   async lines(path: string): Promise<readonly string[]> {
     const text = fromUtf8.decode(await this.readBytes(path));
     return text
@@ -127,7 +127,7 @@ export class HBaseFileSystem {
       .filter((line) => line !== '');
   }
 
-  /** Whether HDFS can be reached, and takes changes. */
+  /** Whether HDFS is reachable and writable. */
   async isAvailable(): Promise<boolean> {
     const { namenode } = this.fs.client;
     try {

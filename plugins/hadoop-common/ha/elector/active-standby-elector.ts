@@ -2,7 +2,7 @@
  * Elects one active service by an ephemeral znode, the lock.
  *
  * A candidate sends two requests: `claim` creates the lock, and `look` calls `exists` with a watch.
- * Each reply or event is classified as a finding, and `MOVES` lists the moves for each finding.
+ * Each reply or watch event is classified as a `Finding`, for which `MOVES` lists the actions to take.
  * Findings are handled one at a time, so events wait while the elector fences. Events of a closed
  * session are dropped.
  */
@@ -25,11 +25,11 @@ import { codeName, isException, isUncertain, toJavaException } from './keeper-er
 import { ParentZnode } from './parent-znode.ts';
 import { ELECTOR_LOG, type ElectorSettings, openSession, type Session } from './session.ts';
 
-/** Lets another candidate win after this one has won but failed to become active. */
+/** The pause after a failed transition to active, which gives another candidate time to win the lock. */
 const AFTER_FAILED_TAKEOVER_MS = 1_000;
 const BETWEEN_CONNECTS_MS = 5_000;
 
-/** The callbacks of the service that runs for election. */
+/** The elector's callbacks into the HA service. */
 export interface ElectorCallbacks {
   /** @throws JavaException; the elector then gives up the lock */
   becomeActive(): Promise<void>;
@@ -38,8 +38,8 @@ export interface ElectorCallbacks {
   /** Called when the elector has given up permanently. */
   notifyFatalError(message: string): void;
   /**
-   * Omitted if the service blocks an old active itself, such as a ResourceManager with the ACL of
-   * its state store. @throws JavaException if the old active may still do harm
+   * Fences the previous active. Omitted by services that fence in another way, as a ResourceManager does
+   * with the ACL of its state store. @throws JavaException if fencing failed
    */
   fenceOldActive?(data: Uint8Array): Promise<void>;
 }
@@ -50,7 +50,7 @@ type Move = Request | 'lead' | 'follow' | 'doubt' | 'doubt-if-leading' | 'start-
 const MOVES = {
   granted: ['lead', 'look'],
   taken: ['follow', 'look'],
-  /** Also after a retried claim, because the first attempt may have created the lock. */
+  /** The lock's owner is unknown, as after a retried create whose first attempt may have succeeded. */
   unclear: ['look'],
   ours: ['lead'],
   theirs: ['follow'],
@@ -61,29 +61,29 @@ const MOVES = {
 } as const satisfies Record<string, readonly Move[]>;
 type Finding = keyof typeof MOVES;
 
-/** The findings that show that this node does not hold the lock, with the reason for the trace. */
+/** The outcomes that prove that this elector does not hold the lock, each with the reason to record in the trace. */
 const LOSSES: Partial<Record<Finding, string>> = {
   theirs: 'another session holds it',
   absent: 'the lock was deleted',
   deleted: 'the lock was deleted',
 };
 
-/** The words for each request in the log line of its failure. */
+/** The wording that the log uses for each kind of request when it fails. */
 const WORDS = {
   claim: { call: 'create', purpose: 'acquisition', activity: 'create' },
   look: { call: 'stat', purpose: 'monitoring', activity: 'monitoring' },
 } as const;
 
-/** All methods but `exclusively` must be called inside `exclusively`. */
+/** Elects the active service through ZooKeeper. Call all other methods from inside `exclusively`. */
 export class ActiveStandbyElector {
   /** Shown on the web pages of a ResourceManager. */
   connectionState: 'DISCONNECTED' | 'CONNECTED' | 'TERMINATED' = 'TERMINATED';
   private readonly turns: Lock;
   private readonly lockPath: string;
   private session: Session | undefined;
-  /** The pending requests of the current session, and `lead` once it has won. Cleared with the session. */
+  /** The current session's pending requests, plus `lead` once it has won the lock. Cleared when the session ends. */
   private readonly started = new Set<Request | 'lead'>();
-  /** The data for lock and breadcrumb; undefined until the service has joined once. */
+  /** The data to write to the lock and breadcrumb znodes. Undefined until the service first joins the election. */
   private name: Uint8Array | undefined;
   /** The last state that the service was notified of. */
   private notified: 'lead' | 'follow' | 'doubt' | undefined;
@@ -118,7 +118,7 @@ export class ActiveStandbyElector {
     await this.claim();
   }
 
-  /** @param needFence whether the next active must fence this one; the breadcrumb is then kept */
+  /** @param needFence true to keep the breadcrumb znode, so that the next active fences this node */
   async quitElection(needFence: boolean): Promise<void> {
     this.say('Yielding from election');
     if (!needFence && this.notified === 'lead' && this.session) {
@@ -184,7 +184,7 @@ export class ActiveStandbyElector {
     }
   }
 
-  /** Does not wait: the reply is queued with the events. At most one `look` is pending. */
+  /** Sends a request without waiting; its reply is queued with the watch events. At most one `look` is pending. */
   private send(request: Request, repeats = 0): void {
     const { session, lockPath, started } = this;
     if (!session) return;
@@ -219,7 +219,7 @@ export class ActiveStandbyElector {
 
   private async failed(request: Request, code: number, repeats: number): Promise<void> {
     const { call, purpose, activity } = WORDS[request];
-    // The expiry event follows, and its handler opens a new session.
+    // No need to recover here: the session-expired event follows, and its handler opens a new session.
     if (code === Code.sessionExpired) {
       return this.context.log.warn(ELECTOR_LOG, `Lock ${purpose} failed because session was lost`);
     }
@@ -252,14 +252,14 @@ export class ActiveStandbyElector {
     }
   }
 
-  /** Returns whether this changes the state of the service. */
+  /** Records the state being reported to the service. Returns false if it was already reported. */
   private markNotified(what: 'follow' | 'doubt'): boolean {
     const isNews = this.notified !== what;
     this.notified = what;
     return isNews;
   }
 
-  /** Returns whether the service is active. */
+  /** Makes the service active after the lock was won. Returns whether the service is now active. */
   private async lead(winner: Session): Promise<boolean> {
     const { context, service } = this;
     if (!this.started.has('lead')) {
@@ -285,7 +285,7 @@ export class ActiveStandbyElector {
     return this.notified === 'lead';
   }
 
-  /** The znode is gone or belongs to another session. After a voluntary quit, it lasts until the session ends. */
+  /** Records that the lock znode is gone or owned by another session. Does nothing if `why` is undefined. */
   private lostLock(why: string | undefined): void {
     if (why === undefined) return;
     if (this.started.has('lead')) this.context.sys.show({ gives: this.lockPath });
@@ -329,7 +329,7 @@ export class ActiveStandbyElector {
     this.service.notifyFatalError(message);
   }
 
-  /** Releases the lock too. */
+  /** Closes the ZooKeeper session, which also releases the lock. */
   private async endSession(why: string): Promise<void> {
     const { session } = this;
     if (!session) return;

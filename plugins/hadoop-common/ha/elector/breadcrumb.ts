@@ -17,7 +17,7 @@ export interface Crumb {
   readonly session: Session;
   readonly path: string;
   readonly acl: readonly Acl[];
-  /** How this node is named in the breadcrumb. */
+  /** The data that identifies this node in the breadcrumb znode. */
   readonly own: Uint8Array | undefined;
 }
 
@@ -57,7 +57,7 @@ export async function inheritBreadcrumb(
   for (const step of steps) await step();
 }
 
-/** A failure is only logged: the next active then fences this node. */
+/** Deletes the breadcrumb znode. A failure is only logged, as the next active will then just fence this node. */
 export async function removeBreadcrumb({ log }: HAContext, crumb: Crumb): Promise<void> {
   const { session, path, own } = crumb;
   log.info(ELECTOR_LOG, 'Deleting bread-crumb of active node...');

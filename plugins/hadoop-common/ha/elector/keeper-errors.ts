@@ -7,7 +7,7 @@ const NAMES: ReadonlyMap<number, string> = new Map(
   Object.entries(Code).map(([name, code]) => [code, name]),
 );
 
-/** The constant of `KeeperException.Code`: `CONNECTIONLOSS`. */
+/** Returns the name of an error code in `KeeperException.Code`, such as `CONNECTIONLOSS`. */
 export function codeName(code: number): string {
   return (NAMES.get(code) ?? 'systemError').toUpperCase();
 }
@@ -24,7 +24,7 @@ export function isException(error: unknown): error is KeeperException | JavaExce
   return error instanceof KeeperException || error instanceof JavaException;
 }
 
-/** The result of the operation is unknown. */
+/** Whether the error leaves it unknown if the operation took effect. */
 export function isUncertain(code: number): boolean {
   return code === Code.connectionLoss || code === Code.operationTimeout;
 }

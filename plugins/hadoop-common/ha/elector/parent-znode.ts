@@ -55,8 +55,8 @@ export class ParentZnode {
   }
 
   /**
-   * `ZKUtil.deleteRecursive`: all or nothing; callers ignore the result. @throws JavaException
-   * IOException if the children cannot be listed
+   * Deletes the znode and its descendants atomically (`ZKUtil.deleteRecursive`). A failed delete is ignored.
+   * @throws JavaException IOException if the children cannot be listed
    */
   async clear(): Promise<void> {
     const { log } = this.context;

@@ -1,4 +1,4 @@
-/** One ZooKeeper session of an elector. Its events and replies are handled on its own thread. */
+/** An elector's ZooKeeper session. Its events and replies are handled one at a time, in order. */
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 import {
@@ -36,13 +36,13 @@ export interface Session {
   readonly client: ZooKeeper;
   /** Runs a task after all earlier events and replies of this session. */
   inTurn(task: () => Promise<void>): void;
-  /** Retries a call whose result is unknown, or that fails with `alsoCode`. @throws KeeperException */
+  /** Runs a call, retrying on connection loss, time-out or the error `alsoCode`. @throws KeeperException */
   insist<T>(call: (client: ZooKeeper) => Promise<T>, alsoCode?: number): Promise<T>;
   close(): Promise<void>;
 }
 
 /**
- * Waits for the first event of a new session, at most for the session time-out.
+ * Opens a session and waits, for at most the session time-out, until its first event arrives.
  * @throws KeeperException ConnectionLoss, JavaException for an invalid connect string
  */
 export async function openSession(

@@ -24,7 +24,7 @@ export interface SshLogin {
   readonly keys: readonly SshKey[];
 }
 
-/** JSch 0.1.55 reads only PEM, which ssh-keygen has not written by default since 7.8. @throws JavaException */
+/** Reads a private key. Like JSch 0.1.55, accepts only PEM, not the newer OpenSSH format. @throws JavaException */
 export function readIdentity(sys: System, path: string): SshKey {
   try {
     const key = readPrivateKey(sys, resolvePath(sys.cwd, path));
@@ -33,7 +33,7 @@ export function readIdentity(sys: System, path: string): SshKey {
     if (!(error instanceof SystemError)) throw error;
     throw jschException(`java.io.FileNotFoundException: ${path} (${ERRNO_TEXT[error.code]})`);
   }
-  // Java prints the address of an array.
+  // The odd suffix imitates JSch, which prints the key's byte array with Java's default `toString`.
   throw jschException('invalid privatekey: [B@5f2050f6');
 }
 

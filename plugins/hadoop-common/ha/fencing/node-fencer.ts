@@ -1,7 +1,7 @@
 /**
- * `dfs.ha.fencing.methods` has one method on each line, and `#` starts a comment. The first method
- * that succeeds ends the fencing. In a manual failover, a method must succeed on the new service
- * before it is used on the old one.
+ * Tries the methods in `dfs.ha.fencing.methods` (one per line, `#` starts a comment) until one
+ * succeeds. In a manual failover, a method must succeed on the new active before it is run on
+ * the old active.
  */
 
 import { JavaException } from '../../../../core/java/index.ts';

@@ -1,7 +1,7 @@
 /**
- * `shell(command)` succeeds if the command does, and has no time limit. Its environment has all keys
- * of the configuration and the address of the target. In a manual failover, `shell(a,b)` runs `a` for
- * the new service and `b` for the old one.
+ * The fencing method `shell(command)`, which succeeds on exit code 0 and has no time-out. The command's environment
+ * holds all configuration keys and the target's address. In a manual failover, `shell(a,b)` runs `a` for
+ * the new active and `b` for the old active.
  */
 
 import { illegalArgument, ioError } from '../../../../core/java/index.ts';

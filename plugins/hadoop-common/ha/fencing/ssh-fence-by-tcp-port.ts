@@ -49,7 +49,7 @@ export const sshFence: FenceMethod = (argument = '') => {
   };
 };
 
-/** Returns whether the target is fenced. */
+/** Kills the process that listens on the target's port. Returns whether the target is fenced. */
 async function clearPort(
   { log }: HAContext,
   session: JSchSession,

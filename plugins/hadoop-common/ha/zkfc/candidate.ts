@@ -26,7 +26,7 @@ import { type ControlledService, runtimeException, ZKFC_LOG } from './controlled
 const BY_CONTROLLER = { source: 'REQUEST_BY_ZKFC' } as const;
 const BAN_AFTER_SURPRISE_MS = 1_000;
 
-/** How a takeover ended. */
+/** The result of an attempt to make the service active. */
 export interface Takeover {
   readonly isActive: boolean;
   readonly text: string;
@@ -34,11 +34,11 @@ export interface Takeover {
 
 export class Candidate implements HealthListener {
   readonly elector: ActiveStandbyElector;
-  /** Graceful failovers that wait for the next takeover. */
+  /** Callbacks of graceful failovers that are waiting for the next attempt to become active. */
   readonly watchers = new Set<(takeover: Takeover) => void>();
-  /** Undefined before the first check. */
+  /** The result of the last health check. Undefined before the first check. */
   lastHealth: Health | undefined;
-  /** Held during a call to the service, and while its eligibility is checked. */
+  /** The lock that serializes RPCs to the service and checks of its eligibility. */
   private readonly orders: Lock;
   private readonly target: HAServiceTarget;
   /** The state that the service should have; undefined outside the election. */
@@ -89,7 +89,7 @@ export class Candidate implements HealthListener {
     });
   }
 
-  /** Another controller asks for the active role. A `banMs` of 0 or less lifts an earlier ban. */
+  /** Gives up the active role and leaves the election for `banMs`. With 0 or less, rejoins the election. */
   async cede(banMs: number, { user, address }: RpcCall): Promise<void> {
     await this.withBothLocks(async () => {
       if (banMs <= 0) {
@@ -191,7 +191,7 @@ export class Candidate implements HealthListener {
     await this.transition('standby', `Couldn't transition ${this.target} to standby state`);
   }
 
-  /** A service that does not answer counts as standby: it may be down. */
+  /** Transitions the service. A failed transition to standby counts as done, because the service may be down. */
   private async transition(state: 'active' | 'standby', failure: string) {
     const { log, sys } = this.context;
     const target = String(this.target);

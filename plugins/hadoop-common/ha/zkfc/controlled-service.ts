@@ -11,18 +11,18 @@ export interface ControlledService {
   readonly target: HAServiceTarget;
   /** The other services of the same election. */
   rivals(): readonly HAServiceTarget[];
-  /** The znode of the election below the parent znode: the nameservice. */
+  /** The name of the election's znode under the parent znode. For HDFS, the nameservice id. */
   readonly scope: string;
   readonly keySuffixes: readonly string[];
   /** Where the controller listens. */
   readonly bind: NetAddress;
-  /** How the service is named in the lock and the breadcrumb. */
+  /** The data that identifies the service in the lock and breadcrumb znodes. */
   readonly name: Uint8Array;
-  /** @throws JavaException for a name that is invalid, or that the configuration contradicts */
+  /** Resolves znode data to a service. @throws JavaException if the data is invalid or contradicts the configuration */
   named(name: Uint8Array): HAServiceTarget;
   /** @throws JavaException if the caller may not use the controller's RPC calls */
   admit(call: RpcCall): void;
-  /** Called when the health changes. The controller waits for it. */
+  /** Called when the service's health changes. The controller awaits the returned promise. */
   healthChanged(health: Health): Promise<void>;
 }
 

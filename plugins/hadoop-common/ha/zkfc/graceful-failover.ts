@@ -11,7 +11,7 @@ import { sameAddress } from '../ha-service-target.ts';
 import type { Candidate, Takeover } from './candidate.ts';
 import { ZKFC_LOG } from './controlled-service.ts';
 
-/** The time limit is checked this often. */
+/** The interval at which the failover checks whether it has timed out. */
 const TICK_MS = 1_000;
 
 /** @throws JavaException ServiceFailedException, with the reason */

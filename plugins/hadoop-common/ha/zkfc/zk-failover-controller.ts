@@ -1,6 +1,6 @@
 /**
- * The program of a failover controller. Each reason not to start has its own exit code. With
- * `-formatZK` it only makes the znode of the election; otherwise it runs until the elector gives up.
+ * The main program of a failover controller (ZKFC). Each start-up error has a distinct exit code. With
+ * `-formatZK`, it only creates the election's znode; otherwise it runs until the elector fails fatally.
  */
 
 import { hadoopIllegalArgument, type JavaException } from '../../../../core/java/index.ts';

@@ -66,7 +66,7 @@ function words(text: string): string[] {
     .filter((word) => word !== '');
 }
 
-/** The id between scheme and permissions can contain colons. */
+/** Parses `scheme:id:permissions`, where the id may itself contain colons. */
 function aclOf(text: string): Acl {
   const first = text.indexOf(':');
   const last = text.lastIndexOf(':');
