@@ -1,4 +1,4 @@
-/** Import hints for HBase, whose files do not name the first master, and sometimes not ZooKeeper. */
+/** Import hints for HBase, whose configuration files never name the primary master and may not name ZooKeeper. */
 
 import type {
   DraftCluster,
@@ -87,7 +87,7 @@ export const importing: ImportHints = {
   },
 };
 
-/** Without `hbase.zookeeper.quorum`, HBase uses a ZooKeeper on its own host. */
+/** Returns the hosts that HBase implies: without `hbase.zookeeper.quorum`, ZooKeeper runs on the local host. */
 export function namedHosts(host: HostPlan): NamedHost[] {
   const keys = plannedKeys(host);
   const port = Number(keys.get(`${PROPERTY}clientPort`) ?? 2181);
@@ -105,7 +105,7 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
   ];
 }
 
-/** Assumes `hbase.cluster.distributed`, which client files lack. If the source has servers, it is left unset. */
+/** Assumes `hbase.cluster.distributed=true` if the imported files look like a client's, which often omit the key. */
 function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): MissingConf[] {
   const hasServers =
     listsRegionServers(host) || listed.some(({ shown }) => shown.includes('HRegionServer'));
@@ -130,7 +130,7 @@ function rootDir(host: HostPlan): MissingConf[] {
   return assumedConf(why, { [SITE]: { [ROOT]: fileSystem + (isInHdfs ? path : '/hbase') } });
 }
 
-/** With `HBASE_MANAGES_ZK`, adds a `zoo.cfg` that allows the session time-out of HBase, as the real one does. */
+/** If HBase manages ZooKeeper (`HBASE_MANAGES_ZK`), adds a `zoo.cfg` with the settings that HBase would use. */
 function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): MissingConf[] {
   const isManaging =
     host.conf['hbase-env.sh']?.text.includes('HBASE_MANAGES_ZK') &&
@@ -166,7 +166,7 @@ function regionServers(cluster: DraftCluster): Placement | undefined {
 function masters(cluster: DraftCluster): Placement | undefined {
   const known = hostsRunning(cluster, 'HMaster');
   const shown = cluster.hosts.filter((host) => host.shown.includes('HMaster'));
-  // Users also call the master hosts of Hadoop `hmaster`.
+  // Skip a NameNode host called `hmaster`, because that name often just means "Hadoop master".
   const hbaseOnly = shown.filter(
     ({ name, roles }) => !(/^hmaster/i.test(name) && roles.includes('NameNode')),
   );

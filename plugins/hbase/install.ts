@@ -1,4 +1,4 @@
-/** Files of HBase, and the steps that start it, as a user would type them. */
+/** Installs HBase's files on hosts, and lists the commands with which a user would start HBase. */
 
 import {
   type ClusterPlan,
@@ -65,7 +65,7 @@ export function configured(cluster: ClusterPlan): FileTree {
   };
 }
 
-/** The masters run as root. If another user owns HDFS, that user must create their root directory. */
+/** Returns the steps that create `hbase.rootdir` for the masters (which run as root) if another user owns HDFS. */
 function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly unknown[] {
   const keys = plannedKeys(master);
   const folder = keys.get('hbase.rootdir') ?? '';
@@ -88,7 +88,7 @@ function createRootDirSteps(cluster: ClusterPlan, master: HostPlan): readonly un
 
 /**
  * Starts the first master of each cluster, then everything else, and waits until they are ready.
- * Clusters on one ensemble differ in `zookeeper.znode.parent`.
+ * HBase clusters that share a ZooKeeper ensemble are told apart by `zookeeper.znode.parent`.
  */
 export function running(cluster: ClusterPlan): readonly unknown[] {
   const masters = hostsWith('HMaster', cluster);

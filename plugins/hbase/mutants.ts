@@ -1,4 +1,4 @@
-/** Deliberate errors. Each breaks one rule, which proves that an invariant notices it. */
+/** Deliberate bugs for mutation testing. Each breaks one rule, to prove that an invariant detects the violation. */
 
 export const MUTANTS = {
   'acknowledge-early': 'Acknowledges an edit before the DataNodes have it',

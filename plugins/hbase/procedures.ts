@@ -48,7 +48,7 @@ const server: Procedure = {
 
 export const procedures = { [MASTER]: master, [SERVER]: server };
 
-/** Moves the regions away first, and back after a restart. */
+/** Returns the `graceful_stop.sh` step, which unloads a RegionServer's regions and reloads them after a restart. */
 function gracefully(is: 'restart' | 'stop', host: HostPlan, { cluster }: Rollout) {
   const line = `graceful_stop.sh ${is === 'restart' ? '--restart --reload ' : ''}${host.name}`;
   return { host: host.name, run: asAdmin(line, host, cluster), effect: { role: SERVER, is } };

@@ -102,7 +102,7 @@ export function keyTables(
   );
 }
 
-/** Gives each host its own id, if the file with the id was copied from a single host. */
+/** Gives each host a distinct value for `key`, if all hosts have an identical copy of `file` that sets it. */
 export function ownIds(
   hosts: readonly DraftHost[],
   file: string,

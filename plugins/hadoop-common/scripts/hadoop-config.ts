@@ -176,7 +176,7 @@ function init(sys: System, variables: ScriptVariables): void {
   for (const name of [...homes, 'CLASSPATH']) variables.export(name);
 }
 
-/** Matches paths that look like a JDK. They are accepted as `JAVA_HOME` even if no `java` binary is there. */
+/** Matches paths that look like a JDK. Such a `JAVA_HOME` is accepted even if the directory does not exist. */
 const JDK = /^\/.*(java|jdk|jre|jvm)[^/]*(\/[^/]*)?\/?$/i;
 
 /** `hadoop_java_setup`. Returns the error message, if any. */

@@ -3,10 +3,10 @@
 import { tableParts } from '../protocols/names.ts';
 import type { RegionInfo, ServerName, TableName } from '../protocols/regions.ts';
 
-/** The suffix that the master adds to the log folder of a dead server. */
+/** The suffix that the master appends to the WAL directory of a dead server. */
 export const SPLITTING_SUFFIX = '-splitting';
 
-/** `URLEncoder.encode`, for the names of logs. */
+/** Encodes like Java's `URLEncoder.encode`, for WAL file names. */
 export function urlEncoded(text: string): string {
   return encodeURIComponent(text).replaceAll('%20', '+');
 }

@@ -65,7 +65,7 @@ export class SnapshotFiles {
     return this.fs.exists(`${this.folder(name)}/${INFO}`);
   }
 
-  /** All complete snapshots, by name. */
+  /** Lists all completed snapshots, sorted by name. */
   async list(): Promise<readonly SnapshotDescription[]> {
     const names = (await this.fs.names(this.root)).filter((name) => name !== WORKING);
     return Promise.all(names.map((name) => this.info(name)));
@@ -85,7 +85,7 @@ export class SnapshotFiles {
     await this.fs.write(`${this.working(name)}/${REGION}${manifest.region.encodedName}`, content);
   }
 
-  /** The regions of a snapshot that is being taken. */
+  /** Returns the region manifests written so far for a snapshot in progress. */
   async addedRegions(name: string): Promise<readonly RegionManifest[]> {
     const files = await this.fs.names(this.working(name));
     const added = files.filter((file) => file.startsWith(REGION));
@@ -95,7 +95,7 @@ export class SnapshotFiles {
     );
   }
 
-  /** Joins the manifests of the regions, and gives the folder its final name. */
+  /** Writes the combined manifest of all regions, and moves the snapshot out of `.tmp`. */
   async finish(name: string, { descriptor, regions }: SnapshotManifest): Promise<void> {
     const message = create(SnapshotDataManifestSchema, {
       tableSchema: tableSchema(descriptor),

@@ -1,6 +1,6 @@
 /**
  * `HFileLink`: an empty file whose name, `table=region-file`, refers to a store file of another region.
- * Cloned and restored regions begin with links, so no data is copied. The file may have moved to the
+ * Cloned and restored regions start with links, so no data is copied. The linked store file may have moved to the
  * archive, where a folder `.links-file` lists the regions that link to it.
  */
 
@@ -9,13 +9,13 @@ import type { HBaseFileSystem } from './hbase-file-system.ts';
 
 interface LinkTarget {
   readonly table: TableName;
-  /** The encoded name. */
+  /** The encoded name of the region that owns the store file. */
   readonly region: string;
   readonly file: string;
 }
 
 const LINK = /^(?:([^=]+)=)?([^=]+)=([\da-f]+)-([\da-f]+)$/;
-/** The name of a reference is `file.region`. Splits and merges create them. */
+/** Matches the name of a reference file, `file.region`, which a split or merge creates. */
 const REFERENCE = /\.[\da-f]{32}$/;
 
 export function isReference(name: string): boolean {
@@ -29,7 +29,7 @@ export function linkTarget(name: string): LinkTarget | undefined {
   return { table: namespace ? `${namespace}:${qualifier}` : qualifier, region, file };
 }
 
-/** Returns the name of a link to a file of a region. A link to a link is the same link. */
+/** Returns the name of a link to a region's store file. If `file` is already a link, returns it unchanged. */
 export function linkName(
   { tableName, encodedName }: Pick<RegionInfo, 'tableName' | 'encodedName'>,
   file: string,
@@ -37,7 +37,7 @@ export function linkName(
   return linkTarget(file) ? file : `${tableName.replace(':', '=')}=${encodedName}-${file}`;
 }
 
-/** Adds a link to a region, and a back reference to the archive. */
+/** Creates a link in a region, and records a back reference to that link in the archive. */
 export async function createLink(
   fs: HBaseFileSystem,
   region: RegionInfo,
@@ -53,7 +53,7 @@ export async function createLink(
   await fs.write(`${fs.layout.family(region, family)}/${name}`, '');
 }
 
-/** Returns the path of the file behind a link: in its table, or in the archive. */
+/** Resolves a link to the path of its store file, which is in the table's directory or in the archive. */
 export async function followLink(
   fs: HBaseFileSystem,
   { table, region, file }: LinkTarget,

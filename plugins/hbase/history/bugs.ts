@@ -1,5 +1,5 @@
 /**
- * Historical bugs of HBase's masters. The fault `hbase/behaviour` switches one.
+ * Historical bugs of the HBase master, which the fault `hbase/behaviour` turns on and off.
  * docs/historical-bugs.md is generated from this table.
  */
 

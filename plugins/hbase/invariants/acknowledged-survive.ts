@@ -1,11 +1,11 @@
-/** A region opens with all acknowledged edits, so the logs of its last server must be split first. */
+/** Invariant: a region opens with all acknowledged edits, so its previous server's WALs must have been split. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const acknowledgedSurvive = defineInvariant({
   summary: 'a region opens with every edit that was acknowledged',
-  /** Region -> its last acknowledged edit. */
+  /** Maps each region to the sequence id of its last acknowledged edit. */
   start: () => new Map<string, number>(),
   on: {
     'edit-acknowledged': (last, { data }) => {

@@ -1,4 +1,4 @@
-/** A master never accepts a server again once its crash recovery has begun: its regions are moving. */
+/** Invariant: once a master has started crash recovery for a RegionServer, it never accepts that server again. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

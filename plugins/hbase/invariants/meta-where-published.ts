@@ -1,11 +1,11 @@
-/** The location of `hbase:meta` in ZooKeeper is where the master has opened it. */
+/** Invariant: the `hbase:meta` location published in ZooKeeper is the server on which the master opened it. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const metaWherePublished = defineInvariant({
   summary: 'ZooKeeper names the server on which hbase:meta is open',
-  /** Master process -> the server on which it has opened `hbase:meta`. */
+  /** Maps each master process to the server on which that master opened `hbase:meta`. */
   start: () => new Map<string, string>(),
   on: {
     'region-state': (servers, { host, pid, data }) => {

@@ -1,11 +1,11 @@
-/** Only the newest active master stores procedures. Earlier ones are fenced through their log. */
+/** Invariant: only the newest active master stores procedures. Earlier masters are fenced by losing their WAL. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
 export const oneMasterDecides = defineInvariant({
   summary: 'a master that was replaced stores no more procedures',
-  /** Replaced master -> the number of entries that its successor has read from its log. */
+  /** Maps each replaced master to the number of its WAL entries that the next master replayed. */
   start: () => new Map<string, number>(),
   on: {
     'store-taken-over': (read, { data }) => void read.set(String(data.from), Number(data.entries)),

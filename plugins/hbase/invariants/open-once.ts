@@ -1,4 +1,4 @@
-/** A region is writable on one server only. A fenced server may still believe that it has the region. */
+/** Invariant: a region is writable on at most one server. A fenced server may still believe that it has the region. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
@@ -14,7 +14,7 @@ interface State {
   readonly regions: Map<string, OpenRegion>;
   /** `host pid` -> the name of the server. */
   readonly servers: Map<string, string>;
-  /** Servers that are fenced or have ended, and so cannot write. */
+  /** Servers that are fenced or have exited, and so cannot write. */
   readonly harmless: Set<string>;
 }
 
@@ -45,7 +45,7 @@ export const openOnce = defineInvariant({
       const server = servers.get(`${host} ${pid}`);
       if (server !== undefined) harmless.add(server);
     },
-    // A paused server may acknowledge an edit late, after the new server has read the edit from its log.
+    // Tolerate a late acknowledgement from a paused server if the new server has already replayed that edit.
     'edit-acknowledged': ({ regions }, { host, pid, data }, fail) => {
       const opened = regions.get(String(data.region));
       if (!opened || opened.process === `${host} ${pid}` || Number(data.seq) < opened.seq) return;

@@ -1,4 +1,4 @@
-/** Clusters with different parent znodes can share an ensemble: none writes to the znodes of another. */
+/** Invariant: HBase clusters that share a ZooKeeper ensemble write only below their own parent znode. */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

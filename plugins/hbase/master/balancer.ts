@@ -1,4 +1,4 @@
-/** The balancer: servers have about the same number of regions. `hbase:meta` moves like any other. */
+/** The balancer, which evens out the number of regions per server. It treats `hbase:meta` like any other region. */
 
 import type { ServerName } from '../protocols/regions.ts';
 import type { RegionNode } from './assignment/region-states.ts';
@@ -29,7 +29,7 @@ export class Balancer {
     return true;
   }
 
-  /** Plans no moves unless a server is further from the average than `hbase.regions.slop`. */
+  /** Returns the region moves to make: none unless a server deviates from the mean by over `hbase.regions.slop`. */
   private plan(): readonly Move[] {
     const { assignment, servers, server } = this.master;
     const counts = servers

@@ -1,4 +1,4 @@
-/** The beans of a master at `/jmx`: the servers that it knows, and regions in transition. */
+/** The master's JMX beans, which report live and dead RegionServers and regions in transition. */
 
 import { javaDouble } from '../../../core/java/index.ts';
 import type { Bean } from '../../hadoop-common/api.ts';

@@ -1,4 +1,4 @@
-/** Periodic clean-up: parents of splits, old logs, archived store files and expired snapshots. */
+/** Periodically removes split parent regions, old WALs, archived store files and expired snapshots. */
 
 import { archiveRegion } from '../fs/archive.ts';
 import { containsRow } from '../protocols/names.ts';
@@ -44,12 +44,12 @@ export class CatalogJanitor {
   /** Runs `LogCleaner` and `HFileCleaner`. @returns whether no file is left */
   async clean(): Promise<boolean> {
     const hasNoLogs = await this.cleanLogs();
-    // A snapshot that is being taken may need any file.
+    // Keep all archived files while a snapshot is in progress, because the snapshot may refer to any of them.
     if (this.master.snapshots.isTaking) return false;
     return (await new HFileCleaner(this.master).clean()) && hasNoLogs;
   }
 
-  /** Removes split parents whose daughters are open: these have compacted their references away. */
+  /** Removes split parents whose daughters are open, and so no longer refer to the parent's files. Returns a count. */
   async scan(): Promise<number> {
     const { assignment, server } = this.master;
     const { states, meta } = assignment;

@@ -1,4 +1,4 @@
-/** `ClusterStatus`, as `status` shows it. */
+/** Builds the `ClusterStatus` that the shell command `status` prints. */
 
 import { HBASE_VERSION } from '../conf/places.ts';
 import type { ClusterStatus, RegionStatesCount } from '../protocols/cluster-status.ts';

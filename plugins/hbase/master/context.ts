@@ -24,6 +24,6 @@ export interface MasterContext {
   readonly splitLogManager: SplitLogManager;
   /** Settles when `hbase:meta` has been read. */
   readonly metaLoaded: Promise<void>;
-  /** Aborts if HDFS cannot be reached, which may be why a step failed. */
+  /** Called after a procedure step fails. Aborts the master if the cause is that HDFS is unavailable. */
   checkFileSystem(error: JavaException): Promise<void>;
 }

@@ -3,7 +3,7 @@
  *
  * - Every master registers in `backup-masters`. The master that creates `/hbase/master` leaves that list.
  * - A backup tries again whenever `/hbase/master` is deleted.
- * - If the znode has the backup's own host and port, it belongs to a dead process and is deleted.
+ * - If `/hbase/master` names the backup's own host and port, a dead process left it, so the backup deletes it.
  * - A master started with `--backup` does not try until it has seen an active master.
  * - A backup gives up when `/hbase/running` is deleted, or when it is stopped.
  */
@@ -16,11 +16,11 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 const LOG = 'master.ActiveMasterManager';
 
 export interface Term {
-  /** Settles if somebody deletes the znode of this master. */
+  /** Settles when this master's `/hbase/master` znode is deleted. */
   readonly deposed: Promise<unknown>;
 }
 
-/** @returns undefined if this master has given up */
+/** Waits until this master is active. Returns undefined if the master or the cluster stops first. */
 export async function winElection(server: HBaseServer): Promise<Term | undefined> {
   const { zk, log, serverName, sys } = server;
   const { master: masterPath, running } = zk.paths;
@@ -38,7 +38,7 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
     const missing = seemsShutDown ? running : path;
     listeners.get(missing)?.(missing);
   };
-  // A znode that was deleted and recreated during a disconnect fires `nodeDataChanged`, which uses up the watch.
+  // Also handle `nodeDataChanged`: it consumes the watch if the znode was deleted and recreated while disconnected.
   const handlers = { nodeCreated: look, nodeDeleted: look, nodeDataChanged: look };
   zk.register({ name: 'ActiveMasterManager', ...handlers });
 
@@ -66,7 +66,7 @@ export async function winElection(server: HBaseServer): Promise<Term | undefined
   return { deposed };
 }
 
-/** Whether `/hbase/master` exists. Sets a watch on it, and deletes it if a dead process left it. */
+/** Whether `/hbase/master` exists. Watches the znode, and deletes it if a dead process left it behind. */
 async function isTaken({ zk, log, serverName }: HBaseServer): Promise<boolean> {
   const content = await zk.read(zk.paths.master, true);
   if (content === undefined) return false;

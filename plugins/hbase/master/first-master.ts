@@ -1,4 +1,4 @@
-/** No file names the first master. It usually runs beside ZooKeeper or a NameNode, not a RegionServer. */
+/** Guesses where the primary master runs, which no file records: usually beside ZooKeeper or a NameNode. */
 
 interface Host {
   readonly roles: readonly string[];

@@ -1,4 +1,4 @@
-/** `MasterFileSystem`: the folders of a new cluster, and its id. */
+/** `MasterFileSystem`: creates the directories and the cluster id of a new cluster. */
 
 import { JAVA, JavaException, randomUuid } from '../../hadoop-common/api.ts';
 import { bytesOf, rawBytes } from '../protocols/bytes.ts';

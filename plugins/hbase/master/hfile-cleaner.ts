@@ -1,6 +1,6 @@
 /**
- * `HFileCleaner`: deletes store files in `/hbase/archive` that are old enough, unless a snapshot names
- * them or a link of a cloned table leads to them.
+ * `HFileCleaner`: deletes store files in `/hbase/archive` that are old enough, unless a snapshot or
+ * an `HFileLink` of a cloned table still refers to them.
  */
 
 import { SnapshotFiles } from '../fs/snapshots.ts';
@@ -8,7 +8,7 @@ import { linkName, linkTarget } from '../fs/store-file-link.ts';
 import { tableNameOf } from '../protocols/names.ts';
 import type { MasterContext } from './context.ts';
 
-/** `archive/data/NAMESPACE/TABLE/REGION/FAMILY` */
+/** The depth of family directories below `archive/data`: `NAMESPACE/TABLE/REGION/FAMILY`. */
 const LEVELS = 4;
 const LINKS = '.links-';
 
@@ -67,7 +67,7 @@ export class HFileCleaner {
     return (await fs.names(path)).length === 0;
   }
 
-  /** `HFileLinkCleaner`: whether a region that was cloned with the file still has its link. */
+  /** `HFileLinkCleaner`: whether any cloned region still has a link to this archived file. */
   private async isLinked(path: string, file: string): Promise<boolean> {
     const { fs } = this.master.server;
     const [namespace = '', qualifier = '', region = '', family = ''] = path.split('/').slice(-4);

@@ -1,6 +1,6 @@
 /**
  * A RegionServer is alive as long as it has a znode in `/hbase/rs`. The master declares a known server dead
- * when its znode is missing. At its start, it knows the servers that have logs or are in its store.
+ * when its znode is missing. At start-up, the known servers are those with a WAL directory or in the master's store.
  */
 
 import { SPLITTING_SUFFIX } from '../fs/layout.ts';

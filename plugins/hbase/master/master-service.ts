@@ -154,7 +154,7 @@ export function masterService(master: HMaster): Served<MasterService> {
   return guarded(master, methods);
 }
 
-/** While the master initializes, it answers only calls for its status and those that stop it. */
+/** Rejects all calls while the master initializes, except status queries and requests to stop. */
 function guarded(master: HMaster, methods: Served<MasterService>): Served<MasterService> {
   const open: readonly string[] = ['isMasterRunning', 'getClusterStatus', 'stopMaster', 'shutdown'];
   const wrapped = Object.entries(methods).map(([name, method]) => {
@@ -170,7 +170,7 @@ function guarded(master: HMaster, methods: Served<MasterService>): Served<Master
   return Object.fromEntries(wrapped) as Served<MasterService>;
 }
 
-/** Asks the server of the region for a row in its middle. */
+/** Asks the region's server for a split point near the middle of the region. */
 async function bestSplitRow(
   { assignment, server }: HMaster,
   region: string,
@@ -181,7 +181,7 @@ async function bestSplitRow(
   return (await remote.getSplitRow({ regionName: node.info.regionName })).row;
 }
 
-/** In a shutdown of the cluster, the master stops after all RegionServers. */
+/** Stops the master once all RegionServers have stopped, as the last step of a cluster shutdown. */
 async function stopAfterServers({ server }: HMaster): Promise<void> {
   const { zk, sys } = server;
   while ((await zk.children(zk.paths.servers, false)).length > 0) await sys.sleep(500);

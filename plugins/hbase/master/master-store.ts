@@ -1,6 +1,6 @@
 /**
  * `MasterRegion`: the master's own store, with its procedures and the location of `hbase:meta`. A new
- * active master takes over the log of the previous one, and so fences it.
+ * active master fences the previous master by taking over the store's WAL.
  */
 
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -19,7 +19,7 @@ export interface MetaLocation {
   readonly openSeqNum: number;
 }
 
-/** One line of the log. */
+/** One entry of the store's WAL. */
 interface Entry {
   readonly procedures?: readonly ProcedureRecord[];
   readonly removed?: readonly number[];
@@ -50,7 +50,7 @@ export class MasterStore {
     this.log = new EditLog(sys, fs, 'store', () => `${prefix}.${sys.clock.wall()}`, failed);
   }
 
-  /** Takes over from earlier masters. */
+  /** Loads the store by replaying the WALs of earlier masters, which fences them. */
   async open(): Promise<void> {
     const { fs, log, serverName, sys } = this.server;
     const old = await fs.names(fs.layout.masterWals);
@@ -77,7 +77,7 @@ export class MasterStore {
     sys.observe('store-opened', { master: serverName, procedures: this.procedures.size });
   }
 
-  /** Durable when the promise resolves. */
+  /** Stores procedure records, which are durable when the promise resolves. */
   save(procedures: readonly ProcedureRecord[]): Promise<void> {
     for (const procedure of procedures) this.procedures.set(procedure.id, procedure);
     const { sys, serverName: master } = this.server;
@@ -97,7 +97,7 @@ export class MasterStore {
     await this.append(change);
   }
 
-  /** Aborts this master if another master has renamed the folder of its log. */
+  /** Aborts this master if another master has fenced it by renaming its WAL directory. */
   async abortIfFenced(): Promise<void> {
     const { fs, serverName } = this.server;
     if (await fs.exists(this.folder(serverName))) return;
@@ -121,7 +121,7 @@ export class MasterStore {
     return `${this.server.fs.layout.masterWals}/${master}`;
   }
 
-  /** Replays the log of an earlier master. Renaming its folder keeps that master from opening another file. */
+  /** Replays an earlier master's WAL. Fences that master by renaming the directory, so that it cannot roll the WAL. */
   private async read(name: string, isFencing: boolean): Promise<void> {
     const { fs, log, sys } = this.server;
     let folder = this.folder(name);

@@ -59,9 +59,9 @@ export class HMaster {
   /** Settles when `hbase:meta` has been read. */
   readonly metaLoaded: Promise<void>;
   clusterId = '';
-  /** Wall-clock times at which it became active and finished its initialization; 0 until then. */
+  /** Wall-clock times at which this master became active and finished initializing; 0 until then. */
   times = { active: 0, initialized: 0 };
-  /** From now on RegionServers are answered. Clients must wait for {@link isInitialized}. */
+  /** Whether the master answers RegionServers. Clients must also wait for {@link isInitialized}. */
   isServing = false;
   isInitialized = false;
   readonly store: MasterStore;
@@ -109,7 +109,7 @@ export class HMaster {
     let hasZnode = true;
     void deposed.then(async () => {
       hasZnode = false;
-      // The master keeps running until its successor fences its log.
+      // Losing the znode does not stop the master. Poll until the next master has fenced its WAL, then abort.
       while (!server.isStopping) {
         await server.sys.sleep(server.read('hbase.server.thread.wakefrequency'));
         await this.store.abortIfFenced().catch(remoteError);
@@ -188,7 +188,7 @@ export class HMaster {
     this.janitor.run();
   }
 
-  /** A master with an empty store trusts the location in ZooKeeper. */
+  /** Takes the location of `hbase:meta` from ZooKeeper, for a master whose store does not have it. */
   private async adoptMetaLocation(): Promise<void> {
     const { zk } = this.server;
     const server = readMetaLocation((await zk.read(zk.paths.metaServer)) ?? '');
@@ -280,7 +280,7 @@ export class HMaster {
     return this.executor.submit({ type: 'CreateTableProcedure', data });
   }
 
-  /** Aborts if the error came from HDFS and HDFS is unavailable: nothing can be recovered without it. */
+  /** Aborts the master if `error` came from HDFS and HDFS is unavailable, since all recovery depends on HDFS. */
   async checkFileSystem(error: JavaException): Promise<void> {
     if (HDFS_EXCEPTIONS.test(error.javaClass) && !(await this.server.fs.isAvailable()))
       this.server.abort('Shutting down HBase cluster: file system not available', error);
@@ -300,7 +300,7 @@ export class HMaster {
 
 const HDFS_EXCEPTIONS = /^(java\.(io|net)|org\.apache\.hadoop\.(hdfs|ipc|net))\./;
 
-/** Snapshots and flushes of whole tables are coordinated below these znodes. */
+/** Creates the parent znodes through which snapshots and table flushes are coordinated. */
 async function createProcedureNodes({ zk }: HBaseServer): Promise<void> {
   for (const name of ['flush-table-proc', 'online-snapshot']) {
     await zk.ensure(zk.paths.in(name));

@@ -13,7 +13,7 @@ export class Namespaces {
 
   constructor(private readonly server: HBaseServer) {}
 
-  /** Reads the table, once its region is open. */
+  /** Loads all namespaces from `hbase:namespace`, waiting until its region is open. */
   async load(region: RegionNode): Promise<void> {
     const table = new RegionTable(this.server, region);
     this.table = table;

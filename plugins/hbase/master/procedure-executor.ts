@@ -17,7 +17,7 @@ const KEPT_MS = 900_000;
 /** The pause before a failed step is retried. The real master retries some steps without any pause. */
 const FIRST_PAUSE_MS = 1_000;
 const MAX_PAUSE_MS = 8_000;
-/** The state of a parent that only waits for its children. */
+/** The state of a procedure that has no steps left and only waits for its children. */
 const END = 'END';
 
 /** The children of a waiting procedure. */
@@ -29,7 +29,7 @@ interface Family {
 
 export class ProcedureExecutor {
   private readonly locks: ProcedureLocks;
-  /** Ids of the procedures that an earlier master left. */
+  /** The ids of the procedures recovered from an earlier master. */
   private inherited: readonly number[] = [];
   private readonly families = new Map<number, Family>();
   private readonly listeners = new Map<number, (() => void)[]>();
@@ -49,13 +49,13 @@ export class ProcedureExecutor {
     for (const record of all) if (record.status === 'WAITING') await this.lock(record);
   }
 
-  /** Resumes the recovered procedures that need `hbase:meta`, or those that do not. */
+  /** Resumes recovered procedures: those that need `hbase:meta` if `isMetaLoaded`, and otherwise those that don't. */
   resume(isMetaLoaded: boolean): void {
     for (const record of this.inherited.flatMap((id) => this.find(id) ?? [])) {
       const needsMeta = !typeOf(record).needsNoMeta?.(record.data);
       if (needsMeta !== isMetaLoaded) continue;
       if (record.status === 'RUNNABLE') void this.run(record);
-      // The earlier master died after the last child had ended.
+      // Wake a parent whose last child finished just before the earlier master died.
       if (record.status === 'WAITING' && !this.families.get(record.id)?.left)
         void this.resumeParent(record);
     }
@@ -69,7 +69,7 @@ export class ProcedureExecutor {
     return record.id;
   }
 
-  /** Waits for the end. @throws JavaException the error of the procedure */
+  /** Waits for a procedure to finish. @throws JavaException if the procedure failed */
   async result(id: number): Promise<void> {
     const record = this.find(id);
     if (record && isRunning(record)) {
@@ -142,7 +142,7 @@ export class ProcedureExecutor {
     else await this.childEnded(parent, error);
   }
 
-  /** A parent resumes after its last child, or ends with the error of the first child that failed. */
+  /** Records that a child finished. After the last child, the parent resumes or fails with the first child error. */
   private async childEnded(id: number, failure: RemoteError | undefined): Promise<void> {
     const family = this.families.get(id);
     const parent = this.find(id);

@@ -13,7 +13,7 @@ export interface Lock {
 }
 
 export class ProcedureLocks {
-  /** `TABLE t1` -> its lock. */
+  /** The held locks, keyed by resource, such as `TABLE t1`. */
   readonly held = new Map<string, Lock>();
 
   constructor(

@@ -10,7 +10,7 @@ export interface ProcedureRecord {
   readonly state: string;
   readonly status: 'RUNNABLE' | 'WAITING' | 'SUCCESS' | 'ROLLEDBACK';
   readonly data: Readonly<Record<string, unknown>>;
-  /** Steps that have begun. */
+  /** The names of the steps that have started so far. */
   readonly trail: readonly string[];
   readonly submittedMs: number;
   readonly updatedMs: number;

@@ -59,7 +59,7 @@ export function procedureInfo(record: ProcedureRecord, type: ProcedureType<objec
 function numberOf(state: string, place: number): number {
   const known = NUMBERS[state];
   if (known !== undefined) return known;
-  // A later release inserted a fourth state and gave it the highest number.
+  // Later split states are numbered one below their position, because HBase inserted the fourth state afterwards.
   return state.startsWith('SPLIT_TABLE_REGION_') && place > 3 ? place - 1 : place;
 }
 

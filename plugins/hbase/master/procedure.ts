@@ -8,7 +8,7 @@ import type { NewProcedure } from './procedure-record.ts';
 
 /** The result of a step. By default, the next step of the definition follows. */
 export interface StepOutcome<D> {
-  /** Child procedures, which must end before the next step. */
+  /** Child procedures, which must finish before the next step runs. */
   readonly children?: readonly NewProcedure[];
   /** Fields to change in the data of the procedure. */
   readonly data?: Partial<D>;
@@ -23,13 +23,13 @@ export type Step<D> = (
 ) => Promise<StepOutcome<D> | void> | StepOutcome<D> | void;
 
 export interface ProcedureType<D> {
-  /** Without `org.apache.hadoop.hbase.master.` */
+  /** The name of HBase's procedure class, relative to the package `org.apache.hadoop.hbase.master`. */
   readonly javaClass: string;
-  /** Procedures with the same key wait for each other. Children share the locks of their parents. */
+  /** Returns the key of the exclusive lock to take, if any. Children share the locks of their parents. */
   lock?(data: D): string | undefined;
-  /** The key of a shared lock. */
+  /** Returns the key of the shared lock to take, if any. */
   share?(data: D): string | undefined;
-  /** Whether it may run before `hbase:meta` has been read. */
+  /** Whether the procedure may run before `hbase:meta` has been loaded. */
   needsNoMeta?(data: D): boolean;
   /** If present, a failed step is retried after this warning. Otherwise the procedure is rolled back. */
   retryMessage?(state: string, pauseMs: number): string;

@@ -1,4 +1,4 @@
-/** `MasterQuotaManager` and `NamespaceAuditor`: keeps `hbase:quota`, and limits the tables of namespaces. */
+/** `MasterQuotaManager` and `NamespaceAuditor`: maintains `hbase:quota`, and enforces namespace limits. */
 
 import { hbaseException } from '../protocols/exceptions.ts';
 import { tableParts } from '../protocols/names.ts';
@@ -51,7 +51,7 @@ export class Quotas {
     await this.save(owner, [...others, throttle]);
   }
 
-  /** Without a type, removes all quotas of the owner. */
+  /** Removes an owner's quota of the given type, or all of the owner's quotas if `type` is undefined. */
   async remove(owner: QuotaOwner, type: ThrottleType | undefined): Promise<void> {
     const left = type ? (await this.of(owner)).filter((throttle) => throttle.type !== type) : [];
     await this.save(owner, left);

@@ -1,6 +1,6 @@
 /**
  * The master's client of `hbase:meta` and `hbase:namespace`, which have one region each. Changes that
- * arrive during a call share the next one.
+ * arrive during an RPC are batched into the next RPC.
  */
 
 import { JavaException, type Remote } from '../../hadoop-common/api.ts';
@@ -14,7 +14,7 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 import type { RegionNode } from './assignment/region-states.ts';
 
 const PAUSE_MS = 100;
-/** Rows in one call. */
+/** The maximum number of rows per RPC. */
 const BATCH = 500;
 
 interface Change {
@@ -28,7 +28,7 @@ export type Columns = Readonly<Record<string, Bytes>>;
 export class RegionTable {
   private queue: Change[] = [];
   private isWriting = false;
-  /** Cached as in any client: it is refreshed only after a failed call, even if this master moved the region. */
+  /** The cached server of the region. Refreshed only after a failed call, even if this master moved the region. */
   private location: ServerName | undefined;
 
   constructor(

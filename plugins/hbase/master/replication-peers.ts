@@ -1,4 +1,4 @@
-/** `ReplicationPeerManager`: the clusters to which this one sends its edits. RegionServers do the sending. */
+/** `ReplicationPeerManager`: manages the list of replication peers. The RegionServers ship the edits. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
@@ -28,7 +28,7 @@ export class ReplicationPeers {
 
   async add(peer: ReplicationPeer): Promise<void> {
     const refuse = (text: string) => hbaseException('doNotRetry', text);
-    // In the names of queues, a dash ends the id of the peer.
+    // Reject dashes, because replication queue names use a dash as the separator after the peer id.
     if (peer.id.includes('-')) throw refuse(`Found invalid peer name: ${peer.id}`);
     if (this.store.peers.some(({ id }) => id === peer.id)) {
       throw refuse(`Replication peer ${peer.id} already exists`);
@@ -84,12 +84,12 @@ export class ReplicationPeers {
       await this.servers.callWhileOnline(heir, (remote) =>
         remote.claimReplicationQueues({ server: dead }),
       );
-      // If this server has died too, it may have left some queues unclaimed.
+      // Try another server if the chosen server has died too, because it may have left queues unclaimed.
       if (this.servers.isOnline(heir)) return;
     }
   }
 
-  /** Names of the logs that are still in a replication queue. */
+  /** Returns the names of the WALs that are still in a replication queue. */
   async neededLogs(): Promise<ReadonlySet<string>> {
     const names = new Set<string>();
     if (this.store.peers.length === 0) return names;

@@ -27,7 +27,7 @@ import { masterService } from './master-service.ts';
 import { statusPage } from './status-page.ts';
 import { statusService } from './status-service.ts';
 
-/** So many that reports of servers never queue behind calls that wait for procedures. */
+/** The RPC handler count, high enough that RegionServer reports never queue behind calls awaiting procedures. */
 const HANDLERS = 1_000;
 const MASTER_MUTANTS = Object.entries(MUTANTS).filter(([name]) => name !== 'acknowledge-early');
 
@@ -51,7 +51,7 @@ export const master = daemon({
     'slow-listener': 'Each listener of the ZooKeeper watcher takes five seconds',
     ...Object.fromEntries(MASTER_MUTANTS.map(([name, about]) => [`mutant:${name}`, about])),
   },
-  // No file names the first master.
+  // Only backup masters can be identified from the configuration: no file names the primary master.
   runsOn: (host) =>
     hostsIn(host.conf['backup-masters']?.text ?? '').some((name) => isNamed(host, name)) ||
     undefined,

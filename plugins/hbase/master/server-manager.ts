@@ -20,17 +20,17 @@ export class ServerManager {
   private readonly loads = new Map<ServerName, ServerLoad>();
   /** All servers that this master has declared dead. */
   private readonly expired = new Set<ServerName>();
-  /** The last reports of dead servers, until their logs are split. */
+  /** The last load report of each dead server, kept until its WALs are split. */
   private readonly lastLoads = new Map<ServerName, ServerLoad>();
   /** Dead servers whose regions cannot be reassigned yet. */
   private readonly crashing = new Set<ServerName>();
-  /** Dead servers whose recovery an earlier master began. */
+  /** Dead servers whose crash recovery was started by an earlier master. */
   readonly inherited = new Set<ServerName>();
   /** Decommissioned servers, which get no regions. */
   readonly draining = new Set<ServerName>();
   /**
    * Encoded names of regions restored from a snapshot. Their former servers may still have newer edits
-   * in their logs, which must not be replayed.
+   * in their WALs, which must not be replayed.
    */
   readonly restored = new Set<string>();
   /** `host:port` -> the server that runs there. */
@@ -38,7 +38,7 @@ export class ServerManager {
   /** Caches {@link online}; undefined after a change. */
   private names: readonly ServerName[] | undefined;
 
-  /** @param crashed starts the recovery of a server */
+  /** @param crashed called to start the crash recovery of a dead server */
   constructor(
     private readonly server: HBaseServer,
     private readonly store: MasterStore,
@@ -50,19 +50,19 @@ export class ServerManager {
     return this.names;
   }
 
-  /** The servers that may get regions. */
+  /** Returns the servers that regions may be assigned to: online and not decommissioned. */
   destinations(): readonly ServerName[] {
     const all = this.online();
     return this.draining.size === 0 ? all : all.filter((name) => !this.draining.has(name));
   }
 
-  /** `clearDeadServers` @returns the servers that are still being recovered */
+  /** Implements `clearDeadServers`. @returns the servers that were not cleared because recovery is still running */
   forget(names: readonly ServerName[]): readonly ServerName[] {
     this.dead = this.dead.filter((name) => !names.includes(name) || this.crashing.has(name));
     return names.filter((name) => this.crashing.has(name));
   }
 
-  /** Encoded region name -> the last edit that a dead server had flushed, by its last report. */
+  /** Returns the last flushed sequence id of each region, by encoded name, from a dead server's last report. */
   flushedEdits(
     server: ServerName,
     isCarried: (region: string) => boolean,
@@ -165,12 +165,12 @@ export class ServerManager {
     throw new JavaException(YOU_ARE_DEAD, text);
   }
 
-  /** `expireServer`: starts a ServerCrashProcedure, unless one runs. */
+  /** `expireServer`: declares a server dead and starts a ServerCrashProcedure, unless it was already declared dead. */
   expire(server: ServerName): void {
     if (this.expired.has(server)) return;
     const { log, serverName, sys } = this.server;
     log.info(LOG, `Processing expiration of ${server} on ${serverName}`);
-    // A server that died before this master became active is recovered, but not listed.
+    // Add the server to the dead list only if this master saw it online. Recover it in either case.
     if (this.isOnline(server)) this.dead = [...this.dead, server];
     this.recovering(server);
     sys.observe('server-expired', { server });
@@ -186,14 +186,14 @@ export class ServerManager {
     this.expired.add(server);
   }
 
-  /** Marks a server as dead whose recovery an earlier master has begun. */
+  /** Marks a server as dead when an earlier master has already started its recovery. */
   resumeRecovery(server: ServerName): void {
     this.recovering(server);
     this.inherited.add(server);
     this.dead = [...this.dead, server];
   }
 
-  /** Called when the logs of a dead server have been split. */
+  /** Called when the WALs of a dead server have been split. */
   recovered(server: ServerName): void {
     this.crashing.delete(server);
     this.lastLoads.delete(server);

@@ -1,6 +1,6 @@
 /**
- * `SplitLogManager`: with `hbase.split.wal.zk.coordinated`, the master writes one task for each log to
- * `/hbase/splitWAL`, and waits until a RegionServer has done it.
+ * `SplitLogManager`: with `hbase.split.wal.zk.coordinated`, the master writes one split task per WAL to
+ * `/hbase/splitWAL`, and waits until a RegionServer has completed the task.
  */
 
 import { fileName, urlEncoded } from '../fs/layout.ts';
@@ -35,7 +35,7 @@ export class SplitLogManager implements ZKListener {
   nodeDataChanged = (path: string): Promise<void> => this.look(path);
   nodeDeleted = (path: string): Promise<void> => this.look(path);
 
-  /** The znode is named after the URL-encoded path below `hbase.rootdir`. */
+  /** Has one WAL split. The task's znode is named after the WAL's URL-encoded path below `hbase.rootdir`. */
   private async splitOne(path: string): Promise<void> {
     const { zk, fs, sys } = this.server;
     const node = `${zk.paths.splitWal}/${urlEncoded(path.slice(fs.root.length + 1))}`;
@@ -80,7 +80,7 @@ export class SplitLogManager implements ZKListener {
       await this.resubmit(node);
   }
 
-  /** The short-lived RESCAN node wakes all workers. */
+  /** Marks a task as unassigned again, and wakes all workers by creating a short-lived RESCAN znode. */
   private async resubmit(node: string): Promise<void> {
     const { zk, sys } = this.server;
     await zk.set(node, this.unassigned());
@@ -98,7 +98,7 @@ export class SplitLogManager implements ZKListener {
   }
 }
 
-/** Moves a log that has been split to `oldWALs`. */
+/** Moves a WAL that has been split to `oldWALs`. */
 export async function archiveWal({ fs, log, sys }: HBaseServer, path: string): Promise<void> {
   if (hasHBaseBug(sys, 'HBASE-24632')) {
     await fs.delete(path);

@@ -1,4 +1,4 @@
-/** `SplitWALManager.SplitWorkerAssigner`: each RegionServer splits a few logs at a time. */
+/** `SplitWALManager.SplitWorkerAssigner`: limits how many WALs each RegionServer splits at a time. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { ServerName } from '../protocols/regions.ts';
@@ -16,7 +16,7 @@ export class SplitWorkers {
     private readonly limit: number,
   ) {}
 
-  /** Returns the server that splits the fewest logs. Waits while all are at their limit. */
+  /** Returns the server that is splitting the fewest WALs. Waits while all servers are at their limit. */
   async acquire(): Promise<ServerName> {
     for (;;) {
       const count = (server: ServerName) => this.busy.get(server) ?? 0;
@@ -28,7 +28,7 @@ export class SplitWorkers {
         this.busy.set(chosen, count(chosen) + 1);
         return chosen;
       }
-      // Wakes at a release, and polls for servers that join.
+      // Wait until a server is released, but time out to notice newly joined servers.
       const release = this.sys.promise<void>((resolve) => this.waiting.push(resolve));
       await this.sys.sleep(RETRY_MS, release);
     }

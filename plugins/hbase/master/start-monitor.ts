@@ -7,7 +7,7 @@ const LOGGER = 'master.MasterInitializationMonitor';
 const TIMEOUT_KEY = 'hbase.master.initializationmonitor.timeout';
 const HALT_EXIT_CODE = 255;
 
-/** @returns the function that ends the watch */
+/** Starts the initialization time-out. @returns a function that cancels it */
 export function watchStart(server: HBaseServer): () => void {
   const { log, sys } = server;
   const timeoutMs = server.read(TIMEOUT_KEY);

@@ -1,4 +1,4 @@
-/** `master-status`: the servers and tables that a master knows, under the headings of the real page. */
+/** The `master-status` web page, which lists RegionServers and tables under the same headings as in HBase. */
 
 import { javaDate } from '../../../core/java/index.ts';
 import { escapeMarkup, htmlTable, tableRows } from '../../hadoop-common/api.ts';

@@ -44,7 +44,7 @@ export function checkServing({ isServing }: HMaster): void {
   throw hbaseException('serverNotRunningYet', 'Server is not running yet');
 }
 
-/** `InetAddress.getHostName`: the first name in `/etc/hosts`, if it resolves to the same address. */
+/** Reverse-resolves like `InetAddress.getHostName`: the first name in `/etc/hosts`, if that resolves back. */
 function hostNameOf({ disk, net }: System, address: string): string {
   const lines = disk.exists(HOSTS_FILE) ? disk.readText(HOSTS_FILE).split('\n') : [];
   const entries = lines.map((line) => line.replace(/#.*/, '').trim().split(/\s+/));

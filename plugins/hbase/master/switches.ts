@@ -1,4 +1,4 @@
-/** Switches such as that of the balancer. Each is stored in a znode; a missing znode means on. */
+/** Cluster-wide on/off switches, such as the balancer's. Each is stored in a znode; a missing znode means on. */
 
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { readSwitch, switchContent } from '../zookeeper/znode-contents.ts';
@@ -27,7 +27,7 @@ export class Switches {
     return this.values.get(name) ?? true;
   }
 
-  /** Like {@link readSwitch}, for switches that are read from ZooKeeper at their first use. */
+  /** Returns whether a switch is on, reading it from ZooKeeper on first use. */
   async read(name: SwitchName): Promise<boolean> {
     const { zk } = this.server;
     const on = this.values.get(name) ?? readSwitch(await zk.read(zk.paths.in(name)));

@@ -1,4 +1,4 @@
-/** `TableDescriptorChecker`: refuses extreme attributes of tables, and notes those that are not modelled. */
+/** `TableDescriptorChecker`: rejects unreasonable table attributes, and records caveats for unmodelled attributes. */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
@@ -9,7 +9,7 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 const KEY = 'hbase.table.sanity.checks';
 const MEGABYTE = 1_048_576;
 
-/** Attributes that change the behaviour of a real cluster, and not just its speed, but are only stored here. */
+/** Attributes that the simulator stores but ignores, although they change more than performance in HBase. */
 const WITHOUT_EFFECT = [
   ['MAX_FILESIZE', /./, msg`[regions-split-request] regions are split on request only`],
   [

@@ -1,4 +1,4 @@
-/** Descriptors and states of tables: in memory, in HDFS, in `hbase:meta`, in ZooKeeper. */
+/** Keeps table descriptors and states in memory, and persists them to HDFS, `hbase:meta` and ZooKeeper. */
 
 import { JavaException } from '../../hadoop-common/api.ts';
 import { readTableDescriptor, regionInfoFile, tableInfoFile } from '../fs/descriptors.ts';

@@ -1,4 +1,4 @@
-/** Which regions are open, from the events of RegionServers, and how long each was open nowhere. */
+/** Tracks from RegionServer trace events which regions are open, and how long each region was unavailable. */
 
 import type { MeasureValue, TraceEvent } from '../../../core/plugin/index.ts';
 
@@ -9,9 +9,9 @@ interface Gap {
 
 interface Region {
   readonly table: string;
-  /** `host pid` of the servers that have it open. */
+  /** The processes (`host pid`) that have the region open. */
   readonly on: Set<string>;
-  /** The time since which it is open nowhere, in microseconds; undefined while it is open. */
+  /** Since when no server has had the region open, in microseconds. Undefined while the region is open. */
   closedSince: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** `hbase.region-closed`: the longest time for which any region was open nowhere. */
+/** `hbase.region-closed`: the longest time for which any region was not open on any server. */
 
 import { defineMeasure } from '../../../core/plugin/index.ts';
 import { OpenRegions } from './open-regions.ts';

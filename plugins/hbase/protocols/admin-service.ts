@@ -5,7 +5,7 @@ import type { Bytes } from './bytes.ts';
 export type CompactionState = 'NONE' | 'MINOR' | 'MAJOR';
 
 export interface AdminService {
-  /** The names of the regions that it serves. */
+  /** Returns the names of the regions that the RegionServer serves. */
   getOnlineRegion(params: Record<string, never>): readonly Bytes[];
   flushRegion(params: { regionName: Bytes; family?: string }): void;
   compactRegion(params: { regionName: Bytes; major: boolean; family?: string }): void;

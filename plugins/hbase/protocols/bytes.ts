@@ -1,6 +1,6 @@
 /**
- * Rows, columns and values. HBase compares and stores them as bytes; here each byte is one character
- * (`\x00` to `\xff`), so that `<` orders texts as `Bytes.compareTo` does, and maps can use them as keys.
+ * Byte arrays (rows, columns and values), represented as strings with one character per byte (`\x00` to
+ * `\xff`). Such strings compare with `<` as in `Bytes.compareTo`, and can be used as map keys.
  */
 
 export type Bytes = string;
@@ -35,7 +35,7 @@ export function rawBytes(bytes: Bytes): Uint8Array {
   return raw;
 }
 
-/** `Bytes.toBytes(long)`: eight bytes, as counters have them. */
+/** `Bytes.toBytes(long)`: encodes a number as eight big-endian bytes, the format of counters. */
 export function bytesOfLong(value: bigint): Bytes {
   const raw = new Uint8Array(8);
   new DataView(raw.buffer).setBigInt64(0, value);

@@ -2,7 +2,7 @@
 
 import type { Bytes } from './bytes.ts';
 
-/** `KeyValue.Type`: a deletion is a cell, too. */
+/** `KeyValue.Type`: a value (`Put`) or one of the delete markers. */
 export type CellType = 'Put' | 'Delete' | 'DeleteColumn' | 'DeleteFamily' | 'DeleteFamilyVersion';
 
 export interface Cell {
@@ -28,12 +28,12 @@ export interface Column {
 
 /** The fields that `Get` and `Scan` share. */
 export interface Query {
-  /** Empty for all families. */
+  /** The columns to read. An empty list selects all families. */
   readonly columns: readonly Column[];
   readonly maxVersions: number;
   /** From the first time stamp inclusive to the second exclusive. */
   readonly timeRange?: readonly [from: number, to: number];
-  /** In the language of `ParseFilter`. */
+  /** A filter expression in the syntax of `ParseFilter`. */
   readonly filter?: Bytes;
 }
 
@@ -42,10 +42,10 @@ export interface Get extends Query {
 }
 
 export interface Scan extends Query {
-  /** Empty for the first row. */
+  /** An empty key starts the scan at the first row. */
   readonly startRow: Bytes;
   readonly includeStartRow: boolean;
-  /** Empty for the last row. A reversed scan goes from a high start row to a low stop row. */
+  /** An empty key scans to the last row. A reversed scan goes from a high start row to a low stop row. */
   readonly stopRow: Bytes;
   readonly includeStopRow: boolean;
   readonly reversed: boolean;
@@ -53,20 +53,20 @@ export interface Scan extends Query {
   readonly raw: boolean;
 }
 
-/** A cell to write. Without a time stamp the server sets its time (`LATEST_TIMESTAMP`). */
+/** A cell to write. If `timestamp` is omitted, the server uses its current time (`LATEST_TIMESTAMP`). */
 export interface MutationCell extends Omit<Cell, 'timestamp'> {
   readonly timestamp?: number;
 }
 
 /**
- * `Put`, `Delete`, `Increment` (values are longs) and `Append`: one row, applied as a whole. A `DELETE`
+ * An atomic change to one row: `Put`, `Delete`, `Increment` (values are longs) or `Append`. A `DELETE`
  * without cells deletes the row.
  */
 export interface Mutation {
   readonly kind: 'PUT' | 'DELETE' | 'INCREMENT' | 'APPEND';
   readonly row: Bytes;
   readonly cells: readonly MutationCell[];
-  /** The same for all attempts of an `INCREMENT` or `APPEND`, which must not happen twice. */
+  /** An id shared by all retries of an `INCREMENT` or `APPEND`, so that the server applies it only once. */
   readonly nonce?: string;
   /** The ids of the clusters that a replicated edit has already been through. */
   readonly clusters?: readonly string[];

@@ -1,4 +1,4 @@
-/** `ClientService`: calls of clients to a RegionServer about rows. */
+/** `ClientService`: the RPC protocol with which clients read and write rows on a RegionServer. */
 
 import type { Bytes } from './bytes.ts';
 import type { Get, Mutation, Result, Scan } from './cells.ts';
@@ -25,7 +25,7 @@ export interface ScanRequest {
   readonly regionName?: Bytes;
   readonly scan?: Scan;
   readonly scannerId?: number;
-  /** Counts from 0, so that a repeated call does not skip rows (`OutOfOrderScannerNextException`). */
+  /** The call's sequence number, from 0. Lets the server detect a retry that would skip rows. */
   readonly nextCallSeq?: number;
   /** The maximum number of rows; 0 only opens or closes the scanner. */
   readonly numberOfRows: number;
@@ -42,7 +42,7 @@ export interface ScanResponse {
 /** A `get` of a row that does not exist returns a result without cells. */
 export interface ClientService {
   get(params: { regionName: Bytes; get: Get }): Result;
-  /** The new cells of an `INCREMENT` or `APPEND`, else no cells. */
+  /** Applies a mutation. The result has the new cells for an `INCREMENT` or `APPEND`, and is otherwise empty. */
   mutate(params: { regionName: Bytes; mutation: Mutation }): Result;
   multi(params: { regionActions: readonly RegionAction[] }): readonly RegionActionResult[];
   scan(params: ScanRequest): ScanResponse;

@@ -13,7 +13,7 @@ export interface RegionLoad {
   readonly readRequests: number;
   readonly writeRequests: number;
   readonly lastMajorCompaction: number;
-  /** -1 before the first flush. */
+  /** The sequence id of the last flushed edit, or -1 before the first flush. */
   readonly completeSequenceId: number;
   readonly dataLocality: number;
 }
@@ -38,14 +38,14 @@ export interface ServerLoad {
   readonly maxHeapMb: number;
   readonly regions: readonly RegionLoad[];
   readonly coprocessors: readonly string[];
-  /** Undefined without peers. */
+  /** Undefined if the cluster has no replication peers. */
   readonly replication?: readonly ReplicationLoad[];
 }
 
 export interface RegionInTransition {
   readonly region: RegionInfo;
   readonly state: RegionState;
-  /** The wall-clock time at which it entered this state, in ms. */
+  /** The wall-clock time in ms at which the region entered its current state. */
   readonly since: number;
   readonly serverName: ServerName | null;
 }

@@ -1,4 +1,4 @@
-/** Java classes of exceptions in answers, and which of them a client does not retry. */
+/** The Java classes of the exceptions in HBase's RPC responses, grouped by how a client reacts to them. */
 
 import { JavaException } from '../../../core/java/index.ts';
 
@@ -32,7 +32,7 @@ export const DO_NOT_RETRY = {
 export const HBASE_EXCEPTION = {
   ...DO_NOT_RETRY,
 
-  // A client looks for the region again.
+  // After these, the client looks up the region's location again.
   notServingRegion: 'org.apache.hadoop.hbase.NotServingRegionException',
   /** `Region moved to: hostname=… port=… startCode=…. As of locationSeqNum=….` */
   regionMoved: 'org.apache.hadoop.hbase.exceptions.RegionMovedException',
@@ -40,7 +40,7 @@ export const HBASE_EXCEPTION = {
   serverStopped: 'org.apache.hadoop.hbase.regionserver.RegionServerStoppedException',
   serverNotRunningYet: 'org.apache.hadoop.hbase.ipc.ServerNotRunningYetException',
 
-  // A client waits and tries again.
+  // After these, the client waits and retries.
   pleaseHold: 'org.apache.hadoop.hbase.PleaseHoldException',
   masterNotRunning: 'org.apache.hadoop.hbase.MasterNotRunningException',
   regionTooBusy: 'org.apache.hadoop.hbase.RegionTooBusyException',
@@ -51,7 +51,7 @@ export const HBASE_EXCEPTION = {
   retriesExhausted: 'org.apache.hadoop.hbase.client.RetriesExhaustedException',
   rpcThrottling: 'org.apache.hadoop.hbase.quotas.RpcThrottlingException',
 
-  // A scanner is gone; the client opens a new one after the last row.
+  // After these, the client opens a new scanner that resumes after the last row.
   unknownScanner: 'org.apache.hadoop.hbase.UnknownScannerException',
   scannerReset: 'org.apache.hadoop.hbase.exceptions.ScannerResetException',
   outOfOrderScannerNext: 'org.apache.hadoop.hbase.exceptions.OutOfOrderScannerNextException',

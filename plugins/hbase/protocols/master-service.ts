@@ -29,7 +29,7 @@ export interface ProcedureInfo {
   readonly state: string;
   readonly submittedTime: number;
   readonly lastUpdate: number;
-  /** As the shell prints it. */
+  /** The procedure's parameters, formatted as the shell prints them. */
   readonly parameters: string;
 }
 
@@ -44,9 +44,9 @@ export interface LockInfo {
 }
 
 export interface ServerService {
-  /** Servers that get no regions any more. */
+  /** Lists the decommissioned servers, to which no regions are assigned. */
   listDecommissionedRegionServers(params: None): readonly ServerName[];
-  /** @param offload whether their regions move away */
+  /** @param offload whether to move the servers' current regions to other servers */
   decommissionRegionServers(params: { serverNames: readonly ServerName[]; offload: boolean }): void;
   /** Lets the server have regions again, and moves `regions` to it. */
   recommissionRegionServer(params: { serverName: ServerName; regions: readonly Bytes[] }): void;
@@ -92,15 +92,15 @@ export interface MasterService extends ServerService {
 
   // --- regions; a region is named in full or by its encoded name ----------------------------
 
-  /** Answers after the move. Without a server, the balancer chooses one. */
+  /** Moves a region, and returns when the move is done. Without `destServerName`, the master picks a server. */
   moveRegion(params: { region: Bytes; destServerName?: ServerName }): void;
-  /** Answers when the region is open. */
+  /** Assigns a region, and returns when it is open. */
   assignRegion(params: { region: Bytes }): void;
   unassignRegion(params: { region: Bytes }): void;
   splitRegion(params: { regionInfo: RegionInfo; splitRow?: Bytes }): SubmittedProcedure;
   mergeTableRegions(params: { regions: readonly Bytes[]; forcible: boolean }): SubmittedProcedure;
 
-  // --- balancer and other switches; setting one returns what it was -------------------------
+  // --- balancer and other switches; each setter returns the previous value ------------------
 
   balance(params: { force: boolean }): { readonly balancerRan: boolean };
   setBalancerRunning(params: { on: boolean }): boolean;
@@ -111,18 +111,18 @@ export interface MasterService extends ServerService {
   isNormalizerEnabled(params: None): boolean;
   enableCatalogJanitor(params: { enable: boolean }): boolean;
   isCatalogJanitorEnabled(params: None): boolean;
-  /** The number of rows of `hbase:meta` that it removed. */
+  /** Runs the catalog janitor. Returns the number of rows that it removed from `hbase:meta`. */
   runCatalogScan(params: None): number;
 
-  // --- snapshots; the master decides their time and their type -----------------------------
+  // --- snapshots; the master sets their creation time and type -----------------------------
 
-  /** Answers when the snapshot has begun. */
+  /** Starts a snapshot, and returns without waiting for it to finish. */
   snapshot(params: { snapshot: SnapshotDescription }): { readonly expectedTimeoutMs: number };
-  /** @throws HBaseSnapshotException the reason of its failure */
+  /** @throws HBaseSnapshotException if the snapshot failed */
   isSnapshotDone(params: { name: string }): boolean;
   getCompletedSnapshots(params: None): readonly SnapshotDescription[];
   deleteSnapshot(params: { name: string }): void;
-  /** Creates the table if there is none. */
+  /** Restores a table from a snapshot, creating the table if it does not exist. */
   restoreSnapshot(params: OfTable & { name: string }): SubmittedProcedure;
   switchSnapshotCleanup(params: { enabled: boolean }): boolean;
   isSnapshotCleanupEnabled(params: None): boolean;
@@ -131,7 +131,7 @@ export interface MasterService extends ServerService {
 
   /** Replaces the quota of the same owner and type. */
   setQuota(params: { owner: QuotaOwner; throttle: Throttle }): void;
-  /** Without a type, all quotas of the owner. */
+  /** Removes an owner's quota of the given type, or all of the owner's quotas if `type` is omitted. */
   removeQuota(params: { owner: QuotaOwner; type?: ThrottleType }): void;
   /** @returns whether quotas were in force */
   switchRpcThrottle(params: { enabled: boolean }): boolean;

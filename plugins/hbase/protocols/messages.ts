@@ -1,4 +1,4 @@
-/** Bytes of znodes and of cells in `hbase:meta`: `PBUF` and a message of protocol buffers. */
+/** Encodes and decodes the data of znodes and `hbase:meta` cells: the prefix `PBUF`, then a protobuf message. */
 
 import {
   create,
@@ -41,14 +41,14 @@ export function decodeWithMagic<D extends DescMessage>(
   try {
     return fromBinary(schema, rawBytes(data.slice(MAGIC.length)));
   } catch {
-    // The reader throws various errors for truncated or invalid data.
+    // Treat any error as invalid data, because the protobuf reader throws several different types.
     return undefined;
   }
 }
 
 /**
- * `RecoverableZooKeeper.appendMetaData`: prefixes the content with its writer, which can then recognize
- * its own write after a lost answer. `identifier` is `master:16000`; the salt has 8 bytes.
+ * `RecoverableZooKeeper.appendMetaData`: prefixes the content with the writer's id, so that the writer can
+ * recognize its own write after a lost reply. `identifier` is like `master:16000`; the salt has 8 bytes.
  */
 export function znodeData(identifier: string, salt: Uint8Array, content: Bytes): Uint8Array {
   const writer = bytesOfText(identifier) + bytesOf(salt);
@@ -98,14 +98,14 @@ export function metaLocationContent(name: ServerName, state: RegionState): Bytes
   });
 }
 
-/** Undefined while `hbase:meta` is not open. */
+/** Parses the meta location znode. Returns undefined unless `hbase:meta` is open. */
 export function readMetaLocation(content: Bytes): ServerName | undefined {
   const location = decodeWithMagic(MetaRegionServerSchema, content);
   if (!location?.server || location.state !== REGION_STATES.OPEN) return undefined;
   return serverNameOf(location.server);
 }
 
-/** `/hbase/table/…`; a cell `table:state` has the same message without `PBUF`. */
+/** Encodes a table state without `PBUF`, as in the `table:state` cell. `/hbase/table/…` adds the prefix. */
 export function tableStateMessage(state: TableState): Bytes {
   const message = create(TableStateSchema, { state: TABLE_STATES.indexOf(state) });
   return bytesOf(toBinary(TableStateSchema, message));

@@ -24,7 +24,7 @@ export function isSameAddress(a: ServerName, b: ServerName): boolean {
   return a.startsWith(b.replace(/\d*$/, '')) && b !== '';
 }
 
-/** Returns why a name is illegal. It may have letters, digits and `_.-`, but not begin with `.` or `-`. */
+/** Returns why a name is illegal, if it is. Names have letters, digits and `_.-`, and do not start with `.` or `-`. */
 export function illegalNameReason(
   kind: 'User-space table' | 'Snapshot',
   name: string,
@@ -58,7 +58,7 @@ export function regionInfo(
   const { offline = false, split = false } = flags;
   const { tableName, startKey, endKey, regionId } = place;
   const name = `${bytesOfText(tableName)},${startKey},${regionId}`;
-  // HBase encodes the name of the meta region with a Jenkins hash, and does not append it.
+  // The meta region is special: its encoded name is a fixed Jenkins hash, which is not appended to its name.
   const isMeta = tableName === META_TABLE;
   const encodedName = isMeta
     ? '1588230740'
@@ -83,14 +83,14 @@ export function compareRows(a: Bytes, b: Bytes): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Rows of `hbase:meta` are ordered by their parts: table, start key and region id. */
+/** Compares row keys of `hbase:meta` by table, then start key, then region id. */
 export function compareMetaRows(a: Bytes, b: Bytes): number {
   const [partsA, partsB] = [metaParts(a), metaParts(b)];
   const at = partsA.findIndex((part, index) => part !== partsB[index]);
   return at < 0 ? partsA.length - partsB.length : compareRows(partsA[at]!, partsB[at] ?? '') || 1;
 }
 
-/** Splits a row into table, start key and id. The key may contain commas. With one comma, the row is the id. */
+/** Splits a meta row key into table, start key (which may have commas) and id. A missing id becomes the whole key. */
 function metaParts(row: Bytes): readonly Bytes[] {
   const parts = row.split(',');
   if (parts.length <= 2) return parts.length === 1 ? parts : [...parts, row];

@@ -1,11 +1,11 @@
-/** Quotas that slow clients down. They are rows of `hbase:quota`, which masters write and RegionServers read. */
+/** Throttle quotas, stored as rows of `hbase:quota`, which masters write and RegionServers read. */
 
 import { type Bytes, bytesOfText, textOfBytes } from './bytes.ts';
 import type { Result } from './cells.ts';
 import type { TableName } from './regions.ts';
 
 export const QUOTA_TABLE = 'hbase:quota';
-/** The column is `q:s`. For a user's quota on one table or namespace, that name is appended. */
+/** The family of the quota column `q:s`. A user's per-table or per-namespace quota appends that name to `s`. */
 export const QUOTA_FAMILY = 'q';
 
 /** Type -> the error message for clients, in the order in which the shell lists them. */
@@ -29,12 +29,12 @@ export interface Throttle {
   readonly scope: 'MACHINE' | 'CLUSTER';
 }
 
-/** Has exactly one field, or `user` together with `table` or `namespace`. */
+/** Whom a quota applies to. Exactly one field is set, or `user` together with `table` or `namespace`. */
 export interface QuotaOwner {
   readonly user?: string;
   readonly table?: TableName;
   readonly namespace?: string;
-  /** Always `all`. */
+  /** Set to `all` for a quota on RegionServers, which cannot be given for a single server. */
   readonly regionServer?: string;
 }
 

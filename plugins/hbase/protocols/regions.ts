@@ -8,7 +8,7 @@ export type ServerName = string;
 /** `<qualifier>` in the namespace `default`, else `<namespace>:<qualifier>`. */
 export type TableName = string;
 
-/** `RegionInfo`, with its names, which follow from table, start key and id. */
+/** `RegionInfo`, including the region's names, which are derived from its table, start key and id. */
 export interface RegionInfo {
   readonly tableName: TableName;
   readonly startKey: Bytes;
@@ -24,7 +24,7 @@ export interface RegionInfo {
   readonly encodedName: string;
 }
 
-/** `RegionState.State` of `ClusterStatus.proto`; 1 and 4 are states of older versions. */
+/** `RegionState.State` of `ClusterStatus.proto`. Omits 1 and 4, which only older HBase versions use. */
 export const REGION_STATES = {
   OFFLINE: 0,
   OPENING: 2,

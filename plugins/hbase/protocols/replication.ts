@@ -10,10 +10,10 @@ export interface ReplicationPeer {
   readonly isEnabled: boolean;
   /** If false, `tableFamilies` and `namespaces` select what is replicated. */
   readonly replicateAll: boolean;
-  /** An empty list stands for all families. */
+  /** The column families to replicate, by table. An empty list means all families. */
   readonly tableFamilies: Readonly<Record<TableName, readonly string[]>>;
   readonly namespaces: readonly string[];
-  /** Bytes per second of each RegionServer; 0: no limit. Without effect. */
+  /** The limit per RegionServer in bytes per second, or 0 for none. The simulator stores but does not enforce it. */
   readonly bandwidth: number;
 }
 
@@ -29,7 +29,7 @@ export function clusterAddress(key: string): ClusterAddress | undefined {
   return quorum && clientPort && znodeParent ? { quorum, clientPort, znodeParent } : undefined;
 }
 
-/** Whether the peer gets the edits of this family, which is given as text and not as bytes. */
+/** Whether edits of this column family are replicated to the peer. `family` is decoded text, not `Bytes`. */
 export function isForPeer(peer: ReplicationPeer, table: TableName, family: string): boolean {
   if (peer.replicateAll || peer.namespaces.includes(tableParts(table)[0])) return true;
   const families = Object.hasOwn(peer.tableFamilies, table) ? peer.tableFamilies[table] : undefined;

@@ -63,7 +63,7 @@ const FILTERS: Readonly<Record<string, FilterFactory>> = {
 };
 
 export class RowFilter {
-  /** No later row of this region passes. */
+  /** True once no later row of this region can pass the filter, so the scan can stop. */
   isDone = false;
   private readonly pass: CellFilter;
 
@@ -95,7 +95,7 @@ const OPERATORS: Readonly<Record<string, (order: number) => boolean>> = {
   '>': (order) => order > 0,
 };
 
-/** Each returns the order of the bytes and the value. Patterns return 0 for a match, and 1 otherwise. */
+/** Each compares a cell's bytes with the filter's value. Pattern comparators return 0 for a match, otherwise 1. */
 const COMPARATORS: Readonly<Record<string, (bytes: Bytes, value: Bytes) => number>> = {
   binary: compareRows,
   binaryprefix: (bytes, value) => compareRows(bytes.slice(0, value.length), value),
@@ -113,7 +113,7 @@ function comparison(operator = '', comparator = ''): (bytes: Bytes) => boolean {
   return (bytes) => holds(compare(bytes, comparator.slice(colon + 1)));
 }
 
-// --- the text --------------------------------------------------------------------------------
+// --- parsing ---------------------------------------------------------------------------------
 
 /** Filters and operators of the real `ParseFilter` that are refused here. */
 const NOT_MODELLED =
@@ -127,7 +127,7 @@ export class FilterNotModelled extends JavaException {
 }
 
 class Reader {
-  /** `isSign` is false for a quoted string, so that `'('` is no bracket. */
+  /** The tokens of the expression. `isSign` is false for quoted strings, so that `'('` is not a parenthesis. */
   private readonly tokens: { readonly text: Bytes; readonly isSign: boolean }[] = [];
   private at = 0;
 
@@ -149,7 +149,7 @@ class Reader {
 
   private either(end: () => void): CellFilter {
     const parts: CellFilter[] = [];
-    // With several alternatives, the end of one does not end the scan.
+    // Let a filter stop the scan early only if it is not part of an OR, where another branch may still match.
     const endOfOne = () => parts.length === 1 && end();
     do parts.push(this.all(endOfOne));
     while (this.take('OR'));

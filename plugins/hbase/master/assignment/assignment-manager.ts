@@ -20,7 +20,7 @@ import type { Tables } from '../tables.ts';
 import { type RegionNode, RegionStates } from './region-states.ts';
 import { RemoteTasks } from './remote-tasks.ts';
 
-/** Pause while there is no server for a region. */
+/** The retry interval while no RegionServer is available for a region. */
 const NO_SERVER_MS = 1_000;
 
 export class AssignmentManager {
@@ -30,7 +30,7 @@ export class AssignmentManager {
   readonly tasks: RemoteTasks;
   private turn = 0;
   private lastMetaServer: ServerName | undefined;
-  /** Caches the encoded `info:regioninfo`, which every change of state writes again. */
+  /** Caches each region's encoded `info:regioninfo`, because every state change rewrites that column. */
   private readonly contents = new WeakMap<RegionInfo, Bytes>();
 
   constructor(
@@ -43,7 +43,7 @@ export class AssignmentManager {
     this.tasks = new RemoteTasks(server, servers);
   }
 
-  /** Chooses the last server of the region, or else one round-robin. Avoids `from` if there is another. */
+  /** Picks a server for a region: its previous server, or else round-robin. Picks `from` only as a last resort. */
   async candidate(node: RegionNode, from?: ServerName): Promise<ServerName> {
     const { sys, log } = this.server;
     for (;;) {
@@ -85,7 +85,7 @@ export class AssignmentManager {
     return content;
   }
 
-  /** The location of `hbase:meta` is kept in the master's store, and in ZooKeeper for clients. */
+  /** Persists the location of `hbase:meta` in the master's store, and publishes it in ZooKeeper for clients. */
   private async changeMeta({ state, server, openSeqNum }: RegionNode): Promise<void> {
     await this.store.update({
       meta: { state, openSeqNum, ...(server !== undefined && { server }) },

@@ -8,13 +8,13 @@ import type { RegionInfo, RegionState, ServerName, TableName } from '../../proto
 export interface RegionNode {
   info: RegionInfo;
   state: RegionState;
-  /** Where the region is, or is about to be. */
+  /** The server that hosts the region, or is about to open it. */
   server: ServerName | undefined;
   /** The previous server, which is preferred for the next assignment. */
   lastServer: ServerName | undefined;
   openSeqNum: number;
   sinceMs: number;
-  /** The procedure that moves the region. */
+  /** The id of the procedure that is transitioning the region, if any. */
   procedure: number | undefined;
 }
 
@@ -48,7 +48,7 @@ export class RegionStates {
     return [...(this.servers.get(server) ?? [])];
   }
 
-  /** In the order of their start keys, without parents of splits. */
+  /** Returns a table's regions sorted by start key, excluding split parents. */
   ofTable(table: TableName): readonly RegionNode[] {
     return [...(this.tables.get(table) ?? [])]
       .filter(({ info }) => !info.split)

@@ -19,7 +19,7 @@ export type Task =
   | ({ readonly kind: 'close' } & CloseRegion)
   | ({ readonly kind: 'split' } & SplitWal);
 
-/** `CRASHED`: the server died. For a task on a region, its logs have been split, too. */
+/** The outcome of a task. `CRASHED` means that the server died and, for a region task, that its WALs are split. */
 export type TaskResult =
   | RegionTransition
   | { readonly code: 'DONE' | 'CRASHED' | 'ERROR'; readonly error?: RemoteError };
@@ -40,7 +40,7 @@ export class RemoteTasks {
 
   run(server: ServerName, task: Task): Promise<TaskResult> {
     const { sys } = this.server;
-    // No report would ever come from a server that is already dead.
+    // Fail the task at once if the server is already dead, because it would never report back.
     const hasEnded =
       task.kind === 'split' ? !this.servers.isOnline(server) : this.servers.isGone(server);
     if (hasEnded) return Promise.resolve({ code: 'CRASHED' });
@@ -56,7 +56,7 @@ export class RemoteTasks {
     });
   }
 
-  /** Completes a task. @returns false if no task waits for this report, as after an earlier attempt */
+  /** Completes a task. @returns false if no task is waiting, as for a late report from an earlier attempt */
   end(procId: number, server: ServerName, how: TaskResult): boolean {
     const waiting = this.waiting.get(server)?.get(procId);
     if (!waiting) return false;
@@ -65,7 +65,7 @@ export class RemoteTasks {
     return true;
   }
 
-  /** Ends tasks of a dead server with `CRASHED`: splits at once, the others after its logs are split. */
+  /** Completes a dead server's tasks of these kinds as `CRASHED`. Region tasks must wait until its WALs are split. */
   serverDied(server: ServerName, kinds: readonly Task['kind'][]): void {
     for (const [id, { kind }] of [...(this.waiting.get(server) ?? [])]) {
       if (kinds.includes(kind)) this.end(id, server, { code: 'CRASHED' });

@@ -1,5 +1,5 @@
 /**
- * `ServerCrashProcedure`: fences the logs of a dead server, sorts their edits by region, and opens the
+ * `ServerCrashProcedure`: fences a dead server's WALs, splits them by region, and opens its
  * regions elsewhere. `hbase:meta` comes first, because everything else needs it.
  */
 
@@ -36,7 +36,7 @@ export const serverCrash = procedureType<Crash>({
     SERVER_CRASH_DELETE_SPLIT_META_WALS_DIR: () => {},
     async SERVER_CRASH_ASSIGN_META(master, { server }) {
       const { metaRegion, tasks } = master.assignment;
-      // A procedure that was already moving the region assigns it.
+      // If a procedure is already moving `hbase:meta`, notify it of the crash and let it assign the region.
       if (metaRegion.procedure !== undefined) {
         tasks.serverDied(server, ['open', 'close']);
         return;
@@ -61,7 +61,7 @@ export const serverCrash = procedureType<Crash>({
       await fs.delete(fs.layout.splittingFolder(server));
     },
     async SERVER_CRASH_ASSIGN(master, { server }) {
-      // A new master may resume the procedure here, before it has read `hbase:meta`.
+      // Wait for `hbase:meta`, because a new master may resume the procedure at this step before loading it.
       await master.metaLoaded;
       const { states, tasks } = master.assignment;
       master.servers.recovered(server);
@@ -79,7 +79,7 @@ export const serverCrash = procedureType<Crash>({
   },
 });
 
-/** HBASE-28659: without the fix, a master has no entry for a server that died before it became active. */
+/** Reproduces HBASE-28659: throws a NullPointerException for a server that died before this master took over. */
 function setServerState({ server, servers }: MasterContext, name: ServerName): void {
   if (!hasHBaseBug(server.sys, 'HBASE-28659') || !servers.inherited.has(name)) return;
   throw new JavaException('java.lang.NullPointerException', 'null');
@@ -90,7 +90,7 @@ function mustAssign({ tables }: MasterContext, { procedure, info }: RegionNode):
   return procedure === undefined && state !== 'DISABLED' && state !== 'DISABLING';
 }
 
-/** Renaming the folder fences the old server: it can neither roll its log nor open another. */
+/** Starts WAL splitting. First renames the WAL directory, so that the old server cannot create another WAL. */
 async function splitLogs(
   master: MasterContext,
   server: ServerName,

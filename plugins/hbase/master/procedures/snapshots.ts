@@ -12,11 +12,11 @@ import { addToMeta, beginEnabling, requireDisabled, tableLock } from './tables.t
 interface TableLock {
   readonly lockType: 'EXCLUSIVE' | 'SHARED';
   readonly table: TableName;
-  /** Names the handler and the snapshot that need the lock. */
+  /** Identifies the lock's holder: the snapshot handler and the snapshot's name. */
   readonly description: string;
 }
 
-/** Keeps other procedures away from a table while the master takes a snapshot of it. */
+/** Locks a table against other procedures while the master takes a snapshot of it. */
 export const lockTable = procedureType<TableLock>({
   javaClass: 'locking.LockProcedure',
   lock: ({ lockType, table }) => (lockType === 'EXCLUSIVE' ? `TABLE ${table}` : undefined),
@@ -79,7 +79,7 @@ export const restoreSnapshot = procedureType<RestoreData>({
       const present = assignment.states.all().filter(({ info }) => info.tableName === data.table);
       for (const node of present) {
         const isWanted = names.has(node.info.encodedName);
-        // A region that was split after the snapshot is restored as one region.
+        // Keep unsplit regions of the snapshot. A region that has split since is removed here and recreated whole.
         if (isWanted && !node.info.split) continue;
         if (!isWanted) await archiveRegion(server.fs, node.info);
         await assignment.meta.deleteRow(node.info.regionName);

@@ -23,7 +23,7 @@ interface Create {
   readonly table: TableName;
   readonly descriptor: TableDescriptor;
   readonly splitKeys: readonly Bytes[];
-  /** Stored by the first step, because the names of the regions contain it. */
+  /** The id of the new regions. Persisted by the first step, so that a retry produces the same region names. */
   readonly regionId?: number;
 }
 
@@ -212,7 +212,7 @@ function archiveRegions(master: MasterContext, table: TableName): Promise<void> 
   return inParallel(THREADS, regionsOf(master, table), ({ info }) => archiveRegion(fs, info));
 }
 
-/** New regions begin as CLOSED. */
+/** Adds new regions to `hbase:meta` in the state CLOSED. */
 export async function addToMeta(
   { assignment, server }: MasterContext,
   regions: readonly RegionInfo[],

@@ -19,9 +19,9 @@ interface Transit {
   readonly region: string;
   readonly kind: 'ASSIGN' | 'UNASSIGN' | 'MOVE' | 'REOPEN';
   readonly target?: ServerName;
-  /** `MOVE`: the server to leave. */
+  /** For a `MOVE`: the server that the region leaves. */
   readonly from?: ServerName;
-  /** A region whose server died while it was closing must open once more before it can close. */
+  /** Set if the region's server died during the close. The region must then be reopened and closed again. */
   readonly mustReopen?: boolean;
 }
 
@@ -83,7 +83,7 @@ export const transitRegion = procedureType<Transit>({
     REGION_STATE_TRANSITION_GET_ASSIGN_CANDIDATE(master, data, id) {
       const node = findRegion(master, data);
       if (!node) return { isOver: true };
-      // After a master failover, a resumed procedure may already have opened the region.
+      // Finish early if the region is already open, which can happen after a master failover.
       const { state, server = '' } = node;
       if (data.kind === 'ASSIGN' && state === 'OPEN' && master.servers.isOnline(server))
         return { isOver: true };
@@ -117,7 +117,7 @@ export const transitRegion = procedureType<Transit>({
   },
 });
 
-/** Undefined if the region was split or deleted, or its table disabled, since the procedure was submitted. */
+/** Returns the procedure's region, or undefined if it was split or deleted, or its table disabled, meanwhile. */
 function findRegion(
   { assignment, tables, server }: MasterContext,
   { region, table, kind, mustReopen }: Transit,
@@ -128,7 +128,7 @@ function findRegion(
   return isOff || isReplaced ? undefined : node;
 }
 
-/** An attempt that an earlier master began continues with the same server. */
+/** Picks the target server. Keeps the same server if an earlier master had already started to open the region. */
 function chooseServer(
   { assignment, servers }: MasterContext,
   node: RegionNode,

@@ -1,5 +1,5 @@
 /**
- * `ProcedureCoordinator`: lets RegionServers take their parts of a snapshot at the same time. A member
+ * `ProcedureCoordinator`: has the RegionServers snapshot their regions concurrently. A RegionServer
  * that dies is not replaced: the coordinator waits for it until the time-out.
  */
 
@@ -53,7 +53,7 @@ export class Coordinator {
     const timer = sys.timer(timeoutMs, late, { label, key: TIMEOUT_KEY });
     try {
       log.info('procedure.Procedure', `Starting procedure '${snapshot.name}'`);
-      // Znodes left by a master that died during a snapshot with this name.
+      // Clear any znodes left by a master that died during a snapshot of the same name.
       if (await nodes.exists(nodes.acquired)) await nodes.clear();
       await zk.create(nodes.acquired, snapshotContent(snapshot));
       for (const member of members) void this.invite(member);
@@ -77,7 +77,7 @@ export class Coordinator {
     }
   }
 
-  /** Replaces the watch that real RegionServers have on the parent of `acquired`. Errors are ignored. */
+  /** Notifies a RegionServer by RPC, ignoring errors. In HBase, RegionServers watch ZooKeeper for this instead. */
   private async invite(member: ServerName): Promise<void> {
     const remote = this.server.remote<ExecuteProcedures>(EXECUTE_PROCEDURES, member);
     await remote.joinSnapshot({ name: this.snapshot.name }).catch(ignoreJava);

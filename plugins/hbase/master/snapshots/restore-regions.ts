@@ -23,7 +23,7 @@ export function restoredRegions(
   );
 }
 
-/** Writes the files of all regions. Regions that the table does not have yet get their folders first. */
+/** Restores the store files of all regions, first creating the directories of regions that the table lacks. */
 export async function restoreRegions(
   master: MasterContext,
   name: string,

@@ -1,4 +1,4 @@
-/** `SnapshotManager`: the snapshots of a cluster, and the one that is being taken of each table. */
+/** `SnapshotManager`: manages a cluster's snapshots, with at most one snapshot in progress per table. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { SnapshotFiles } from '../../fs/snapshots.ts';
@@ -22,14 +22,14 @@ export class SnapshotManager {
   readonly files: SnapshotFiles;
   /** The latest snapshot of each table. */
   private readonly taken = new Map<TableName, TakeSnapshot>();
-  /** The description of a `LockProcedure` -> the work to do while it holds its lock. */
+  /** The work to run while a `LockProcedure` holds its lock, keyed by the procedure's description. */
   private readonly underLock = new Map<string, () => Promise<void>>();
 
   constructor(private readonly master: SnapshotContext) {
     this.files = new SnapshotFiles(master.server.fs);
   }
 
-  /** A master that has snapshots switched off refuses to start if there are any. */
+  /** Fails the master's start-up if snapshots are disabled but some exist. */
   async checkAtStart(): Promise<void> {
     const { server } = this.master;
     if (server.read('hbase.snapshot.enabled') || (await this.files.list()).length === 0) return;
@@ -77,7 +77,7 @@ export class SnapshotManager {
     void this.run(taking, isOnline);
   }
 
-  /** Regions may move while RegionServers take a snapshot, but the table may not change. */
+  /** Takes a snapshot under a table lock. For an online table the lock is shared, so regions may still move. */
   private async run(taking: TakeSnapshot, isOnline: boolean): Promise<void> {
     const { name, table } = taking.snapshot;
     const handler = `${isOnline ? 'Enabled' : 'Disabled'}TableSnapshotHandler`;
@@ -93,7 +93,7 @@ export class SnapshotManager {
     await executor.submit({ type, data: { lockType, table, description } });
   }
 
-  /** Runs the work of a `LockProcedure`. After a master failover there is none, so the lock is released. */
+  /** Runs the work registered for a `LockProcedure`. Returns at once if a master failover has lost that work. */
   async whileLocked(description: string): Promise<void> {
     const work = this.underLock.get(description);
     this.underLock.delete(description);
@@ -149,7 +149,7 @@ export class SnapshotManager {
     for (const { name } of expired) await this.delete(name);
   }
 
-  /** Restores a table, or creates it. @returns the id of the procedure */
+  /** Restores a table from a snapshot, creating the table if needed. @returns the id of the procedure */
   async restore(name: string, table: TableName): Promise<number> {
     this.requireEnabled();
     const { server, tables, executor, namespaces } = this.master;

@@ -40,7 +40,7 @@ export class TakeSnapshot {
     try {
       const descriptor = master.tables.descriptor(table);
       const regions = master.assignment.states.ofTable(table).map(({ info }) => info);
-      // An earlier master may have left an unfinished snapshot with this name.
+      // Delete any unfinished snapshot of the same name that an earlier master left.
       await fs.delete(files.working(name));
       await files.begin(snapshot);
       if (type === 'DISABLED') await this.addOffline(files, regions, descriptor);
