@@ -4,7 +4,7 @@ import { compareVersions, type ReleaseTable, type Versions } from '../../core/pl
 import { ZOOKEEPER } from '../zookeeper/api.ts';
 import { HBASE_VERSION } from './conf/places.ts';
 
-/** Each HBase version with the Hadoop that its Hadoop 3 build bundles from that version on. Newest first. */
+/** Pairs of an HBase version and the Hadoop version that its `hadoop3` build bundles from then on. Newest first. */
 export const BUNDLED_HADOOP: readonly (readonly [since: string, hadoop: string])[] = [
   ['2.6.4', '3.4.2'],
   ['2.6.2', '3.4.1'],
@@ -15,7 +15,7 @@ export const BUNDLED_HADOOP: readonly (readonly [since: string, hadoop: string])
 ];
 const BUNDLED_HADOOP_2 = '2.10.2';
 
-/** Empty without a named release or before 2.5, so that the cluster's own Hadoop applies. */
+/** The bundled Hadoop version. Empty if the HBase version is unset or below 2.5: the cluster's Hadoop applies. */
 function bundledHadoop({ hbase, hadoop }: Versions): Versions {
   if (hbase === undefined) return {};
   const [, bundled] = BUNDLED_HADOOP.find(([since]) => compareVersions(hbase, since) >= 0) ?? [];

@@ -26,7 +26,7 @@ export const service: ServiceDefinition = {
   },
 };
 
-/** The worst case is losing the server of `hbase:meta`. Stopping all other servers moves it to this host. */
+/** Steps that move `hbase:meta` to this host by stopping the other servers, so that losing it is the worst case. */
 function moveMeta({ name, roles }: HostPlan, cluster: ClusterPlan): readonly unknown[] {
   const others = hostsOf(cluster, SERVER).filter((host) => host !== name);
   if (!roles.includes(SERVER) || others.length === 0) return [];

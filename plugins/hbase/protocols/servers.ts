@@ -10,7 +10,7 @@ import type { TableDescriptor } from './tables.ts';
 export interface RegionTransition {
   readonly encodedName: string;
   readonly code: 'OPENED' | 'FAILED_OPEN' | 'CLOSED';
-  /** The procedure that asked for it. */
+  /** The id of the master's procedure that requested the transition. */
   readonly procId: number;
   readonly openSeqNum?: number;
 }
@@ -19,7 +19,7 @@ export interface RegionTransition {
 export interface RegionServerStatusService {
   /** @throws ServerNotRunningYetException, PleaseHoldException, ClockOutOfSyncException */
   regionServerStartup(params: {
-    /** Without it, the master looks up the name of the caller's address. */
+    /** If undefined, the master resolves the caller's IP address to a host name. */
     useThisHostnameInstead?: string;
     port: number;
     serverStartCode: number;
@@ -49,14 +49,14 @@ export interface OpenRegion {
 export interface CloseRegion {
   readonly procId: number;
   readonly regionName: Bytes;
-  /** The next server of the region, to which clients are redirected. */
+  /** The server that the region moves to. Clients are redirected there. */
   readonly destination?: ServerName;
 }
 
 export interface SplitWal {
   readonly procId: number;
   readonly path: string;
-  /** Encoded region name -> last flushed edit: older edits need no replay. */
+  /** Encoded region name -> sequence id of its last flushed edit. Older edits need no replay. */
   readonly flushed: Readonly<Record<string, number>>;
 }
 
@@ -68,9 +68,9 @@ export interface ExecuteProcedures {
     closeRegions: readonly CloseRegion[];
     splitWals: readonly SplitWal[];
   }): void;
-  /** The middle row of a region; none for a region without store files. */
+  /** Returns the middle row of a region, or no row if the region has no store files. */
   getSplitRow(params: { regionName: Bytes }): { readonly row?: Bytes };
-  /** Announces a new znode in `/hbase/online-snapshot/acquired`, which real servers watch. */
+  /** Notifies the server of a new snapshot. Real RegionServers watch `/hbase/online-snapshot/acquired` instead. */
   joinSnapshot(params: { name: string }): void;
   setReplicationPeers(params: { peers: readonly ReplicationPeer[] }): void;
   /** Takes over the replication queues of a dead server. */

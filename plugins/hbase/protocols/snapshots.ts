@@ -1,4 +1,4 @@
-/** The description of a snapshot, in calls and in `.snapshotinfo`. */
+/** Snapshot descriptions, and their encodings for znodes and for the `.snapshotinfo` file. */
 
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import {
@@ -9,7 +9,7 @@ import type { Bytes } from './bytes.ts';
 import { decodeWithMagic, encodeWithMagic } from './messages.ts';
 import type { TableName } from './regions.ts';
 
-/** In the order of their numbers. */
+/** Snapshot types, indexed by their protobuf enum number. */
 export const SNAPSHOT_TYPES = ['DISABLED', 'FLUSH', 'SKIPFLUSH'] as const;
 export type SnapshotType = (typeof SNAPSHOT_TYPES)[number];
 
@@ -31,7 +31,7 @@ export function isExpired({ creationTime, ttlSeconds }: SnapshotDescription, now
   return ttlSeconds > 0 && creationTime + ttlSeconds * 1_000 < now;
 }
 
-/** `SnapshotManifestV2` */
+/** The manifest format version (`SnapshotManifestV2`). */
 const FORMAT = 2;
 
 function messageOf({ name, table, type, creationTime, ttlSeconds }: SnapshotDescription) {
@@ -56,7 +56,7 @@ function snapshotOf(message: SnapshotDescriptionMessage): SnapshotDescription {
   };
 }
 
-/** `.snapshotinfo` */
+/** Encodes the contents of the `.snapshotinfo` file. */
 export function snapshotFile(snapshot: SnapshotDescription): Uint8Array {
   return toBinary(SnapshotDescriptionSchema, messageOf(snapshot));
 }
@@ -65,12 +65,12 @@ export function readSnapshotFile(content: Uint8Array): SnapshotDescription {
   return snapshotOf(fromBinary(SnapshotDescriptionSchema, content));
 }
 
-/** `/hbase/online-snapshot/acquired/…` */
+/** Encodes the data of a znode in `/hbase/online-snapshot/acquired`. */
 export function snapshotContent(snapshot: SnapshotDescription): Bytes {
   return encodeWithMagic(SnapshotDescriptionSchema, messageOf(snapshot));
 }
 
-/** Undefined for other data. */
+/** Decodes a snapshot's znode. Returns undefined if the data is not a snapshot description. */
 export function readSnapshot(content: Bytes): SnapshotDescription | undefined {
   const message = decodeWithMagic(SnapshotDescriptionSchema, content);
   return message && snapshotOf(message);

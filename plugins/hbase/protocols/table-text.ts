@@ -1,4 +1,4 @@
-/** Texts of table descriptors, as `describe` and exceptions show them, and the defaults behind them. */
+/** Formats table descriptors as `describe` and exceptions print them, and defines column family defaults. */
 
 import { inHashOrder, javaHash } from '../../../core/java/index.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from './tables.ts';
@@ -21,7 +21,7 @@ const FAMILY_DEFAULTS: Values = {
   BLOCKCACHE: 'true',
   BLOCKSIZE: '65536',
 };
-/** All other attributes of a table are shown as `METADATA`. */
+/** Table attributes that are printed at the top level. All other attributes go under `METADATA`. */
 const TABLE_KEYWORDS = [
   'IS_META',
   'MAX_FILESIZE',
@@ -78,7 +78,7 @@ function subset(name: string, entries: readonly Entry[]): readonly string[] {
   return [`${name} => {${entries.map(([key, value]) => `'${key}' => '${value}'`).join(', ')}}`];
 }
 
-/** The order of Java's `HashMap` with 32 buckets, which `describe` shows. */
+/** Sorts attributes as `describe` prints them: in the iteration order of a Java `HashMap` with 32 buckets. */
 function inTableOrder(entries: readonly Entry[]): readonly Entry[] {
   return inHashOrder(entries, ([key]) => javaHash(key, 1), 32);
 }
@@ -89,7 +89,7 @@ function pretty(key: string, value: string): string {
   return SIZES.includes(key) ? readableBytes(Number(value)) : value;
 }
 
-/** `86400 SECONDS (1 DAY)`. The plural of SECOND follows the minutes, as in HBase. */
+/** Formats `86400 SECONDS (1 DAY)`. Copies a quirk of HBase: the number of minutes decides SECOND or SECONDS. */
 function readableSeconds(seconds: number): string {
   if (seconds === FOREVER) return 'FOREVER';
   if (seconds < 60) return `${seconds} SECOND${seconds === 1 ? '' : 'S'}`;

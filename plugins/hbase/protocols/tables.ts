@@ -2,11 +2,11 @@
 
 import type { TableName } from './regions.ts';
 
-/** Attributes (`VERSIONS`, `TTL`, …) in the order in which they were set; all values are texts. */
+/** A column family. `values` has its attributes (`VERSIONS`, `TTL`, …) as strings, in insertion order. */
 export interface ColumnFamilyDescriptor {
   readonly name: string;
   readonly values: Readonly<Record<string, string>>;
-  /** `CONFIGURATION`: keys of `hbase-site.xml` for this family. */
+  /** `CONFIGURATION`: overrides of `hbase-site.xml` keys for this family. */
   readonly configuration: Readonly<Record<string, string>>;
 }
 
@@ -22,6 +22,6 @@ export interface NamespaceDescriptor {
   readonly configuration: Readonly<Record<string, string>>;
 }
 
-/** `TableState.State`, in the order of the numbers in `table:state`. */
+/** `TableState.State`, indexed by the number that is stored in the `table:state` column. */
 export const TABLE_STATES = ['ENABLED', 'DISABLED', 'DISABLING', 'ENABLING'] as const;
 export type TableState = (typeof TABLE_STATES)[number];

@@ -18,39 +18,39 @@ import {
 import type { CellType, Mutation, MutationCell, Result } from '../protocols/cells.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
 
-/** All calls throw `JavaException`. A write that has failed may still have been made. */
+/** An HBase client. Any call can throw `JavaException`; a write that throws may still have been applied. */
 export interface HBase {
-  /** Waits until the table is ready. `splits`: the first rows of all regions but the first. */
+  /** Creates a table and waits until it is ready. `splits` are the row keys at which its regions are divided. */
   createTable(name: string, families: readonly string[], splits?: readonly string[]): Promise<void>;
   /** Disables a table and deletes it. */
   deleteTable(name: string): Promise<void>;
-  /** The names of the users' tables. */
+  /** Lists the user tables. */
   tables(): Promise<string[]>;
   table(name: string): HBaseTable;
   /** Closes all connections. */
   close(): Promise<void>;
 }
 
-/** A column is `family:qualifier`. Texts are stored as UTF-8. */
+/** A table. Columns are named `family:qualifier`, and strings are stored as UTF-8. */
 export interface HBaseTable {
   /** The newest values of a row; undefined if it has none. */
   get(row: string): Promise<Row | undefined>;
-  /** Writes columns of a row, all or none. */
+  /** Writes columns of a row atomically. */
   put(row: string, values: Readonly<Record<string, Uint8Array | string>>): Promise<void>;
   /** Deletes these columns or families of a row; by default all. */
   delete(row: string, columns?: readonly string[]): Promise<void>;
-  /** Adds to a counter of eight bytes, once even if the call is repeated, and returns the sum. Default: 1. */
+  /** Adds `by` (default 1) to an 8-byte counter and returns the new value. Retries do not add twice. */
   increment(row: string, column: string, by?: number): Promise<number>;
   /** Reads rows in the order of their keys. */
   scan(range?: RowRange): Promise<Row[]>;
 }
 
 export interface RowRange {
-  /** The first key. */
+  /** The start key, inclusive. */
   readonly start?: string;
-  /** The first key that is left out. */
+  /** The stop key, exclusive. */
   readonly stop?: string;
-  /** Only keys that begin with it. */
+  /** Restricts the scan to keys with this prefix. */
   readonly prefix?: string;
   /** The maximum number of rows. */
   readonly limit?: number;
@@ -122,7 +122,7 @@ function tableOf(table: Table): HBaseTable {
     async scan({ start = '', stop = '', prefix = '', limit } = {}) {
       const first = bytesOfText(prefix);
       const startRow = [bytesOfText(start), first].sort()[1]!;
-      // UTF-8 has no byte 0xff.
+      // 0xff never occurs in UTF-8, so the prefix followed by 0xff sorts after every key with that prefix.
       const [stopRow = ''] = [bytesOfText(stop), first && `${first}\xff`].filter(Boolean).sort();
       if (stopRow !== '' && startRow >= stopRow) return [];
       return (await table.scan(scanRows({ startRow, stopRow }), limit).all()).map(rowOf);

@@ -1,4 +1,4 @@
-/** Apache HBase itself: its jars, and what the logs of masters and RegionServers say about them. */
+/** The real Apache HBase: its jars, and log patterns for masters and RegionServers. */
 
 import type { RealDefinition, RealEvent } from '../../../core/plugin/real.ts';
 
@@ -24,7 +24,7 @@ export default {
         ...['com.ctc', 'org.codehaus.stax2', 'com.google.protobuf', 'io.opentelemetry'],
       ],
     },
-    // Maven Central has no shell of 2.5.13, so an older shell runs on the client of 2.5.13.
+    // Uses an older shell on top of the 2.5.13 client, because Maven Central has no 2.5.13 shell.
     'hbase-shell': {
       artifacts: [
         'org.apache.hbase:hbase-shell:{hbase-shell}',
@@ -83,10 +83,10 @@ export default {
     },
   },
   expectations: ['regions'],
-  // The parent of a split closes before it is replaced, so open regions can be counted without this event.
+  // The event is optional: a split's parent closes before it is replaced, so the open regions are known anyway.
   optionalEvents: ['hbase/regions-replaced'],
   masks: [
-    // A dot for each second of waiting.
+    // Masks the progress dots, of which the stop scripts print one per second.
     [/^(.*stopping \w+)\.*$/, '$1'],
     [/,\d+,\d{13}\b/g, ',…'],
     [/^Took [\d.]+ seconds\s*$/, ''],

@@ -38,7 +38,7 @@ export function clientService(host: Host): Served<ClientService> {
   return host.quotas ? withQuotas(services, host.quotas, regionOf) : services;
 }
 
-/** Each action succeeds or fails by itself. */
+/** Runs a batch of actions on one region. Each action succeeds or fails independently. */
 async function runActions(
   { regionName, actions }: RegionAction,
   host: Host,

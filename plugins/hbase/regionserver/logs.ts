@@ -9,15 +9,15 @@ import type { Replication } from './replication.ts';
 import type { WalEntry } from './store-file.ts';
 
 const LOGGER = 'wal.AbstractFSWAL';
-/** Half a block: the size at which a log is rolled. */
+/** The size at which a WAL is rolled: half of a WAL block. */
 const ROLL_BYTES = 134_217_728;
 
 export class Logs {
   private readonly main: EditLog;
   private meta: EditLog | undefined;
-  /** Rolled files that are not archived yet, with the last edit of each region in them. */
+  /** Rolled WAL files that are not archived yet, each with the highest sequence id per region in it. */
   private old: { readonly path: string; readonly last: ReadonlyMap<string, number> }[] = [];
-  /** The last edit of each region, in any file. */
+  /** The highest sequence id per region, across all WAL files. */
   private readonly last = new Map<string, number>();
   private isRolling = false;
   private rolledMs = 0;
@@ -25,7 +25,7 @@ export class Logs {
   constructor(
     private readonly server: HBaseServer,
     private readonly replication: Replication,
-    /** Returns, for each open region, the last edit that is in store files. */
+    /** Returns the sequence id of the last flushed edit of each open region. */
     private readonly flushedEdits: () => ReadonlyMap<string, number>,
   ) {
     this.main = this.newLog('');
@@ -39,7 +39,7 @@ export class Logs {
     this.rolledMs = this.server.sys.clock.monotonic();
   }
 
-  /** The log of `hbase:meta` exists only where that region is. */
+  /** Opens the WAL of `hbase:meta`, which only the server that hosts that region has. */
   async openMeta(): Promise<void> {
     if (this.meta) return;
     const log = this.newLog('.meta');
@@ -56,12 +56,12 @@ export class Logs {
     return this.replication.written(stored, entry, () => fileName(this.main.path));
   };
 
-  /** Writes the marker of an opened region. A fenced server fails to, and aborts. */
+  /** Writes a region-open marker to the WAL. On a fenced server the write fails, and the server aborts. */
   markOpen(table: string): Promise<void> {
     return ((table === META_TABLE && this.meta) || this.main).mark();
   }
 
-  /** `AbstractWALRoller`: an empty log is not rolled, unless older logs wait to be archived. */
+  /** `AbstractWALRoller`: rolls after the roll period. Skips an empty WAL unless older WALs await archiving. */
   async rollIfOld(): Promise<void> {
     const periodMs = this.server.read('hbase.regionserver.logroll.period');
     const isOld = this.server.sys.clock.monotonic() - this.rolledMs > periodMs;
@@ -83,7 +83,7 @@ export class Logs {
     void this.archiveFlushed();
   }
 
-  /** Archives the rolled logs whose edits are all in store files. Only a roll triggers it. */
+  /** Archives the rolled WALs whose edits are all flushed. Runs only after a roll. */
   private async archiveFlushed(): Promise<void> {
     const flushed = this.flushedEdits();
     const isDone = ({ last }: (typeof this.old)[number]) =>
@@ -110,12 +110,12 @@ export class Logs {
     }
   }
 
-  /** The last edit of a region that these logs have; 0 for none. */
+  /** The highest sequence id of a region in this server's WALs, or 0 if it has no edits there. */
   lastEdit(region: string): number {
     return this.last.get(region) ?? 0;
   }
 
-  /** Archives all logs, so that a clean stop leaves nothing to split. */
+  /** Archives all WALs, so that a clean stop leaves nothing to split. */
   async close(): Promise<void> {
     for (const log of [this.meta, this.main]) {
       if (!log) continue;
@@ -149,7 +149,7 @@ export class Logs {
     return new EditLog(sys, fs, `wal${suffix}`, next, (why) => this.failed(why), synced);
   }
 
-  /** Aborts. The usual cause is that the master has declared this server dead and renamed its log folder. */
+  /** Aborts the server on a WAL error. Usually the master has declared it dead and renamed its WAL folder. */
   private failed(why: JavaException): never {
     return this.server.abort('IOE in log roller', why);
   }

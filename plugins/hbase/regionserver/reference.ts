@@ -1,6 +1,6 @@
 /**
- * References: after a split or a merge, the new regions first have files that name a file of their
- * parents, `<file>.<parent region>`. The first compaction replaces them.
+ * Reference files. After a split or a merge, a new region starts with files named `<file>.<parent region>`,
+ * which point to the store files of its parents. The first compaction replaces them with store files.
  */
 
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
@@ -9,7 +9,7 @@ import { containsRow } from '../protocols/names.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
 import { type RowCells, readStoreFile, type StoreFile } from './store-file.ts';
 
-/** Writes into the folder of `child` a reference to each store file of a family of `parent`. */
+/** For each store file in one family of `parent`, writes a reference file into the folder of `child`. */
 export async function writeReferences(
   fs: HBaseFileSystem,
   parent: RegionInfo,

@@ -63,7 +63,7 @@ export class HRegionServer {
   readonly quotas: RpcQuotas | undefined;
   /** The active master, parsed again only when its znode changes. */
   private known: { content?: Bytes | undefined; name?: ServerName | undefined } = {};
-  /** The master and the load of the last report, so that an unchanged load is not sent again. */
+  /** Identifies the master and the load of the last report, so that an unchanged load is not sent again. */
   private reported = '';
   private isRegistered = false;
 
@@ -194,7 +194,7 @@ export class HRegionServer {
         const state = `${master} ${this.loads.fingerprint()}`;
         const load = state === this.reported ? null : this.loads.take(intervalMs);
         if (master) await this.status(master).regionServerReport({ server: serverName, load });
-        // After a report with requests, one more load is sent to reset the rate to 0.
+        // A nonzero request rate forces a full report next time, so that the master sees the rate drop to 0.
         this.reported = load === null || load.requestsPerSecond === 0 ? state : '';
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
@@ -246,7 +246,7 @@ export class HRegionServer {
     return this.known.name;
   }
 
-  /** Periodically rolls an old log, archives compacted files, and flushes old or large memstores. */
+  /** Periodically rolls an old WAL, archives compacted files, and flushes old or large memstores. */
   private async flushOldEdits(): Promise<void> {
     const { sys, stopped } = this.server;
     const everyMs = this.server.read('hbase.server.thread.wakefrequency');
@@ -270,7 +270,7 @@ export const regionServer = daemon({
   command: 'hbase regionserver',
   logger: LOGGER,
   site: HBASE_SITE,
-  // The interval of flushes is read when a region opens.
+  // Excludes the flush interval, which is parsed only when a region opens.
   numbers: {
     keys: /^(zookeeper|hfile|hbase\.(regionserver|hregion|hstore|server))\.(?!optionalcacheflush)/,
   },

@@ -28,7 +28,7 @@ const FLUSH_PAUSE_MS = 1_000;
 export class RegionStorage {
   readonly files = new Map<string, StoreFile[]>();
   lastMajorCompactionMs = 0;
-  /** All edits up to here are in store files. */
+  /** All edits up to this sequence id are in store files. */
   flushedSeq = 0;
   /** The size of the edits that a flush has taken from the memstore and not stored yet. */
   flushingBytes = 0;
@@ -54,8 +54,8 @@ export class RegionStorage {
   /**
    * Reads all files and recovered edits.
    *
-   * @param lastEdit the last edit of an earlier region with this name on this server. A table that was
-   * deleted and restored continues after it, so that its old edits are not replayed
+   * @param lastEdit the last sequence id that a region of this name had on this server. Numbering continues
+   * after it, so that the old edits of a deleted and restored table are not replayed
    * @returns the sequence id with which the region opens
    */
   async open(lastEdit: number): Promise<number> {
@@ -80,7 +80,7 @@ export class RegionStorage {
     this.flushedSeq = region.seq;
     const opened = region.seq + 1;
     await this.writeSequenceId(region.seq);
-    // The marker of the opening takes a sequence id, too.
+    // The region-open marker in the WAL also uses up a sequence id.
     region.seq = opened + 1;
     region.appliedSeq = region.seq;
     if (this.hasReferences) await this.compact(true);

@@ -1,4 +1,4 @@
-/** `HRegion`: reads and writes of one region. An edit is acknowledged when the log is on the DataNodes. */
+/** `HRegion`: reads and writes of one region. An edit is acknowledged once the WAL is synced to the DataNodes. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { type Bytes, bytesOfLong, bytesOfText, longOfBytes } from '../protocols/bytes.ts';
@@ -13,11 +13,11 @@ import { compareCells, RowTable, type StoredCell } from './row-table.ts';
 import type { RowCells, WalEntry } from './store-file.ts';
 import { type Families, newestVersions, visibleCells } from './visible-cells.ts';
 
-/** Where a region writes its edits. */
+/** Appends an edit to the region's WAL. */
 export type WriteAheadLog = (entry: WalEntry) => Promise<void>;
 
 interface Writes {
-  /** The last running write to each row. Writes to a row wait for each other. */
+  /** The latest pending write to each row, used to serialize writes to the same row. */
   readonly byRow: Map<Bytes, Promise<unknown>>;
   readonly running: Set<Promise<unknown>>;
   readonly nonces: Map<string, Result>;
@@ -48,17 +48,17 @@ export class Region {
   oldestEditMs: number | undefined;
   /** The sequence id of the last edit. */
   seq = 0;
-  /** The last edit that readers see; all earlier ones are in the memstore or in files. */
+  /** The sequence id of the last edit visible to readers. All earlier edits are in the memstore or in files. */
   appliedSeq = 0;
   isClosing = false;
   readRequests = 0;
   writeRequests = 0;
-  /** Undefined before the first write: most regions of a large table have none. */
+  /** Allocated on the first write, because most regions of a large table are never written. */
   private writes: Writes | undefined;
 
   constructor(
     private readonly sys: System,
-    /** Its name in events. */
+    /** The name of the region in trace events. */
     readonly key: string,
     readonly info: RegionInfo,
     readonly schema: TableSchema,
@@ -119,7 +119,7 @@ export class Region {
     }
   }
 
-  /** A `DELETE` without cells deletes all families. */
+  /** Expands a `DELETE` without cells to a delete of every family. */
   private wholeRow(mutation: Mutation): Mutation {
     if (mutation.kind !== 'DELETE' || mutation.cells.length > 0) return mutation;
     const type = 'DeleteFamily';
@@ -140,7 +140,7 @@ export class Region {
     await Promise.allSettled(this.writes?.running ?? []);
   }
 
-  /** Adds cells that are in files already, or in recovered edits. */
+  /** Loads cells that were read from store files or recovered edits. */
   restore([row, cells]: RowCells): void {
     this.rows.add(row, cells);
     for (const { seq } of cells) this.seq = Math.max(this.seq, seq);
@@ -175,7 +175,7 @@ export class Region {
       this.remember(edit);
     }
     this.appliedSeq = Math.max(this.appliedSeq, seq);
-    // An edit that skips the log may be lost, so the invariants must not count it.
+    // An edit that skips the WAL may be lost, so the invariants must not count it.
     if (isLogged) this.sys.observe('edit-acknowledged', { region: this.key, seq });
   }
 
@@ -185,7 +185,7 @@ export class Region {
     return cells.map((cell) => {
       const { family, qualifier, type } = cell;
       const timestamp = cell.timestamp ?? now;
-      // A spread would give each cell its own hidden class in V8, which is slow.
+      // Uses `Object.assign` for speed: a spread would give each cell a separate hidden class in V8.
       if (kind === 'PUT') return Object.assign({}, cell, { timestamp, seq });
       const last = this.latest(row, cell);
       if (kind === 'DELETE') {

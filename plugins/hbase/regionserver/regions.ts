@@ -25,16 +25,16 @@ export interface OnlineRegion {
   readonly storage: RegionStorage;
   readonly flushAgeMs: number;
   readonly flushBytes: number;
-  /** The last of the queued flushes and compactions; undefined while there is none. */
+  /** The tail of the region's queue of flushes and compactions; undefined while the queue is empty. */
   fileTask?: Promise<unknown>;
   compaction?: CompactionState;
-  /** The time of the last attempt to archive its compacted files. */
+  /** The time of the last attempt to archive the region's compacted files. */
   archivedMs?: number;
 }
 
 export class Regions {
   private readonly byName = new Map<Bytes, OnlineRegion>();
-  /** How often regions were opened or closed. */
+  /** Counts region opens and closes. */
   private changes = 0;
   private readonly opening = new Set<Bytes>();
   /** The new servers of regions that have moved away, for `RegionMovedException`. */
@@ -42,7 +42,7 @@ export class Regions {
   private readonly openers = new Workers(THREADS);
   private readonly closers = new Workers(THREADS);
   private readonly schemas = new Map<TableName, TableSchema>();
-  /** `compaction_switch` */
+  /** Whether compactions are enabled; set by the shell's `compaction_switch`. */
   isCompacting = true;
 
   constructor(
@@ -122,7 +122,7 @@ export class Regions {
         const storage = new RegionStorage(sys, log, fs, region);
         openSeqNum = await storage.open(this.logs.lastEdit(encodedName));
         await this.logs.markOpen(info.tableName);
-        // The region would never be flushed. The master reassigns it when this server has ended.
+        // Gives up during shutdown, as the region would never be flushed. The master reassigns it after the exit.
         if (this.server.isStopping) return;
         this.byName.set(regionName, { region, storage, flushAgeMs, flushBytes });
         this.changes += 1;
@@ -140,7 +140,7 @@ export class Regions {
     const server = this.server.serverName;
     const table = info.tableName;
     const region = this.server.regionKey(info);
-    // A new master may repeat the last step of the old one.
+    // Emits the event only once: after a failover, the new master may repeat the open request.
     if (!present) sys.observe('region-opened', { region, table, server, seq: openSeqNum });
     await this.report({ encodedName, code: 'OPENED', procId, openSeqNum });
     log.info('handler.AssignRegionHandler', `Opened ${regionName}`);
@@ -169,7 +169,7 @@ export class Regions {
     });
   }
 
-  /** Flushes first, so that the next server has nothing to replay. */
+  /** Flushes and closes a region, so that its next server has no edits to replay. */
   private async closeNow(online: OnlineRegion): Promise<void> {
     const { region, storage } = online;
     const { sys, log, serverName } = this.server;
@@ -190,7 +190,7 @@ export class Regions {
     log.info('regionserver.HRegion', `Closed ${region.info.regionName}`);
   }
 
-  /** `hbase:meta` closes last. */
+  /** Closes all regions, `hbase:meta` last. */
   async closeAll(): Promise<void> {
     const isMeta = ({ region }: OnlineRegion) => region.info.tableName === META_TABLE;
     const all = this.all();
@@ -259,10 +259,10 @@ export class Regions {
     if (online.fileTask === run) online.fileTask = undefined;
   }
 
-  /** Encoded region name -> the last edit that is in store files, and so no longer needs the log. */
+  /** Encoded region name -> sequence id of its last flushed edit. The WAL is not needed up to that edit. */
   flushedEdits(): ReadonlyMap<string, number> {
     const edits = this.all().map(({ region, storage, fileTask }) => {
-      // The memstore is also empty while its edits are being written.
+      // Checks `fileTask` too, because the memstore is already empty while a flush is still writing.
       const isFlushed = region.memstore.length === 0 && !fileTask;
       const seq = isFlushed ? region.appliedSeq : storage.flushedSeq;
       return [region.info.encodedName, seq] as const;

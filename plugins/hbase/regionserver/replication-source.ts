@@ -17,20 +17,20 @@ import type { WalEntry } from './store-file.ts';
 
 const LOG = 'regionserver.ReplicationSource';
 const REPLICATION_EXCEPTION = 'org.apache.hadoop.hbase.replication.ReplicationException';
-/** Entries between two updates of the stored position. */
+/** The number of WAL entries between updates of the position in ZooKeeper. */
 const BATCH = 100;
 const RETRY_MS = 1_000;
 
 interface QueuedEdit {
   readonly log: string;
   readonly entry: WalEntry;
-  /** The wall-clock time at which it was queued. */
+  /** The wall-clock time at which the entry was queued. */
   readonly at: number;
 }
 
 export class ReplicationSource {
   private queue: QueuedEdit[] = [];
-  /** Log -> how many of its replicated entries are sent; in the order of the logs. */
+  /** WAL name -> the number of its entries that were sent to the peer. Oldest WAL first. */
   private readonly positions = new Map<string, number>();
   private readonly connection: HBaseConnection;
   /** Guards the znodes of the queue: nothing may be written there after {@link end}. */
@@ -42,7 +42,7 @@ export class ReplicationSource {
   private sentAt = 0;
   private wake = (): void => {};
 
-  /** @param id of the queue: the id of the peer, followed by the names of dead servers that had the queue */
+  /** @param id the queue id: the peer id, followed by the names of the dead servers that owned the queue */
   constructor(
     private readonly server: HBaseServer,
     private readonly id: string,
@@ -58,7 +58,7 @@ export class ReplicationSource {
     return `${zk.paths.in('replication/rs')}/${serverName}/${this.id}`;
   }
 
-  /** Creates the znode of a log, by which another server finds it if this one dies. */
+  /** Creates the znode for a WAL, so that another server can resume replicating it if this server dies. */
   async register(log: string, position = 0): Promise<void> {
     if (this.positions.has(log)) return;
     this.positions.set(log, position);
@@ -145,7 +145,7 @@ export class ReplicationSource {
     sys.observe('edits-replicated', { peer: this.peer.id, edits: some.length });
   }
 
-  /** Stores the position in this log, and deletes the znodes of older logs. */
+  /** Stores the position in the given WAL, and deletes the znodes of older WALs. */
   private async savePosition(log: string, position: number): Promise<void> {
     const { zk } = this.server;
     this.positions.set(log, position);

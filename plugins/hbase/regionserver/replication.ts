@@ -31,7 +31,7 @@ export class Replication {
       if (!this.sources.has(peer.id)) void this.addSource(peer.id, peer).run(false);
   }
 
-  /** Undefined without peers. */
+  /** The load of each replication source; undefined if there are no sources. */
   loads(): readonly ReplicationLoad[] | undefined {
     return this.sources.size === 0 ? undefined : [...this.sources.values()].map(({ load }) => load);
   }
@@ -43,8 +43,8 @@ export class Replication {
   }
 
   /**
-   * Hands an edit to the sources when it is stored. If the log was rolled meanwhile, the edit may be in
-   * the new one.
+   * Passes an edit to the replication sources once it is in the WAL. If the WAL rolled during the write, the
+   * edit may be in the new file.
    */
   async written(stored: Promise<void>, entry: WalEntry, log: () => string): Promise<void> {
     const sources = this.peers.flatMap(({ id }) => this.sources.get(id) ?? []);
@@ -79,7 +79,7 @@ export class Replication {
     await zk.delete(root);
   }
 
-  /** The queue `1-m3,16020,1700000000000` was the queue of m3 for the peer 1. */
+  /** Finds the peer of a queue. `1-m3,16020,1700000000000` is the queue for peer 1, recovered from m3. */
   private peerOf(queueId: string): ReplicationPeer | undefined {
     return this.peers.find(({ id }) => id === queueId.split('-')[0]);
   }

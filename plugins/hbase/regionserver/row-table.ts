@@ -11,7 +11,7 @@ export interface StoredCell extends Cell {
   readonly seq: number;
 }
 
-/** `KeyValue.Type`: deletions come before the cells of their time stamp. */
+/** `KeyValue.Type`: delete markers sort before puts with the same timestamp. */
 const TYPE_ORDER: Readonly<Record<Cell['type'], number>> = {
   DeleteFamily: 0,
   DeleteColumn: 1,

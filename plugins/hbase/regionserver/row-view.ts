@@ -6,7 +6,7 @@ import { containsRow } from '../protocols/names.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
 import type { Regions } from './regions.ts';
 
-/** The argument is the table, a blank and the row. The answer is null if another server has the row. */
+/** Exposes the `row` view. It takes `TABLE ROW`, and returns null if the row is on another server. */
 export function exposeRows(sys: System, regions: Regions): void {
   sys.expose('row', (argument) => {
     const [table, key = ''] = argument.split(/ (.*)/s);

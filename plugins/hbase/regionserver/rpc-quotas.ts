@@ -1,6 +1,6 @@
 /**
- * `RegionServerRpcQuotaManager`: refuses requests that are over a quota. It reads `hbase:quota` from time
- * to time, so a new quota begins to work later.
+ * `RegionServerRpcQuotaManager`: rejects requests that exceed a quota. It polls `hbase:quota`, so a new
+ * quota takes effect after a delay.
  */
 
 import { KeeperException } from '../../../core/plugin/zookeeper.ts';
@@ -59,7 +59,7 @@ export class RpcQuotas {
     await connection.close();
   }
 
-  /** Keeps the limiters of quotas that have not changed. */
+  /** Reloads the quotas, and keeps the rate limiters of unchanged quotas. */
   private async read(connection: HBaseConnection): Promise<void> {
     const { sys } = this.server;
     const found = new Map<string, readonly RateLimiter[]>();
@@ -79,7 +79,7 @@ export class RpcQuotas {
     this.limiters = found;
   }
 
-  /** @returns a function that corrects the estimate by the bytes really read. @throws RpcThrottlingException */
+  /** @returns a callback that replaces the estimated read size with the actual size. @throws RpcThrottlingException */
   check(user: string, table: TableName, load: Load): (readBytes: number) => void {
     const [namespace] = tableParts(table);
     if (!this.isThrottling || this.limiters.size === 0 || namespace === SYSTEM_NAMESPACE) {

@@ -1,4 +1,4 @@
-/** Open scanners of a RegionServer. Each call continues after the last row of the one before. */
+/** Open scanners of a RegionServer. Each scan call resumes after the last row that the previous call returned. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Bytes } from '../protocols/bytes.ts';
@@ -22,7 +22,7 @@ export class Scanners {
   private readonly open = new Map<number, Scanner>();
   private nextId: number;
 
-  /** @param timeoutMs after which an unused scanner is gone */
+  /** @param timeoutMs how long a scanner may be idle before it expires */
   constructor(
     private readonly sys: System,
     private readonly timeoutMs: number,

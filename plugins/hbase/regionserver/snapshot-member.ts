@@ -22,7 +22,7 @@ export class SnapshotMember {
     private readonly regions: Regions,
   ) {}
 
-  /** Does nothing if the master has given up already. */
+  /** Takes part in a snapshot, unless the master has already abandoned it. */
   async join(name: string): Promise<void> {
     const { sys, zk, log, serverName } = this.server;
     const nodes = new ProcedureNodes(sys, zk, name);
@@ -41,7 +41,7 @@ export class SnapshotMember {
       await this.add(snapshot, involved);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      // An `abort` created after the end would stay, and fail the next snapshot with this name.
+      // Aborts only a running snapshot: a late `abort` znode would linger and fail the next one of this name.
       if (await nodes.exists(nodes.acquired)) await zk.create(nodes.abort, bytesOfText(error.text));
       return;
     }
@@ -64,7 +64,7 @@ export class SnapshotMember {
   ): Promise<void> {
     const files = new SnapshotFiles(this.server.fs);
     await inParallel(TASKS, involved, async ({ region }) => {
-      // The region may have moved since.
+      // Looks the region up again, because it may have moved in the meantime.
       const online = this.regions.online(region.info.regionName);
       if (type === 'FLUSH') await this.regions.flush(online);
       const families = [...online.storage.files].map(([family, stored]) => ({

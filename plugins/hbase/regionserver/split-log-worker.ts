@@ -1,5 +1,5 @@
 /**
- * `SplitLogWorker`: with `hbase.split.wal.zk.coordinated`, RegionServers take the logs to split from
+ * `SplitLogWorker`: with `hbase.split.wal.zk.coordinated`, RegionServers claim WAL-splitting tasks from
  * `/hbase/splitWAL`. The version of the znode decides who owns a task.
  */
 
@@ -48,7 +48,7 @@ export class SplitLogWorker implements ZKListener {
       const owned = await this.write(path, 'OWNED', stat.version);
       void this.work(path, decodeURIComponent(name), owned);
     } catch (error) {
-      // Another worker was faster.
+      // These errors mean that another worker claimed the task first.
       if (!is(error, 'badVersion') && !is(error, 'noNode')) throw error;
     }
   }
@@ -56,7 +56,7 @@ export class SplitLogWorker implements ZKListener {
   private async work(path: string, name: string, version: number): Promise<void> {
     const { fs } = this.server;
     this.running += 1;
-    // A heartbeat: the manager resubmits a task whose worker is silent.
+    // This write is a heartbeat, without which the master would resubmit the task.
     const claimed = await this.write(path, 'OWNED', version);
     let state: TaskState = 'DONE';
     try {

@@ -1,6 +1,6 @@
 /**
- * Store files and recovered edits. Both are lines of JSON: `[row, cells]`, so that `hdfs dfs -cat` shows
- * what they hold. Real ones are HFiles and WALs.
+ * Store files and recovered edits. Both are stored as JSON lines (`[row, cells]`), so that `hdfs dfs -cat`
+ * can show them. The real HBase uses the HFile and WAL formats.
  */
 
 import { JavaException } from '../../../core/java/index.ts';
@@ -69,14 +69,14 @@ export async function readStoreFile(
   return { file: { name, bytes, maxSeq }, rows: rows as unknown as RowCells[] };
 }
 
-/** Ignores half a line at the end, which a writer that died never acknowledged. */
+/** Reads WAL entries. Ignores a partial last line, which a crashed writer never acknowledged. */
 export async function readEdits(fs: HBaseFileSystem, path: string): Promise<readonly WalEntry[]> {
   const entries = (await fs.lines(path)).map(parseLine) as (WalEntry | undefined)[];
   if (entries.every((entry): entry is WalEntry => Array.isArray(entry?.rows))) return entries;
   throw new JavaException('java.io.IOException', `Cannot get log reader for ${path}`);
 }
 
-/** Undefined if somebody has damaged the line. */
+/** Returns undefined if the line is corrupt. */
 function parseLine(line: string): unknown {
   try {
     return JSON.parse(line);

@@ -20,7 +20,7 @@ const REACH: Readonly<Record<Marker, { readonly family: boolean; readonly older:
   Delete: { family: false, older: false },
 };
 
-/** `cells` must be sorted. Raw queries also see delete markers and the cells that they hide. */
+/** Filters sorted `cells` for a query. Raw queries also see delete markers and the cells that they hide. */
 export function visibleCells(
   cells: readonly StoredCell[],
   families: Families,
@@ -39,7 +39,7 @@ export function visibleCells(
     const family = families.get(versions[0]!.family);
     if (!family) return [];
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
-    // A family that keeps deleted cells shows them to queries that end before the deletion.
+    // With `KEEP_DELETED_CELLS`, a delete marker applies only if it is older than the end of the time range.
     const inForce = keepsDeleted(family)
       ? markers.filter(({ timestamp }) => timestamp < to)
       : markers;

@@ -1,4 +1,4 @@
-/** `WALSplitter`: sorts the edits of a dead server's log by region, into `recovered.edits`. */
+/** `WALSplitter`: splits a dead server's WAL by region, into `recovered.edits` files. */
 
 import { fileName, urlEncoded } from '../fs/layout.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
@@ -17,7 +17,7 @@ export class WalSplitter {
     this.workers = new Workers(server.read('hbase.regionserver.wal.max.splitters'));
   }
 
-  /** @param done gets the error, if there was one */
+  /** @param done called when the split has finished, with the error if it failed */
   submit(wal: SplitWal, done: (error?: RemoteError) => Promise<void>): void {
     this.workers.run(async () => {
       await this.split(wal).then(
@@ -44,8 +44,8 @@ export class WalSplitter {
   }
 
   /**
-   * Writes the edits of one region to a file named after the last edit. After a failed write, two logs end
-   * with the same edit, because the second repeated a few. In that case the file with more edits stays.
+   * Writes one region's edits to a file named after their last sequence id. Two WALs can end with the same
+   * edit if a failed write was retried in a new WAL. The file with more edits is then kept.
    */
   private async writeRecovered(log: string, entries: readonly WalEntry[]): Promise<void> {
     const { fs, serverName } = this.server;

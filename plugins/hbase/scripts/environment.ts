@@ -17,7 +17,7 @@ export interface HBaseScript {
   readonly variables: ScriptVariables;
   readonly home: string;
   readonly confDir: string;
-  /** `--hosts`: a file with one host a line. */
+  /** `--hosts`: a file with one host per line. */
   readonly hostsFile: string | undefined;
   /** The arguments after `--config` and `--hosts`. */
   readonly args: readonly string[];
@@ -74,12 +74,12 @@ export function readTextIfExists(sys: System, path: string): string | undefined 
   }
 }
 
-/** @param file absolute, or in the folder of the configuration */
+/** @param file an absolute path, or a path relative to the configuration folder */
 export function readHostList({ sys, confDir }: HBaseScript, file: string): readonly string[] {
   return hostsIn(readTextIfExists(sys, resolvePath(confDir, file)) ?? '');
 }
 
-/** Runs `hbase-daemon.sh` over ssh. Each line begins with the name of the host. */
+/** Runs `hbase-daemon.sh` over ssh, and prefixes each output line with the host name. */
 export function runDaemonScriptOn(
   { sys, home, confDir }: HBaseScript,
   host: string,

@@ -1,4 +1,4 @@
-/** `bin/hbase`: runs the program of a command. */
+/** `bin/hbase`: dispatches a subcommand to its program. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import { refuse, splitList } from '../../../core/plugin/internal.ts';
@@ -105,7 +105,7 @@ function snapshotTool(script: HBaseScript, [name = '', ...args]: readonly string
   return 1;
 }
 
-/** The real script uses `exec`. This one forwards signals instead. */
+/** Runs the program as a child process and forwards signals to it. The real script uses `exec`. */
 async function runProgram(
   { sys, variables }: HBaseScript,
   program: string,

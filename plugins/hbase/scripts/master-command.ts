@@ -26,7 +26,7 @@ export const masterCommand: CommandDefinition = {
   async main(sys, [action, option]) {
     if (action !== 'stop' && action !== 'clear' && action !== 'delete') return sys.fail(1, USAGE);
     if (action === 'stop' && option !== '--shutDownCluster') return sys.fail(1, NO_SHUTDOWN);
-    // After a loss of power, the file that names the znode may be empty.
+    // Requires a path: after a power loss, the file from which scripts read the znode's path may be empty.
     if (action === 'delete' && !option?.startsWith('/')) return sys.fail(1, USAGE);
     const process = new HadoopProcess(sys, HBASE_SITE);
     const { conf, log } = process;

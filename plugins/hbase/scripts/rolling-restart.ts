@@ -28,7 +28,7 @@ const SHORT: Readonly<Record<string, string>> = {
   '-x': '--excludefile',
   '-r': '--rs-only',
 };
-/** Options with a value -> the same option of `RegionMover`. */
+/** Maps each script option that takes a value to the matching `RegionMover` option. */
 const FOR_MOVER: Readonly<Record<string, string>> = {
   '--maxthreads': '-m',
   '--movetimeout': '-t',

@@ -74,7 +74,7 @@ export const hbaseDaemons = hbaseScript({
   },
 });
 
-/** @returns the message, if HBase is set up in a way that is not modelled */
+/** @returns the refusal message if HBase is configured in a way that is not modelled */
 function refusedSetup(script: HBaseScript): string | undefined {
   const refused = (feature: string, hint: string) =>
     recordRefusal(script.sys, 'start-hbase.sh', feature, hint);

@@ -72,7 +72,7 @@ export class HBaseServer {
     sys.onPause((pausedMs) => this.warnOfSleep(pausedMs));
   }
 
-  /** Logs Sleeper's warning. A pause is assumed to begin halfway through the sleep between two reports. */
+  /** Logs the pause warning of HBase's `Sleeper`, assuming that the pause began halfway between two reports. */
   private warnOfSleep(pausedMs: number): void {
     const periodMs = this.read('hbase.regionserver.msginterval');
     const sleptMs = Math.round(pausedMs + periodMs / 2);
@@ -106,7 +106,7 @@ export class HBaseServer {
     return this.process.rpc.proxy(protocol, { host, port }, proxyOptions(this.conf));
   }
 
-  /** The name of a region in events. The parent znode distinguishes `hbase:meta` of other clusters. */
+  /** The name of a region in trace events. Includes the parent znode to tell apart `hbase:meta` of several clusters. */
   regionKey({ encodedName, tableName }: RegionInfo): string {
     const { base } = this.zk.paths;
     return tableName === META_TABLE && base !== '/hbase'
@@ -122,7 +122,7 @@ export class HBaseServer {
     this.resolveStopped();
   }
 
-  /** `abort`: ends the process without closing anything. */
+  /** `abort`: exits the process without any clean-up. */
   abort(why: string, error?: JavaException): never {
     const text = `***** ABORTING ${this.kind.name} ${this.serverName}: ${why} *****`;
     this.log.error(this.kind.logger, text, error);
@@ -130,7 +130,7 @@ export class HBaseServer {
     this.sys.exit(1);
   }
 
-  /** Writes the znode's name where start scripts look for it after a crash. */
+  /** Writes this server's znode to `HBASE_ZNODE_FILE`, so that the scripts can delete the znode after a crash. */
   rememberZnode(text: string): void {
     const path = this.sys.env.get('HBASE_ZNODE_FILE');
     if (path !== undefined) this.sys.disk.write(path, text);

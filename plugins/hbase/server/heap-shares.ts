@@ -6,7 +6,7 @@ import { hbaseKeys } from '../conf/keys.ts';
 
 const MEMSTORES = hbaseKeys['hbase.regionserver.global.memstore.size'];
 const CACHE = hbaseKeys['hfile.block.cache.size'];
-/** With one of these keys, the check would need the size of the heap, so it is skipped. */
+/** Sizes in bytes. If one is set, the check is skipped, because it would need the heap size. */
 const IN_BYTES = ['hfile.block.cache.memory.size', 'hbase.regionserver.free.heap.min.memory.size'];
 const USUAL_SHARE = 0.4;
 

@@ -1,4 +1,4 @@
-/** `InfoServer`: the web port of a master or a RegionServer, with its beans at `/jmx`, and as tables. */
+/** `InfoServer`: the web UI of a master or RegionServer. Serves its JMX beans at `/jmx` and as HTML tables. */
 
 import { jsonMembers, RawJson } from '../../../core/java/index.ts';
 import {
@@ -18,8 +18,8 @@ const HOME = {
 } as const;
 
 /**
- * @param port -1 for none. Without a free port, the server runs without the pages
- * @param body of the status page; by default, the beans as tables
+ * @param port -1 disables the web UI. If no port is free, the server runs without the UI
+ * @param body the content of the status page; by default, the beans as tables
  */
 export function startInfoServer(
   server: HBaseServer,
@@ -42,7 +42,7 @@ export function startInfoServer(
   }
 }
 
-/** The layout of Gson, with which HBase writes its beans. */
+/** Formats JSON as Gson does, the library that HBase uses for its beans. */
 function gson(value: unknown, indent = ''): string {
   if (value instanceof RawJson) return `${value}`;
   if (value === null || typeof value !== 'object') return JSON.stringify(value);

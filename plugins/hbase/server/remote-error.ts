@@ -4,7 +4,7 @@ import { KeeperException } from '../../../core/plugin/zookeeper.ts';
 import { JavaException, toJavaException } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
 
-/** Converts an exception to plain data, for answers that mix results and errors. */
+/** Converts an exception to plain data, for RPC responses that mix results and errors. */
 export function remoteError(error: unknown): RemoteError {
   if (!(error instanceof JavaException)) throw error;
   return { javaClass: error.javaClass, message: error.message };

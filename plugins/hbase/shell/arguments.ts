@@ -37,7 +37,7 @@ export function integer(value: Value | undefined, name: string): number {
   throw argumentError(`${name} must be an integer, but is ${inspect(value ?? null)}`);
 }
 
-/** A Java `long`. */
+/** Parses an argument as a Java `long`. */
 export function long(value: Value | undefined, name: string): bigint {
   if (typeof value !== 'bigint') return BigInt(integer(value, name));
   if (BigInt.asIntN(64, value) === value) return value;
@@ -83,7 +83,7 @@ export function columnsOption(options: Hash): readonly ShownColumn[] {
   throw argumentError('COLUMNS must be specified as a String or an Array');
 }
 
-/** `Bytes.toBytesBinary`: a text may hold `\x00`, as the shell prints rows. */
+/** `Bytes.toBytesBinary`: decodes escapes such as `\x00`, which the shell uses when it prints row keys. */
 export function fromStringBinary(value: Value): Bytes {
   return toBytes(value).replace(/\\x([\da-fA-F]{2})/g, (_escape, hex: string) =>
     String.fromCharCode(Number.parseInt(hex, 16)),

@@ -1,4 +1,4 @@
-/** Texts of cells, regions and times, as `get` and `scan` print them. */
+/** Formats cells, regions and times as `get` and `scan` print them. */
 
 import { longOfBytes, textOfBytes, toStringBinary } from '../protocols/bytes.ts';
 import type { Cell } from '../protocols/cells.ts';
@@ -33,7 +33,7 @@ function valueText(cell: Cell, table: TableName, columns: readonly ShownColumn[]
   return converted(value, column?.conversion);
 }
 
-/** `cf:n:toLong` shows a counter as a number. */
+/** Formats a value with its column's converter. For example, `cf:n:toLong` shows a counter as a number. */
 function converted(value: string, conversion = 'toStringBinary'): string {
   if (conversion === 'toStringBinary') return toStringBinary(value);
   if (conversion === 'toString') return textOfBytes(value);

@@ -16,11 +16,11 @@ export interface Shell {
   admin(): Promise<Admin>;
   /** Calls the active master. */
   ask: Admin['ask'];
-  /** Submits a procedure to the master, and waits for its end. */
+  /** Submits a procedure to the master, and waits for it to finish. */
   change: Admin['run'];
   clusterStatus(): Promise<ClusterStatus>;
   find(name: string): ShellCommand | undefined;
-  /** Runs a command and says how long it took. @throws RubyError with `-n` */
+  /** Runs a command and prints its duration. @throws RubyError in non-interactive mode (`-n`) */
   run(name: string, command: ShellCommand, args: readonly Value[]): Promise<Value>;
 }
 

@@ -1,12 +1,12 @@
-/** `Shell::Formatter::Console`: rows in columns. In a terminal they have fixed widths. */
+/** `Shell::Formatter::Console`: prints rows in columns, which have fixed widths in a terminal. */
 
 import type { System } from '../../../core/plugin/index.ts';
 
-/** Programs cannot ask for the size of a terminal, so this is the width of the recorded real session. */
+/** The terminal width of the recorded real shell session. Fixed, since simulated programs cannot query it. */
 const TERMINAL_WIDTH = 120;
 
 export class Console {
-  /** 0 for a file or a pipe. */
+  /** The terminal width; 0 if the output is a file or a pipe. */
   private readonly width: number;
   private rows = 0;
 
@@ -56,7 +56,7 @@ export class Console {
     for (let at = 0; at < Math.max(texts.length, cellTexts.length); at++) {
       const start = (texts[at] ?? '').padEnd(left);
       const end = cellTexts[at] ?? '';
-      // Blanks at the end would only wrap in a narrower terminal.
+      // Trims trailing spaces, which would wrap in a narrower terminal.
       this.line(isInset ? ` ${start} ${end}`.trimEnd() : `${start}  ${end}`.trimEnd());
     }
   }

@@ -1,5 +1,5 @@
 /**
- * `hbase hbck`: compares `hbase:meta` with the regions that the servers carry. It only reads, as in HBase 2,
+ * `hbase hbck`: compares `hbase:meta` with the regions that the servers host. It is read-only, as in HBase 2,
  * where HBCK2 does the repairs.
  */
 
@@ -20,7 +20,7 @@ Checks regions, and repairs nothing.
   -details   all regions with their servers
   -summary   only the status`;
 const OPTIONS = ['-details', '-summary'];
-/** The real tool refuses these repairs of HBase 1, too. */
+/** The repair options of HBase 1, which the real tool also rejects. */
 const REPAIRS =
   /^-(fix.*|repair.*|removeParents|sidelineBigOverlaps|maxOverlapsToSideline|maxMerge)$/;
 const USAGE_EXIT_CODE = 254;

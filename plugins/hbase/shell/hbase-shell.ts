@@ -24,7 +24,7 @@ Use "exit" to quit this interactive shell.
 For Reference, please visit: http://hbase.apache.org/2.0/book.html#shell
 Version`;
 
-/** The shell retries less often than other clients, because a user waits. */
+/** The shell retries fewer times than other clients, because a user is waiting. */
 const RETRIES = '7';
 
 interface Options {

@@ -17,7 +17,7 @@ export class Exit extends Error {
   }
 }
 
-/** Constants whose value is not their name. */
+/** Shell constants are strings equal to their names, except for these. */
 const CONSTANTS: Readonly<Record<string, string>> = {
   ENDKEY: 'STOPROW',
   ENDROW: 'STOPROW',
@@ -43,7 +43,7 @@ export class Interpreter {
   }
 
   private constant(name: string): Value {
-    // All attributes of tables and options of commands are constants.
+    // Accepts any upper-case name, because table attributes and command options are all Ruby constants.
     if (/^[A-Z][A-Z\d_]+$/.test(name)) return CONSTANTS[name] ?? name;
     throw new RubyError('NameError', `uninitialized constant HBaseReceiver::${name}`);
   }

@@ -15,7 +15,7 @@ import {
 import { notModelled } from './ruby/errors.ts';
 import { type Hash, isList } from './ruby/values.ts';
 
-/** Options that would change the result. Those that affect only speed, such as `CACHE`, are ignored. */
+/** Refused options: not modelled, but they would change the result. Speed hints such as `CACHE` are ignored. */
 const REFUSED = [
   'ATTRIBUTES',
   'AUTHORIZATIONS',
@@ -37,7 +37,7 @@ function queryOf(options: Hash): Query {
   const timeRange = timeRangeOf(options);
   const filter = options.get('FILTER') ?? '';
   if (typeof filter !== 'string') throw notModelled('A FILTER that is no text is');
-  // As in the real client, the filter is parsed here, so that a mistake reaches no server.
+  // Validates the filter on the client, as the real HBase does, so that a syntax error never reaches a server.
   if (filter !== '') new RowFilter(filter);
   return {
     columns,

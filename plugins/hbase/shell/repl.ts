@@ -6,7 +6,7 @@ import { RubyError, UnfinishedStatement } from './ruby/errors.ts';
 import { inspect } from './ruby/values.ts';
 
 export interface LineSource {
-  /** Undefined at the end. */
+  /** Returns the next line, or undefined at the end of the input. */
   next(): Promise<string | undefined> | string | undefined;
   /** Whether the user already sees each line, as in a terminal. */
   readonly isEchoed: boolean;
@@ -18,11 +18,11 @@ export class Repl {
   constructor(
     private readonly sys: System,
     private readonly interpreter: Interpreter,
-    /** Whether an error ends the shell (`-n`). */
+    /** Whether the shell exits on the first error (`-n`). */
     private readonly endsOnError: boolean,
   ) {}
 
-  /** Returns the exit code of `exit`; undefined at the end of the lines. @throws RubyError with `-n` */
+  /** Returns the code passed to `exit`, or undefined at the end of the input. @throws RubyError with `-n` */
   async run(lines: LineSource): Promise<number | undefined> {
     let source = '';
     let firstLine = 1;

@@ -15,7 +15,7 @@ export async function printAnswer(shell: Shell, query: MasterQuery): Promise<boo
   return answer;
 }
 
-/** Draws the hexadecimal address that Ruby prints for an object. */
+/** Returns a random hexadecimal address, like the one that Ruby prints for an object. */
 export function objectAddress({ sys }: Shell, stream: string): string {
   const address = sys.random(stream).int(2 ** 24, 2 ** 31 - 1);
   return `0x${address.toString(16)}`;

@@ -85,7 +85,7 @@ function familyName(name: string): string {
   throw argumentError(`Illegal character <${illegal.charCodeAt(0)}>. ${rule}: ${name}`);
 }
 
-/** @param others options that the caller reads */
+/** @param others the names of options to skip, because the caller handles them */
 export function tableAttributes(options: Hash, others: readonly string[]): Attributes {
   return attributesOf(options, TABLE, others);
 }
@@ -139,7 +139,7 @@ function textsIn(options: Hash, key: string): Readonly<Record<string, string>> {
 
 export const SPLIT_OPTIONS = ['SPLITS', 'SPLITS_FILE', 'NUMREGIONS', 'SPLITALGO'] as const;
 
-/** @param lines reads a file of the host */
+/** @param lines reads the lines of a local file, for `SPLITS_FILE` */
 export function splitKeys(
   options: Hash,
   lines: (path: string) => readonly string[],
@@ -161,7 +161,7 @@ export function splitKeys(
   return evenSplits(rubyToString(options.get('SPLITALGO') ?? null), regions);
 }
 
-/** `RegionSplitter`: keys that cut the space of all keys into equal parts. */
+/** `RegionSplitter`: returns split keys that divide the key space evenly. */
 function evenSplits(algorithm: string, regions: number): readonly Bytes[] {
   const numbers = Array.from({ length: regions - 1 }, (_, index) => BigInt(index + 1));
   const count = BigInt(regions);

@@ -19,14 +19,14 @@ export class ShellSession implements Shell {
     readonly sys: System,
     readonly conf: Configuration,
     private readonly commands: CommandGroup,
-    /** Whether an error ends the shell (`-n`). */
+    /** Whether the shell exits on the first error (`-n`). */
     private readonly endsOnError: boolean,
   ) {
     this.console = new Console(sys);
     this.connection = new HBaseConnection(sys, conf);
   }
 
-  /** Without an active master, the first call fails at once, as in the real shell. */
+  /** Returns the admin client. As in the real shell, the first call fails at once if no master is active. */
   async admin(): Promise<Admin> {
     if (!this.hasAdmin) await this.connection.registry.activeMaster();
     this.hasAdmin = true;
@@ -44,7 +44,7 @@ export class ShellSession implements Shell {
     return Object.hasOwn(this.commands, name) ? this.commands[name] : undefined;
   }
 
-  /** `command_safe`: runs a command and says how long it took. @throws RubyError with `-n` */
+  /** `command_safe`: runs a command and prints its duration. @throws RubyError in non-interactive mode (`-n`) */
   async run(name: string, command: ShellCommand, args: readonly Value[]): Promise<Value> {
     const { clock } = this.sys;
     const start = clock.monotonic();

@@ -1,6 +1,6 @@
 /**
- * `hbase canary`: reads a row of each region, of each RegionServer, or the znode of HBase from each
- * ZooKeeper server, and says how long it took.
+ * `hbase canary`: reads a row from each region or each RegionServer, or HBase's znode from each ZooKeeper
+ * server, and logs the latency.
  */
 
 import { Code, KeeperException, ZooKeeper } from '../../../core/plugin/zookeeper.ts';
@@ -158,7 +158,7 @@ class Canary {
     });
   }
 
-  /** @returns how long it took, or why it failed */
+  /** @returns the duration of the read, or the reason for its failure */
   private async read(region: RegionLocation['region'], family?: string) {
     const { clock } = this.tool.sys;
     const startMs = clock.monotonic();

@@ -85,7 +85,7 @@ async function run(tool: Tool): Promise<number> {
 
 const EXPORT_EXCEPTION = 'org.apache.hadoop.hbase.snapshot.ExportSnapshotException';
 
-/** Copies into the archive of the destination, where no table has the files yet. @returns the job's counters */
+/** Copies store files into the destination's archive, as no table owns them there yet. @returns the job counters */
 async function copyFiles(
   log: Logger,
   from: HBaseFileSystem,

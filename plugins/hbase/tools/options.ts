@@ -32,7 +32,7 @@ export interface Tool extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   readonly options: CommandLine;
   /** The arguments that are not options. */
   readonly args: readonly string[];
-  /** Ends the program with an error. */
+  /** Reports an error and returns the exit code. */
   fail(text: string): number;
 }
 

@@ -1,6 +1,6 @@
 /**
  * `RegionMover`: takes all regions off a RegionServer and writes their names to a file, or brings the
- * regions of that file back. The regions move one at a time, and go to the other servers in turn.
+ * regions of that file back. Regions move one at a time, and are spread round-robin over the other servers.
  */
 
 import { refuse } from '../../../core/plugin/internal.ts';

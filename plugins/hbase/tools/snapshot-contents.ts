@@ -9,7 +9,7 @@ import type { Tool } from './options.ts';
 
 export interface FoundFile {
   readonly table: TableName;
-  /** The encoded name. */
+  /** The encoded name of the region. */
   readonly region: string;
   readonly family: string;
   readonly name: string;

@@ -1,4 +1,4 @@
-/** `hbase snapshot info`: reads the files of snapshots in HDFS, also while HBase does not run. */
+/** `hbase snapshot info`: reads snapshots directly from HDFS, so it works while HBase is down. */
 
 import { binaryPrefix } from '../../hdfs-ha/api.ts';
 import { SnapshotFiles } from '../fs/snapshots.ts';

@@ -1,6 +1,6 @@
 /**
- * The client of `hbase/rows` that forces flushes and log rolls, so that a RegionServer needs the NameNode as
- * a busy one does. The flush size of its table is tiny, so that few bytes are enough.
+ * A client of the `hbase/rows` workload that forces flushes and WAL rolls, so that the RegionServer depends on
+ * the NameNode as it would under load. Its table has a tiny flush size, so few bytes are needed.
  */
 
 import type { Operations, System } from '../../../core/plugin/index.ts';
@@ -10,7 +10,7 @@ import { HBASE_SITE } from '../conf/places.ts';
 import { familyDescriptor } from '../protocols/table-text.ts';
 import { ignoreJava } from '../server/remote-error.ts';
 
-/** Every second write causes a flush. While a flush hangs, the seventh write is refused. */
+/** Sized so that every other write triggers a flush, and the seventh write is rejected while a flush hangs. */
 const FLUSH_BYTES = 8_192;
 const VALUE_BYTES = 6_000;
 const WRITES_PER_ROLL = 8;
@@ -48,7 +48,7 @@ export class BulkWriter {
     }
   }
 
-  /** No table attribute sets the size of a log, so the client requests the roll. */
+  /** Asks the RegionServer to roll its WAL, because no table attribute can make the WAL roll sooner. */
   private async rollLog(): Promise<void> {
     const { serverName } = await this.connection.locator.locate(this.tableName, ROW);
     await this.connection.servers.admin(serverName).rollWALWriter({});

@@ -1,6 +1,6 @@
 /**
  * `hbase/rows`: one client for each region writes and reads rows, and checks each answer. Each row holds a
- * counter, so a read must find the last acknowledged number, or one that was sent later.
+ * counter, so a read must return the last acknowledged value, or a value that was sent after it.
  */
 
 import {
@@ -79,7 +79,7 @@ export const rows = defineWorkload({
   },
 });
 
-/** `r00`, `r01`, …: the rows of a region begin with its start key. */
+/** The row key prefix of a region, which is also its start key: `r00`, `r01`, … */
 function prefixOf(region: number, regions: number): string {
   return `r${String(region).padStart(Math.max(2, String(regions - 1).length), '0')}`;
 }
@@ -96,7 +96,7 @@ async function untilCreated(sys: System, createTable: () => Promise<void>): Prom
   }
 }
 
-/** Reads and writes need no master, so only this client notices when there is none. */
+/** Calls the master to detect its outages, which reads and writes do not notice. */
 async function askMaster(hbase: HBase, operations: Operations): Promise<void> {
   const operation = operations.begin('list', 'a client of the master');
   try {

@@ -1,4 +1,4 @@
-/** `ZKNodeTracker`: knows the current content of one znode. */
+/** `ZKNodeTracker`: watches one znode and caches its content. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Bytes } from '../protocols/bytes.ts';
@@ -41,7 +41,7 @@ export class NodeTracker implements ZKListener {
   private async refresh(path: string): Promise<void> {
     if (path !== this.path) return;
     this.content = await this.zk.read(path, true);
-    // A watch on a missing znode fires when it is created.
+    // If the znode is missing, `exists` sets a watch for its creation. Reads again if it has just appeared.
     if (this.content === undefined && (await this.zk.exists(path))) return this.refresh(path);
     for (const resolve of this.changed.splice(0)) resolve();
     this.onChange();

@@ -27,7 +27,7 @@ export class ProcedureNodes {
     this.abort = path('abort');
   }
 
-  /** The members below `acquired` or `reached`; a change there wakes {@link changed}. */
+  /** Lists the members below `acquired` or `reached`, and sets a watch that resolves {@link changed}. */
   members(path: string): Promise<readonly string[]> {
     return this.zk.retrying((zk) => zk.childNames(path, () => this.wake()));
   }

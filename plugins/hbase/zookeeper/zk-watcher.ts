@@ -44,7 +44,7 @@ const METHODS = {
 interface WatcherOptions extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   /** `master:16000` */
   readonly identifier: string;
-  /** Called when the session has expired. It must end the process. */
+  /** Called when the session has expired. Must exit the process. */
   expired(why: string): void;
 }
 
@@ -95,19 +95,19 @@ export class ZKWatcher {
     this.wrote(path);
     return this.retrying(async (zk, attempt) => {
       if ((await unless('nodeExists', zk.create(path, data, { mode }))) !== undefined) return true;
-      // The answer to an earlier attempt may have been lost.
+      // On a retry, an earlier attempt may have created the znode and lost its response, so compare the data.
       if (attempt === 0) return false;
       const found = await unless('noNode', zk.getData(path));
       return bytesOf(found?.data ?? new Uint8Array(0)) === bytesOf(data);
     });
   }
 
-  /** Creates a znode whose data does not name its writer. */
+  /** Creates a znode without the metadata header that identifies the writing process. */
   async createPlain(path: string, content: Bytes): Promise<void> {
     await this.retrying((zk) => unless('nodeExists', zk.create(path, rawBytes(content))));
   }
 
-  /** Sets the data of a znode. Creates it first if it is missing, as two writes. */
+  /** Sets the data of a znode. A missing znode is created first, in a separate write. */
   async set(path: string, content: Bytes): Promise<void> {
     this.wrote(path);
     const data = this.dataOf(content);
@@ -117,13 +117,13 @@ export class ZKWatcher {
     });
   }
 
-  /** Returns the content without the writer's header; undefined if the znode is missing. */
+  /** Returns the data of a znode without HBase's metadata header; undefined if the znode is missing. */
   async read(path: string, isWatched = false): Promise<Bytes | undefined> {
     const found = await this.retrying((zk) => unless('noNode', zk.getData(path, isWatched)));
     return found && znodeContent(found.data ?? new Uint8Array(0));
   }
 
-  /** The watch also fires when the znode is created. */
+  /** Checks whether a znode exists, and sets a watch that also fires on its creation. */
   exists(path: string): Promise<boolean> {
     return this.retrying(async (zk) => (await zk.exists(path, true)) !== undefined);
   }
@@ -188,7 +188,7 @@ export class ZKWatcher {
   }
 }
 
-/** Undefined if the operation fails with this error. */
+/** Awaits `call`, and returns undefined if it fails with the named ZooKeeper error. */
 async function unless<T>(name: keyof typeof Code, call: Promise<T>): Promise<T | undefined> {
   try {
     return await call;

@@ -19,14 +19,14 @@ import {
 import type { ServerName } from '../protocols/regions.ts';
 import type { NamespaceDescriptor } from '../protocols/tables.ts';
 
-/** `/hbase/hbaseid`, `/hbase/running`, `hbase.id`, `hbase.version` */
+/** Encodes the content of `/hbase/hbaseid`, `/hbase/running`, `hbase.id` and `hbase.version`. */
 export const textContent = (text: string): Bytes => encodeWithMagic(SingleTextSchema, { text });
 
 export function readTextContent(content: Bytes): string {
   return decodeWithMagic(SingleTextSchema, content)?.text ?? '';
 }
 
-/** `/hbase/balancer`, `/hbase/switch/…` */
+/** Encodes the on/off state in `/hbase/balancer` and `/hbase/switch/…`. */
 export const switchContent = (on: boolean): Bytes => encodeWithMagic(SwitchSchema, { on });
 
 export function readSwitch(content: Bytes | undefined): boolean {
@@ -46,11 +46,11 @@ export const VERSION_INFO = {
   versionMinor: 5,
 };
 
-/** `/hbase/rs/…` */
+/** Encodes a RegionServer's znode in `/hbase/rs`. */
 export const regionServerContent = (infoPort: number): Bytes =>
   encodeWithMagic(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO });
 
-/** `/hbase/namespace/…`, which has no `PBUF`. */
+/** Encodes a znode in `/hbase/namespace`. Unlike other znodes, it has no `PBUF` magic prefix. */
 export function namespaceContent({ name, configuration }: NamespaceDescriptor): Bytes {
   const message = create(NamespaceDescriptorSchema, {
     name: rawBytes(bytesOfText(name)),
@@ -67,7 +67,7 @@ export function readNamespace(content: Bytes): NamespaceDescriptor {
   };
 }
 
-/** The states of a log in `/hbase/splitWAL`, in the order of their numbers. */
+/** The states of a split task in `/hbase/splitWAL`, indexed by their protobuf enum number. */
 const TASK_STATES = ['UNASSIGNED', 'OWNED', 'RESIGNED', 'DONE', 'ERR'] as const;
 export type TaskState = (typeof TASK_STATES)[number];
 

@@ -12,7 +12,7 @@ function methodsIn(value = ''): string[] {
   return value.split('\n').flatMap((line) => line.replace(/#.*/, '').trim() || []);
 }
 
-/** Whether one of the methods succeeds without stopping anything. */
+/** Whether any fencing method is a no-op that always reports success. */
 export function alwaysFences(value: string): boolean {
   return methodsIn(value).some((method) => NO_OP.test(method));
 }

@@ -6,7 +6,7 @@ import { hdfsKeys } from '../keys/index.ts';
 
 const ENV = 'hadoop-env.sh';
 
-/** Role -> variable with the user that starts it, as `start-dfs.sh` requires. */
+/** Role -> the environment variable in which `start-dfs.sh` expects the daemon's user. */
 const USERS: Readonly<Record<string, string>> = {
   NameNode: 'HDFS_NAMENODE_USER',
   DataNode: 'HDFS_DATANODE_USER',

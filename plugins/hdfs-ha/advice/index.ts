@@ -10,7 +10,7 @@ import { rackScript } from './racks.ts';
 import { storageType } from './storage-types.ts';
 import { noDataNode, noNameNode, unknownHost } from './unknown-host.ts';
 
-/** The names are used by clusters to disable advice (`without`). */
+/** All advice by name. A cluster disables an entry by listing its name under `without`. */
 export const advice = {
   'hadoop-common/no-fencing': noFencing,
   'hadoop-common/fencing-does-nothing': fencingDoesNothing,

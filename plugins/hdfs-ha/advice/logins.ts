@@ -1,4 +1,4 @@
-/** Advice about logins that nobody checks, and about access control lists that shut out daemons. */
+/** Advice about Kerberos logins without a KDC, and about ZooKeeper ACLs that lock daemons out. */
 
 import type { Advice, AdviceDefinition, HostPlan } from '../../../core/plugin/index.ts';
 import { commonKeys, plannedHosts } from '../../hadoop-common/api.ts';

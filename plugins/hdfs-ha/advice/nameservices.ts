@@ -1,4 +1,4 @@
-/** Advice about the names of nameservices: clients take an unknown one for a host. */
+/** Advice about nameservice names. Clients treat an unknown nameservice as a host name. */
 
 import {
   type Advice,
@@ -48,7 +48,7 @@ export const defaultFileSystem: AdviceDefinition = {
   },
 };
 
-/** Keys that end with a nameservice, or with that and the id of a NameNode. */
+/** Matches keys with the suffix `.NAMESERVICE` or `.NAMESERVICE.NAMENODE_ID`. */
 const OF_NAMESERVICE =
   /^(?:dfs\.ha\.namenodes|dfs\.client\.failover\.proxy\.provider|dfs\.namenode\.(?:rpc|http|https|servicerpc)-address)\.([^.]+)(?:\.([^.]+))?$/;
 

@@ -1,17 +1,17 @@
-/** Advice about hosts that the files name and the cluster does not have: their daemons run nowhere. */
+/** Advice about hosts that are named in configuration files but missing from the cluster. */
 
 import type { Advice, AdviceDefinition } from '../../../core/plugin/index.ts';
 import { hostNamed, hostsOf, isWorker, namedHosts } from '../../hadoop-common/api.ts';
 
-/** Keys that say where a daemon runs; others can name hosts beyond the cluster. */
+/** Keys that name the host of a daemon. Other keys may name hosts outside the cluster. */
 const DAEMONS = /^(dfs\.namenode\.rpc-address|yarn\.resourcemanager\.hostname)(\..+)?$/;
 
 export const unknownHost: AdviceDefinition = {
   summary: 'a file names a host that the cluster does not have',
   *check(cluster): Iterable<Advice> {
-    // A cache: in a large cluster, the files of every host have the same thousand names.
+    // Caches the names found to exist: in a large cluster, every host's files repeat the same thousand names.
     const there = new Set<string>();
-    // Hosts with the same files name the same hosts.
+    // Checks only one host for each distinct set of configuration files.
     const distinct = new Map(cluster.hosts.toReversed().map((host) => [host.conf, host]));
     const hosts = cluster.hosts.filter((host) => distinct.get(host.conf) === host);
     for (const { name, at } of hosts.flatMap(namedHosts)) {

@@ -28,7 +28,7 @@ export async function cancelToken({ log, namenode }: DFSClient, token: Token): P
   await namenode.cancelDelegationToken({ identifier: token.identifier });
 }
 
-/** `ha-hdfs:hdfs-cluster`, or the address of the only NameNode. */
+/** The token's service field: `ha-hdfs:hdfs-cluster`, or the NameNode's address without HA. */
 function serviceOf({ authority, sys }: DFSClient): string {
   if (!authority.includes(':')) return `ha-hdfs:${authority}`;
   const { host, port } = parseAddress(authority);

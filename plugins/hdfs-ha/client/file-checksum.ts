@@ -6,7 +6,7 @@ import { type ErasureCodingPolicy, ecPolicyById, unitLength } from '../erasure/p
 import type { FileStatus } from '../protocols/client-protocol.ts';
 import { BYTES_PER_CHECKSUM, encodeChecksums, META_HEADER_BYTES } from '../transfer/crc32c.ts';
 
-/** Hadoop hashes the whole buffer of a `DataOutputBuffer`, which doubles as it fills. */
+/** The initial size of a `DataOutputBuffer`, which doubles as it fills. Hadoop hashes its unused bytes, too. */
 const FIRST_BUFFER_BYTES = 32;
 const DIGEST_BYTES = 16;
 

@@ -39,7 +39,7 @@ const NOT_MODELLED = [
   'WrappedFailoverProxyProvider',
 ].map((name) => PACKAGE + name);
 
-/** A client of a single NameNode ignores `ipc.client.connect.max.retries`: a refusal fails the call. */
+/** No connect retries: a non-HA client ignores `ipc.client.connect.max.retries`, and fails if it is refused. */
 const TRY_ONCE: ProxyOptions = { connectRetries: 0 };
 
 type Caller = Omit<HAContext, 'log'>;
@@ -55,7 +55,7 @@ const PROVIDERS: Readonly<Record<string, Provider>> = {
     new ConfiguredFailoverProxyProvider(proxiesOf(caller, nameservice, protocol)),
   [`${PACKAGE}RequestHedgingProxyProvider`]: (caller, nameservice, protocol) =>
     new RequestHedgingProxyProvider(caller.sys, proxiesOf(caller, nameservice, protocol)),
-  // One address, which the operator moves at a failover.
+  // Uses one virtual IP address, which the operator moves during a failover.
   [`${PACKAGE}IPFailoverProxyProvider`]: (caller, nameservice, protocol) =>
     new ConfiguredFailoverProxyProvider([
       proxyInfo(caller, parseAddress(nameservice, NAMENODE_RPC_PORT), protocol),

@@ -15,7 +15,7 @@ import {
 
 export class RequestHedgingProxyProvider<P> implements FailoverProxyProvider<P> {
   private used: ProxyInfo<P> | undefined;
-  /** The proxy that failed last. The next hedging skips it. */
+  /** The proxy that failed last. The next hedged call skips it. */
   private ignored: ProxyInfo<P> | undefined;
   private readonly combined: ProxyInfo<P>;
 

@@ -1,4 +1,4 @@
-/** Commands for the master's clean-up of old logs, archived store files and names of dead servers. */
+/** Commands for the master's clean-up of old WALs, archived store files and the dead server list. */
 
 import { isTrue } from '../arguments.ts';
 import { ANY_NUMBER, type CommandGroup } from '../command.ts';

@@ -177,7 +177,7 @@ function shownCell(cell: Cell, table: string, options: Hash): string {
   return text.slice(0, integer(options.get('MAXLENGTH') ?? BigInt(NO_MAX_LENGTH), 'MAXLENGTH'));
 }
 
-/** Scans with `LIMIT`. Returns the number of rows. */
+/** Visits the rows of a scan, up to its `LIMIT`, and returns their number. */
 async function eachRow(
   shell: Shell,
   table: string,
@@ -217,7 +217,7 @@ function counterIn({ cells: [cell] }: Result): bigint | undefined {
   );
 }
 
-/** The last parameter has the types of the delete marker for one column and for a whole family. */
+/** Deletes cells. The last parameter gives the delete marker types to use for a column and for a family. */
 async function deleteCells(
   shell: Shell,
   [table, row, column, timestamp]: readonly (Value | undefined)[],

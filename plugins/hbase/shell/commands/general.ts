@@ -12,7 +12,7 @@ import { javaObject } from '../results.ts';
 import { rubyToString, type Value } from '../ruby/values.ts';
 import { replicationText } from './replication-status.ts';
 
-/** In the order of a real shell. */
+/** Filter names, in the order in which the real shell lists them. */
 const FILTERS = `DependentColumn KeyOnly ColumnCountGet SingleColumnValue Prefix
   SingleColumnValueExclude FirstKeyOnly ColumnRange ColumnValue Timestamps Family Qualifier
   ColumnPrefix Row MultipleColumnPrefix InclusiveStop Page Value ColumnPagination`.split(/\s+/);
@@ -150,7 +150,7 @@ const fieldsText = (fields: Readonly<Record<string, string | number>>): string =
     .map(([name, value]) => `${name}=${value}`)
     .join(', ');
 
-/** Figures that are constant in the simulation. */
+/** Load metrics that are constant in the simulation. */
 const INDEXES = {
   rootIndexSizeKB: 0,
   totalStaticIndexSizeKB: 0,

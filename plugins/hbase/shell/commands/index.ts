@@ -40,7 +40,7 @@ export const modelledCommands: CommandGroup = {
   ...normalizer,
 };
 
-/** The subject of the refusal for groups of commands that lack a whole feature. */
+/** Command group -> the start of its "… not modelled" message, for groups whose whole feature is missing. */
 const NEEDS: Readonly<Record<string, string>> = {
   quotas: 'Quotas for space are',
   rsgroup: 'Groups of RegionServers are',

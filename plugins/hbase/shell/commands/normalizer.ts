@@ -1,6 +1,6 @@
 /**
- * Commands of the normalizer. It never has work here: it merges only regions that are three days old, and
- * splits only regions of many megabytes.
+ * Commands of the region normalizer. It never acts in the simulation, because it merges only regions that
+ * are three days old, and splits only regions of many megabytes.
  */
 
 import { isTrue } from '../arguments.ts';

@@ -1,4 +1,4 @@
-/** Commands for replication peers: the clusters that get the edits of this one. */
+/** Commands for replication peers: the clusters that receive this cluster's edits. */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { TableName } from '../../protocols/regions.ts';
@@ -140,7 +140,7 @@ function change(
   };
 }
 
-/** The real master runs these calls as procedures, so the shell prints their errors without a class. */
+/** Sends a peer change. Errors omit the Java class, because the real master runs the change as a procedure. */
 async function changePeers(shell: Shell, send: Parameters<Shell['ask']>[0]): Promise<void> {
   try {
     await shell.ask(send);

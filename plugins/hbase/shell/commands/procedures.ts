@@ -42,7 +42,7 @@ export const procedures: CommandGroup = {
   },
 };
 
-/** A procedure with the fields of the master's JSON. */
+/** Converts a procedure to a Ruby hash with the fields that the real master returns as JSON. */
 function hashOf(procedure: ProcedureInfo): Hash {
   return new Map<string, string | { inspected: string }>([
     ['className', procedure.className],

@@ -1,4 +1,4 @@
-/** Commands for quotas, which slow down clients that send too much. */
+/** Commands for throttle quotas. */
 
 import { scanRows } from '../../client/operations.ts';
 import {
@@ -88,14 +88,14 @@ function throttleSwitch(enabled: boolean): ShellCommand {
   };
 }
 
-/** Empty if quotas are disabled, in which case their table is missing. */
+/** Reads all quotas. Returns an empty list if quotas are disabled and `hbase:quota` does not exist. */
 async function allQuotas(shell: Shell): Promise<readonly StoredQuota[]> {
   const admin = await shell.admin();
   if (!(await admin.tableState(QUOTA_TABLE))) return [];
   return (await shell.connection.table(QUOTA_TABLE).scan(scanRows()).all()).flatMap(readQuotas);
 }
 
-/** Prints the last part of `describe` and `describe_namespace`. */
+/** Prints the quota section at the end of `describe` and `describe_namespace`. */
 export async function printQuotasOf(shell: Shell, owner: QuotaOwner): Promise<void> {
   const admin = await shell.admin();
   if (!(await admin.tableState(QUOTA_TABLE))) return shell.console.line('Quota is disabled');
@@ -127,7 +127,7 @@ function throttleType(text: string): ThrottleType {
   throw argumentError(`There is no throttle type ${text}. Use one of ${known}`);
 }
 
-/** `10req/sec`, `5K/min` */
+/** Parses a limit such as `10req/sec` or `5K/min`. */
 function throttleOf(text: string, kind: string, options: Hash): Throttle {
   const [, digits, what, unit] =
     /^(\d+)(req|cu|[bkmgtp])\/(sec|min|hour|day)$/.exec(text.toLowerCase()) ?? [];

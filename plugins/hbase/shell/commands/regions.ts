@@ -94,7 +94,7 @@ export const regions: CommandGroup = {
 
 const ENCODED = /^[\da-f]{32}$|^1588230740$/;
 
-/** Looks up a region by its full or encoded name. Undefined if there is none, as for the name of a table. */
+/** Looks up a region by its full or encoded name. Returns undefined for any other name, such as a table name. */
 async function regionNamed(shell: Shell, name: Value): Promise<RegionLocation | undefined> {
   const text = toBytes(name);
   return text.includes(',') || ENCODED.test(text) ? shell.connection.admin.region(text) : undefined;

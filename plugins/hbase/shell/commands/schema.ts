@@ -171,7 +171,7 @@ async function alterStatus(shell: Shell, table: string): Promise<void> {
   shell.console.line('Done.');
 }
 
-/** A string is short for `{NAME => string}`. */
+/** Returns an argument as a hash. A plain string is short for `{NAME => string}`. */
 function optionsIn(argument: Value): Hash {
   if (typeof argument === 'string') return new Map([['NAME', argument]]);
   if (isHash(argument)) return argument;

@@ -164,7 +164,7 @@ async function snapshotsNamed(shell: Shell, pattern?: Value): Promise<SnapshotLi
   return (await snapshots.list()).filter(({ name }) => matches(name));
 }
 
-/** Leaves out the snapshots of deleted tables. */
+/** Lists the snapshots of the matching tables. Snapshots of deleted tables are left out. */
 async function snapshotsOfTables(
   shell: Shell,
   tables: Value,

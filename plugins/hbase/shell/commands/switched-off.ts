@@ -6,7 +6,7 @@ import { notModelled, RubyError } from '../ruby/errors.ts';
 const AUTHORIZATION = 'hbase.security.authorization';
 const SLOW_LOG = 'hbase.regionserver.slowlog.buffer.enabled';
 
-/** A feature that needs a coprocessor, which is not modelled. */
+/** Creates the command for a feature that needs a coprocessor. Coprocessors are not modelled. */
 function disabled(feature: string, what: string): ShellCommand {
   return {
     takes: [0, ANY_NUMBER],
@@ -18,7 +18,7 @@ function disabled(feature: string, what: string): ShellCommand {
   };
 }
 
-/** A buffer of recent events, which is empty unless a key turns it on. */
+/** Creates a command that reads a buffer of recent events. The buffer is empty unless `key` enables it. */
 function emptyBuffer(name: string, key: string): ShellCommand {
   return {
     takes: [0, ANY_NUMBER],

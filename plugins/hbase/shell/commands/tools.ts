@@ -1,4 +1,4 @@
-/** Switches of the master, lists of servers, and commands that stop servers. */
+/** Commands that toggle the master's switches, list servers and stop servers. */
 
 import type { ClusterStatus } from '../../protocols/cluster-status.ts';
 import type { ServerName } from '../../protocols/regions.ts';

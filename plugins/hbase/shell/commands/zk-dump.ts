@@ -6,7 +6,7 @@ import { quorumOf } from '../../zookeeper/zk-watcher.ts';
 import type { ShellCommand } from '../command.ts';
 
 const NO_MASTER = "<<FAILED LOOKUP: Can't get master address from ZooKeeper; znode data == null>>";
-/** `ZKDump.getServerStats`: its time-out. */
+/** The time-out of `ZKDump.getServerStats`. */
 const STAT_TIMEOUT_MS = 60_000;
 
 export const zkDump: ShellCommand = {

@@ -14,13 +14,13 @@ export class RubyError extends Error {
     this.name = rubyClass;
   }
 
-  /** Records the refusal, if this error is one. Called when the error is shown. */
+  /** If the error is about an unmodelled feature, records that refusal. Called when the error is printed. */
   record(sys: System): void {
     if (this.missing !== undefined) recordRefusal(sys, 'hbase shell', this.missing);
   }
 }
 
-/** The error for a feature that is not modelled. @param what with its verb: `The option TTL is` */
+/** Creates a "… not modelled" error. @param what the subject and verb, such as `The option TTL is` */
 export function notModelled(what: string): RubyError {
   const missing = what.replace(/ (is|are)$/, '');
   return new RubyError('NotImplementedError', `${what} not modelled in this shell`, missing);
@@ -29,7 +29,7 @@ export function notModelled(what: string): RubyError {
 /** Thrown if the source ends in the middle of a statement, so that the shell asks for another line. */
 export class UnfinishedStatement extends Error {
   constructor(
-    /** An open string, a comma or operator at the end, or an open bracket or block. */
+    /** What is unfinished: a string, an expression that ends in a comma or operator, or a bracket or block. */
     readonly within: '"' | "'" | 'expression' | 'bracket',
     readonly depth: number,
   ) {

@@ -1,4 +1,4 @@
-/** Cuts Ruby source into tokens. */
+/** Splits Ruby source into tokens. */
 
 import { type Bytes, bytesOfText } from '../../protocols/bytes.ts';
 import { notModelled, RubyError, UnfinishedStatement } from './errors.ts';
@@ -17,7 +17,7 @@ export interface Token {
     | 'end';
   /** The source of the token; for a string, its opening quote. */
   readonly text: string;
-  /** The contents of a string. An object holds the source of a `#{…}`. */
+  /** The parts of a string literal: bytes, or an object with the source of a `#{…}` interpolation. */
   readonly parts?: readonly (Bytes | { readonly source: string })[];
   readonly line: number;
   readonly afterSpace: boolean;
@@ -36,7 +36,7 @@ const TOKENS: readonly (readonly [Token['kind'], RegExp])[] = [
 ];
 const OPENING = '([{';
 const CLOSING = ')]}';
-/** Signs after which an expression continues on the next line. */
+/** Operators and punctuation after which an expression continues on the next line. */
 const CONTINUING = /^(?:[-+*/%=<>!.,&?([{]|=>|==|!=|<=|>=|&&|\|\||<<|\.\.\.?|::|\*\*)$/;
 
 export function tokenize(source: string, firstLine: number): readonly Token[] {
@@ -94,7 +94,7 @@ function isContinued(last: Token | undefined): boolean {
   return last?.kind === 'sign' && CONTINUING.test(last.text);
 }
 
-/** Whether a slash begins a regular expression: unless it follows a value, or as in `get /x/`. */
+/** Whether a slash starts a regular expression. After a value it divides, unless it is spaced as in `get /x/`. */
 function startsValue(
   last: Token | undefined,
   afterSpace: boolean,

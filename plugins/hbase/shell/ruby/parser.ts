@@ -10,7 +10,7 @@ const LITERALS: Readonly<Record<string, Node>> = {
   true: { kind: 'value', value: true },
   false: { kind: 'value', value: false },
 };
-/** Keywords that this shell does not know. */
+/** Ruby keywords that this shell does not support. */
 const KEYWORDS =
   /^(?:if|unless|while|until|case|def|class|module|begin|rescue|ensure|return|yield|lambda|proc|loop|require|load|java_import|include|and|or|not|defined\?)$/;
 const REFUSED_SIGNS: Readonly<Record<string, string>> = {
@@ -34,7 +34,7 @@ const PRECEDENCE: readonly (readonly string[])[] = [
 ];
 
 /**
- * Statements, in order.
+ * Parses source code into a list of statements.
  * @param variables names that are already assigned, and so are not commands
  * @param line the number of the first line
  */
@@ -208,7 +208,7 @@ class Parser {
     return items;
   }
 
-  /** Expressions between commas. `key => value` pairs at the end are one hash. */
+  /** Parses comma-separated expressions. Trailing `key => value` pairs form one hash. */
   private listed(closing?: string): readonly Node[] {
     const items: Node[] = [];
     const pairs: (readonly [Node, Node])[] = [];

@@ -4,7 +4,7 @@ import type { Value } from './values.ts';
 
 export type Node =
   | { readonly kind: 'value'; readonly value: Value }
-  /** A text with `#{…}`. */
+  /** A string with `#{…}` interpolation. */
   | { readonly kind: 'text'; readonly parts: readonly Node[] }
   | { readonly kind: 'list'; readonly items: readonly Node[] }
   | { readonly kind: 'hash'; readonly pairs: readonly (readonly [key: Node, value: Node])[] }

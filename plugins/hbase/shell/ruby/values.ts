@@ -2,7 +2,7 @@
 
 import { type Bytes, bytesOfText, textOfBytes } from '../../protocols/bytes.ts';
 
-/** An integer is a bigint, a float a number. Texts are bytes, so that `"\xff"` can be a row. */
+/** A Ruby value. Integers are bigints and floats are numbers. Strings are bytes, so `"\xff"` is a valid row key. */
 export type Value =
   | null
   | boolean
@@ -14,7 +14,7 @@ export type Value =
   | Hash
   | RubyObject;
 
-/** Keys are texts; the key of a symbol starts with a colon. */
+/** A Ruby hash. Keys are strings; a symbol key is stored with a leading colon. */
 export type Hash = Map<string, Value>;
 
 export class Sym {
@@ -51,7 +51,7 @@ export function inspect(value: Value): string {
   return typeof value === 'object' ? value.inspected : String(value);
 }
 
-/** `Object#to_s`, for `puts`, `"#{…}"` and arguments that are taken as texts. */
+/** `Object#to_s`, for `puts`, `"#{…}"` and arguments that are coerced to strings. */
 export function rubyToString(value: Value): string {
   return textOfBytes(toBytes(value));
 }
@@ -82,7 +82,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\r': '\\r',
   '\x1b': '\\e',
 };
-/** Matches one UTF-8 character, or a byte that belongs to none. */
+/** Matches one UTF-8 character, or a single byte that is not valid UTF-8. */
 const CHARACTER =
   /[\0-\x7f]|[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g;
 
