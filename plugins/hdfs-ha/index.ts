@@ -109,7 +109,7 @@ export default definePlugin({
   service,
   storms,
   procedures,
-  // A failed storm gets the first mode that explains it.
+  // Order matters: a failed storm is attributed to the first failure mode that matches.
   failureModes: { ...failoverModes, ...dataModes, ...journalModes },
   workloads: { append, names, reads },
   expectations: { hdfs: hdfsPath },

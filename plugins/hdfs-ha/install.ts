@@ -55,7 +55,7 @@ export function formatted(cluster: ClusterPlan): Steps {
   ];
 }
 
-/** Nameservices that share DataNodes need the same cluster id. */
+/** Steps that format one nameservice. Federated nameservices get the same cluster id, as they share DataNodes. */
 function formatNameservice(
   { isAutomatic, nameNodes }: PlannedNameservice,
   isOnlyNameservice: boolean,
@@ -71,7 +71,7 @@ function formatNameservice(
   ];
 }
 
-/** The other NameNodes copy the namespace of the first. */
+/** Steps that bootstrap the standby NameNodes from the first NameNode. */
 function bootstrapSteps(first: string, standbys: readonly string[]): Steps {
   return [
     { host: first, run: 'hdfs --daemon start namenode' },
@@ -81,7 +81,7 @@ function bootstrapSteps(first: string, standbys: readonly string[]): Steps {
   ];
 }
 
-/** Starts formatted storages until each nameservice has one active NameNode. */
+/** Steps that start a formatted cluster and wait until each nameservice has an active NameNode. */
 export function running(cluster: ClusterPlan): Steps {
   const services = plannedNameservices(cluster).filter(({ nameNodes }) => nameNodes.length > 0);
   if (services.length === 0) return [];
@@ -107,7 +107,7 @@ export function running(cluster: ClusterPlan): Steps {
   ];
 }
 
-/** Without failover controllers, one of several NameNodes must be made active by command. */
+/** Steps that make one NameNode active by command, for an HA nameservice without automatic failover. */
 function activationSteps(
   { id, isAutomatic, nameNodes }: PlannedNameservice,
   isOnlyNameservice: boolean,

@@ -25,7 +25,7 @@ import {
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */
 const JOURNALNODE_PORT = 8485;
 const SHARED_EDITS = 'dfs.namenode.shared.edits.dir';
-/** `bin/hdfs` also has YARN's classes on its class path, and `start-yarn.sh` asks it for this key. */
+/** Lets `getconf` read `yarn-site.xml`, because `start-yarn.sh` queries a YARN key through `hdfs getconf`. */
 const YARN_SITE = hadoopSite(
   'yarn-site.xml',
   {},

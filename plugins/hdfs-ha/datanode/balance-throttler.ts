@@ -10,7 +10,7 @@ const SLICE_MS = 500;
 
 export class BalanceThrottler {
   moves = 0;
-  /** Running totals. */
+  /** Cumulative byte counts. */
   private readonly bytes = { asked: 0, sent: 0, granted: 0 };
   private nextSliceMs: number;
 

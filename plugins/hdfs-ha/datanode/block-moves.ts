@@ -64,7 +64,7 @@ async function receiveCopy(
     proxy.send(request);
     const { header } = await proxy.receive<BlockOpResponse>(timeout);
     checkStatus(header, `copy block ${extendedName(block)} from ${proxy.remote}`);
-    // The volume needs room for a block of the usual size.
+    // Asks for room for a full block of the configured block size.
     const room = { ...block, bytes: settings.blockSize };
     const replica = dataset.create(room, 'TEMPORARY', { type });
     let answeredMs = sys.clock.monotonic();

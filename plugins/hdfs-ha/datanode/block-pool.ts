@@ -47,7 +47,7 @@ export class BlockPool implements LinkedPool {
   links: readonly NameNodeLink[] = [];
   /** The NameNode whose commands are obeyed. */
   active: NameNodeLink | undefined;
-  /** The highest transaction that such a NameNode has reported. */
+  /** The highest transaction id that an accepted active NameNode has reported. */
   private activeTxId = -1;
   private readonly joining: Lock;
 
@@ -87,7 +87,7 @@ export class BlockPool implements LinkedPool {
     return { ...this.datanode.id, softwareVersion: VERSION, storage };
   }
 
-  /** @throws JavaException if the storage or another NameNode has another namespace */
+  /** @throws JavaException if the NameNode's namespace differs from that of the storage or of another NameNode */
   join(
     link: NameNodeLink,
     theirs: NamespaceInfo & { readonly state: HAServiceState },

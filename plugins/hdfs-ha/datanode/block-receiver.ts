@@ -23,7 +23,7 @@ export class BlockReceiver implements ReplicaWriter {
     private readonly replica: Replica,
     private readonly upstream: DataChannel,
     private readonly mirror: DataChannel | undefined,
-    /** Waits after each packet. */
+    /** Called after each packet to limit the bandwidth. */
     private readonly throttle?: (bytes: number) => Promise<void>,
   ) {
     this.beganMs = datanode.sys.clock.monotonic();
@@ -89,7 +89,7 @@ export class BlockReceiver implements ReplicaWriter {
       this.responder?.enqueue({ seqno, end: 0, last: false, status: 'SUCCESS' });
       return;
     }
-    // In the pipeline of a client, only the last DataNode checks.
+    // In a client's pipeline, only the last DataNode verifies the checksum.
     const isIntact = (mirror && this.request.clientName !== '') || crc32c(data) === checksum;
     if (isIntact) await this.write(offset, data, sync || (last && datanode.settings.syncOnClose));
     else await this.rejectPacket();
@@ -98,7 +98,7 @@ export class BlockReceiver implements ReplicaWriter {
     if (replica.writer !== this) throw ioError('Interrupted receiveBlock');
   }
 
-  /** A client gets the error in the acknowledgement. @throws JavaException if the sender is a DataNode */
+  /** Handles a checksum error. A client is told in the ack. @throws JavaException if the sender is a DataNode */
   private async rejectPacket(): Promise<void> {
     const { datanode, name, replica, request, upstream } = this;
     const { log } = datanode;
@@ -119,7 +119,7 @@ export class BlockReceiver implements ReplicaWriter {
     const { replica } = this;
     counts.BytesWritten += data.length;
     try {
-      // After a pipeline recovery, resent data may already be on disk.
+      // Skips bytes that are already on disk, which the client may resend after a pipeline recovery.
       const known = Math.max(0, replica.bytesOnDisk - offset);
       if (known < data.length) dataset.files.append(replica, data.subarray(known));
       if (sync) await this.sync();
@@ -128,7 +128,7 @@ export class BlockReceiver implements ReplicaWriter {
     }
   }
 
-  /** Logs a slow fsync. */
+  /** Syncs the replica to disk, and logs a warning if that is slow. */
   private async sync(): Promise<void> {
     const { sys, log, dataset, settings } = this.datanode;
     const startedMs = sys.clock.monotonic();
@@ -153,7 +153,7 @@ export class BlockReceiver implements ReplicaWriter {
     }
   }
 
-  /** Converts the error, and starts a check of the volumes. */
+  /** Converts a disk error to an `IOException`, and starts a check of the volumes. */
   private diskError(error: unknown): JavaException {
     const failure = ioException(error);
     void this.datanode.checkVolumes();

@@ -1,8 +1,8 @@
 /**
  * Block recovery: the DataNode that a NameNode chooses gives all replicas of a block the same length.
  *
- * It stops their writers, and ignores replicas that are empty or have an older stamp. The length is that
- * of the finalized replicas, else of the shortest RBW replica, else of the shortest RWR replica. The
+ * It stops their writers, and ignores replicas that are empty or have an older generation stamp. The length is
+ * that of the finalized replicas, else of the shortest RBW replica, else of the shortest RWR replica. The
  * replicas that qualify get the new stamp, and their locations are reported to the active NameNode.
  */
 

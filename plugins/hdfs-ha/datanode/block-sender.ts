@@ -20,7 +20,7 @@ const WAIT_TRIES = 30;
 const WAIT_MS = 100;
 
 export class BlockSender {
-  /** Hadoop sends whole chunks, each with its checksum. */
+  /** The requested range widened to whole checksum chunks, as Hadoop sends it. */
   private readonly chunks: Range;
   private readonly data: Uint8Array;
   private readonly isIntact: boolean;
@@ -50,7 +50,7 @@ export class BlockSender {
       throw ioError(`Replica is not readable, block=${name}, replica=${replica}`);
     }
     if (!sys.disk.exists(replica.metaPath)) {
-      // The files were deleted by hand, so report the replica as deleted.
+      // The replica's files were deleted outside HDFS, so report the replica as deleted.
       datanode.announce(replica, 'DELETED_BLOCK');
       dataset.invalidate(replica.poolId, [replica.block], () => {});
       throw new JavaException(JAVA.fileNotFound, `Meta-data not found for ${name}`);
@@ -89,7 +89,7 @@ export class BlockSender {
     channel.send(this.header(end, nothing, true), nothing);
   }
 
-  /** Data that does not match its `.meta` file gets a wrong checksum. */
+  /** Builds a packet header. If the data does not match its `.meta` file, the checksum is deliberately wrong. */
   private header(offset: number, data: Uint8Array, last: boolean): PacketHeader {
     const actual = crc32c(data);
     const checksum = this.isIntact ? actual : ~actual >>> 0;

@@ -1,6 +1,6 @@
 /**
  * Incremental block reports: the latest change of each replica that a NameNode has not confirmed yet.
- * Deletions wait for a heartbeat. Other changes are due at once, but at most once per interval.
+ * Deletions are sent with the next heartbeat. Other changes are sent at once, at most one report per interval.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -41,7 +41,7 @@ export class ChangeReports {
     this.pending.clear();
   }
 
-  /** If `deliver` throws, the changes stay pending. */
+  /** Sends the pending changes. If `deliver` throws, they stay pending. */
   async send(deliver: (blocks: ReceivedDeletedBlocks[]) => Promise<unknown>): Promise<void> {
     const sent = [...this.pending];
     this.isUrgent = false;

@@ -1,4 +1,4 @@
-/** `DataStorage`: `dfs.datanode.data.dir` with `VERSION` files and locks, for one DataNode only. */
+/** `DataStorage`: the directories of `dfs.datanode.data.dir`, with their `VERSION` files and locks. */
 
 import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -40,7 +40,7 @@ export class DataStorage {
     this.dirs = dirs.map(parseLocation);
   }
 
-  /** Directories that could not be used at the start. */
+  /** The number of directories that were unusable at startup. */
   get failedVolumes(): number {
     return this.volumes.length === 0 ? 0 : this.dirs.length - this.volumes.length;
   }

@@ -18,7 +18,7 @@ export interface Transfer {
   readonly block: ExtendedBlock;
   readonly targets: readonly DatanodeInfo[];
   readonly stage: BlockConstructionStage;
-  /** The writer of the pipeline; empty for replication. */
+  /** The name of the client that writes to the pipeline; empty for replication. */
   readonly clientName: string;
 }
 

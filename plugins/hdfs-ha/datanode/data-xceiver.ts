@@ -93,7 +93,7 @@ async function replicaFor(datanode: DataNode, request: WriteBlock): Promise<Repl
     stage === 'PIPELINE_SETUP_CREATE'
       ? dataset.create(block, 'RBW', { type })
       : await resumeReplica(dataset, request);
-  // After a pipeline recovery, the NameNodes already know the replica.
+  // Announces the replica only for a create or append: after a pipeline recovery, the NameNodes already know it.
   if (stage === 'PIPELINE_SETUP_CREATE' || stage.includes('APPEND')) {
     datanode.announce(replica, 'RECEIVING_BLOCK');
   }
@@ -154,7 +154,7 @@ async function readBlock(
   datanode.counts.BlocksRead += 1;
   datanode.counts.BytesRead += sender.wireBytes;
   await channel.receive<ClientReadStatus>(datanode.settings.socketTimeout).catch((error) => {
-    // A reader may close the connection before the end of the range.
+    // Ignores I/O errors, because a reader may close the connection before the end of the range.
     if (!(error instanceof JavaException)) throw error;
   });
 }

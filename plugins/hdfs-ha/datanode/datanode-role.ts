@@ -62,7 +62,7 @@ export const dataNode = daemon({
   failed: ({ log }, why) => log.error(DATANODE_LOG, 'Exception in secureMain', why),
 });
 
-/** The hosts listed in `workers`; without that file, all hosts with a nameservice. */
+/** Whether a host runs a DataNode: it is listed in `workers` or, without that file, has a nameservice configured. */
 function runsOn(host: Omit<HostPlan, 'roles'>): boolean {
   const hasOnlyYarn = host.conf['yarn-site.xml'] && !host.conf['hdfs-site.xml'];
   if (hasOnlyYarn) return false;

@@ -1,4 +1,4 @@
-/** Starts a DataNode: its three servers, and a link to every NameNode. */
+/** Starts a DataNode: its data transfer, HTTP and IPC servers, and a link to every NameNode. */
 
 import { ioError, JAVA } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
@@ -152,7 +152,7 @@ function startIpcServer(datanode: DataNode): RpcServer {
     getReplicaVisibleLength: ({ block }) => dataset.visibleLength(block),
     refreshNamenodes: (_, call) => {
       checkSuperuser(datanode, call);
-      // As in Hadoop, a later `-reconfig` compares with the reloaded files, so it misses earlier changes.
+      // Reloads all keys, as Hadoop does. A later `-reconfig` therefore misses changes made before this call.
       datanode.conf = Configuration.load(sys, HDFS_SITE);
       updateBlockPools(datanode);
       return null;

@@ -130,7 +130,7 @@ export class DataNode {
 
   // --- reports to NameNodes ------------------------------------------------------------------
 
-  /** @param delHint the uuid of the DataNode that can delete its replica instead */
+  /** Reports a replica change to the NameNodes. @param delHint the uuid of a DataNode whose replica can be deleted */
   announce(replica: Replica, status: ReplicaChange['status'], delHint: string | null = null): void {
     const pool = this.pools.find(({ info }) => info?.blockPoolId === replica.poolId);
     const change = { block: replica.block, status, delHint };
@@ -157,14 +157,14 @@ export class DataNode {
     return text;
   }
 
-  /** The process state for selectors: `serving` once an active NameNode is known. */
+  /** Publishes the process state that selectors match: `serving` once an active NameNode is known. */
   showState(): void {
     this.sys.state(this.pools.some(({ active }) => active) ? 'serving' : 'registered');
   }
 
   // --- shutdown ------------------------------------------------------------------------------
 
-  /** The DataNode ends when its last block pool is removed. */
+  /** Removes a block pool. The DataNode exits when it has none left. */
   removePool(pool: Pool): void {
     this.pools = this.pools.filter((candidate) => candidate !== pool);
     this.log.info(DATANODE_LOG, `Removed ${pool}`);

@@ -20,7 +20,7 @@ export function missingReplicaError(block: string): JavaException {
   return replicaNotFound(`Replica not found for ${block}. ${HARMLESS}`);
 }
 
-/** Hadoop uses this message for moves too. */
+/** The error for a replica that is not finalized. It says "append" even for a block move, as in Hadoop. */
 export function unfinalizedReplicaError(block: ExtendedBlock): JavaException {
   return replicaNotFound(`Cannot append to an unfinalized replica ${extendedName(block)}`);
 }

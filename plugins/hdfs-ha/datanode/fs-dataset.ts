@@ -23,7 +23,7 @@ export const DATASET_LOG = 'impl.FsDatasetImpl';
 const EMPTY_POOL_BYTES = 6 * 4096;
 
 interface CreateOptions {
-  /** Whether it replaces an older replica. */
+  /** Whether the new replica is a transferred copy, which may replace an older replica. */
   readonly isTransfer?: boolean;
   readonly type?: StorageType | undefined;
 }
@@ -33,7 +33,7 @@ type Pool = Map<number, Replica>;
 
 export class FsDataset {
   readonly files: ReplicaFiles;
-  /** Held while files change. */
+  /** Held while replica files are modified. */
   readonly lock: Lock;
   private readonly pools = new Map<string, Pool>();
   private volumes: readonly Volume[] = [];
@@ -115,7 +115,7 @@ export class FsDataset {
       this.files.create(moved);
       this.files.append(moved, this.files.read(old));
       await this.complete(moved);
-      // The file can have been deleted in the meantime.
+      // Discards the copy if the original replica was deleted during the move.
       if (this.find(old.poolId, old.id) !== old) {
         this.files.remove(moved);
         throw missingReplicaError(extendedName(block));
@@ -126,7 +126,7 @@ export class FsDataset {
     });
   }
 
-  /** For a copied replica that joins a pipeline. */
+  /** Turns a copied replica into an RBW replica, so that it can join a pipeline. */
   convertTemporaryToRbw(replica: Replica): Promise<void> {
     return this.locked(async () => {
       await this.files.move(replica, () => {
@@ -252,7 +252,7 @@ export class FsDataset {
     return volumes[this.nextVolume++ % volumes.length] as Volume;
   }
 
-  /** Files outside HDFS use up the reserved space first. */
+  /** The bytes available to HDFS on a volume. Non-HDFS files count against the reserved space first. */
   private availableBytes({ dir }: Volume): number {
     const free = this.sys.disk.freeBytes(dir);
     if (this.reservedBytes === 0) return free;

@@ -3,8 +3,8 @@
  *
  * It retries the handshake and the registration until they succeed. Then it loops: heartbeat,
  * incremental report and full report, each when it is due. A full report needs a lease, which a
- * heartbeat requests. The first is due soon after registration, the second at a random time, so that
- * DataNodes do not report together, and later ones at fixed intervals. Commands run in order on a
+ * heartbeat requests. The first full report follows registration, the second comes at a random time to
+ * stagger the DataNodes, and later ones come at fixed intervals. Commands run in order on a
  * separate thread. The link ends when the NameNode rejects the DataNode permanently, or when a
  * refresh removes the NameNode.
  */
@@ -86,7 +86,7 @@ export class NameNodeLink {
     return socketAddressText(this.datanode.sys, this.address);
   }
 
-  /** For monitoring; ages in seconds. */
+  /** The state of the link for JMX. Ages are in seconds. */
   get info(): Readonly<Record<string, string>> {
     const ages = Object.entries(this.lastMs).map(([name, ms]) => [
       name,
@@ -136,7 +136,7 @@ export class NameNodeLink {
     this.stop();
   }
 
-  /** Leaves the pool at once. Answers to calls in flight are ignored. */
+  /** Stops the link and removes it from the block pool. Responses to calls in flight are ignored. */
   stop(): void {
     if (this.isStopped) return;
     this.isStopped = true;
@@ -288,7 +288,7 @@ export class NameNodeLink {
     });
   }
 
-  /** Pending changes are not sent to a standby, because the next full report includes them. */
+  /** Handles `DNA_REGISTER`. Drops the incremental reports for a standby, since the next full report covers them. */
   private async registerAgain(): Promise<void> {
     const state = (this.peerState ?? 'unknown').toUpperCase();
     this.say(`DatanodeCommand action : DNA_REGISTER from ${this.addressText} with ${state} state`);
@@ -316,7 +316,7 @@ export class NameNodeLink {
     return this.datanode.sys.clock.monotonic();
   }
 
-  /** Rounded to microseconds, the resolution of timers. */
+  /** The time left until `ms`, rounded to microseconds, the resolution of timers. */
   private until(ms: number): number {
     return Math.round((ms - this.now) * 1_000) / 1_000;
   }

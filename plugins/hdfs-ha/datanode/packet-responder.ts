@@ -115,7 +115,7 @@ export class PacketResponder {
     return this.packets.shift();
   }
 
-  /** After a checksum error the sender leaves the pipeline. @throws JavaException */
+  /** Throws if the replies show that this DataNode got or sent corrupt data. @throws JavaException */
   private check(replies: readonly TransferStatus[]): void {
     const [mine, next] = replies;
     if (mine === 'ERROR_CHECKSUM') {

@@ -1,6 +1,6 @@
 /**
  * Reopens a replica for an append or a pipeline recovery. The replica must have a state that fits the
- * stage, and the stamp and length that the writer expects. It then gets the new stamp. Bytes that
+ * stage, and the generation stamp and length that the writer expects. It then gets the new stamp. Bytes that
  * were not acknowledged are truncated, because the writer sends them again.
  */
 
@@ -13,7 +13,7 @@ import { DATASET_LOG, type FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
 
 interface StageRule {
-  /** The beginning of the log line; an append logs the replica instead. */
+  /** The prefix of the log message. Undefined for an append, which logs the replica instead. */
   readonly says?: string;
   readonly from: readonly ReplicaState[];
   readonly to: 'RBW' | 'FINALIZED';

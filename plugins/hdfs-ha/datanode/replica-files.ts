@@ -28,7 +28,7 @@ export class ReplicaFiles {
     disk.write(replica.metaPath, encodeChecksums(NOTHING));
   }
 
-  /** @throws SystemError ENOSPC, without any change */
+  /** @throws SystemError ENOSPC, leaving the files unchanged */
   append(replica: Replica, data: Uint8Array): void {
     const { disk } = this.sys;
     const { blockPath, metaPath, bytesOnDisk: end } = replica;
@@ -46,7 +46,7 @@ export class ReplicaFiles {
     replica.lastChunk = chunks.slice(chunks.length - (replica.bytesOnDisk % BYTES_PER_CHECKSUM));
   }
 
-  /** Returns the incomplete last chunk. Like Hadoop, it is cached while the replica is written. */
+  /** Returns the partial last chunk. As in Hadoop, the chunk is cached while the replica is being written. */
   private lastChunk(replica: Replica, from: number): Uint8Array {
     const { blockPath, bytesOnDisk: end, lastChunk } = replica;
     if (lastChunk?.length === end - from) return lastChunk;

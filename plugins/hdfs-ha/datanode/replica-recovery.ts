@@ -11,7 +11,7 @@ import type { Replica } from './replica.ts';
 
 const UNEXPECTED = 'THIS IS NOT SUPPOSED TO HAPPEN:';
 
-/** Stops the writer and puts the replica under recovery. Null if there is none. @throws JavaException */
+/** Stops the writer and puts the replica under recovery. Returns null without a replica. @throws JavaException */
 export function initReplicaRecovery(
   dataset: FsDataset,
   block: ExtendedBlock,

@@ -1,4 +1,4 @@
-/** `ReplicaInfo`: a block file and its `.meta` file with checksums, named after the stamp. */
+/** `ReplicaInfo`: a block file, and a `.meta` checksum file whose name includes the generation stamp. */
 
 import { blockIdText, blockName } from '../protocols/block-names.ts';
 import type { Block, ReplicaState } from '../protocols/blocks.ts';
@@ -6,7 +6,7 @@ import { metaBytes } from '../transfer/crc32c.ts';
 import type { Volume } from './data-storage.ts';
 
 export interface ReplicaWriter {
-  /** `stopWriter`: after this call it no longer changes the replica. */
+  /** `stopWriter`: after this call, the writer no longer modifies the replica. */
   stop(): void;
 }
 
@@ -14,7 +14,7 @@ export class Replica {
   readonly id: number;
   stamp: number;
   bytesOnDisk: number;
-  /** Bytes that all downstream DataNodes have, too. */
+  /** The number of bytes that all downstream DataNodes have acknowledged. */
   bytesAcked: number;
   writer: ReplicaWriter | undefined;
   /** The bytes after the last whole chunk; undefined if they must be read from disk. */

@@ -12,7 +12,7 @@ import { hdfsKeys } from '../keys/index.ts';
 
 const FIRST_PUBLIC_PORT = 1_024;
 
-/** Requires privileged ports, or SASL and HTTPS. No `jsvc` is needed here. @throws JavaException */
+/** Requires privileged ports, or SASL and HTTPS. Unlike Hadoop, does not require `jsvc`. @throws JavaException */
 export function checkSecureDataNode(process: DaemonProcess): void {
   const { sys, conf } = process;
   if (!kerberosUserOf(sys, conf)) return;

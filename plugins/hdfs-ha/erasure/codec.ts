@@ -1,6 +1,6 @@
 /**
- * Reed-Solomon codes over bytes: any `dataUnits` of all units restore the others. The matrix is that of
- * `RSUtil.genCauchyMatrix`: the identity for data, and inverses for parity.
+ * Reed-Solomon coding over GF(256): any `dataUnits` units can reconstruct the rest. Uses the matrix of
+ * `RSUtil.genCauchyMatrix`: identity rows for the data units, and Cauchy rows for the parity units.
  */
 
 import type { ErasureCodingPolicy } from './policies.ts';
@@ -26,7 +26,7 @@ function inverse(a: number): number {
   return EXP[255 - LOG[a]!]!;
 }
 
-/** The weights of the data units in a unit. */
+/** The row of the encoding matrix for a unit: one coefficient for each data unit. */
 function rowOf({ codec, dataUnits }: ErasureCodingPolicy, unit: number): Row {
   return Array.from({ length: dataUnits }, (_, data) => {
     if (unit < dataUnits) return unit === data ? 1 : 0;

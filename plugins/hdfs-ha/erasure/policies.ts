@@ -45,29 +45,29 @@ export function ecPolicyNames(ids: ReadonlySet<number>): readonly string[] {
   return ERASURE_CODING_POLICIES.filter(({ id }) => ids.has(id)).map(({ name }) => name);
 }
 
-/** `ContentSummary.getErasureCodingPolicy`: empty for a directory without one. */
+/** `ContentSummary.getErasureCodingPolicy`: without a policy, empty for a directory and `Replicated` for a file. */
 export function ecPolicyName(status: { ecPolicy?: number; isDirectory: boolean }): string {
   return ecPolicyById(status.ecPolicy)?.name ?? (status.isDirectory ? '' : 'Replicated');
 }
 
-/** `StripedBlockUtil.getInternalBlockLength`. @param unit data first, then parity */
+/** `StripedBlockUtil.getInternalBlockLength`. @param unit the index in the block group; parity units follow data */
 export function unitLength(policy: ErasureCodingPolicy, groupBytes: number, unit: number): number {
   const { cellBytes, dataUnits } = policy;
   const stripeBytes = cellBytes * dataUnits;
   const last = groupBytes % stripeBytes;
   const whole = (groupBytes - last) / dataUnits;
-  // A parity cell is as long as the longest cell of its stripe, the first.
+  // A parity cell is as long as the first cell of its stripe, which is the longest.
   const before = unit < dataUnits ? unit * cellBytes : 0;
   return whole + Math.min(cellBytes, Math.max(0, last - before));
 }
 
-/** `getRealTotalBlockNum`: a small group uses fewer data units, but all parity units. */
+/** `getRealTotalBlockNum`: the indexes of the non-empty units. A small block group leaves data units empty. */
 export function usedUnits(policy: ErasureCodingPolicy, groupBytes: number): readonly number[] {
   const units = Array.from({ length: policy.dataUnits + policy.parityUnits }, (_, unit) => unit);
   return units.filter((unit) => unitLength(policy, groupBytes, unit) > 0);
 }
 
-/** Bytes on all disks for a group. */
+/** The disk space that a block group uses, including parity. */
 export function storedBytes(policy: ErasureCodingPolicy, groupBytes: number): number {
   return usedUnits(policy, groupBytes).reduce(
     (sum, unit) => sum + unitLength(policy, groupBytes, unit),

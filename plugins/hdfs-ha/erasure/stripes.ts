@@ -1,11 +1,11 @@
-/** `StripedBlockUtil`: where the bytes of a group are in its internal blocks. */
+/** `StripedBlockUtil`: maps the bytes of a block group to its internal blocks. */
 
 import { restoreUnits } from './codec.ts';
 import { type ErasureCodingPolicy, unitLength } from './policies.ts';
 
 export interface UnitRange {
   readonly unit: number;
-  /** In the internal block. */
+  /** The offset within the internal block. */
   readonly offset: number;
   readonly length: number;
 }
@@ -25,10 +25,10 @@ export function cellRange(
   };
 }
 
-/** Undefined if the internal block cannot be read. */
+/** Reads a range of an internal block. Returns undefined if that block is unreadable. */
 export type ReadUnit = (range: UnitRange) => Promise<Uint8Array | undefined>;
 
-/** Computes a range from the same range of other units. Undefined if there are too few. */
+/** Reconstructs a range from the same range of the other units. Returns undefined if too few are readable. */
 export async function restoreRange(
   policy: ErasureCodingPolicy,
   groupBytes: number,

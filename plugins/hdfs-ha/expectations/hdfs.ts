@@ -38,7 +38,7 @@ export const hdfs = defineExpectation({
       const saw = msg`[no-namenode-active] no NameNode is active, so nobody can tell of ${path}`;
       return render({ holds: false, saw, absent: 'no NameNode was active' });
     }
-    // With several nameservices, one of them has the path.
+    // With several nameservices, uses the first one in which the path exists.
     const view = active.find((candidate) => candidate?.exists);
     if (!view) {
       const absent = wanted.exists ? `${path} never was there` : undefined;

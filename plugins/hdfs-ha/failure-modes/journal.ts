@@ -33,13 +33,13 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
     why: 'A JournalNode that misses a recovery keeps an uncommitted edit in its cache. A standby that tails by RPC can take it for the committed edit with the same id.',
     fix: 'Tail only finalized segments.',
     cost: 'The standby lags by minutes, which is too much for an observer.',
-    // Storms may have varied the key, so the value in the cluster says nothing.
+    // Always proposes this change, because a storm may have overridden the cluster's value of the key.
     change: () => [
       { file: 'hdfs-site.xml', key: 'dfs.ha.tail-edits.in-progress', value: 'false', ...NAMENODE },
     ],
   },
   'stale-read': {
-    // HBase skips a WAL file if the old NameNode reports that it does not exist.
+    // Stale reads can lose data: HBase skips a WAL file if the old NameNode reports that it does not exist.
     matches: ({ harms, invariant, measures }) =>
       (measures[STALE_READS] ?? 0) > 0 &&
       (harms.length > 0 || invariant?.includes('acknowledged') === true),

@@ -4,5 +4,5 @@ import type { KeyReaders } from '../../hadoop-common/api.ts';
 
 export const NAMENODE: KeyReaders = { readers: 'daemons', restart: ['NameNode'] };
 export const DATANODE: KeyReaders = { readers: 'daemons', restart: ['DataNode'] };
-/** The daemons of HBase are long-running clients of HDFS. */
+/** Client keys need a restart of the HBase daemons, which are long-running HDFS clients. */
 export const CLIENTS: KeyReaders = { readers: 'clients', restart: ['HMaster', 'HRegionServer'] };

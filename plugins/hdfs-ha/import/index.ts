@@ -1,4 +1,4 @@
-/** What an import needs to know about HDFS: the names of its daemons, and where they run if no file says so. */
+/** Hints for `quorate import`: the names of HDFS daemons, and their default placement. */
 
 import type {
   DraftCluster,
@@ -33,7 +33,7 @@ import { PROVIDER } from './missing-conf.ts';
 /** Typical names of worker hosts, and of client hosts. */
 const WORKER = /worker|slave|data(?!base)|^dn\b|^dn\d/i;
 const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
-/** In small clusters, the third server of these quorums runs on a worker. */
+/** Quorum roles. In a small cluster, their third server runs on a worker host. */
 const VOTERS = ['QuorumPeerMain', 'JournalNode'];
 
 export const importing: ImportHints = {
@@ -64,7 +64,7 @@ export const importing: ImportHints = {
   complete: (cluster) => [...addresses(cluster), ...nameNodeIdsOf(cluster)],
 };
 
-/** Keeps a controller only beside a NameNode, or where the source shows one. */
+/** Keeps a ZKFC only on a NameNode's host, or on a host where the imported files show one. */
 function controllers(cluster: DraftCluster): Placement {
   const hosts = hostsRunning(cluster, 'DFSZKFailoverController');
   return {
@@ -78,7 +78,7 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   const [first] = hostsRunning(cluster, 'NameNode');
   if (!first) return undefined;
   const listed = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
-  // Containers start their daemons themselves, so their list of workers can be a forgotten one.
+  // Treats `workers` as stale if it names no container, since containers start their daemons without it.
   const isStale = first.kind !== undefined && listed.every(({ kind }) => kind === undefined);
   if (isWorker(first) === undefined || isStale) {
     if (!cluster.source.listsHosts) return { hosts: [first] };
@@ -125,7 +125,7 @@ function secondary(cluster: DraftCluster): Placement | undefined {
     : undefined;
 }
 
-/** Ambari and Cloudera Manager write the addresses of the daemons that they place. */
+/** Adds the daemon addresses that Ambari or Cloudera Manager would write into the configuration. */
 function addresses(cluster: DraftCluster): MissingConf[] {
   const nameNodes = hostsRunning(cluster, 'NameNode');
   const [first] = nameNodes;

@@ -19,7 +19,7 @@ import { missingScripts } from '../user-scripts.ts';
 import { missingLogin } from './missing-login.ts';
 
 type Keys = ReturnType<typeof plannedKeys>;
-/** Name -> text of each file in the folder, known to a plugin or not. */
+/** File name -> content, for every file in the imported folder, including files that no plugin knows. */
 type Texts = ReadonlyMap<string, string>;
 
 export const PROVIDER = 'org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider';
@@ -82,7 +82,7 @@ function defaultFs(
   });
 }
 
-/** Client files lack the keytabs of daemons and the privileged ports of DataNodes. */
+/** Fills in the daemons' keytabs and the DataNodes' privileged ports, which client configurations lack. */
 function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   const tables = keyTables(host, source, 'hdfs-site.xml', LOGINS);
   const site = {
@@ -107,7 +107,7 @@ function observerReads({ conf }: HostPlan): MissingConf[] {
   );
 }
 
-/** Only NameNodes need `dfs.namenode.shared.edits.dir`, so the files of clients lack it. */
+/** Fills in `dfs.namenode.shared.edits.dir`, which client configurations lack because only NameNodes need it. */
 function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
   const all = partsOf(keys.get('dfs.nameservices'));
   const own = partsOf(keys.get('dfs.internal.nameservices'));
@@ -158,7 +158,7 @@ function quorumOf({ conf }: HostPlan, keys: Keys): readonly string[] {
   return written ?? servers;
 }
 
-/** Whether the source runs HDFS itself. A Compose file of HBase may use an external one. */
+/** Whether the imported deployment includes HDFS. A Compose file for HBase may use an external HDFS. */
 function hasHdfs({ listed, named }: ImportSource): boolean {
   const short = (name: string) => name.toLowerCase().split('.')[0];
   const nameNodes = named.filter(({ role }) => role === 'NameNode').map(({ name }) => short(name));
@@ -194,7 +194,7 @@ function workers(
     : [];
 }
 
-/** Other files that name the hosts of DataNodes. */
+/** Looks for DataNode hosts in files other than `workers`, such as the topology table. */
 function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly string[]) {
   const fileOf = (key: string) => keys.get(key)?.split('/').at(-1) ?? '';
   const table = fileOf('net.topology.table.file.name');
@@ -218,7 +218,7 @@ function listed({ conf }: HostPlan, keys: Keys, texts: Texts, named: readonly st
   return found && { why: `No file \`workers\`: these are from \`${found[0]}\`.`, names: found[1] };
 }
 
-/** Makes up one more worker than there are replicas, so that writes survive the loss of one. */
+/** Invents `dfs.replication` + 1 worker hosts, so that writes survive the loss of a worker. */
 function invented(keys: Keys) {
   const most = Number(keys.get('dfs.replication') ?? 3) || 3;
   const names = Array.from({ length: most + 1 }, (_, at) => `worker${at + 1}`);

@@ -3,7 +3,7 @@
 import type { HostPlan, MissingConf } from '../../../core/plugin/index.ts';
 
 const ANYBODY = 'world:anyone:rwcda';
-/** File -> its access control lists, and the script in which the daemon's JAAS file is named. */
+/** For each site file: its ZooKeeper ACL keys, and the env script that would name the daemon's JAAS file. */
 const LISTS = [
   { file: 'core-site.xml', script: 'hadoop-env.sh', keys: ['ha.zookeeper.acl'] },
   {

@@ -1,6 +1,6 @@
 /**
- * A NameNode applies only edits that cannot be lost: finalized ones, or those that a majority
- * of JournalNodes has, as seen by the writer or in their logs.
+ * A NameNode applies only durable edits: those in a finalized segment, or on a majority of JournalNodes
+ * (according to the writer's acknowledgements or to the JournalNodes' edit logs).
  */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
@@ -10,7 +10,7 @@ import { Namespaces, numberOf, TRACK_NAMENODES } from './namespaces.ts';
 interface DurableEdits {
   /** The last transaction known to be durable. */
   last: number;
-  /** Host of a JournalNode -> last transaction in its log. */
+  /** Host of a JournalNode -> the last transaction in its edit log. */
   readonly logs: Map<number, number>;
 }
 
@@ -43,7 +43,7 @@ export const appliedDurable = defineInvariant({
     'journalnode/edits-durable': recordDurable,
     'edits-applied': (namespaces, event, fail) => {
       const durable = namespaces.ofNameNode(event);
-      // A NameNode without journals reads its own edits.
+      // Skips a NameNode without JournalNodes, which reads its local edit log.
       if (!durable || durable.logs.size === 0) return;
       const end = Math.max(durable.last, lastTxIdOnMajority(durable));
       const last = numberOf(event, 'last');

@@ -1,10 +1,10 @@
-/** A checkpoint must match the NameNode's files: it replaces the edits, so a wrong one loses changes. */
+/** A checkpoint must match the NameNode's namespace. It replaces the edits, so a wrong checkpoint loses changes. */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { numberOf } from './namespaces.ts';
 
-/** By namespace and transaction id: the NameNode's event with the digest of its files. */
+/** Namespace and transaction id -> the trace event with the NameNode's namespace digest at that point. */
 type Listings = Map<string, TraceEvent>;
 
 export const checkpointsMatch = defineInvariant({

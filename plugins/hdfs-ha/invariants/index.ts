@@ -15,7 +15,7 @@ import { staleWritesRefused } from './stale-writes-refused.ts';
 import { standbyServesNothing } from './standby-serves-nothing.ts';
 import { zookeeperElectsOnly } from './zookeeper-elects-only.ts';
 
-/** The names are used by scenarios to disable invariants. */
+/** All invariants by name. Scenarios use these names to disable an invariant. */
 export const invariants: Readonly<Record<string, InvariantDefinition>> = {
   'acknowledged-survive': acknowledgedSurvive,
   'same-history': sameHistory,

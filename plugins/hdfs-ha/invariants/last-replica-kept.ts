@@ -6,7 +6,7 @@ import { numberOf } from './namespaces.ts';
 
 interface Replicas {
   stamp: number;
-  /** Hosts with a replica of this stamp. */
+  /** The hosts that have a replica with this generation stamp. */
   readonly hosts: Set<number>;
 }
 

@@ -6,7 +6,7 @@ import { type Fail, numberOf } from './namespaces.ts';
 
 interface Identity {
   readonly clusterId: string;
-  /** Undefined while only JournalNodes have reported, which store no block pool id. */
+  /** Undefined until a NameNode or DataNode has reported, because JournalNodes store no block pool id. */
   poolId: string | undefined;
   readonly host: string;
 }

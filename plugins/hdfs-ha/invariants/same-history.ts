@@ -14,14 +14,14 @@ interface Prefix {
   readonly host: string;
 }
 
-/** By last transaction. */
+/** Prefixes of the edit log, by their last transaction id. */
 type Prefixes = Map<number, Prefix>;
 
 function extend(namespaces: Namespaces<Prefixes>, event: TraceEvent, fail: Fail): void {
   const prefixes = namespaces.ofNameNode(event);
   if (!prefixes) return;
   const before = prefixes.get(numberOf(event, 'first') - 1);
-  // It started with an image whose edits are not in the trace.
+  // Skips a NameNode that started from an image whose edits are not in the trace.
   if (!before) return;
   const digest = (before.digest + numberOf(event, 'digest')) % MODULUS;
   const last = numberOf(event, 'last');

@@ -1,5 +1,5 @@
 /**
- * A replaced NameNode acknowledges no write that its successor does not have. It may
+ * A deposed active NameNode acknowledges no write that its successor lacks. It may
  * still answer reads, which the measure `stale-reads` counts.
  */
 

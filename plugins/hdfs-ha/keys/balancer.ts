@@ -1,4 +1,4 @@
-/** Keys of the balancer and the mover. The first ones are in the order of the balancer's log. */
+/** Keys of the balancer and the mover. The keys that the balancer logs come first, in that order. */
 
 import { duration, hadoopKeys, int, intMs, ms, size } from '../../hadoop-common/api.ts';
 

@@ -1,4 +1,4 @@
-/** All keys of `hdfs-site.xml` that have an effect here, by name. */
+/** All keys of `hdfs-site.xml` that affect the simulation, by name. */
 
 import { hadoopSite } from '../../hadoop-common/api.ts';
 import { journalKeys } from '../../journalnode/api.ts';

@@ -1,4 +1,4 @@
-/** `hdfs-ha.stale-reads`: reads answered by a NameNode that was not active or was replaced. */
+/** `hdfs-ha.stale-reads`: reads answered by a NameNode that was not active, or had already been deposed. */
 
 import { defineMeasure, type Period, type TraceEvent } from '../../../core/plugin/index.ts';
 import { Namespaces, numberOf } from '../invariants/namespaces.ts';

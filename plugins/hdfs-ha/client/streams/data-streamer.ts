@@ -1,10 +1,10 @@
 /**
  * Sends the packets of a file through pipelines, block by block.
  *
- * A packet stays in the window until all DataNodes have acknowledged it. When a DataNode fails, the
- * pipeline is repaired and the window is sent again, at most five times without progress. The packet
- * that ends a block is sent only after all others are acknowledged. An idle pipeline gets heartbeats.
- * An error that no DataNode can be blamed for ends the stream.
+ * A packet stays in the send window until all DataNodes have acknowledged it. When a DataNode fails, the
+ * pipeline is recovered and the window is resent, at most five times without progress. The last packet of
+ * a block is sent only after all earlier packets are acknowledged. An idle pipeline gets heartbeats.
+ * An error that cannot be attributed to a DataNode fails the stream.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -30,7 +30,7 @@ interface DFSPacket {
   /** Offset in the block. */
   readonly offset: number;
   readonly data: Uint8Array;
-  /** The empty packet that ends a block. */
+  /** Whether this is the empty packet that ends a block. */
   readonly last: boolean;
   readonly sync: boolean;
 }
@@ -47,12 +47,12 @@ const HEARTBEAT = {
 export class DataStreamer {
   readonly pipeline: Pipeline;
   isClosed = false;
-  /** The reason for closing, or the last error that was repaired. */
+  /** The error that closed the stream, or else the last error that it recovered from. */
   error: JavaException | undefined;
-  /** Called with the error that has ended the stream, also while nobody writes. */
+  /** Called as soon as the stream fails, even if no write is in progress. */
   onBroken: ((why: JavaException) => void) | undefined;
   private readonly window: DFSPacket[] = [];
-  /** How many packets of the window the current pipeline has got. */
+  /** The number of packets in the send window that were sent to the current pipeline. */
   private sent = 0;
   private repairsLeft = MAX_REPAIRS;
   private quietSinceMs = 0;
@@ -68,7 +68,7 @@ export class DataStreamer {
     client.sys.thread(`DataStreamer of ${client.clientName} for ${file.src}`).run(() => this.run());
   }
 
-  /** Waits while the window has more than `limit` packets. @throws JavaException */
+  /** Queues a packet, blocking while more than `limit` packets are unacknowledged. @throws JavaException */
   async queue(packet: DFSPacket, limit: number): Promise<void> {
     while (this.window.length > limit) await this.change.wait();
     this.check();
@@ -76,7 +76,7 @@ export class DataStreamer {
     this.change.notifyAll();
   }
 
-  /** Waits until all that is queued now has been acknowledged. @throws JavaException */
+  /** Waits until all packets queued so far are acknowledged. @throws JavaException */
   async flush(): Promise<void> {
     const newest = this.window.at(-1);
     while (newest && this.window.includes(newest)) await this.change.wait();
@@ -104,7 +104,7 @@ export class DataStreamer {
     while (!this.isClosed) {
       const error = await exceptionOf(() => (this.isHealthy ? this.advance() : this.repair()));
       if (!error || this.isClosed) continue;
-      // Commands print the message of an exceeded quota themselves.
+      // Quota errors are not logged here, because commands print them.
       if (!error.javaClass.endsWith('QuotaExceededException')) {
         this.client.log.warn(STREAMER_LOG, 'DataStreamer Exception', error);
       }
@@ -164,7 +164,7 @@ export class DataStreamer {
     }
     const fatal = await pipeline.rebuild();
     if (fatal || this.isClosed) return this.close(fatal);
-    // A pipeline that was closing has finalized its replicas in the repair.
+    // In the close stage, the recovery has already finalized the replicas, so the last packet is done.
     if (pipeline.stage === 'PIPELINE_CLOSE') this.slide();
     else this.listen();
   }

@@ -1,6 +1,6 @@
 /**
- * Reads a file. Each block comes from the first DataNode that delivers it; one that has failed is not
- * asked again. When all have failed, the reader waits, longer each time, and asks the NameNode for new
+ * Reads a file. Each block is read from the first DataNode that works, and failed DataNodes are skipped
+ * from then on. When all have failed, the reader backs off and asks the NameNode for new block
  * locations.
  */
 
@@ -23,7 +23,7 @@ const LOG = 'hdfs.DFSClient';
 const BLOCK_MISSING = 'org.apache.hadoop.hdfs.BlockMissingException';
 
 export class DFSInputStream {
-  /** By uuid, in order of failure. */
+  /** The DataNodes that have failed, by uuid, in order of failure. */
   private readonly deadNodes = new Map<string, DatanodeInfo>();
 
   private constructor(
@@ -39,7 +39,7 @@ export class DFSInputStream {
     return new DFSInputStream(client, src, file);
   }
 
-  /** Includes the readable part of a block that is still being written. */
+  /** The length of the file, including the readable part of a block that is still being written. */
   get length(): number {
     return this.file.length;
   }

@@ -33,7 +33,7 @@ export class DFSOutputStream implements FileOutput {
   private readonly maxPackets: number;
   private readonly pending: Uint8Array[] = [];
   private pendingBytes = 0;
-  /** Bytes of the current block already in packets. */
+  /** The number of bytes of the current block that are already in packets. */
   private bytesCurBlock = 0;
   private seqno = 0;
   private lastFlushOffset = 0;
@@ -91,7 +91,7 @@ export class DFSOutputStream implements FileOutput {
     this.pending.push(bytes);
     this.pendingBytes += bytes.length;
     while (this.pendingBytes >= this.room()) await this.queuePacket(false);
-    // The caller may now use its array again.
+    // Copies the unsent remainder, because the caller may reuse its array after this call.
     const rest = this.pending.pop();
     if (rest) this.pending.push(rest.slice());
   }
@@ -146,7 +146,7 @@ export class DFSOutputStream implements FileOutput {
     if (!this.isOpen || this.streamer.isClosed) this.streamer.check();
   }
 
-  /** How many real packets the next simulated packet combines. */
+  /** The number of Hadoop packets that the next simulated packet stands for. */
   private get packets(): number {
     return this.pendingBytes >= PACKETS_PER_BATCH * this.packetSize ? PACKETS_PER_BATCH : 1;
   }

@@ -1,6 +1,6 @@
 /**
- * `DFSStripedOutputStream`: writes the cells of an erasure-coded file to as many DataNodes as a group has
- * internal blocks. It goes on as long as the remaining DataNodes can restore the lost cells.
+ * `DFSStripedOutputStream`: writes an erasure-coded file, with one DataNode for each internal block of a
+ * block group. It continues after failures as long as the lost cells can be reconstructed.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -25,7 +25,7 @@ export class DFSStripedOutputStream implements FileOutput {
   private pendingBytes = 0;
   private isGroupOpen = false;
   private groups = 0;
-  /** By unit; undefined after a failure. */
+  /** One writer for each internal block; undefined for a writer that has failed. */
   private writers: (UnitWriter | undefined)[] = [];
   private isOpen = true;
 
@@ -33,7 +33,7 @@ export class DFSStripedOutputStream implements FileOutput {
     private readonly client: DFSClient,
     private readonly file: WrittenFile,
     private readonly policy: ErasureCodingPolicy,
-    /** The last block group of the file, which may be older than this stream. */
+    /** The last block group of the file. An earlier stream may have written it. */
     private group: ExtendedBlock | null = null,
   ) {
     client.loadCodec();

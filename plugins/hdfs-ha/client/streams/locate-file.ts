@@ -1,4 +1,4 @@
-/** The blocks and the length of a file that is opened. Only DataNodes know the length of an open block. */
+/** Finds the blocks and length of a file for reading. Asks DataNodes for the length of a block being written. */
 
 import { ioError } from '../../../../core/java/index.ts';
 import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';

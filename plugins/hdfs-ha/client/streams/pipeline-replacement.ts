@@ -1,9 +1,9 @@
 /**
- * Finds another DataNode for a pipeline that has lost one.
+ * Replaces a failed DataNode in a write pipeline.
  *
- * By default only files with three or more replicas get one, and only if half are lost or readers may
- * have seen the data. A DataNode of the pipeline copies its replica to the new one; up to three new ones
- * are tried. If none works, the write fails, unless the client is set to go on with fewer replicas.
+ * By default this needs a replication of three or more, and either the loss of half the pipeline or data
+ * that readers may have seen. A surviving DataNode copies its replica to the replacement. Up to three
+ * replacements are tried. If all fail, so does the write, unless the client is set to accept fewer replicas.
  */
 
 import { ioError } from '../../../../core/java/index.ts';

@@ -2,8 +2,8 @@
  * The DataNodes that get the current block of a file, and the connection to the first of them.
  *
  * If a DataNode cannot be reached for a new block, the block is abandoned and the DataNode is excluded
- * for a while. A block that has data is kept: the failed DataNode is left out, perhaps replaced, and the
- * rest go on under a new generation stamp.
+ * for a while. A block that already has data is kept: the failed DataNode is removed or replaced, and the
+ * pipeline continues with a new generation stamp.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -36,7 +36,7 @@ type Stage =
   | 'DATA_STREAMING'
   | 'PIPELINE_CLOSE';
 
-/** The stage that DataNodes get in the request when a pipeline is repaired. */
+/** Current stage -> the stage to request from the DataNodes during pipeline recovery. */
 const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {
   PIPELINE_SETUP_CREATE: 'PIPELINE_SETUP_CREATE',
   PIPELINE_SETUP_APPEND: 'PIPELINE_SETUP_APPEND_RECOVERY',
@@ -45,25 +45,25 @@ const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {
 };
 
 export class Pipeline {
-  /** Its length is the number of bytes acknowledged by all DataNodes. */
+  /** The current block. Its length is the number of bytes acknowledged by all DataNodes. */
   block: ExtendedBlock | null = null;
   nodes: readonly DatanodeInfo[] = [];
-  /** The place in `nodes` of a DataNode that has failed. */
+  /** The index in `nodes` of the DataNode that has failed. */
   suspect: number | undefined;
   stage: Stage = 'PIPELINE_SETUP_CREATE';
-  /** The block had data before this stream. */
+  /** Whether the block already had data when this stream was opened. */
   isAppend = false;
   isHflushed = false;
   bytesSent = 0;
   channel: DataChannel | undefined;
   /** The DataNodes that failed while they had data of a block. */
   readonly failed: DatanodeInfo[] = [];
-  /** Called for each DataNode that is left out. */
+  /** Called for each DataNode that is removed from the pipeline. */
   onLost: ((address: string, uuid: string) => void) | undefined;
-  /** Uuid -> the time until which the DataNode gets no new blocks. */
+  /** DataNode uuid -> the time until which that DataNode is excluded from new blocks. */
   private readonly excludedUntilMs = new Map<string, number>();
 
-  /** @throws JavaException if nobody has the block to append to */
+  /** @throws JavaException if no DataNode has the block to append to */
   constructor(
     readonly client: DFSClient,
     readonly file: WrittenFile,
@@ -83,7 +83,7 @@ export class Pipeline {
     for (const uuid of uuids) this.excludedUntilMs.set(uuid, Number.POSITIVE_INFINITY);
   }
 
-  /** Connects for the next packet. Returns an error that ends the stream. @throws JavaException */
+  /** Sets up the pipeline for the next packet. Returns a fatal error, if there is one. @throws JavaException */
   async begin(): Promise<JavaException | undefined> {
     if (this.stage === 'PIPELINE_SETUP_APPEND') return this.rebuild();
     const { client, file, excludedUntilMs, block: previous } = this;
@@ -112,7 +112,7 @@ export class Pipeline {
     throw ioError('Unable to create new block.');
   }
 
-  /** Connects without the suspect. Returns an error that ends the stream. @throws JavaException */
+  /** Recovers the pipeline without the failed DataNode. Returns a fatal error, if any. @throws JavaException */
   async rebuild(): Promise<JavaException | undefined> {
     const { clientName, namenode } = this.client;
     const { block: oldBlock, nodes, suspect } = this;
@@ -168,7 +168,7 @@ export class Pipeline {
     this.bytesSent = bytes;
   }
 
-  /** Returns the DataNode to blame if it fails. */
+  /** Connects the pipeline. On failure, returns the DataNode to blame. */
   private async connect(stage: BlockConstructionStage, newStamp: number) {
     const { client, nodes, file } = this;
     const { address, xferPort } = nodes[0]!;

@@ -26,9 +26,9 @@ export interface FileOutput {
   hsync(): Promise<void>;
   /** @throws JavaException if the stream has failed or the file cannot be completed */
   close(): Promise<void>;
-  /** Does not flush. Unacknowledged data may be lost, and the file stays open at the NameNode. */
+  /** Drops the stream without flushing. Unacknowledged data may be lost, and the file stays open at the NameNode. */
   abort(): void;
-  /** Reports the error that ends the stream, also while nobody writes. Not for erasure-coded files. */
+  /** Calls `handler` as soon as the stream fails, even between writes. Not for erasure-coded files. */
   onBroken?(handler: (why: Error) => void): void;
   /** Reports each DataNode that fails. Not for erasure-coded files. */
   onLost?(handler: (address: string, uuid: string) => void): void;

@@ -27,7 +27,7 @@ export class StripedReader {
     private readonly group: LocatedBlock,
     /** DataNodes that have failed, by uuid. */
     private readonly dead: Map<string, DatanodeInfo>,
-    /** Gets the reports of corrupt internal blocks. */
+    /** The NameNode to which corrupt internal blocks are reported. */
     private readonly namenode?: DFSClient['namenode'],
   ) {
     this.policy = ecPolicyById(group.striped!.policy)!;
@@ -50,7 +50,7 @@ export class StripedReader {
     return restoreRange(this.policy, bytes, range, (other) => this.readUnit(other));
   }
 
-  /** Undefined if no DataNode has the internal block, or its DataNode fails. */
+  /** Reads a range of one internal block. Returns undefined if no DataNode has that block, or the read fails. */
   async readUnit({ unit, offset, length }: UnitRange): Promise<Uint8Array | undefined> {
     const { client, src, group, dead } = this;
     const node = group.locations[group.striped!.units.indexOf(unit)];

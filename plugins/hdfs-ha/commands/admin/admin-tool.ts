@@ -1,4 +1,4 @@
-/** `AdminHelper`: the common form of `hdfs storagepolicies` and `hdfs ec`. */
+/** `AdminHelper`: the framework that `hdfs storagepolicies` and `hdfs ec` share. */
 
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
 import {
@@ -15,7 +15,7 @@ import type { NameNode } from '../fs/namenode.ts';
 import { parsePath } from '../fs/path.ts';
 import { hdfsTool, takeOption } from '../hdfs-tool.ts';
 
-/** Ends a command with this text and exit code 1. */
+/** Makes a command print the message and exit with code 1. */
 class UsageError extends Error {}
 
 export class AdminCall {
@@ -25,20 +25,20 @@ export class AdminCall {
     private readonly process: HadoopProcess,
     private readonly name: string,
     private readonly help: string,
-    /** The arguments that have not been taken. */
+    /** The arguments that have not been consumed yet. */
     readonly rest: string[],
   ) {
     this.sys = process.sys;
   }
 
-  /** Takes the value of an option, or ends the command with the text `missing` and its usage. */
+  /** Consumes an option and returns its value. If it is absent, fails with the message `missing` and the usage. */
   required(option: string, missing: string): string {
     const value = takeOption(option, this.rest);
     if (value === undefined) throw new UsageError(`${missing}\nUsage: ${this.help}`);
     return value;
   }
 
-  /** Takes an option without a value. Returns whether it was given. */
+  /** Consumes a flag, and returns whether it was given. */
   has(option: string): boolean {
     const at = this.rest.indexOf(option);
     if (at >= 0) this.rest.splice(at, 1);
@@ -49,7 +49,7 @@ export class AdminCall {
     if (this.rest.length > 0) throw new UsageError(`${this.name}: Too many arguments`);
   }
 
-  /** Runs `body` with the NameNode of a path. An exception is printed and gives the exit code `failed`. */
+  /** Runs `body` with the NameNode of a path. On an exception, prints it and returns the exit code `failed`. */
   async onNameNode(
     path: string,
     body: (namenode: NameNode, src: string) => Promise<number | void>,
@@ -65,7 +65,7 @@ export class AdminCall {
 }
 
 export interface AdminTool {
-  /** `storagepolicies` */
+  /** The name of the `hdfs` subcommand, such as `storagepolicies`. */
   readonly name: string;
   readonly summary: string;
   readonly help: HelpTable;

@@ -1,4 +1,4 @@
-/** `ECAdmin` (`hdfs ec`): which files are divided into units of data and parity. */
+/** `ECAdmin` (`hdfs ec`): manages erasure coding policies. */
 
 import { refuse } from '../../../../core/plugin/internal.ts';
 import { helpTable, isJava, JavaException } from '../../../hadoop-common/api.ts';
@@ -22,7 +22,7 @@ const onPolicy =
     return call.onNameNode('/', (namenode) => body(namenode, policy, call));
   };
 
-/** Without `names`, checks all enabled policies. */
+/** Checks that the topology supports the named policies, or all enabled policies if `names` is empty. */
 async function checkCluster(namenode: NameNode, names: readonly string[]): Promise<TopologyResult> {
   const known = await namenode.getErasureCodingPolicies({});
   for (const name of names) {

@@ -1,4 +1,4 @@
-/** `StoragePolicyAdmin` (`hdfs storagepolicies`): on which types of storage files are kept. */
+/** `StoragePolicyAdmin` (`hdfs storagepolicies`): lists, gets and sets storage policies. */
 
 import { helpTable } from '../../../hadoop-common/api.ts';
 import { describeStoragePolicy, policyById } from '../../protocols/storage-policy.ts';

@@ -38,11 +38,11 @@ async function run({ sys, conf, log }: HadoopProcess, args: readonly string[]): 
   }
 }
 
-/** Runs once, or with `-asService` again and again. */
+/** Runs the balancer once, or repeatedly with `-asService`. */
 async function serve(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   if (!parameters.isService) return balance(run);
-  // The service also waits after a round that has failed before it connected.
+  // Installs signal handlers now, because with `-asService` a round can fail before it connects and then sleep.
   endOnSignals(sys, []);
   const intervalMs = conf.read(hdfsKeys['dfs.balancer.service.interval']);
   const retries = conf.read(hdfsKeys['dfs.balancer.service.retries.on.exception']);
@@ -63,7 +63,7 @@ async function serve(run: BalancerRun): Promise<number> {
   }
 }
 
-/** `doBalance`: iterations over all nameservices, until none has anything to move. */
+/** `doBalance`: runs iterations over all nameservices, until no nameservice has blocks to move. */
 async function balance(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   const say = (text: string) => log.info(BALANCER_LOG, text);

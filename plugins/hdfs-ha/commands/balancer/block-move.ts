@@ -1,4 +1,4 @@
-/** `PendingMove.dispatch`: asks a DataNode to take a block, and waits until it has it. */
+/** `PendingMove.dispatch`: asks the target DataNode to copy a block, and waits for the copy to finish. */
 
 import { ioError } from '../../../../core/java/index.ts';
 import { hdfsKeys } from '../../keys/index.ts';

@@ -1,9 +1,9 @@
 /**
- * Turns the plan of an iteration into moves of blocks.
+ * Carries out the plan of one balancer iteration by moving blocks.
  *
- * Each source gets lists of its blocks from the NameNode, up to twice the bytes that it should lose.
- * A block moves once, to a planned target that lacks it, and never to fewer racks. A source stops
- * when it has no movable block left, or when no block could move for too long.
+ * For each source, the NameNode lists candidate blocks, up to twice the bytes to be moved off that source.
+ * A block moves at most once, only to a target without a replica, and never so that it spans fewer racks.
+ * A source stops when it has no movable block left, or when no block could move for too long.
  */
 
 import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
@@ -64,7 +64,7 @@ export class Dispatcher {
       if (bytes === 0) return;
       unlisted -= bytes;
     }
-    // The remaining blocks wait for DataNodes that are delayed after an error.
+    // Keeps retrying the remaining blocks, whose DataNodes are backed off after an error.
     for (; offer.size > 0 && isWanted(); startWhatFits()) {
       const idleMs = Math.trunc(clock.monotonic() - movedMs);
       if (idleMs > conf.read(hdfsKeys['dfs.balancer.max-no-move-interval'])) {
@@ -108,7 +108,7 @@ export class Dispatcher {
     return listed.reduce((sum, { block }) => sum + block.bytes, 0);
   }
 
-  /** Returns whether a block has found a target. */
+  /** Starts moving one of the offered blocks. Returns false if no block can be moved now. */
   private startOne(source: StorageGroup, offer: ReadonlySet<MovableBlock>): boolean {
     const fits = (target: StorageGroup) => (block: MovableBlock) =>
       !this.executor.isDelayed(target) &&
@@ -137,7 +137,7 @@ export class Dispatcher {
     return isShared(source) || !isShared(target);
   }
 
-  /** The DataNode to copy from: one in the rack of the target, if it has the block. */
+  /** Chooses the DataNode to copy the block from, preferring the rack of the target. */
   private proxyFor(block: MovableBlock, target: StorageGroup): StorageGroup | undefined {
     const ready = block.locations.filter((group) => !this.executor.isDelayed(group));
     return ready.find(({ rack }) => rack === target.rack) ?? ready[0];

@@ -21,7 +21,7 @@ export function elapsedText(elapsedMs: number): string {
   return `${doubleText(ms / 3_600_000)} hours`;
 }
 
-/** `DateFormat.getDateTimeInstance` of Java 8, in its column: `Dec 24, 2026 12:18:09 AM`. */
+/** Formats a date like Java 8's `DateFormat.getDateTimeInstance`, padded: `Dec 24, 2026 12:18:09 AM`. */
 export function dateColumn(ms: number): string {
   return formatTime(ms, '%b %-d, %Y %-I:%M:%S %p').padEnd(24);
 }

@@ -1,4 +1,4 @@
-/** `Balancer.runOneIteration`: plans moves from the current reports, makes them, and prints a row. */
+/** `Balancer.runOneIteration`: plans moves from the DataNode reports, executes them, and prints a progress row. */
 
 import {
   DEFAULT_RACK,
@@ -19,7 +19,7 @@ export interface BalancerRun extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'>
   readonly parameters: BalancerParameters;
 }
 
-/** `ExitStatus`, as a process returns it. */
+/** `ExitStatus`, as process exit codes. */
 export const EXIT = {
   success: 0,
   inProgress: 1,
@@ -36,7 +36,7 @@ interface Outcome {
   readonly bytesBeingMoved: number;
 }
 
-/** The limits that each iteration logs. */
+/** The numeric keys that each iteration logs. */
 const LIMITS = [
   'dfs.namenode.get-blocks.max-qps',
   'dfs.balancer.movedWinWidth',
@@ -50,7 +50,7 @@ const LIMITS = [
   'dfs.blocksize',
 ] as const;
 
-/** @returns an exit code of {@link EXIT}. @throws JavaException for a wrong limit */
+/** @returns an exit code from {@link EXIT}. @throws JavaException if a numeric key is invalid */
 export async function iterate(
   run: BalancerRun,
   connector: NameNodeConnector,
@@ -106,7 +106,7 @@ async function move(run: BalancerRun, connector: NameNodeConnector): Promise<Out
   return { exit, bytesLeftToMove, bytesBeingMoved };
 }
 
-/** `Dispatcher.init`: the DataNodes in service that the options allow. */
+/** `Dispatcher.init`: creates the plan from the in-service DataNodes that `-include` and `-exclude` allow. */
 async function planFor(run: BalancerRun, { client }: NameNodeConnector): Promise<MovePlan> {
   const { sys, conf, log, parameters } = run;
   const { excluded, included } = parameters;
@@ -133,7 +133,7 @@ export function isIoException(error: unknown): error is JavaException {
 }
 
 export function exceptionText(error: JavaException): string {
-  // In Hadoop a stack trace follows here, which starts on a new line.
+  // Hadoop prints a remote stack trace here. Only its leading newline is reproduced.
   const text = error.javaClass === HDFS_EXCEPTION.safeMode ? error.text : describeException(error);
   return error.remote ? `${text}\n` : text;
 }

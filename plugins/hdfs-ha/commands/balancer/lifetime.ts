@@ -1,11 +1,11 @@
-/** How the balancer and the mover connect to NameNodes, wait between their rounds, and end. */
+/** How the balancer and the mover connect to NameNodes, pause between iterations, and exit. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { type Configuration, type HadoopProcess, SIGNALS } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { NameNodeConnector, type ToolName } from './name-node-connector.ts';
 
-/** A new JVM is slow at its first calls: even a balancer that moves nothing runs for two seconds. */
+/** JVM warm-up time for the first RPCs. Even a real balancer that moves nothing runs for two seconds. */
 const FIRST_CALLS_MS = 1_500;
 /** `hadoop.service.shutdown.timeout` */
 const SHUTDOWN_MS = 30_000;
@@ -42,7 +42,7 @@ export async function withConnectors(
   }
 }
 
-/** Two heartbeats and a round of deletions, after which the reports show the moved blocks. */
+/** The pause between iterations: two heartbeats and one deletion round, so that reports reflect the moves. */
 export function pauseMs(conf: Configuration): number {
   const heartbeatMs = conf.read(hdfsKeys['dfs.heartbeat.interval']);
   return 2 * heartbeatMs + conf.read(hdfsKeys['dfs.namenode.redundancy.interval.seconds']);

@@ -12,7 +12,7 @@ import type { StorageGroup } from './storage-group.ts';
 const DELAY_AFTER_ERROR_MS = 10_000;
 const IDLE_WAIT_MS = 1_000;
 
-/** The moves to a target. */
+/** The thread pool for the moves to one target. */
 interface Executor {
   readonly threads: number;
   running: number;
@@ -35,7 +35,7 @@ export class MoveExecutor {
     this.idle = new Monitor(connector.client.sys);
   }
 
-  /** Divides the threads among the targets. If it is not called, each target gets one. */
+  /** Divides the mover threads among the targets. Without this call, each target gets one thread. */
   divideThreads(targets: number): void {
     const { name } = hdfsKeys['dfs.balancer.moverThreads'];
     const { conf, log } = this.connector.client;

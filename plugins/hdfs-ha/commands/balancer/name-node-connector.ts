@@ -1,6 +1,6 @@
 /**
  * `NameNodeConnector`: the connection of a balancer or a mover to a nameservice. As long as it runs, it
- * keeps `/system/balancer.id` or `/system/mover.id` open, as a lock against a second one.
+ * keeps `/system/balancer.id` or `/system/mover.id` open, which locks out a second instance.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -72,7 +72,7 @@ export class NameNodeConnector {
     return `NameNodeConnector[namenodeUri=${this.fs.uri}, bpid=${this.poolId}]`;
   }
 
-  /** False after too many iterations in a row without a move. */
+  /** Returns false after too many consecutive iterations that moved nothing. */
   shouldContinue(bytesMoved: number): boolean {
     this.idleIterations = bytesMoved > 0 ? 0 : this.idleIterations + 1;
     if (this.idleIterations === 0 || this.maxIdleIterations < 0) return true;
@@ -88,7 +88,7 @@ export class NameNodeConnector {
     await this.deleteIdFile();
   }
 
-  /** Also called after a signal. */
+  /** Deletes the lock file. The signal handlers call this, too. */
   async deleteIdFile(): Promise<void> {
     const path = idPathOf(this.tool);
     const error = await exceptionOf(() => this.fs.delete(path, true));

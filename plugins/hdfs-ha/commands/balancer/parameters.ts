@@ -18,7 +18,7 @@ export const USAGE = `Usage: hdfs balancer
 	[-runDuringUpgrade]
 	[-asService]`;
 
-/** Whether the used space of a DataNode counts for all its block pools together, or for each. */
+/** Balancing policies: whether utilization is measured per DataNode or per block pool. */
 const POLICIES = { datanode: 'Node', blockpool: 'Pool' } as const;
 
 export class BalancerParameters {
@@ -27,7 +27,7 @@ export class BalancerParameters {
   maxIdleIterations = 5;
   excluded: ReadonlySet<string> = new Set();
   included: ReadonlySet<string> = new Set();
-  /** Empty for all DataNodes. */
+  /** The DataNodes to move blocks from; empty means all. */
   sources: ReadonlySet<string> = new Set();
   blockPools: ReadonlySet<string> = new Set();
   runsDuringUpgrade = false;
@@ -40,7 +40,7 @@ export class BalancerParameters {
   }
 }
 
-/** @throws JavaException, after the usage */
+/** @throws JavaException for invalid arguments, after printing the usage */
 export function parseParameters(
   sys: System,
   log: Logger,

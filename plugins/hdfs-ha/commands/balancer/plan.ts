@@ -1,7 +1,7 @@
 /**
  * Plans how many bytes move from which DataNode to which. A DataNode is over- or underutilized if it
- * differs from the average by more than the threshold. Each pair needs at least one such DataNode. Pairs
- * within a rack are chosen first, and among them those with two.
+ * differs from the average by more than the threshold. Each source-target pair needs at least one such
+ * DataNode. Pairs within a rack come first, and among those, pairs in which both are beyond the threshold.
  */
 
 import { doubleText } from '../../../../core/java/index.ts';
@@ -22,9 +22,9 @@ export interface DatanodeReport {
 
 interface RatedGroup {
   readonly group: StorageGroup;
-  /** The name in the log. */
+  /** The utilization class, named as in the balancer's log. */
   readonly level: 'overUtilized' | 'aboveAvgUtilized' | 'belowAvgUtilized' | 'underUtilized';
-  /** The bytes by which it exceeds the threshold. */
+  /** The bytes by which the storage group is beyond the threshold. */
   readonly excessBytes: number;
 }
 
@@ -98,7 +98,7 @@ export class MovePlan {
     this.bytesLeftToMove = Math.max(...totals);
   }
 
-  /** Returns the bytes to move. */
+  /** Pairs sources with targets, and returns the total number of bytes to move. */
   choose(): number {
     for (const scope of ['SAME_RACK', 'ANY_OTHER']) {
       for (const [seeker, partner] of PAIRS) {
@@ -137,7 +137,7 @@ export class MovePlan {
   }
 }
 
-/** `Util.isIn`: hosts are given by name or address, with or without the port for data transfer. */
+/** `Util.isIn`: whether `hosts` lists the DataNode by name or address, with or without its data transfer port. */
 export function isAmong(
   hosts: ReadonlySet<string>,
   { hostName, address, xferPort }: DatanodeInfo,
@@ -168,7 +168,7 @@ function usageByType(
   );
 }
 
-/** In percent. */
+/** The used space as a percentage of the capacity. */
 function utilization(usages: readonly Usage[]): number {
   return (sum(usages.map(({ used }) => used)) * 100) / sum(usages.map(({ capacity }) => capacity));
 }

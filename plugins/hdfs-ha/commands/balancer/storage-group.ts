@@ -5,7 +5,7 @@ import { xferAddress } from '../../protocols/block-names.ts';
 import type { Block, DatanodeInfo } from '../../protocols/blocks.ts';
 import type { StorageType } from '../../protocols/storage-policy.ts';
 
-/** A planned amount of bytes for a target. */
+/** The number of bytes to move to one target. */
 export interface MoveTask {
   readonly target: StorageGroup;
   bytes: number;
@@ -30,7 +30,7 @@ export class StorageGroup {
     readonly type: StorageType = 'DISK',
   ) {}
 
-  /** How many more bytes this iteration may move to or from it. */
+  /** How many more bytes this iteration may move to or from this storage group. */
   get availableBytes(): number {
     return this.maxBytes - this.scheduledBytes;
   }
@@ -48,7 +48,7 @@ export class StorageGroup {
   }
 }
 
-/** `StorageGroupMap`: a DataNode has a group for each type of storage. */
+/** `StorageGroupMap`: the key of a storage group. A DataNode has one group for each storage type. */
 export function groupKey(uuid: string, type: StorageType = 'DISK'): string {
   return `${uuid} ${type}`;
 }

@@ -6,6 +6,6 @@ import type { Configuration } from '../../../hadoop-common/api.ts';
 export interface DebugCommand {
   readonly usage: string;
   readonly help: string;
-  /** @param args at least one; the command removes its options from it. @throws JavaException */
+  /** @param args never empty; the command removes the options that it consumes. @throws JavaException */
   run(sys: System, args: string[], conf: Configuration): number | Promise<number>;
 }

@@ -1,4 +1,4 @@
-/** `hdfs debug verifyMeta` and `computeMeta`: the checksums beside a replica of a DataNode. */
+/** `hdfs debug verifyMeta` and `computeMeta`: verify or compute the checksum (`.meta`) file of a replica. */
 
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
 import { ioException, withJavaIo } from '../../../hadoop-common/api.ts';
@@ -68,7 +68,7 @@ export const computeMeta: DebugCommand = {
   },
 };
 
-/** Errors name the path as it was typed. */
+/** Reads a local file. Error messages show the path as it was typed. */
 function read(sys: System, path: string): Uint8Array {
   try {
     return sys.disk.read(resolvePath(sys.cwd, path));

@@ -37,7 +37,7 @@ export const recoverLease: DebugCommand = {
         sys.fail(1, 'recoverLease returned false.');
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
-        // In Hadoop a stack trace follows here, which starts on a new line.
+        // Hadoop prints a remote stack trace here. Only its leading newline is reproduced.
         sys.fail(1, `recoverLease got exception: ${error.message}${error.remote ? '\n' : ''}`);
         if (isJava(error, JAVA.fileNotFound)) {
           return sys.fail(1, `Giving up on recoverLease for ${typed} after 1 try`);

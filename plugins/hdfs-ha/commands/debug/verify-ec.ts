@@ -1,4 +1,4 @@
-/** `hdfs debug verifyEC`: whether the parity of an erasure-coded file fits its data. */
+/** `hdfs debug verifyEC`: checks that the parity of an erasure-coded file matches its data. */
 
 import { ioError } from '../../../../core/java/index.ts';
 import { exceptionOf } from '../../../hadoop-common/api.ts';

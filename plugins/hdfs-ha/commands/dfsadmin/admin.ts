@@ -45,7 +45,7 @@ export function allNameNodes({ sys, conf, client }: AdminContext): NameNodeProxy
   }));
 }
 
-/** Continues after failures and throws them at the end. Without HA, calls the only NameNode. */
+/** Calls every NameNode of the nameservice. Failures are collected, and thrown after the last call. */
 export async function onAll<T>(
   context: AdminContext,
   action: string,
@@ -70,7 +70,7 @@ export function throwAll(failures: readonly JavaException[]): void {
   const [first, ...others] = failures;
   if (!first) return;
   if (others.length === 0) throw first;
-  // In Hadoop a stack trace follows here, which starts on a new line.
+  // Hadoop prints a remote stack trace here. Only its leading newline is reproduced.
   const texts = failures.map(
     (failure) => `${describeException(failure)}${failure.remote ? '\n' : ''}`,
   );

@@ -19,7 +19,7 @@ import { reconfig } from './reconfig.ts';
 import { report } from './report.ts';
 import { safemode } from './safemode.ts';
 
-/** `-beforeShutdown` skips the checkpoint if the last one is newer than this many periods. */
+/** `-beforeShutdown` saves no checkpoint if the last one is less than this many checkpoint periods old. */
 const WINDOW_PERIODS = 3;
 
 const saveNamespace: AdminCommand = {

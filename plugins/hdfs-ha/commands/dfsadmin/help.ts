@@ -56,7 +56,7 @@ export function usageOfAll(): string {
   return `Usage: hdfs dfsadmin\n${note}\n${list.join('')}\n${GENERIC_USAGE}`;
 }
 
-/** Undefined if there is no such subcommand. */
+/** Returns the synopsis of a subcommand, or undefined if the name is unknown. */
 export function usageOf(name: string): string | undefined {
   return COMMANDS.get(name)?.synopsis;
 }

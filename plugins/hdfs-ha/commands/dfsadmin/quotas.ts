@@ -37,7 +37,7 @@ function quotaCommand(name: string, limit: Limit, sets: boolean): AdminCommand {
   };
 }
 
-/** Goes on after a directory that fails. */
+/** Sets the quota on each directory, and continues if one fails. */
 async function setAll(
   { sys, fs, client }: AdminContext,
   name: string,

@@ -1,4 +1,4 @@
-/** `hdfs dfsadmin -reconfig`: makes running daemons read their files again. */
+/** `hdfs dfsadmin -reconfig`: makes running daemons reload their configuration files. */
 
 import { javaDate } from '../../../../core/java/index.ts';
 import {
@@ -19,9 +19,9 @@ import type { AdminCommand, AdminContext } from './admin.ts';
 interface Operation {
   /** Returns the output. @throws JavaException */
   call(daemon: Remote<ReconfigurationProtocol>, address: string): Promise<string>;
-  /** In the message of a failure: `Node [m1:9867] reconfiguring: …`. */
+  /** The verb in error messages, such as `reconfiguring` in `Node [m1:9867] reconfiguring: …`. */
   readonly activity: string;
-  /** Begins the last line for `livenodes`; undefined if the operation takes only an address. */
+  /** The start of the summary line for `livenodes`; undefined if the operation accepts only a single address. */
   readonly summary?: string;
 }
 

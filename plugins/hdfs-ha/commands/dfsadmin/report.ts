@@ -12,7 +12,7 @@ const LISTS: readonly [flag: string, type: DatanodeReportType | undefined, title
   ['-live', 'LIVE', 'Live'],
   ['-dead', 'DEAD', 'Dead'],
   ['-decommissioning', 'DECOMMISSIONING', 'Decommissioning'],
-  // No DataNode is ever in maintenance or counted as slow here.
+  // These lists are always empty, because maintenance mode and slow node detection are not modelled.
   ['-enteringmaintenance', undefined, 'Entering maintenance'],
   ['-inmaintenance', undefined, 'In maintenance'],
   ['-slownodes', undefined, 'Slow'],

@@ -67,7 +67,7 @@ export const COMMANDS: Readonly<Record<string, FsCommand>> = {
   usage: about(usageOfAll, usageOf),
 };
 
-/** All arguments are names of commands. */
+/** Creates `-help` or `-usage`. Their arguments are command names, so no options are parsed. */
 function about(all: () => string, describe: (name: string) => string | undefined): FsCommand {
   return {
     parse: (args) => ({ options: new Set(), values: new Map(), args }),

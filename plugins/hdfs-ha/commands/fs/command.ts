@@ -1,7 +1,7 @@
 /**
- * A command of the HDFS shell first looks up all its paths, and then works on them in order. An I/O
- * error with one path is printed and makes the exit code 1, but the command goes on. Wrong arguments
- * end the command with its usage.
+ * The base of HDFS shell commands. A command resolves all its paths, then processes them in order. An I/O
+ * error on one path is printed and sets exit code 1, but the command continues. Invalid arguments abort
+ * the command and print its usage.
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
@@ -20,23 +20,23 @@ export interface ShellContext {
   readonly user: string;
   /** `fs.trash.interval`; 0 disables the trash. */
   readonly trashIntervalMs: number;
-  /** `-rm -safely` asks before it deletes more files than this; never if 0. */
+  /** `-rm -safely` asks for confirmation before it deletes more files than this; 0 disables the prompt. */
   readonly safeFiles: number;
 }
 
 export interface FsCommand extends Partial<Arity> {
-  /** Options without a value, and with one. */
+  /** `flags` are the options without a value, and `valued` the options that take a value. */
   readonly flags?: readonly string[];
   readonly valued?: readonly string[];
-  /** Options that have no effect here, each with the text of its caveat. */
+  /** Options that the simulation ignores, each with the caveat to show to the user. */
   readonly ignored?: Readonly<Record<string, Text>>;
-  /** For a command whose options do not simply come first. */
+  /** A custom parser, for a command whose options do not all precede its operands. */
   parse?(words: readonly string[]): Parsed;
-  /** @throws IllegalArgumentException for a wrong call */
+  /** @throws IllegalArgumentException for invalid arguments */
   run(call: Call): unknown;
 }
 
-/** How an argument becomes paths: as a pattern, as it is, or on the local disk. */
+/** How an argument is resolved: as a glob pattern, as a literal path, or as a path on the local disk. */
 type Reading = 'pattern' | 'plain' | 'local';
 
 export type Visit = (item: PathData, status: FileStatus) => unknown;
@@ -46,7 +46,7 @@ export class Call {
   readonly args: readonly string[];
   exitCode = 0;
 
-  /** @param name as it was called, without its dash */
+  /** @param name the command name as typed, without its dash */
   constructor(
     readonly context: ShellContext,
     readonly name: string,
@@ -74,7 +74,7 @@ export class Call {
     }
   }
 
-  /** A path without wildcards is returned even if it does not exist. */
+  /** Resolves arguments to paths. A path without wildcards is returned even if it does not exist. */
   async find(words = this.args, reading: Reading = 'pattern'): Promise<PathData[]> {
     const { systems } = this.context;
     const items: PathData[] = [];
@@ -88,7 +88,7 @@ export class Call {
     return items;
   }
 
-  /** The paths must exist. With `isDeep`, also visits their descendants, parents first. */
+  /** Visits each path, and reports an error for a missing one. With `isDeep`, recurses in pre-order. */
   visit(items: readonly PathData[], visit: Visit, isDeep = false): Promise<void> {
     return this.each(items, async (item) => {
       if (!item.status) throw notFound(item.text);
@@ -97,7 +97,7 @@ export class Call {
     });
   }
 
-  /** Finds and visits; below directories too if the call has `-R`. */
+  /** Resolves the arguments and visits each path, recursively if `-R` was given. */
   async walk(words: readonly string[], visit: Visit, isDeep = this.has('R')): Promise<void> {
     await this.visit(await this.find(words), visit, isDeep);
   }
@@ -107,7 +107,7 @@ export class Call {
   }
 }
 
-/** Whether it is one of Java's unchecked exceptions. Remote exceptions count as I/O errors. */
+/** Whether the error is an unchecked exception, which aborts the command. Remote exceptions are I/O errors. */
 function endsCommand({ javaClass, remote }: JavaException): boolean {
   return !remote && /^java\.lang\.|IllegalArgumentException$/.test(javaClass);
 }

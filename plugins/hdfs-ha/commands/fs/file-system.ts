@@ -10,7 +10,7 @@ export interface FileWriter {
 export interface FileReader {
   /** Reads at most `bytes` bytes at an offset; empty at the end of the file. */
   read(from: number, bytes: number): Promise<Uint8Array>;
-  /** Where the blocks begin. Absent for a local file. */
+  /** The start offset of each block. Absent for a local file. */
   readonly blockOffsets?: readonly number[];
 }
 
@@ -40,9 +40,9 @@ export interface FileSystem {
   usage(): Promise<FsUsage>;
   open(path: string): Promise<FileReader>;
   create(path: string, options?: CreateOptions): Promise<FileWriter>;
-  /** @param newBlock leave the last block as it is */
+  /** @param newBlock whether to start a new block instead of filling the last one */
   append(path: string, newBlock?: boolean): Promise<FileWriter>;
-  /** By default with the rights that the umask leaves. */
+  /** Creates a directory and its parents. The default permission comes from the umask. */
   mkdirs(path: string, permission?: number): Promise<boolean>;
   rename(from: string, to: string): Promise<boolean>;
   delete(path: string, recursive: boolean): Promise<boolean>;
@@ -50,12 +50,12 @@ export interface FileSystem {
   setReplication(path: string, replication: number): Promise<boolean>;
   setPermission(path: string, permission: number): Promise<void>;
   setOwner(path: string, owner: string | null, group: string | null): Promise<void>;
-  /** -1 keeps a time unchanged. */
+  /** Sets the modification and access times. A value of -1 leaves that time unchanged. */
   setTimes(path: string, modifiedMs: number, accessMs: number): Promise<void>;
   blockReplicas(path: string): Promise<readonly number[]>;
 }
 
-/** Large, because each read from HDFS opens a new connection. */
+/** The read buffer size. It is large because each read from HDFS opens a new connection. */
 const BUFFER_BYTES = 4 * 1024 * 1024;
 
 export async function readThrough(

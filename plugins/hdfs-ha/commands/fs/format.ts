@@ -19,7 +19,7 @@ export function binaryPrefix(count: number, unit: string, decimals: number): str
     : `${text} ${PREFIXES[at]}${unit}`;
 }
 
-/** In the time zone of the hosts, UTC: `2025-05-18 12:20:31`. */
+/** Formats a time in UTC, the time zone of all simulated hosts: `2025-05-18 12:20:31`. */
 export function dateTime(ms: number): string {
   return formatTime(ms, '%F %T');
 }

@@ -30,7 +30,7 @@ export const fsShell = hdfsTool({
   run,
 });
 
-/** Commands of Hadoop 1 that still work, each with its replacement and the advice in its warning. */
+/** Deprecated Hadoop 1 commands -> the command and option they run, and the replacement their warning suggests. */
 const FORMER: Readonly<Record<string, readonly [now: string, option: string, advice: string]>> = {
   lsr: ['ls', '-R', 'ls -R'],
   rmr: ['rm', '-r', '-rm -r'],

@@ -3,7 +3,7 @@
 import { illegalArgument } from '../../../../core/java/index.ts';
 
 const SPECIAL = /[*?[\]{}\\]/;
-/** An escaped character, a set (perhaps without its end), or any other character. */
+/** Matches an escaped character, a character class (possibly unclosed), or any other character. */
 const TOKEN = /\\.?|\[(?:\\.|[^\]\\])*\]?|./gs;
 const WILDCARDS: Readonly<Record<string, string>> = { '*': '.*', '?': '.', '{': '(?:' };
 const IN_BRACES: Readonly<Record<string, string>> = { ',': '|', '}': ')' };

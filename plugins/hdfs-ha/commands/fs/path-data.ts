@@ -15,7 +15,7 @@ export class PathData {
     readonly fs: FileSystem,
     /** Absolute, without scheme and authority. */
     readonly path: string,
-    /** As messages and listings show it. */
+    /** The path as messages and listings show it. */
     readonly text: string,
     public status: FileStatus | undefined,
   ) {}
@@ -65,7 +65,7 @@ export class PathData {
     return this.fs.qualify(this.path);
   }
 
-  /** A path typed as a directory must exist itself. */
+  /** Whether the parent directory exists. For a path such as `x/` or `.`, checks the path itself. */
   async parentExists(): Promise<boolean> {
     if (LIKE_A_DIRECTORY.test(this.text)) return this.exists;
     const parent = parentOf(this.path);

@@ -5,7 +5,7 @@ import { JavaException } from '../../../hadoop-common/api.ts';
 interface PathProblem {
   readonly operation?: string;
   readonly target?: string;
-  /** Appended to the message in quotes. */
+  /** The fully qualified path, appended to the message in quotes. */
   readonly qualified?: string;
 }
 

@@ -10,7 +10,7 @@ interface ModeChange {
   readonly what: string;
 }
 
-/** A number is an octal mode that replaces all bits. */
+/** A `chmod` mode: a list of symbolic changes, or an octal number that replaces all bits. */
 export type Mode = readonly ModeChange[] | number;
 
 const OCTAL = /^\+?[01]?[0-7]{3}$/;
@@ -45,7 +45,7 @@ export function changedMode(mode: Mode, before: number, isDirectory: boolean): n
   }, before);
 }
 
-/** The superuser has all permissions. Other users have those of owner, group or others. */
+/** Checks a permission bit for the user as owner, group member or other. The superuser always passes. */
 export function mayAccess(user: string, status: FileStatus, bit: number): boolean {
   if (user === 'root') return true;
   const shift = status.owner === user ? 6 : status.group === user ? 3 : 0;

@@ -8,7 +8,7 @@ import { PathData } from './path-data.ts';
 
 const ONLY_OWNER = 0o700;
 
-/** False if the trash is disabled or already contains the path. */
+/** Moves a path to the trash. Returns false if the trash is disabled or the path is already inside it. */
 export async function moveToTrash(context: ShellContext, item: PathData): Promise<boolean> {
   if (context.trashIntervalMs <= 0) return false;
   const { fs, path } = item;

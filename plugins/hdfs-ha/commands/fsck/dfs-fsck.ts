@@ -31,7 +31,7 @@ const USAGE = `Usage: hdfs fsck <path> [-list-corruptfileblocks | [-move | -dele
 
 ${GENERIC_USAGE}`;
 
-/** The exit code for each ending of the report's last line. */
+/** Suffix of the report's last line -> the exit code. */
 const EXIT_CODES: Readonly<Record<string, number>> = {
   'is HEALTHY': 0,
   'does not exist': 0,
@@ -65,7 +65,7 @@ export const dfsFsck = hdfsTool({
   run,
 });
 
-/** Names and values for the URL of the report. */
+/** The query parameters of the `/fsck` URL. */
 type Query = [name: string, value: string][];
 
 async function run({ sys, conf }: HadoopProcess, words: readonly string[]): Promise<number> {
@@ -85,7 +85,7 @@ async function run({ sys, conf }: HadoopProcess, words: readonly string[]): Prom
   return check(sys, conf, path ?? '/', query);
 }
 
-/** Takes all words up to the next option. Hadoop also drops that option. */
+/** Consumes the arguments up to the next option. As in Hadoop, that option is dropped too. */
 function takeIds(rest: string[]): string {
   const end = rest.findIndex((word) => word.startsWith('-'));
   const ids = rest.splice(0, end < 0 ? rest.length : end);

@@ -19,7 +19,7 @@ export async function* filesBelow(
 ): AsyncGenerator<File> {
   const { namenode, log } = fs.client;
   const snapshottable = (await namenode.getSnapshottableDirListing({})).map(({ path }) => path);
-  // A stack of files to yield and of pages to list.
+  // A stack of files to yield and of directory listing pages to fetch.
   const work: (File | { readonly src: string; readonly startAfter: string })[] = [];
   const firstPage = (src: string) => ({ src, startAfter: '' });
   work.push(...paths.map(firstPage).reverse());

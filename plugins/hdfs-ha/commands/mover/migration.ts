@@ -1,4 +1,4 @@
-/** A round of `hdfs mover`: finds replicas on the wrong type of storage, and moves one of each block. */
+/** One round of `hdfs mover`: finds replicas on the wrong storage type, and moves one replica per block. */
 
 import { DEFAULT_RACK, isJava, JAVA } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
@@ -80,7 +80,7 @@ export class Migration {
     }
   }
 
-  /** Starts one move for the block. The same DataNode is the best target, then one of the same rack. */
+  /** Starts one move for the block. Prefers a target on the same DataNode, then a target in the same rack. */
   private schedule(
     { block, locations }: LocatedBlock,
     wrong: readonly StorageType[],

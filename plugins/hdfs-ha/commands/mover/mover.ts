@@ -1,4 +1,4 @@
-/** `Mover` (`hdfs mover`): moves replicas to the types of storage that their policies want. */
+/** `Mover` (`hdfs mover`): moves replicas to the storage types that their storage policies require. */
 
 import { type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
@@ -50,7 +50,7 @@ function timeText(elapsedMs: number): string {
 
 type Paths = ReadonlyMap<string, readonly string[]>;
 
-/** Rounds over all nameservices, until each has its replicas where they belong. */
+/** Runs rounds over all nameservices, until all replicas are on the right storage type. */
 function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
   const { sys, conf, log } = process;
   const shown = [...paths].map(

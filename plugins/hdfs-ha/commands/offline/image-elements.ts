@@ -61,7 +61,7 @@ export function quotaOf({ id, quota }: ShownInode): readonly [names: string, spa
 export function imageXml(image: ImageContent, namespaceId: string, txid: number): string {
   const { stamp, lastBlockId, lastInodeId } = image.header;
   const inodes = shownInodes(image);
-  // The default policy is enabled by the configuration, and not in the image.
+  // Omits the default policy, which is enabled by the configuration rather than stored in the image.
   const enabled = (image.tail().erasure[0]?.enabled ?? []).filter((id) => id !== DEFAULT_EC_POLICY);
   const version = { layoutVersion: -66, onDiskVersion: 1, oivRevision: REVISION };
   const names = {
@@ -120,7 +120,7 @@ function xattrsXml({ file, storagePolicy, xattrs }: ShownInode): string {
   return inline({ xattrs: { xattr } });
 }
 
-/** `XMLUtils.mangleXmlString`: characters that XML does not allow. */
+/** `XMLUtils.mangleXmlString`: escapes the characters that XML does not allow. */
 function mangle(text: string): string {
   const code = (character: string) => character.charCodeAt(0).toString(16).padStart(4, '0');
   return text.replace(/[^\t\n\r -[\]-\ud7ff\ue000-\ufffd]/g, (char) => `\\${code(char)};`);

@@ -15,7 +15,7 @@ export interface ViewerOptions {
   /** Absolute path of the file to show. */
   readonly input: string;
   readonly processor: string;
-  /** The whole command line, for options that only one processor has. */
+  /** The whole parsed command line, from which a processor reads its specific options. */
   readonly more: CommandLine;
 }
 

@@ -15,7 +15,7 @@ function flatten(elements: Elements): [name: string, content: Content][] {
   );
 }
 
-/** One element a line, indented by two blanks. */
+/** Formats XML with one element per line, indented by two spaces per level. */
 export function indented(elements: Elements, indent: string): string {
   const lines = flatten(elements).map(([name, content]) => {
     if (content === '') return `<${name}/>`;

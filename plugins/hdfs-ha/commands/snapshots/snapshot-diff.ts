@@ -38,7 +38,7 @@ async function run({ sys, conf }: HadoopProcess, args: readonly string[]): Promi
   return 0;
 }
 
-/** Empty for the current state. */
+/** The snapshot name in an argument. Empty for `.`, which means the current state. */
 function nameOf(word: string): string {
   return word === '.' ? '' : word.replace(/^\.snapshot\//, '');
 }

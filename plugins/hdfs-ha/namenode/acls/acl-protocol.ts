@@ -54,7 +54,7 @@ export function serveAcls(ns: Namesystem) {
   } satisfies ClientMethods;
 }
 
-/** @param entries none: only the permission bits remain */
+/** @param entries an empty list removes the ACL and keeps only the permission bits */
 export function setAcl(inode: INode, entries: readonly AclEntry[]): void {
   const base = fullAclEntries(inode).filter(
     ({ isDefault, type, name }) => !isDefault && type !== 'mask' && name === '',

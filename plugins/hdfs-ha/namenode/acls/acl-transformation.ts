@@ -44,7 +44,7 @@ function completeAcl(entries: Acl, given: Acl): Acl {
   return checked(all.sort(compareAclEntries));
 }
 
-/** A default ACL gets the entries for owner, group and others that it lacks from the access ACL. */
+/** Completes a default ACL by copying missing owner, group and other entries from the access ACL. */
 function withBase(defaults: Acl, access: Acl): Acl {
   if (defaults.every(isMask)) return [];
   const base = access.filter(({ type, name }) => name === '' && type !== 'mask');
@@ -52,7 +52,7 @@ function withBase(defaults: Acl, access: Acl): Acl {
   return [...defaults, ...without(copies, defaults)];
 }
 
-/** Unless the user sets the mask, it is the union of the rights of all groups and named users. */
+/** Computes the mask, unless the user set it, as the union of the permissions of groups and named users. */
 function withMask(entries: Acl, given: Acl): Acl {
   const mask = entries.find(isMask);
   const isNeeded = entries.some(({ name }) => name !== '');

@@ -46,7 +46,7 @@ export interface INodeFile extends INodeFields {
   readonly ecPolicy?: number | undefined;
   blocks: BlockInfo[];
   writer: UnderConstruction | null;
-  /** Only in snapshots: the last block can have grown since. */
+  /** The file length when the snapshot was taken, as the last block may have grown since. Set only in snapshots. */
   readonly frozenLength?: number;
 }
 
@@ -58,7 +58,7 @@ export interface TreeSize {
 
 export interface INodeDirectory extends INodeFields {
   readonly kind: 'directory';
-  /** -1 is no limit. */
+  /** A value of -1 means no limit. */
   quota: TreeSize;
   readonly children: Map<string, INode>;
   /** `.snapshot`, if the directory can have snapshots. */
@@ -91,7 +91,7 @@ export interface BlockInfo {
   bytes: number;
   stamp: number;
   state: BlockState;
-  /** Null after deletion. */
+  /** The file that owns the block; null once the file is deleted. */
   file: INodeFile | null;
   /** Storages with a finalized replica. */
   readonly storages: Set<StorageInfo>;
@@ -101,9 +101,9 @@ export interface BlockInfo {
   recoveryId: number;
   /** New length for a truncate recovery, otherwise null. */
   truncateTo: number | null;
-  /** The internal blocks of a group. The group itself has no replicas. */
+  /** For an erasure-coded block group: its internal blocks. The group itself has no replicas. */
   units?: InternalBlocks;
-  /** The group of an internal block. */
+  /** For an internal block: its erasure-coded block group. */
   readonly group?: BlockInfo;
 }
 
@@ -154,7 +154,7 @@ export interface ReplicationTask {
   readonly targets: readonly StorageInfo[];
 }
 
-/** An internal block that a DataNode computes from the others of its group. */
+/** An internal block that a DataNode must reconstruct from the rest of its block group. */
 interface ReconstructionWork {
   readonly block: BlockInfo;
   readonly target: StorageInfo;
@@ -171,9 +171,9 @@ export class DatanodeDescriptor {
   failedVolumes = 0;
   adminState: DatanodeInfo['adminState'] = 'Normal';
   rack = DEFAULT_RACK;
-  /** Not allowed by the include file at the last `refreshNodes`. */
+  /** Whether the include file did not allow this DataNode at the last `refreshNodes`. */
   disallowed = false;
-  /** Sent with the next heartbeat, in bytes per second; then 0. */
+  /** A new bandwidth in bytes per second to send in the next heartbeat response; 0 if none is pending. */
   balancerBandwidth = 0;
   readonly toReplicate: ReplicationTask[] = [];
   readonly toRecover: BlockInfo[] = [];
@@ -191,7 +191,7 @@ export class DatanodeDescriptor {
     return xferAddress(this.registration);
   }
 
-  /** Its place in the network topology: rack and address. */
+  /** The DataNode's path in the network topology: `/rack/address`. */
   get path(): string {
     return `${this.rack}/${this.name}`;
   }
@@ -269,7 +269,7 @@ export class DatanodeDescriptor {
     );
   }
 
-  /** Distrusts the known replicas until each storage has sent a full report. */
+  /** Marks the contents of every storage as stale until it sends a full block report. */
   markStale(): void {
     for (const storage of this.storages.values()) {
       storage.contentsStale = true;

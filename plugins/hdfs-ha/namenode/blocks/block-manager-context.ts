@@ -1,4 +1,4 @@
-/** Services of the namesystem for the block manager, and of the block manager for its parts. */
+/** Interfaces: what the block manager needs from the namesystem, and what its parts need from the block manager. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import type { Block } from '../../protocols/blocks.ts';
@@ -15,7 +15,7 @@ export interface BlockManagerHost {
   readonly settings: NamesystemSettings;
   readonly log: NamesystemLog;
   generationStamp(): number;
-  /** Includes manual safe mode. */
+  /** Whether the NameNode is in safe mode, automatic or manual. */
   inSafeMode(): boolean;
 }
 

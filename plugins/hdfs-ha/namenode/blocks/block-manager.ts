@@ -31,7 +31,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
   readonly redundancy: Redundancy;
   readonly recoveries: RecoveryAttempts;
   readonly corrupt = new ReplicaSet();
-  /** Only an active NameNode schedules replication and deletion. */
+  /** Whether this NameNode is active, and so may schedule replication and deletion. */
   active = false;
   inTransition = false;
   private readonly safeBlocks = new WeakSet<BlockInfo>();
@@ -55,7 +55,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     });
   }
 
-  /** For a deleted file or an abandoned block. */
+  /** Removes a block that was abandoned or whose file was deleted. */
   remove(block: BlockInfo): void {
     if (isComplete(block) && !block.group) this.countSafe(block, -1);
     if (block.units) {
@@ -73,7 +73,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     this.corrupt.forget(block);
   }
 
-  /** Counts the replicas by state. Of a group, each internal block counts once. */
+  /** Counts a block's replicas by state. In an erasure-coded group, each internal block counts once. */
   count(block: BlockInfo): ReplicaCount {
     if (block.units)
       return countInternalBlocks(usedInternalBlocks(block).map((unit) => this.count(unit)));
@@ -101,7 +101,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
 
   // --- the life of a block ---------------------------------------------------------------------
 
-  /** The client reports the final length. The block is complete once it has enough replicas. @throws IOException */
+  /** Commits the length that the client reports, and completes the block if it has enough replicas. @throws IOException */
   commitOrComplete(block: BlockInfo, committed: Block): void {
     if (isComplete(block)) return;
     if (block.state === 'UNDER_RECOVERY') {
@@ -112,7 +112,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     if (this.hasMinStorage(block)) this.complete(block);
   }
 
-  /** Ignores the number of replicas, because a standby calls this for edits. */
+  /** Completes a block regardless of its replica count, as a standby must when it replays edits. */
   complete(block: BlockInfo): void {
     if (isComplete(block)) return;
     const awaited = block.expected
@@ -155,7 +155,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
 
   // --- replicas --------------------------------------------------------------------------------
 
-  /** A finalized replica was reported. */
+  /** Records a finalized replica that a DataNode has reported. */
   addStored(block: BlockInfo, storage: StorageInfo, hint?: DatanodeDescriptor): void {
     const known = block.storages.has(storage);
     for (const other of block.storages) {
@@ -176,7 +176,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     }
   }
 
-  /** A replica no longer exists. */
+  /** Forgets a block's replica on a DataNode. */
   removeStored(block: BlockInfo, node: DatanodeDescriptor): void {
     const here = [...block.storages].filter((storage) => storage.node === node);
     if (here.length === 0) return;
@@ -216,7 +216,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     }
   }
 
-  /** @param by address of the reporter, unless it was a block report */
+  /** @param by the address of the reporter; undefined if a block report revealed the corruption */
   markCorrupt(
     block: BlockInfo,
     replica: Block,
@@ -239,7 +239,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
       });
     }
     this.corrupt.add(block, storage.node);
-    // A corrupt replica is kept as a last resort. Fewer good ones suffice if it is outdated or in excess.
+    // Keeps a corrupt replica until there are enough good ones. An outdated or excess replica is deleted sooner.
     const { live, corrupt } = this.count(block);
     const expected = expectedReplicas(block);
     const isExpendable = replica.stamp < block.stamp || live + corrupt > expected;
@@ -248,7 +248,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
     else this.redundancy.updateNeeded(block);
   }
 
-  /** A client or a block scanner reported a corrupt replica. */
+  /** Marks a replica as corrupt after a report from a client or a block scanner. */
   reportBad(block: Block, uuid: string, reporter: string): void {
     const stored = this.get(block.id);
     const storage = [...(stored?.storages ?? [])].find(({ node }) => node.uuid === uuid);
@@ -257,7 +257,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
   }
 
   /**
-   * Tells safe mode whether a block has enough replicas, including replicas on decommissioning nodes.
+   * Updates safe mode's count of blocks with enough replicas. Replicas on decommissioning nodes count.
    * @param total 1 if the block has become complete, -1 if it is no longer complete
    */
   private countSafe(block: BlockInfo, total = 0): void {

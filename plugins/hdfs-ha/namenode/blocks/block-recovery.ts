@@ -15,7 +15,7 @@ import {
 import type { BlockManager } from './block-manager.ts';
 import { locateGroup } from './striped-blocks.ts';
 
-/** Makes one DataNode the primary that gives all replicas the same length and stamp. */
+/** Chooses the primary DataNode, which brings all replicas to the same length and generation stamp. */
 export function startBlockRecovery(
   blocks: BlockManager,
   block: BlockInfo,
@@ -82,7 +82,7 @@ export function takeCommands(
   return commands;
 }
 
-/** The sources are the internal blocks that are currently good. */
+/** Builds the command to reconstruct an internal block from the healthy blocks of its group. */
 function reconstruction(
   { corrupt }: BlockManager,
   block: BlockInfo,
@@ -99,7 +99,7 @@ function reconstruction(
 
 function recovering(blocks: BlockManager, block: BlockInfo, poolId: string): RecoveringBlock {
   const all = block.expected.map(({ storage }) => storage.node);
-  // Stale nodes would only delay the recovery.
+  // Leaves out stale nodes, which would delay the recovery, if at least two fresh nodes remain.
   const fresh = all.filter((node) => node.alive && !blocks.datanodes.stale(node));
   const chosen = fresh.length > 1 ? fresh : all;
   return {

@@ -14,7 +14,7 @@ import { PendingDatanodeMessages, type ReportedReplica } from './pending-message
 import type { Redundancy } from './redundancy.ts';
 
 export class BlockReports {
-  /** True while unread edits may contain the reported blocks. */
+  /** Whether to queue reports about unknown blocks, which may be in edits that are not applied yet. */
   postponing = true;
   private readonly queued: PendingDatanodeMessages;
 

@@ -29,7 +29,7 @@ export const getfacl: FsCommand = {
     }),
 };
 
-/** The comment with the effective permission, if the mask reduces that of the entry. */
+/** Returns the `#effective:` suffix if the mask restricts the entry's permission, or else an empty string. */
 function effective(entry: AclEntry, all: readonly AclEntry[]): string {
   const mask = all.find(({ isDefault, type }) => isDefault === entry.isDefault && type === 'mask');
   if (!mask || (entry.name === '' && entry.type !== 'group')) return '';
@@ -64,7 +64,7 @@ export const setfacl: FsCommand = {
       throw illegalArgument(paths[0] ? 'Too many arguments' : '<path> is missing');
     return call.walk(paths, async (item) => {
       const namenode = namenodeOf(item, call.name);
-      // Files below a directory get no default entries.
+      // With `-R`, default ACL entries are applied only to directories.
       const entries = spec.filter(
         ({ isDefault }) => !isDefault || item.isDirectory || !call.has('R'),
       );

@@ -66,7 +66,7 @@ function onePath({ args }: Call): readonly string[] {
   throw hadoopIllegalArgument(args.length === 0 ? '<path> is missing.' : 'Too many arguments.');
 }
 
-/** Options can be anywhere before `--`. @throws IllegalArgumentException */
+/** Extracts options, which can appear anywhere before `--`. @throws IllegalArgumentException */
 function popOptions(
   words: readonly string[],
   flags: readonly string[],

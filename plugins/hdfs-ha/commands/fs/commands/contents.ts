@@ -147,7 +147,7 @@ function open(item: PathData): Promise<FileReader> {
   return item.fs.open(item.path);
 }
 
-/** Returns the number of bytes. */
+/** Prints a file from the offset `from`, and returns the number of bytes printed. */
 async function show({ sys }: Call, item: PathData, from: number): Promise<number> {
   return readThrough(await open(item), (bytes) => sys.stdout.write(bytes), from);
 }

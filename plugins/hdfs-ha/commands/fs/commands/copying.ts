@@ -1,9 +1,9 @@
 /**
  * Commands with sources and a destination, which is their last argument.
  *
- * Several sources need a directory, in which they keep their names. A file is written under a
- * temporary name and then renamed, so that nobody sees a part of it. It replaces another one only
- * with `-f`.
+ * With several sources, the destination must be a directory. A file is written under a temporary
+ * name and then renamed, so that readers never see a partial file. An existing file is overwritten
+ * only with `-f`.
  */
 
 import { hadoopIllegalArgument, ioError } from '../../../../../core/java/index.ts';
@@ -20,13 +20,13 @@ import { exists, isNotDirectory, notFound, pathIO } from '../path-exception.ts';
 
 const STDIN = '-';
 const SLOW_INPUT_MS = 5_000;
-/** The real client sends nothing before it has this much. */
+/** The size of a packet. The real client buffers this many bytes before it sends any. */
 const PACKET_BYTES = 65_536;
 const THREADS = ['t', 'q'];
-/** What `-p` keeps: t(imes), o(wner), p(ermissions); on request also a(cl) and x(attrs). */
+/** What `-p` preserves by default: (t)imes, (o)wner, (p)ermissions. (a)cl and (x)attrs must be requested. */
 const USUALLY_KEPT = 'top';
 
-/** The real client writes while it reads, so slow input gets a caveat: faults in that time miss this one. */
+/** Reads all of stdin first, whereas the real client streams it. Slow input gets a caveat, as faults miss the write. */
 async function readInput({ sys }: Call, minBytesForNote: number): Promise<Uint8Array> {
   const startMs = sys.clock.monotonic();
   const content = await sys.stdin.readAll();
@@ -130,7 +130,7 @@ export const appendToFile: FsCommand = {
   },
 };
 
-/** For a directory, merges the files directly in it. */
+/** Concatenates files into a local file. For a directory, takes only its direct children. */
 export const getmerge: FsCommand = {
   min: 2,
   max: 2,
@@ -153,7 +153,7 @@ export const getmerge: FsCommand = {
   },
 };
 
-/** A single argument is a source. */
+/** Splits the arguments into sources and a destination. A single argument is a source. */
 function split({ args }: Call): [sources: readonly string[], destination?: string] {
   return args.length < 2 ? [args] : [args.slice(0, -1), args.at(-1)!];
 }
@@ -201,7 +201,7 @@ async function targetOf(source: PathData, destination: PathData): Promise<PathDa
 async function copyTree(call: Call, source: PathData, destination: PathData): Promise<void> {
   let target = await targetOf(source, destination);
   if (source.isDirectory) {
-    // The real shell asks twice, which the counters of a NameNode show.
+    // Looks the target up a second time, as the real shell does, so that the NameNode's counters match.
     target = await targetOf(source, destination);
     if (!target.exists) {
       const isMade = await target.fs.mkdirs(target.path);

@@ -9,7 +9,7 @@ import { globPattern } from '../glob-pattern.ts';
 import type { PathData } from '../path-data.ts';
 import { mayAccess } from '../permission.ts';
 
-/** During one call, columns only get wider. The policy column is sized anew for each directory. */
+/** `-ls`. Column widths only grow from one directory to the next; only the EC policy column is resized. */
 export const ls: FsCommand = {
   min: 0,
   flags: ['C', 'd', 'h', 'q', 'R', 't', 'S', 'r', 'u', 'e'],

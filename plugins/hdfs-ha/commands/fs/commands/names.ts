@@ -132,7 +132,7 @@ export const renameSnapshot: FsCommand = {
     }),
 };
 
-/** The first of `count` arguments is the directory. Prints what `change` returns. */
+/** Runs `change` on the directory named by the first of `count` arguments, and prints its result. */
 function inDirectory(
   call: Call,
   count: number,
