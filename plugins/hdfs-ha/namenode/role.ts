@@ -66,7 +66,7 @@ function ownIds(host: Host) {
   return { nameserviceId, id };
 }
 
-/** Undefined if the configuration is ambiguous; the NameNode then reports the error at startup. */
+/** Runs `read`, and returns undefined if the configuration is ambiguous. The NameNode reports that at startup. */
 function known<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -71,7 +71,7 @@ export class BlockReports {
     for (const message of this.queued.take(block.id)) this.replica(message);
   }
 
-  /** Processes all queued reports. All edits are read by now, so unknown blocks do not exist. */
+  /** Processes all queued reports. All edits are applied by now, so an unknown block really does not exist. */
   processAll(): void {
     const all = this.queued.takeAll();
     this.blocks.host.log.info(
@@ -142,7 +142,7 @@ export class BlockReports {
   }
 }
 
-/** For each replica state, the block states in which such a replica is still being written. */
+/** Replica state -> the block states in which such a replica counts as under construction. */
 const WRITTEN_IN: Partial<Record<ReplicaState, readonly BlockState[]>> = {
   FINALIZED: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY'],
   RBW: ['UNDER_CONSTRUCTION', 'UNDER_RECOVERY', 'COMMITTED'],
@@ -150,9 +150,9 @@ const WRITTEN_IN: Partial<Record<ReplicaState, readonly BlockState[]>> = {
 };
 
 /**
- * Why a replica is corrupt, if it is. A replica of a block that is still written may have any length
- * and stamp, unless it was finalized before the pipeline was repaired. Other replicas must have the
- * stamp of the block; finalized ones also its length.
+ * Returns the reason why a replica is corrupt, or undefined. While a block is being written, a replica may
+ * have any length and generation stamp, unless it was finalized before a pipeline recovery. Otherwise its
+ * stamp must match the block's, and so must its length if it is finalized.
  */
 function whyCorrupt(stored: BlockInfo, replica: Block, state: ReplicaState): string | undefined {
   const writtenIn = WRITTEN_IN[state];

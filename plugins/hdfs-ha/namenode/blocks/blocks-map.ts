@@ -1,18 +1,18 @@
-/** `BlocksMap`: blocks by id, as DataNodes and as clients know them. */
+/** `BlocksMap`: blocks by id. For erasure coding, DataNodes refer to internal blocks, and clients to groups. */
 
 import { type BlockInfo, isComplete } from './block-info.ts';
 
 export class BlocksMap {
-  /** With the internal blocks of groups. */
+  /** Replicated blocks, and the internal blocks of erasure-coded groups. */
   private readonly blocks = new Map<number, BlockInfo>();
   private readonly groupsById = new Map<number, BlockInfo>();
 
-  /** Looks up a block by a DataNode's id, which denotes an internal block and never its group. */
+  /** Looks up a block id that a DataNode reported. For erasure coding, finds the internal block, not the group. */
   get(id: number): BlockInfo | undefined {
     return this.blocks.get(id);
   }
 
-  /** Looks up a block by a client's id. A group has the id of its first internal block. */
+  /** Looks up a block id that a client sent. Prefers a group to its first internal block, which has the same id. */
   ofFile(id: number): BlockInfo | undefined {
     return this.groupsById.get(id) ?? this.blocks.get(id);
   }
@@ -26,7 +26,7 @@ export class BlocksMap {
     return [...this.groupsById.values()];
   }
 
-  /** `getTotalBlocks`: a group counts once. */
+  /** `getTotalBlocks`: the number of blocks. An erasure-coded group counts as one. */
   get total(): number {
     if (this.groupsById.size === 0) return this.blocks.size;
     return this.groupsById.size + [...this.all].filter(({ group }) => !group).length;

@@ -6,14 +6,14 @@ import type { BlockWithLocations, NamenodeProtocol } from '../../protocols/namen
 import { isComplete, plainBlock } from './block-info.ts';
 import type { BlockManager } from './block-manager.ts';
 
-/** Starts at a random block and stops at `size` bytes. @throws HadoopIllegalArgumentException */
+/** Lists blocks from a random start until they add up to `size` bytes. @throws HadoopIllegalArgumentException */
 export function blocksWithLocations(
   blocks: BlockManager,
   { datanode, size, minBlockSize }: Parameters<NamenodeProtocol['getBlocks']>[0],
 ): readonly BlockWithLocations[] {
   const node = blocks.datanodes.get(datanode.uuid);
   if (!node) throw hadoopIllegalArgument(`Datanode ${xferAddress(datanode)} not found.`);
-  // After a failover, the replicas on a stale storage may already have been deleted.
+  // Skips stale storages, whose replicas may already have been deleted before a failover.
   const known = [...node.storages.values()].filter(({ contentsStale }) => !contentsStale);
   const all = known.flatMap((storage) => [...storage.blocks]);
   if (all.length === 0) return [];
@@ -22,7 +22,7 @@ export function blocksWithLocations(
   let total = 0;
   for (const block of [...all.slice(start), ...all.slice(0, start)]) {
     if (total >= size) break;
-    // Internal blocks are not moved, because two of one group must not share a DataNode.
+    // Skips erasure-coded blocks, because a move could put two blocks of one group on the same DataNode.
     if (!isComplete(block) || block.group || block.bytes < minBlockSize) continue;
     const storages = [...block.storages].filter(
       ({ node }) => !blocks.redundancy.invalidates.has(block, node),

@@ -123,7 +123,7 @@ export class DatanodeManager {
   }
 
   /**
-   * Returns the registered node, the old nodes at its address, and whether it adds the second rack.
+   * Returns the registered node, the old nodes that it replaces, and whether the cluster just became multi-rack.
    * @throws DisallowedDatanodeException, InvalidTopologyException
    */
   register(
@@ -204,7 +204,7 @@ export class DatanodeManager {
     this.log.info('net.NetworkTopology', `Removing a node: ${node.path}`);
   }
 
-  /** After a failover, the previous active NameNode may have ordered deletions not reported yet. */
+  /** Marks all storages as stale after a failover, as the old active may have ordered deletions not yet reported. */
   markAllStale(): void {
     this.log.info('blockmanagement.DatanodeManager', 'Marking all datanodes as stale');
     for (const node of this.nodes.values()) node.markStale();

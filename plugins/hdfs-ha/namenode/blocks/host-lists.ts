@@ -1,6 +1,6 @@
 /**
- * The DataNodes that may join (`dfs.hosts`) and those that must leave (`dfs.hosts.exclude`). A NameNode
- * reads the names of the two files only at its start. Entries that do not resolve are dropped.
+ * The include list (`dfs.hosts`) and the exclude list (`dfs.hosts.exclude`). The two keys are read only at
+ * startup, so a refresh rereads the same files. Entries that do not resolve are dropped.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -34,7 +34,7 @@ export class HostLists {
     }
   }
 
-  /** @throws JavaException, and the lists stay as they were */
+  /** Rereads both files. @throws JavaException, leaving the lists unchanged */
   refresh(): void {
     const { includeFile, excludeFile } = this.settings;
     [this.included, this.excluded] = [
@@ -79,12 +79,12 @@ function matches({ address, xferPort }: Entry, node: DatanodeId): boolean {
   return address === node.address && (xferPort ?? node.xferPort) === node.xferPort;
 }
 
-/** Whether a reverse look-up of the address succeeds. It always does without `/etc/hosts`. */
+/** Whether a reverse look-up of the address succeeds. Always true on a host without `/etc/hosts`. */
 export function hasHostName(sys: System, address: string): boolean {
   return !sys.disk.exists(HOSTS) || readHostsFile(sys, HOSTS).has(address);
 }
 
-/** The words of a file; `#` starts a comment. @throws JavaException */
+/** Reads the whitespace-separated entries of a hosts file; `#` starts a comment. @throws JavaException */
 export function readHostsFile(sys: System, file: string): ReadonlySet<string> {
   try {
     return new Set(sys.disk.readText(file).replace(/#.*/g, '').match(/\S+/g));

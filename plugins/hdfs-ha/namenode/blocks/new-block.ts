@@ -1,4 +1,4 @@
-/** Creates blocks, and groups with their internal blocks. */
+/** Creates blocks, and erasure-coded block groups with their internal blocks. */
 
 import { ecPolicyById } from '../../erasure/policies.ts';
 import type { Block } from '../../protocols/blocks.ts';

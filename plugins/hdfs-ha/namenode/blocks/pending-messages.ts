@@ -23,7 +23,7 @@ export class PendingDatanodeMessages {
     this.queues.set(message.block.id, [...this.take(message.block.id), message]);
   }
 
-  /** A new message about a replica replaces older ones from the same storage. */
+  /** Drops the queued reports that a newer report from the same storage supersedes. */
   supersede(storage: StorageInfo, block: Block, knownStamp = 0): void {
     if (isMutantOn(this.sys, 'hdfs-16987')) return;
     const queue = this.take(block.id);

@@ -1,4 +1,4 @@
-/** `BlockPlacementPolicyDefault`: prefers the writer's own DataNode, and types of storage. */
+/** `BlockPlacementPolicyDefault`: chooses storages for replicas by locality to the writer and by storage type. */
 
 import type { Random } from '../../../../core/plugin/index.ts';
 import {
@@ -44,13 +44,13 @@ export function chooseTargets(
   random: Random,
   request: PlacementRequest,
 ): StorageInfo[] {
-  // Stale DataNodes count in the average, with the load of their last heartbeat.
+  // The average load includes stale DataNodes, with the load from their last heartbeat.
   const load = writable.reduce((sum, { xceivers }) => sum + xceivers, 0);
   const maxLoad = considersLoad ? (LOAD_FACTOR * load) / Math.max(1, writable.length) : Infinity;
   const first = chooseAmong(preferred, random, request, maxLoad);
   const replicas = request.replicas - first.length;
   if (replicas <= 0 || preferred.length === writable.length) return first;
-  // A stale DataNode is better than too few replicas, although the writer then waits for it.
+  // Falls back to stale DataNodes rather than return too few targets, although the writer may then stall.
   const chosen = [...request.chosen, ...first];
   const rest = chooseAmong(writable, random, { ...request, replicas, chosen }, maxLoad);
   return [...first, ...rest];
@@ -129,7 +129,7 @@ function chooseNodes(
   for (const node of [...local, ...others]) wanted.take(node);
 }
 
-/** `chooseReplicaToDelete`: the DataNode with the least free space, so that two racks remain. */
+/** `chooseReplicaToDelete`: picks the hinted DataNode or else the fullest, while keeping the block in two racks. */
 export function chooseExcess(
   candidates: readonly DatanodeDescriptor[],
   hint: DatanodeDescriptor | undefined,

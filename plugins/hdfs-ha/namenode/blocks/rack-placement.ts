@@ -22,7 +22,7 @@ export interface RackRequest {
 
 type Scope = (node: DatanodeDescriptor) => boolean;
 
-/** Chooses among `good`, and returns them in the order of the pipeline. */
+/** Chooses targets among the `good` DataNodes, and returns them in pipeline order. */
 export function chooseInRacks(
   good: readonly DatanodeDescriptor[],
   random: Random,
@@ -50,7 +50,7 @@ export function chooseInRacks(
   return pipeline(results.slice(chosen.length), local);
 }
 
-/** `BlockPlacementPolicyRackFaultTolerant`: minimizes the internal blocks that are lost with one rack. */
+/** `BlockPlacementPolicyRackFaultTolerant`: spreads a block group evenly, so that a rack failure loses the least. */
 export function spreadOverRacks(
   good: readonly DatanodeDescriptor[],
   random: Random,
@@ -77,7 +77,7 @@ function maxPerRack(replicas: number, racks: number): number {
   return rackLimit === replicas ? rackLimit - 1 : rackLimit;
 }
 
-/** `chooseTargetInOrder`: filters for the node of the next replica, the preferred one first. */
+/** `chooseTargetInOrder`: returns node filters for placing the next replica, in order of preference. */
 function scopesFor(
   results: readonly DatanodeDescriptor[],
   isNew: boolean,

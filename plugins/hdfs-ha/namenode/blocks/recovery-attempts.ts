@@ -11,7 +11,7 @@ export class RecoveryAttempts {
 
   constructor(private readonly host: BlockManagerHost) {}
 
-  /** False if an earlier attempt can still succeed. */
+  /** Registers a recovery attempt. Returns false if an earlier attempt has not timed out yet. */
   begin(block: BlockInfo): boolean {
     const { sys, settings, log } = this.host;
     const now = sys.clock.monotonic();

@@ -27,7 +27,7 @@ export class RedundancyMonitor {
     this.blocks.redundancy.rescanPostponed();
   }
 
-  /** Schedules copies of the most urgent blocks. */
+  /** Schedules replication of the highest-priority under-replicated blocks. */
   private replicate(): void {
     const { datanodes, redundancy, host } = this.blocks;
     const limit = datanodes.live.length * host.settings.workMultiplier;
@@ -60,7 +60,7 @@ export class RedundancyMonitor {
       ...(block.group && { siblings }),
     });
     if (targets.length === 0) return;
-    // Another replica helps only if it is in a new rack.
+    // A block that only lacks a rack is copied only if the target is in a new rack.
     const { rack } = targets[0]!.node;
     if (isBadlyDistributed && holders.some(({ node }) => node.rack === rack)) return;
     const nodes = targets.map(({ node }) => node);
@@ -108,14 +108,14 @@ export class RedundancyMonitor {
     }
   }
 
-  /** Queues again the blocks whose copies have not arrived in time. */
+  /** Requeues the blocks whose replication has timed out. */
   private retryTimedOut(): void {
     const { host, now, redundancy } = this.blocks;
     const late = redundancy.pending.takeTimedOut(now, host.settings.pendingTimeoutMs);
     for (const block of late) redundancy.updateNeeded(block);
   }
 
-  /** `DatanodeAdminManager`: a node may leave when its blocks have enough other replicas. */
+  /** `DatanodeAdminManager`: finishes decommissioning a node once its blocks have enough replicas elsewhere. */
   private decommission(): void {
     for (const node of this.blocks.datanodes.live) {
       if (node.adminState !== 'Decommission in progress') continue;

@@ -44,7 +44,7 @@ export class LowRedundancyBlocks {
       .slice(0, limit);
   }
 
-  /** A group counts once. */
+  /** The number of queued blocks. An erasure-coded group counts as one. */
   get size(): number {
     const blocks = this.levels.flatMap((level) => [...level]);
     return new Set(blocks.map((block) => block.group ?? block)).size;
@@ -78,7 +78,7 @@ interface Pending {
 
 export class PendingReconstructionBlocks {
   private readonly pending = new Map<BlockInfo, Pending>();
-  /** Since the start: replicas that arrived, and blocks whose replication timed out. */
+  /** Totals since startup: replications that completed, and blocks whose replication timed out. */
   readonly counts = { arrived: 0, timedOut: 0 };
 
   add(block: BlockInfo, targets: readonly DatanodeDescriptor[], nowMs: number): void {
@@ -90,7 +90,7 @@ export class PendingReconstructionBlocks {
     if (this.settle(block, node)) this.counts.arrived += 1;
   }
 
-  /** The replica has arrived, or the node can no longer provide it. */
+  /** Stops expecting a replica from `node`, because it arrived or never will. Returns whether it was pending. */
   settle(block: BlockInfo, node: DatanodeDescriptor): boolean {
     const known = this.pending.get(block);
     if (!known?.targets.delete(node)) return false;

@@ -1,4 +1,4 @@
-/** Finds blocks with too few, too many or corrupt replicas. Only active on an active NameNode. */
+/** Finds blocks with too few, too many or corrupt replicas. Runs only on an active NameNode. */
 
 import { isMutantOn } from '../../mutants.ts';
 import type { Block } from '../../protocols/blocks.ts';
@@ -31,7 +31,7 @@ export class Redundancy {
   readonly pending = new PendingReconstructionBlocks();
   readonly excess = new ReplicaSet();
   readonly invalidates = new InvalidateBlocks();
-  /** Blocks with excess replicas, some on stale storages. */
+  /** Over-replicated blocks whose deletions are postponed, because some replicas are on stale storages. */
   readonly postponed = new Set<BlockInfo>();
   private ready = false;
 
@@ -59,7 +59,7 @@ export class Redundancy {
     this.needed.update(block, needed, urgency ?? replicationPriority(count, expected));
   }
 
-  /** Whether the good replicas are in two racks, if there are two. */
+  /** Whether the good replicas span at least two racks. Always true in a single-rack cluster. */
   isSpread(block: BlockInfo): boolean {
     if (!this.blocks.datanodes.hadRacks || block.group) return true;
     const nodes = [...block.storages].map(({ node }) => node);
@@ -118,7 +118,7 @@ export class Redundancy {
     for (const { node } of block.storages) this.invalidates.add(block, node);
   }
 
-  /** Expects the replicas that the pipeline has written and that are not reported yet. */
+  /** Marks the replicas that the pipeline wrote but has not reported yet as pending, to avoid re-replication. */
   expectReplicas(block: BlockInfo, storages: readonly StorageInfo[]): void {
     const nodes = storages.map(({ node }) => node);
     if (this.populating && nodes.length > 0) this.pending.add(block, nodes, this.blocks.now);
@@ -136,7 +136,7 @@ export class Redundancy {
     for (const block of [...this.postponed]) this.processExtra(block);
   }
 
-  /** Called when the HA state changes. */
+  /** Empties the queues. Called when the HA state changes. */
   clear(): void {
     this.needed.clear();
     this.pending.clear();
@@ -161,7 +161,7 @@ export class Redundancy {
     let written = 0;
     for (const blockInfo of this.blocks.all) {
       const block = blockInfo.group ?? blockInfo;
-      // A group counts once: it has the id of its first internal block.
+      // Counts an erasure-coded group once, at its first internal block, which shares the group's id.
       if (block.id !== blockInfo.id) continue;
       total += 1;
       if (!isCompleteOrCommitted(block)) written += 1;

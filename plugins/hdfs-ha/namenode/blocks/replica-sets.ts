@@ -48,7 +48,7 @@ export class InvalidateBlocks {
     this.blocks.set(node, known);
   }
 
-  /** Matches block id and generation stamp. */
+  /** Whether this replica (same block id and generation stamp) is queued for deletion on `node`. */
   has(block: Block, node: DatanodeDescriptor): boolean {
     return this.blocks.get(node)?.get(block.id)?.stamp === block.stamp;
   }

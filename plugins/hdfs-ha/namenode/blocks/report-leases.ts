@@ -29,7 +29,7 @@ export class BlockReportLeaseManager {
     return id;
   }
 
-  /** `checkLease`: an id of 0 needs no lease. */
+  /** `checkLease`: whether the DataNode may send a full report. Lease id 0 bypasses the check. */
   holds(node: DatanodeDescriptor, id: number, nowMs: number): boolean {
     if (id === 0) return true;
     const lease = this.leases.get(node);

@@ -1,6 +1,6 @@
 /**
- * `BlockInfoStriped`: the group of an erasure-coded file. Each of its internal blocks is a block with one
- * replica, so DataNodes report, copy and delete it as any other.
+ * `BlockInfoStriped`: a block group of an erasure-coded file. Each internal block is a block with one
+ * replica, so DataNodes report, copy and delete it like any other block.
  */
 
 import { unitLength } from '../../erasure/policies.ts';
@@ -46,7 +46,7 @@ export function minInternalBlocks({ bytes, units }: BlockInfo): number {
   return bytes === 0 ? dataUnits : Math.min(dataUnits, Math.ceil(bytes / cellBytes));
 }
 
-/** The internal blocks that the group needs. */
+/** The internal blocks that hold data or parity; all of them while the group's length is 0. */
 export function usedInternalBlocks({ bytes, units }: BlockInfo): readonly BlockInfo[] {
   const all = [...units!.blocks.values()];
   return bytes === 0 ? all : all.filter((unit) => unit.bytes > 0);

@@ -21,7 +21,7 @@ export class WantedStorages {
     this.found.push(storage);
   }
 
-  /** The first storage of the fastest type that is still wanted. */
+  /** Returns the node's first usable storage of the fastest storage type that is still needed. */
   private storageOf(node: DatanodeDescriptor): StorageInfo | undefined {
     const good = [...node.storages.values()].filter(
       ({ failed, remaining }) => !failed && remaining >= this.blockSize,

@@ -1,4 +1,4 @@
-/** `FileJournalManager`: edits in one of the NameNode's own directories. */
+/** `FileJournalManager`: the edit log in one of the NameNode's local directories. */
 
 import { illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';

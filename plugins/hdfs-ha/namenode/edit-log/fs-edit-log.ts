@@ -23,7 +23,7 @@ const LOGGER = 'namenode.FSEditLog';
 
 export interface FSEditLogOptions {
   readonly journals: Readonly<Record<'read' | 'write', () => JournalSet>>;
-  /** Exits with code 1. */
+  /** Exits the process with code 1. */
   readonly terminate: (why: string) => Promise<void>;
   readonly beforeSegment?: () => void;
   readonly log: Logger;
@@ -38,7 +38,7 @@ export class FSEditLog {
   private use: { readonly mode: 'read' | 'write'; readonly set: JournalSet } | undefined;
   private waiting: EditRecord[] = [];
   private underWay: Promise<void> | undefined;
-  /** Transactions that are waiting or under way. */
+  /** The number of transactions that are buffered or being synced. */
   private unsynced = 0;
   private readonly output = new DataOutput();
 
@@ -74,7 +74,7 @@ export class FSEditLog {
     if (this.mode !== 'read') this.use = { mode: 'read', set: this.options.journals.read() };
   }
 
-  /** After the recovery, writes of any earlier writer fail. @throws JavaException */
+  /** Opens the journals for writing. Their recovery fences all earlier writers. @throws JavaException */
   async openForWrite(recovers = true): Promise<void> {
     await this.close();
     this.use = { mode: 'write', set: this.options.journals.write() };
@@ -155,7 +155,7 @@ export class FSEditLog {
       `Number of transactions: ${last - first + 1} Total time for transactions(ms): 0 Number of transactions batched in Syncs: ${segment.batched} Number of syncs: ${segment.syncs} SyncTimes(ms): ${Math.round(segment.syncMs)} `,
     );
     segment.isOpen = false;
-    // If too few journals are left, the process exits when it starts the next segment.
+    // Ignores a failure here: if too few journals are left, the process exits when it starts the next segment.
     await exceptionOf(() =>
       this.inEach(`finalize log segment ${first}, ${last}`, (journal) => {
         const isOwed = journal.segment && !isMutantOn(this.sys, 'roll-without-finalize');
@@ -185,7 +185,7 @@ export class FSEditLog {
     toAtLeastTxId = 0,
   ): Promise<readonly EditLogInputStream[]> {
     const streams = await readJournals(this.set, wanted);
-    // The end of an open segment is not known yet.
+    // Looks for a gap. An in-progress segment counts as unbounded, because its end is not known yet.
     const missing = streams.reduce((next, { firstTxId, lastTxId, isInProgress }) => {
       if (firstTxId > next) return next;
       return Math.max(next, isInProgress ? Number.POSITIVE_INFINITY : lastTxId + 1);

@@ -1,5 +1,5 @@
 /**
- * All journals of a NameNode. Each operation on the edit log runs on each of them in turn. If a
+ * All journals of a NameNode. Each edit log operation runs on every journal in turn. If a
  * required journal fails, the process exits. Any other journal is disabled until the next segment,
  * as long as `dfs.namenode.edits.dir.minimum` journals remain.
  */
@@ -27,12 +27,12 @@ export interface Journal {
 export interface JournalSet {
   readonly journals: readonly Journal[];
   readonly minimum: number;
-  /** Exits with code 1. */
+  /** Exits the process with code 1. */
   readonly terminate: (why: string) => Promise<void>;
   readonly log: Logger;
 }
 
-/** @param what names the operation in the log. @throws JavaException if too few journals are left */
+/** @param what the operation's name in log messages. @throws JavaException if too few journals are left */
 export async function inEachJournal(
   { journals, minimum, terminate, log }: JournalSet,
   what: string,

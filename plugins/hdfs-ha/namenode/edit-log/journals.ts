@@ -1,4 +1,4 @@
-/** Builds the journal sets of a NameNode. A writer lists the shared journal first; a standby reads only it. */
+/** Builds a NameNode's journal sets: all journals for writing (shared first), and the shared one for a standby. */
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
@@ -18,7 +18,7 @@ export interface JournalsOptions {
   readonly namespaceInfo: () => NamespaceInfo;
 }
 
-/** Resolves the names of the JournalNodes again on each call. @throws JavaException */
+/** Creates the quorum journal client, resolving the JournalNodes' names on each call. @throws JavaException */
 export function sharedJournal(
   options: Omit<JournalsOptions, 'terminate'>,
 ): QuorumJournalManager | undefined {

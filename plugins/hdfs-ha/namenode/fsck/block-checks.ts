@@ -19,7 +19,7 @@ export class BlockChecks {
     private readonly result: FsckResult,
   ) {}
 
-  /** A group is missing if too few internal blocks are left to restore the others. */
+  /** Whether a block has no replicas or, for erasure coding, too few internal blocks to be reconstructed. */
   isMissing({ block, corrupt, locations, striped }: LocatedBlock): boolean {
     if (!striped) return locations.length === 0 && !corrupt;
     const group = this.namesystem.blocks.ofFile(block.id);

@@ -1,4 +1,4 @@
-/** `NamenodeFsck.Result`: the counters of a check and their report, for each kind of redundancy. */
+/** `NamenodeFsck.Result`: the counters and report of `fsck`, for either replicated or erasure-coded blocks. */
 
 import { floatText } from '../../../../core/java/index.ts';
 
@@ -35,7 +35,7 @@ export class FsckResult {
   files = 0;
   size = 0;
   blocks = 0;
-  /** The last blocks of open files, which are not checked. */
+  /** The number of blocks under construction, which are not checked. */
   unfinishedBlocks = 0;
   openFiles = 0;
   openSize = 0;

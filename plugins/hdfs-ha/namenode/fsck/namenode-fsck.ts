@@ -49,7 +49,7 @@ class NamenodeFsck {
   private readonly striped: FsckResult;
   private readonly policies = new StoragePolicySummary();
   private readonly corrupt: string[] = [];
-  /** Only with `-includeSnapshots`. */
+  /** The snapshottable directories. Filled only with `-includeSnapshots`. */
   private readonly snapshottable = new Set<string>();
   private out = '';
 

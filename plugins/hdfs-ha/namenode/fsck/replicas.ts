@@ -17,7 +17,7 @@ import { pathOf } from '../namesystem/inode.ts';
 /** The query of the request: `locations`, `racks`, … */
 export type FsckOptions = Pick<URLSearchParams, 'has'>;
 
-/** The line of a block with `-blocks`. */
+/** Formats the line that `fsck -blocks` prints for a block. */
 export function blockLine(
   blocks: BlockManager,
   options: FsckOptions,
@@ -41,7 +41,7 @@ export function blockLine(
   return `${at}. ${extendedName(block)} len=${block.bytes} ${replicas}${where}\n`;
 }
 
-/** Upgrade domains are set in a JSON file of hosts, which is not modelled. */
+/** Formats a replica's location. The upgrade domain is always `undefined`, since upgrade domains are not modelled. */
 function nameFor(options: FsckOptions, node: DatanodeInfo): string {
   const name = options.has('racks')
     ? `${node.rack ?? DEFAULT_RACK}/${xferAddress(node)}`
@@ -53,7 +53,7 @@ function internal(id: number): string {
   return `blk_${blockIdText(id)}:`;
 }
 
-/** `-replicaDetails`: all replicas with their states, also those that are not live. */
+/** `-replicaDetails`: lists all replicas with their states, including replicas that are not live. */
 function replicaDetails(blocks: BlockManager, id: number, withRacks: boolean): string[] {
   const whole = blocks.ofFile(id);
   if (!whole) return [];

@@ -60,7 +60,7 @@ function inOrder(types: readonly StorageType[]): readonly StorageType[] {
   return types.toSorted((a, b) => STORAGE_TYPES.indexOf(a) - STORAGE_TYPES.indexOf(b));
 }
 
-/** The first policy that wants these types. Its last type can repeat. */
+/** Finds the first storage policy that matches these storage types. A policy's last type may repeat. */
 function policyOf(types: readonly StorageType[]): StoragePolicy | undefined {
   return STORAGE_POLICIES.find((policy) => {
     const wanted = inOrder(policy.types);

@@ -1,7 +1,7 @@
 /**
- * A standby reads the shared edits at intervals, which may grow while there are none. By default it
+ * A standby polls the shared edits, and may back off while there are no new edits. By default it
  * reads only finalized segments, so after a long time without edits it asks the active NameNode to
- * roll its log, at most once for each txid that it has reached.
+ * roll its edit log, at most once for each txid that it has reached.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -31,7 +31,7 @@ export class EditLogTailer {
   private readonly loop: DaemonLoop;
   /** Rolls are requested from the first peer. A peer that fails moves to the end. */
   private readonly peers: RemoteNameNode[];
-  /** The proxy of the first peer. It is kept, because it remembers a changed address. */
+  /** The proxy of the first peer. It is reused, because it caches the peer's address after an address change. */
   private active: Remote<NamenodeProtocol> | undefined;
   private newsMs: number;
   private lastRoll: Promise<unknown> | undefined;
@@ -73,16 +73,16 @@ export class EditLogTailer {
     }
   }
 
-  /** Never interrupts the loading of edits, because the caller holds the lock of the namesystem. */
+  /** Stops tailing. No edits are being loaded at this point, because the caller holds the namesystem lock. */
   async stop(): Promise<void> {
     this.loop.stop();
     if (hasBug(this.core.sys, BUGS, 'HDFS-4176')) await this.lastRoll;
   }
 
-  /** Reads the remaining edits before this NameNode writes. The caller holds the lock of the namesystem. */
+  /** Applies the remaining edits before this NameNode becomes active. The caller holds the namesystem lock. */
   async catchUp(): Promise<void> {
-    // A lagging JournalNode may not know that the last segment is finalized, and would hide its
-    // missing edits from a read of edits in progress.
+    // Reads only finalized segments (HDFS-16689). A read of in-progress edits could miss edits, because a
+    // lagging JournalNode may not know that the last segment is finalized.
     const { sys, node, image } = this.core;
     const isOld = hasBug(sys, BUGS, 'HDFS-16689');
     const count = await this.read(isOld);
@@ -130,7 +130,7 @@ export class EditLogTailer {
     return count;
   }
 
-  /** Returns whether the roll finished in time. A call that is late is not cancelled. */
+  /** Asks the active NameNode to roll its edit log. Returns false on a time-out, without cancelling the call. */
   private async askForRoll(): Promise<boolean> {
     const { sys, log, node } = this.core;
     log.info(LOGGER, 'Triggering log roll on remote NameNode');

@@ -1,6 +1,6 @@
 /**
  * The state transitions of a NameNode. The services of the old state stop and the new services start
- * under the lock of the namesystem. An error during a transition ends the process.
+ * under the namesystem lock. An error during a transition makes the process exit.
  */
 
 import type { Lock } from '../../../../core/plugin/index.ts';
@@ -21,7 +21,7 @@ export type ServingState = Exclude<HAServiceState, 'initializing' | 'stopping'>;
 export class HAContext {
   /** `cpLock`: prevents loading edits while a checkpoint is saved. */
   private readonly checkpointLock: Lock;
-  /** Wall-clock time of the last change on request; 0 before any. */
+  /** The wall-clock time of the last requested HA transition; 0 if there was none. */
   lastTransitionMs = 0;
   state: HAServiceState = 'initializing';
   private tailer: EditLogTailer | undefined;
@@ -33,7 +33,7 @@ export class HAContext {
     this.checkpointLock = core.sys.lock('FSNamesystem.cpLock');
   }
 
-  /** How long a standby has loaded no edits; 0 for an active NameNode. */
+  /** The time since a standby last loaded edits; 0 for an active NameNode. */
   get sinceLastLoadMs(): number {
     return this.tailer?.sinceLastLoadMs ?? 0;
   }
@@ -64,7 +64,7 @@ export class HAContext {
     });
   }
 
-  /** `FSImage.saveNamespace`, unless the last checkpoint is within the time window and the gap. */
+  /** `FSImage.saveNamespace`. Skipped if the last checkpoint is within `timeWindowMs` and `txGap` transactions. */
   async saveNamespace(timeWindowMs: number, txGap: number): Promise<boolean> {
     const { sys, image, namesystem } = this.core;
     const { txid, wallMs } = image.storage.mostRecentCheckpoint;
@@ -140,7 +140,7 @@ export class HAContext {
     this.monitors?.stop();
     this.monitors = undefined;
     await image.editLog.close();
-    // Starting and ending a segment each write a transaction.
+    // Updates the applied txid, because starting and ending a segment each write a transaction.
     namesystem.lastAppliedTxId = image.editLog.lastWrittenTxId;
   }
 

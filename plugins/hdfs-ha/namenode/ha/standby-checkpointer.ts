@@ -1,7 +1,7 @@
 /**
- * A standby saves an image when enough edits or enough time have passed, and offers it to the other
- * NameNodes. A peer that refused an image gets no new one until a quiet period after the last image
- * that it accepted. A failover cancels the checkpoint at its next step.
+ * A standby saves an image after enough edits or enough time, and uploads it to the other NameNodes.
+ * After a peer rejects an image, uploads to it pause until a quiet period has passed since its last
+ * accepted upload. A failover cancels the checkpoint at its next step.
  */
 
 import { ioError } from '../../../../core/java/index.ts';
@@ -23,7 +23,7 @@ import type { RemoteNameNode } from '../startup/node-conf.ts';
 const LOGGER = 'ha.StandbyCheckpointer';
 
 export class StandbyCheckpointer implements Canceler {
-  /** Set when the NameNode is about to change its state. */
+  /** The reason for cancelling the checkpoint. Set when the NameNode is about to change its HA state. */
   cancelled: string | undefined;
   readonly loop: DaemonLoop;
   private readonly acceptedMs = new Map<RemoteNameNode, number>();

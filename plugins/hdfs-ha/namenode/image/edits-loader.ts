@@ -13,7 +13,7 @@ const LOGGER = 'namenode.FSImage';
 export const EDIT_LOG_INPUT_EXCEPTION =
   'org.apache.hadoop.hdfs.server.namenode.EditLogInputException';
 
-/** Number of applied transactions. @throws JavaException `EditLogInputException` or others */
+/** Returns the number of applied transactions. @throws JavaException, such as `EditLogInputException` */
 export async function loadEdits(
   sys: System,
   log: Logger,

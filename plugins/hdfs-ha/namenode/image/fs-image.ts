@@ -117,14 +117,14 @@ export class FSImage {
     this.sys.observe('checkpoint', { txid, digest, from: this.sys.host.name });
   }
 
-  /** Makes a checkpoint that is stored in every directory the newest image. */
+  /** Promotes a checkpoint, already stored in every image directory, to be the newest image. */
   async acceptCheckpoint(txid: number, digest: string): Promise<void> {
     await this.storage.inEveryImageDir((dir) => this.placeCheckpoint(dir, txid, digest));
     this.storage.mostRecentCheckpoint = { txid, wallMs: this.sys.clock.wall() };
     await this.purgeOldStorage();
   }
 
-  /** Writes a checkpoint's digest in the format of md5sum, and renames it to an image. @throws SystemError */
+  /** Writes a checkpoint's `.md5` file, and renames the checkpoint to `fsimage_…`. @throws SystemError */
   async placeCheckpoint(dir: string, txid: number, digest: string): Promise<void> {
     const image = this.storage.imagePath(dir, txid);
     await writeAtomically(this.sys, `${image}.md5`, `${digest} *fsimage_${paddedTxId(txid)}\n`);

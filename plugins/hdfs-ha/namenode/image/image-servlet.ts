@@ -70,7 +70,7 @@ export class ImageServlet {
     return { status: GONE, reason };
   }
 
-  /** A finished segment, for a SecondaryNameNode. */
+  /** Serves a finalized edit log segment to a SecondaryNameNode. */
   private getEdits({ query }: HttpRequest): HttpResponse {
     const [start, end] = [Number(query.get('startTxId')), Number(query.get('endTxId'))];
     const found = this.image.storage.dirs

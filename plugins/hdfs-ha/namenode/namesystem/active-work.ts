@@ -3,7 +3,7 @@
 import { LeaseMonitor } from './lease-monitor.ts';
 import type { Namesystem } from './namesystem.ts';
 
-/** Called once edits can be written. Returns the function that ends the work. */
+/** Starts the background work once the edit log is writable. Returns a function that stops the work. */
 export function startActiveWork(ns: Namesystem): () => void {
   const { blocks, settings, sys } = ns;
   const leases = new LeaseMonitor(ns);

@@ -45,7 +45,7 @@ export function serveAdministrators(ns: Namesystem) {
       return null;
     },
     async finalizeUpgrade(_, call) {
-      // Nothing to finalize: an upgrade would need an older release.
+      // There is never an upgrade to finalize, because upgrades from an older release are not modelled.
       checkSuperuser(ns, call);
       return null;
     },
@@ -73,7 +73,7 @@ export function serveAdministrators(ns: Namesystem) {
   } satisfies ClientMethods;
 }
 
-/** Syncs the edits already logged, because nothing can be logged in safe mode. */
+/** Enters safe mode and syncs the pending edits, since no later edit would trigger a sync. */
 async function enterSafeMode(ns: Namesystem): Promise<void> {
   await ns.locked(() => ns.safeMode.enter(false));
   if (ns.context.state() === 'active') await ns.context.editLog().logSync();

@@ -12,7 +12,7 @@ import type { Namesystem } from './namesystem.ts';
 
 type Params = Parameters<DatanodeProtocol['commitBlockSynchronization']>[0];
 
-/** @throws IOException if it is not the current recovery */
+/** @throws IOException if the result is not from the block's current recovery */
 export function commitSynchronization(ns: Namesystem, params: Params): void {
   const { block, newStamp, newLength, newTargets, closeFile, deleteBlock } = params;
   const log = (text: string) => ns.log.info('namenode.FSNamesystem', text);
@@ -23,7 +23,7 @@ export function commitSynchronization(ns: Namesystem, params: Params): void {
   );
   const stored = ns.blocks.ofFile(block.id);
   if (!stored?.file) {
-    // A retry, because the response to an earlier call was lost.
+    // The block is already deleted, so this is a retry of a call whose response was lost.
     if (deleteBlock) return;
     throw ioError(`Block (=${name}) not found`);
   }

@@ -10,7 +10,7 @@ export interface NamesystemContext {
   readonly log: NamesystemLog;
   /** `FSNamesystem.haEnabled`: whether there are other NameNodes. */
   readonly haEnabled: boolean;
-  /** Open for writing in the state `active`. */
+  /** The edit log, which is open for writing while the NameNode is active. */
   editLog(): Pick<FSEditLog, 'logEdit' | 'logSync' | 'lastWrittenTxId'>;
   /** `HAContext.getState`: used to check operation categories. */
   state(): HAServiceState;
@@ -21,7 +21,7 @@ export interface NamesystemContext {
   rollEditLog(): Promise<number>;
   /** Returns whether failed storage directories are restored, after setting it if a value is given. */
   restoreFailedStorage(isOn?: boolean): boolean;
-  /** Undefined if all DataNodes are in one rack. */
+  /** The host-to-rack mapping; undefined if all DataNodes are in one rack. */
   readonly racks: RackMapping | undefined;
   /** The groups of the user on this host. */
   groupsOf(user: string): readonly string[];

@@ -144,7 +144,7 @@ export function versionInfo({ context }: Namesystem) {
   return { ...context.namespaceInfo(), softwareVersion: VERSION, state: context.state() };
 }
 
-/** Lets DataNodes find the newer of two active NameNodes. */
+/** The last txid for heartbeat responses. DataNodes use it to tell which of two active NameNodes is newer. */
 function lastTxId(ns: Namesystem): number {
   if (ns.context.state() !== 'active') return ns.lastAppliedTxId;
   return Math.max(ns.lastAppliedTxId, ns.context.editLog().lastWrittenTxId);
@@ -176,7 +176,7 @@ function reportStorage(ns: Namesystem, node: DatanodeDescriptor, report: Storage
   ns.blocks.reports.full(node, report);
 }
 
-/** The default rack if the mapping has no answer. */
+/** Resolves a DataNode's rack. Falls back to the default rack if the mapping has no answer. */
 async function rackOf(
   { log }: Namesystem,
   racks: RackMapping,
@@ -190,7 +190,7 @@ async function rackOf(
   return DEFAULT_RACK;
 }
 
-/** When a second rack appears, every block needs a replica there. */
+/** Rechecks the placement of all blocks when the cluster becomes multi-rack. */
 function spreadBlocks({ blocks, log }: Namesystem, node: DatanodeDescriptor): void {
   if (!blocks.redundancy.populating) return;
   log.info(

@@ -21,7 +21,7 @@ export function rpcIds(call: RpcCall): RpcIds {
   return { rpcClientId: call.clientId, rpcCallId: call.callId };
 }
 
-/** A new inode has the group of its parent directory, and the default ACL if there is one. */
+/** The permissions of a new inode, which inherits its parent's group and default ACL. */
 export function permissionsFor(
   parent: INodeDirectory,
   owner: string,
@@ -53,7 +53,7 @@ export function mkdirs(
   return true;
 }
 
-/** `createAncestorDirectories`: adds write and execute permission for the owner. */
+/** `createAncestorDirectories`: creates missing parents, with write and execute permission for the owner. */
 export function createAncestors(
   ns: Namesystem,
   user: string,
@@ -126,7 +126,7 @@ export function remove(ns: Namesystem, call: RpcCall, path: string, recursive: b
   return true;
 }
 
-/** The old rename: returns false instead of most exceptions; the target may be a directory. */
+/** Hadoop's legacy `rename`. Returns false on most errors instead of throwing. The target may be a directory. */
 export function rename(ns: Namesystem, call: RpcCall, src: string, target: string): boolean {
   for (const path of [src, target]) componentsOf(path);
   const inode = ns.dir.lookup(src);

@@ -21,20 +21,20 @@ export function deleteInode(ns: Namesystem, inode: INode, mtime: number): void {
   }
 }
 
-/** Like {@link deleteInode}, and updates the metrics, which replayed edits must not do. */
+/** Like {@link deleteInode}, but also updates the metrics. Not for replayed edits. */
 export function deleteAndCount(ns: Namesystem, inode: INode, mtime: number): void {
   const before = ns.dir.size;
   deleteInode(ns, inode, mtime);
   ns.counts.deleted += before - ns.dir.size;
 }
 
-/** Null keeps a value. */
+/** Sets the owner and the group. A null value leaves that field unchanged. */
 export function applyOwner(inode: INode, { owner, group }: EditOpOf<'OP_SET_OWNER'>): void {
   inode.owner = owner ?? inode.owner;
   inode.group = group ?? inode.group;
 }
 
-/** -1 keeps a time. */
+/** Sets the modification and access times. A value of -1 leaves that time unchanged. */
 export function applyTimes(inode: INode, { mtime, atime }: { mtime: number; atime: number }): void {
   if (mtime !== -1) inode.mtime = mtime;
   if (atime !== -1 && inode.kind === 'file') inode.atime = atime;
@@ -76,7 +76,7 @@ export function removeBlock(ns: Namesystem, block: BlockInfo): void {
   ns.blocks.remove(block);
 }
 
-/** For an append. Null if there is no block with room. */
+/** Reopens the last block for an append. Returns null if the file has no block, or its last block is full. */
 export function reopenLastBlock(ns: Namesystem, file: INodeFile): BlockInfo | null {
   const last = file.blocks.at(-1);
   if (!last || last.bytes === file.blockSize) return null;
@@ -128,8 +128,8 @@ export function updateBlockStamp(ns: Namesystem, block: BlockInfo, { bytes, stam
 }
 
 /**
- * Updates the blocks of a file to the list in an edit. The list may lack the last block, give it a new
- * stamp, or add blocks. A known block is complete if another follows, or the file is closed.
+ * Updates a file's blocks to match the list in an edit, which may drop the last block, change its generation
+ * stamp, or add blocks. An existing block is completed if another block follows it or the file is closed.
  * @throws IOException for any other difference
  */
 export function updateBlocks(
@@ -158,7 +158,7 @@ export function updateBlocks(
       blockInfo.expected = blockInfo.expected.filter(({ stamp }) => stamp === block.stamp);
       ns.blocks.complete(blockInfo);
     } else if (old?.bytes === block.bytes && old.stamp === block.stamp) return [];
-    // The replicas stay: DataNodes do not report the new stamp of a repaired pipeline.
+    // Keeps the known replicas, because DataNodes do not report the new stamp after a pipeline recovery.
     else update(blockInfo, block);
     return blockInfo;
   });
@@ -166,7 +166,7 @@ export function updateBlocks(
   for (const block of touched) onBlockReplayed(ns, block);
 }
 
-/** Called for each block in the edits: processes queued reports about it. */
+/** Processes the queued DataNode reports for a block, after a replayed edit has touched it. */
 export function onBlockReplayed(ns: Namesystem, block: BlockInfo): void {
   ns.knownStamp = Math.max(ns.knownStamp, block.stamp);
   for (const part of storedBlocksOf(block)) ns.blocks.reports.blockChanged(part);

@@ -60,7 +60,7 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
   if (old) deleteAndCount(ns, old, mtime);
   createAncestors(ns, call.user, src, addModeBits(params, 'file', 0o111));
   verifyLimits(ns, src);
-  // A file that replaces another needs no additional name.
+  // Overwriting an existing file uses no additional name quota.
   if (!old) verifyQuota(ns.dir.parent(src), ONE_INODE_USAGE);
   const parent = ns.dir.parent(src);
   const op: EditOpOf<'OP_ADD'> = {
@@ -133,7 +133,7 @@ export function append(ns: Namesystem, call: RpcCall, params: Params<'append'>):
   };
 }
 
-/** True if done immediately; otherwise a recovery truncates the last block. */
+/** Truncates a file. Returns true if that is done, or false if a block recovery must still cut the last block. */
 export function truncate(ns: Namesystem, call: RpcCall, params: Params<'truncate'>): boolean {
   const { src, clientName, newLength } = params;
   if (newLength < 0) {

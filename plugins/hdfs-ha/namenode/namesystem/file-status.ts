@@ -74,7 +74,7 @@ export function locatedBlocks(
   }
   const last = file.blocks.at(-1);
   const unfinished = last && !isComplete(last);
-  // The NameNode does not know the length of a block that is still being written.
+  // Includes an unfinished last block even at length 0, since only the DataNodes know its real length.
   if (unfinished && last.bytes === 0) blocks.push(locate(ns, last, offset, client));
   return {
     fileLength: lengthOf(file),

@@ -136,7 +136,7 @@ function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): Lo
   return pipelineBlock(ns, block, offset);
 }
 
-/** Handles a repeated call whose first response was lost, or an invalid previous block. */
+/** Handles a retried `addBlock` by returning the block already allocated. Throws if `previous` does not match. */
 function retriedBlock(
   ns: Namesystem,
   call: RpcCall,
@@ -160,7 +160,7 @@ function retriedBlock(
     `BLOCK* allocateBlock: caught retry for allocation of a new block in ${src}. Returning previously allocated block ${blockName(last)}`,
   );
   if (storedBlocksOf(last).every(({ expected }) => expected.length === 0)) {
-    // The edit log has no locations: a NameNode that has taken over chooses new ones.
+    // Chooses new locations after a failover, because the edit log does not record locations.
     setExpectedLocations(last, targetsFor(ns, call, file, params));
   }
   return pipelineBlock(ns, last, lengthOf(file));
@@ -191,7 +191,7 @@ function targetsFor(
     ? `${minimum} required nodes for ${policy.name}`
     : `${minimum} minReplication nodes`;
   if (targets.length < minimum) {
-    // All checked nodes are reported as excluded.
+    // As in Hadoop, the message counts every node that was considered as excluded.
     const looked = new Set([...excluded, ...datanodes.live.map(({ uuid }) => uuid)]);
     throw ioError(
       `File ${src} could only be written to ${targets.length} of the ${wanted}. There are ${datanodes.live.length} datanode(s) running and ${looked.size} node(s) are excluded in this operation.`,
@@ -200,7 +200,7 @@ function targetsFor(
   return targets;
 }
 
-/** False while committed blocks have no replica yet; the client then retries. */
+/** Closes a file. Returns false while a committed block has no replica yet, so that the client retries. */
 function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   const { src, clientName, last, fileId } = params;
   checkPool(ns, last);
@@ -223,7 +223,7 @@ function complete(ns: Namesystem, params: Params<'complete'>): boolean {
   return true;
 }
 
-/** Logs why the first incomplete block is incomplete. */
+/** Whether all blocks are complete. If not, logs the reason for the first incomplete block. */
 function blocksComplete(ns: Namesystem, src: string, blocks: readonly BlockInfo[]): boolean {
   const open = blocks.find((block) => !isComplete(block));
   if (!open) return true;

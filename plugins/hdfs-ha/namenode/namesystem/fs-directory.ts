@@ -1,4 +1,4 @@
-/** `FSDirectory`: the inode tree, without states, locks or logs. */
+/** `FSDirectory`: the inode tree. HA state checks, locking and edit logging are left to callers. */
 
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { ecPolicyById, storedBytes } from '../../erasure/policies.ts';
@@ -21,7 +21,7 @@ interface NewINode {
   readonly mtime: number;
 }
 
-/** A negative `replication` is an erasure coding policy: see `encodeReplication`. */
+/** A negative `replication` encodes an erasure coding policy: see `encodeReplication`. */
 type NewFile = NewINode & Pick<INodeFile, 'atime' | 'replication' | 'blockSize'>;
 
 /** The bytes of a file on all disks. An unfinished block counts with its current length. */
@@ -36,7 +36,7 @@ export class FSDirectory {
   lastInodeId = ROOT_INODE_ID;
   readonly snapshots = new Snapshots();
   private readonly byId = new Map<number, INode>();
-  /** Caches directories by their path with a final slash, because operations repeat look-ups. */
+  /** Path with a trailing slash -> directory. A cache, because operations look up the same parents repeatedly. */
   private readonly known = new Map<string, INodeDirectory>();
 
   constructor(root: PermissionStatus) {
@@ -53,7 +53,7 @@ export class FSDirectory {
     this.byId.set(ROOT_INODE_ID, this.root);
   }
 
-  /** Number of inodes including the root, as in `NameNode`. */
+  /** The number of inodes, including the root. */
   get size(): number {
     return this.byId.size;
   }

@@ -81,7 +81,7 @@ export function readImage(ns: Namesystem, image: Uint8Array): void {
   ns.knownStamp = start.stamp;
   ns.lastBlockId = start.lastBlockId;
   ns.dir.lastInodeId = start.lastInodeId;
-  // Adding children has changed the modification times, so they are restored.
+  // Restores the directories' modification times, which adding their children has overwritten.
   for (const [directory, mtime] of directories) directory.mtime = mtime;
 }
 

@@ -1,4 +1,4 @@
-/** `FSImageFormat` in a compact form: equal namespaces give equal bytes. */
+/** A compact stand-in for `FSImageFormat`. Equal namespaces encode to equal bytes. */
 
 import { ioError } from '../../../../core/java/index.ts';
 import type { INode } from '../blocks/block-info.ts';
@@ -65,12 +65,12 @@ const snapshottable = struct({ path: text, snapshots: list(snapshot) });
 /** The attributes of a current inode, or of an inode in a snapshot. */
 const attributes = struct({ path: text, storagePolicy: short, xattrs: xattrList });
 
-/** Lists that follow the inodes. Empty lists at the end are omitted, so that older images stay valid. */
+/** The sections after the inodes. Trailing empty sections are omitted, so that older images stay valid. */
 const TAIL = {
   quotas: list(quota),
   snapshots: list(snapshottable),
   attributes: list(attributes),
-  /** Has one entry, or none if no file was ever striped and only the default policy is enabled. */
+  /** Erasure coding state: one entry, or no entry if erasure coding was never used or configured. */
   erasure: list(struct({ lastGroupId: long, enabled: list(short) })),
   tokens: list(struct({ ...tokenFields, expiryMs: long })),
 };
@@ -103,13 +103,13 @@ export interface ImageInode extends StructOf<typeof inode> {
 
 export interface ImageContent {
   readonly header: StructOf<typeof header>;
-  /** All but the root; parents come before their children. */
+  /** All inodes except the root; parents come before their children. */
   readonly inodes: Iterable<ImageInode>;
-  /** Call it after all inodes have been read. */
+  /** Reads the sections after the inodes. Call it only after iterating over all `inodes`. */
   tail(): ImageTail;
 }
 
-/** @throws IOException for anything but an image */
+/** @throws IOException if the bytes are not a valid image */
 export function decodeImage(bytes: Uint8Array): ImageContent {
   const input = new DataInput(bytes);
   let tail: ImageTail | undefined;

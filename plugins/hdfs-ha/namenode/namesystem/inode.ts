@@ -7,7 +7,7 @@ import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import type { PermissionStatus } from '../ops/edit-op.ts';
 import { DOT_SNAPSHOT } from './path.ts';
 
-/** On a directory: the name of its erasure coding policy. */
+/** The extended attribute in which a directory stores the name of its erasure coding policy. */
 export const EC_POLICY_XATTR = 'system.hdfs.erasurecoding.policy';
 
 /** Sorted as in listings. */
@@ -15,7 +15,7 @@ export function childNames(directory: INodeDirectory): string[] {
   return [...directory.children.keys()].sort();
 }
 
-/** Also finds `.snapshot`, which listings do not show. */
+/** Looks up a child by name, including the hidden `.snapshot` directory. */
 export function childOf(directory: INodeDirectory, name: string): INode | undefined {
   return directory.children.get(name) ?? (name === DOT_SNAPSHOT ? directory.snapshots : undefined);
 }
@@ -46,14 +46,14 @@ export function ecPolicyId(directory: INode): number {
   for (let at: INode | null = directory; at; at = at.parent) {
     const value = at.xattrs?.find(({ name }) => name === EC_POLICY_XATTR)?.value;
     if (value === undefined) continue;
-    // The value is a text with its length in four bytes.
+    // Skips the value's four-byte length prefix (eight hex digits).
     const name = textOfHex(value.slice(8));
     return ERASURE_CODING_POLICIES.find((policy) => policy.name === name)?.id ?? 0;
   }
   return 0;
 }
 
-/** The replication in edits and images. A negative one is the id of an erasure coding policy. */
+/** Encodes the replication field of edits and images. An erasure coding policy is stored as its negated id. */
 export function encodeReplication({ ecPolicy, replication }: INodeFile): number {
   return ecPolicy ? -ecPolicy : replication;
 }
@@ -63,7 +63,7 @@ export function decodeReplication(value: number): Pick<INodeFile, 'replication' 
   return value < 0 ? { replication: 1, ecPolicy: -value } : { replication: value };
 }
 
-/** Includes the known part of an unfinished last block. */
+/** The length of a file, including the known part of an unfinished last block. */
 export function lengthOf(file: INodeFile): number {
   return file.frozenLength ?? file.blocks.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -2,7 +2,7 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 
-/** `HdfsConstants.LEASE_SOFTLIMIT_PERIOD`: afterwards, another client may take over the file. */
+/** `HdfsConstants.LEASE_SOFTLIMIT_PERIOD`: after this long without a renewal, another client may take the lease. */
 export const LEASE_SOFT_LIMIT_MS = 60_000;
 
 export interface Lease {
@@ -65,7 +65,7 @@ export class LeaseManager {
     lease.lastUpdateMs = this.sys.clock.monotonic();
   }
 
-  /** Called when a NameNode becomes active, because clients could not renew leases there before. */
+  /** Renews all leases when the NameNode becomes active, because clients could not renew them on a standby. */
   renewAll(): void {
     for (const lease of this.leases.values()) this.renew(lease);
   }

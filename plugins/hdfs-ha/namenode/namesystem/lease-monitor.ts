@@ -6,7 +6,7 @@ import { describeLease } from './lease-manager.ts';
 import { releaseLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 
-/** The NameNode holds recovered leases under this prefix and a date, which changes after each hard limit. */
+/** The prefix of the NameNode's own lease holder name. A timestamp follows, refreshed once per hard limit period. */
 const HOLDER_PREFIX = 'HDFS_NameNode-';
 
 export class LeaseMonitor {
@@ -15,7 +15,7 @@ export class LeaseMonitor {
 
   constructor(private readonly ns: Namesystem) {}
 
-  /** One iteration: makes changes under the lock, then syncs the log if needed. */
+  /** Recovers the expired leases under the namesystem lock, then syncs the edit log if needed. */
   async check(): Promise<void> {
     const { ns } = this;
     const logged = await ns.locked(() => {
@@ -36,7 +36,7 @@ export class LeaseMonitor {
     try {
       releaseLease(this.ns, file, this.internalHolder());
     } catch (error) {
-      // The last block is committed but has no replica yet. The next iteration retries.
+      // Ignores the error: the last block is committed but has no replica yet, and the next check retries.
       if (!(error instanceof JavaException)) throw error;
     }
   }

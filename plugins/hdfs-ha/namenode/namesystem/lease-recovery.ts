@@ -1,7 +1,7 @@
 /**
- * Takes a file away from a writer that is gone: on request, when another client wants the file and the
- * lease is a minute old, or when it has expired. The file is closed at once if the length of its last
- * block is known. Otherwise the DataNodes agree on one first.
+ * Lease recovery: revokes a writer's lease on request, when another client wants the file after the soft
+ * limit, or after the hard limit. The file is closed at once if the length of its last block is known.
+ * Otherwise a block recovery determines that length first.
  */
 
 import { JavaException } from '../../../hadoop-common/api.ts';
@@ -26,7 +26,7 @@ interface Claim {
 }
 
 /**
- * With `RECOVER_LEASE`, does not wait for the lease to expire. True if the file is closed.
+ * Recovers a file's lease; `RECOVER_LEASE` forces this before expiry. Returns whether the file is closed.
  * @throws AlreadyBeingCreatedException, RecoveryInProgressException
  */
 export function recoverLease(
@@ -73,7 +73,7 @@ export function leaseRefusal(
   return `Failed to ${op} ${src} for ${holder} on ${machine} because ${why}`;
 }
 
-/** True if the file is closed. @throws AlreadyBeingCreatedException */
+/** Closes the file or starts a block recovery. Returns whether it is closed. @throws AlreadyBeingCreatedException */
 export function releaseLease(ns: Namesystem, file: INodeFile, newHolder: string | null): boolean {
   const path = pathOf(file);
   const warn = (text: string) => ns.log.warn('hdfs.StateChange', text);

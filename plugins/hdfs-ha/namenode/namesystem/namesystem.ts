@@ -1,4 +1,4 @@
-/** The state that all operations of a NameNode share, and the locking and logging of each call. */
+/** The state that all NameNode operations share, and the locking and edit logging around each call. */
 
 import type { Lock, System } from '../../../../core/plugin/index.ts';
 import {
@@ -33,7 +33,7 @@ const LAST_RESERVED_STAMP = 1_000;
 
 export type OperationCategory = 'READ' | 'WRITE' | 'JOURNAL';
 
-/** Some methods of `ClientProtocol`. `serveClients` puts them together. */
+/** A subset of the `ClientProtocol` handlers. `serveClients` combines the subsets. */
 export type ClientMethods = Partial<Served<ClientProtocol>>;
 
 export class Namesystem {
@@ -53,7 +53,7 @@ export class Namesystem {
   knownStamp = LAST_RESERVED_STAMP;
   lastBlockId = LAST_RESERVED_BLOCK_ID;
   lastGroupId = FIRST_GROUP_ID;
-  /** Ids of the erasure coding policies that directories can get. */
+  /** The ids of the enabled erasure coding policies. */
   readonly ecPolicies = new Set([DEFAULT_EC_POLICY]);
   readonly safeMode: NamesystemSafeMode;
   private logged: string[] = [];
@@ -81,7 +81,7 @@ export class Namesystem {
 
   // --- edits -----------------------------------------------------------------------------------
 
-  /** Writes to the buffer of the edit log. The end of the mutation syncs it. */
+  /** Appends an edit to the edit log's buffer, which is synced when the mutation finishes. */
   logEdit(op: EditOp): void {
     const record = this.context.editLog().logEdit(op);
     this.lastAppliedTxId = record.txid;
@@ -125,11 +125,11 @@ export class Namesystem {
 
   startStandbyServices(): void {
     this.blocks.reports.postponing = true;
-    // Disk space is checked again when this NameNode becomes active.
+    // Leaves low-resource safe mode, since disk space is checked again when this NameNode becomes active.
     if (!isMutantOn(this.sys, 'hdfs-17368')) this.safeMode.forgetResources();
   }
 
-  /** `HAContext` stops the tailer and the checkpointer. */
+  /** Marks the start of a transition. The tailer and the checkpointer are stopped by `HAContext`. */
   stopStandbyServices(): void {
     this.blocks.inTransition = true;
   }
@@ -177,7 +177,7 @@ export class Namesystem {
 
   // --- how calls run ---------------------------------------------------------------------------
 
-  /** Runs with the lock held. It is held across waits only during state changes. */
+  /** Runs `body` under the namesystem lock, waiting if a long operation such as an HA transition holds it. */
   async locked<T>(body: () => T): Promise<T> {
     if (!this.lock.held) return body();
     await this.lock.acquire();
@@ -202,7 +202,7 @@ export class Namesystem {
     });
   }
 
-  /** Checks, changes and logs with the lock held, then syncs the log before it returns. */
+  /** Runs a mutation under the namesystem lock, and syncs the edit log before returning. */
   async mutate<T>(method: string, refusal: string, body: () => T): Promise<T> {
     this.counts.arrived(method);
     this.checkOperation('WRITE');
@@ -231,7 +231,7 @@ export class Namesystem {
     return this.retryCache.once(call, () => this.mutate(method, refusal, body));
   }
 
-  /** Edits logged before an error are synced too. */
+  /** Runs `body` and captures its result or error, so that edits logged before an error are still synced. */
   private logging<T>(body: () => T) {
     this.logged = [];
     try {

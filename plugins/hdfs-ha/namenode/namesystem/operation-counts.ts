@@ -1,6 +1,6 @@
 /** `NameNodeMetrics`: counts the calls of clients since the start of this NameNode. */
 
-/** The metric of each method that counts on arrival, whatever its result. */
+/** Method -> its metric, for methods that are counted on arrival, whatever their result. */
 const ARRIVED: Readonly<Record<string, string>> = {
   allowSnapshot: 'AllowSnapshotOps',
   createSnapshot: 'CreateSnapshotOps',
@@ -13,7 +13,7 @@ const ARRIVED: Readonly<Record<string, string>> = {
   truncate: 'FilesTruncated',
 };
 
-/** The metric of each method that counts only if it changed or found something. */
+/** Method -> its metric, for methods that are counted only if they changed or found something. */
 const DONE: Readonly<Record<string, string>> = {
   addBlock: 'AddBlockOps',
   append: 'FilesAppended',
@@ -30,12 +30,12 @@ export class OperationCounts {
     Object.values({ ...ARRIVED, ...DONE }).map((name) => [name, 0]),
   );
   blockReceivedAndDeleted = 0;
-  /** Files and directories. */
+  /** The numbers of files and directories that were created, deleted and listed. */
   created = 0;
   deleted = 0;
   listed = 0;
 
-  /** @param method of `ClientProtocol` */
+  /** @param method the name of a `ClientProtocol` method */
   arrived(method: string): void {
     const name = ARRIVED[method];
     if (name) this.operations[name]! += 1;

@@ -11,7 +11,7 @@ export function exposePaths(sys: System, dir: FSDirectory, state: () => HAServic
   sys.expose('path', (path) => pathView(dir, path, state() === 'active'));
 }
 
-/** Directories among the children end with `/`. */
+/** Describes a path. In the list of children, directory names end with `/`. */
 function pathView(dir: FSDirectory, path: string, serving: boolean): TraceValue {
   const inode = find(dir, path);
   if (!inode) return { path, serving, exists: false };

@@ -17,13 +17,13 @@ export const STICKY = 0o1000;
 
 /** The permissions that an operation needs, besides search permission on all ancestors of the path. */
 export interface RequiredAccess {
-  /** On the nearest existing ancestor. */
+  /** Required on the nearest existing ancestor. */
   readonly ancestor?: FsAction;
   readonly parent?: FsAction;
   readonly self?: FsAction;
-  /** On the path and all directories below it. */
+  /** Required on the path and on all directories below it. */
   readonly below?: FsAction;
-  /** `below` is not demanded for empty directories. */
+  /** Whether empty directories are exempt from `below`. */
   readonly exceptEmpty?: boolean;
 }
 
@@ -122,7 +122,7 @@ function resolve(
   return { above: found.slice(0, -1), inode: found.at(-1) };
 }
 
-/** The first class that matches the user decides: owner, named user, groups, others. */
+/** Checks access by the first entry that matches the user: owner, named user, groups, others. */
 function isAllowed(ns: Namesystem, user: string, access: FsAction, inode: INode): boolean {
   const { owner, group, mode, acl = [] } = inode;
   const allows = (rights: number) => (rights & BITS[access]) === BITS[access];
@@ -138,7 +138,7 @@ function isAllowed(ns: Namesystem, user: string, access: FsAction, inode: INode)
   return own.some(({ permission }) => allows(permission & (mode >> 3)));
 }
 
-/** In a directory with the sticky bit, such as `/tmp`, each user removes only files of their own. */
+/** Enforces the sticky bit: in a directory such as `/tmp`, users may remove only their own files. */
 function checkSticky({ user }: Caller, inode: INode): void {
   const { parent } = inode;
   if (!parent || (parent.mode & STICKY) === 0) return;

@@ -10,7 +10,7 @@ import { pathOf } from './inode.ts';
 
 /** `HdfsConstants.QUOTA_RESET` */
 export const QUOTA_RESET = -1;
-/** Replaces `Long.MAX_VALUE`, the root directory's default name quota. */
+/** Stands in for `Long.MAX_VALUE`, the root directory's default name quota. */
 const UNREACHABLE = Number.MAX_SAFE_INTEGER;
 
 export const NO_QUOTA: TreeSize = { names: QUOTA_RESET, space: QUOTA_RESET };
@@ -24,7 +24,7 @@ export function hasOwnQuota(directory: INodeDirectory): boolean {
 
 /**
  * Checks that the quotas of a directory and its ancestors have room for `more`.
- * @param moved is already counted in the directories that contain it
+ * @param moved an inode being renamed; directories that already contain it are not checked
  * @throws NSQuotaExceededException, DSQuotaExceededException
  */
 export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INode): void {
@@ -50,7 +50,7 @@ export function verifyQuota(parent: INodeDirectory, more: TreeSize, moved?: INod
   }
 }
 
-/** `computeQuotaUsage`: the directory itself is one of its names. */
+/** `computeQuotaUsage`: the names and space that a tree uses. The name count includes the directory itself. */
 export function usageOf(inode: INode): TreeSize {
   if (inode.kind === 'file') return { names: 1, space: spaceOf(inode) };
   let { names, space } = ONE_INODE_USAGE;

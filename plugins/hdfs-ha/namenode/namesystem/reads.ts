@@ -76,14 +76,14 @@ export function serveReaders(ns: Namesystem) {
       );
     },
     async msync() {
-      // Clients need only the last transaction id, which is part of every response.
+      // Returns nothing, because the client needs only the last transaction id, which every response carries.
       ns.checkOperation('WRITE');
       return null;
     },
   } satisfies ClientMethods;
 }
 
-/** A superuser gets null instead of an error if a parent is a file. */
+/** Runs `find`, and returns null instead of throwing if an ancestor of the path is a file. */
 function unlessBelowFile<T>(find: () => T): T | null {
   try {
     return find();
@@ -105,7 +105,7 @@ function listing(ns: Namesystem, src: string, startAfter: string) {
   };
 }
 
-/** Blocks not reported yet must not appear to be lost. @throws SafeModeException */
+/** Fails in safe mode if a block has no location yet, so it is not taken for lost. @throws SafeModeException */
 function checkLocated(ns: Namesystem, src: string, { blocks }: LocatedBlocks): void {
   if (blocks.every(({ locations }) => locations.length > 0)) return;
   if (ns.inSafeMode) ns.checkSafeMode(`Zero blocklocations for ${src}`);
@@ -128,7 +128,7 @@ async function touch(ns: Namesystem, src: string, file: INodeFile): Promise<void
 /** The figures of `dfsadmin -report` and of the web pages. */
 export function statistics(ns: Namesystem) {
   const { redundancy, datanodes } = ns.blocks;
-  // Nodes that are leaving count for neither capacity nor use.
+  // Excludes decommissioning and decommissioned nodes from capacity and usage.
   const infos = datanodes.live.filter(({ inService }) => inService).map((node) => node.info());
   const sum = (of: (info: (typeof infos)[number]) => number) =>
     infos.reduce((total, info) => total + of(info), 0);

@@ -128,7 +128,7 @@ function apply(ns: Namesystem, op: EditOp): unknown {
   }
 }
 
-/** A standby applies its own limits, and exits if an edit exceeds them. At startup it only logs an error. */
+/** Checks an edit against this NameNode's limits. A violation makes a standby exit, but is only logged at startup. */
 function checkLimits(ns: Namesystem, path: string): void {
   try {
     verifyLimits(ns, path);

@@ -1,4 +1,4 @@
-/** `RetryCache`: results of calls that must not run twice. A standby reads them from the edits. */
+/** `RetryCache`: results of calls that must not run twice. A standby rebuilds the cache from the edit log. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import type { RpcCall } from '../../../hadoop-common/api.ts';
@@ -6,7 +6,7 @@ import { isMutantOn } from '../../mutants.ts';
 
 interface CacheEntry {
   readonly expiresMs: number;
-  /** Retries wait for this while the first call runs. */
+  /** Settles when the original call finishes. Retries wait on it. */
   readonly done?: Promise<void>;
   answer?: { readonly value: unknown };
 }
@@ -24,7 +24,7 @@ export class RetryCache {
 
   /** Runs the call unless it has succeeded before. Failures are not cached. */
   async once<T>(call: RpcCall, run: () => Promise<T>): Promise<T> {
-    // Calls over HTTP have no client id.
+    // Calls over HTTP have no client id, so they bypass the cache.
     if (call.clientId === '' || isMutantOn(this.sys, 'forget-retry-cache')) return run();
     const key = keyOf(call.clientId, call.callId);
     for (let known = this.find(key); known; known = this.find(key)) {
@@ -65,7 +65,7 @@ export class RetryCache {
     return entry && entry.expiresMs > this.sys.clock.monotonic() ? entry : undefined;
   }
 
-  /** Runs at most once a second, because iterating a `Map` also steps over its deleted entries. */
+  /** Evicts expired entries, at most once a second: iterating a `Map` with many deleted entries is slow. */
   private forgetExpired(): void {
     const now = this.sys.clock.monotonic();
     if (now < this.nextLookMs) return;

@@ -35,7 +35,7 @@ export class DataOutput {
 
   /** `FSImageSerialization.writeString`: UTF-8 with a length prefix. */
   text(value: string): void {
-    // A character has at most three bytes.
+    // One UTF-16 code unit takes at most three bytes in UTF-8.
     this.ensureCapacity(4 + 3 * value.length);
     const start = this.length;
     this.length += 4;
@@ -45,7 +45,7 @@ export class DataOutput {
     this.length += written;
   }
 
-  /** The bytes since the last call. */
+  /** Returns the bytes written since the last `take`, and resets the buffer. */
   take(): Uint8Array {
     const taken = this.bytes.slice(0, this.length);
     this.length = 0;

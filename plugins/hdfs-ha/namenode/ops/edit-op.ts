@@ -17,7 +17,7 @@ import {
   text,
 } from './field.ts';
 
-/** `FsPermission.ACL_BIT`: entries follow. */
+/** `FsPermission.ACL_BIT`: set in an encoded mode if ACL entries follow it. */
 const ACL_BIT = 1 << 12;
 
 const aclType: Field<AclEntry['type']> = {
@@ -138,7 +138,7 @@ const OPERATIONS = {
       clientMachine: text,
       newLength: long,
       timestamp: long,
-      /** The last block with its new generation stamp; null for a cut at a block boundary. */
+      /** The last block with its new generation stamp; null if the file is truncated at a block boundary. */
       truncateBlock: nullable(blockField),
       ...rpc,
     },
@@ -173,7 +173,7 @@ const CODECS: readonly Codec[] = Object.entries(OPERATIONS).map(([op, { code, fi
 const BY_NAME = new Map(CODECS.map((codec) => [codec.op, codec]));
 const BY_CODE = new Map(CODECS.map((codec) => [codec.code, codec]));
 
-/** @param out can be used again for the next operation */
+/** @param out a buffer that the caller can reuse across operations */
 export function encodeOp(op: EditOp, txid: number, out = new DataOutput()): EditRecord {
   const codec = BY_NAME.get(op.op)!;
   codec.body.write(out, op);

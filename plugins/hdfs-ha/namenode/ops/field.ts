@@ -1,4 +1,4 @@
-/** Codecs for the fields of operations and inodes; they can be combined. */
+/** Composable codecs for the fields of edit log operations and inodes. */
 
 import type { DataInput, DataOutput } from './data-stream.ts';
 

@@ -15,7 +15,7 @@ const RESOURCES_LOW =
 export class NamesystemSafeMode {
   private manual = false;
   private resourcesLow = false;
-  /** True if low resources were forgotten in a failover, after which Hadoop 3.3.6 stays in safe mode. */
+  /** Whether a failover cleared low-resource safe mode. Hadoop 3.3.6 would stay in safe mode (HDFS-17368). */
   private hasForgotten = false;
 
   constructor(
@@ -59,7 +59,7 @@ export class NamesystemSafeMode {
     if (!startup) this.sys.observe('safe-mode', { on: false });
   }
 
-  /** The next active NameNode checks its resources again. */
+  /** Clears low-resource safe mode. Resources are checked again when this NameNode next becomes active. */
   forgetResources(): void {
     const before = this.on;
     this.hasForgotten ||= this.resourcesLow;
@@ -76,7 +76,7 @@ export class NamesystemSafeMode {
     });
   }
 
-  /** An active HA NameNode lets clients retry. @throws SafeModeException, RetriableException */
+  /** Throws in safe mode; retriably on an active HA NameNode. @throws SafeModeException, RetriableException */
   check(refusal: string, isHAActive: boolean): void {
     if (!this.on) return;
     const text = `${refusal}. Name node is in safe mode.\n${this.tip} NamenodeHostName:${this.sys.host.name}`;

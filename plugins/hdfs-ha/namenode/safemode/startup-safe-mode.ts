@@ -1,9 +1,9 @@
 /**
  * The safe mode in which a NameNode starts, also as a standby.
  *
- * It waits for two goals: a share of the complete blocks has enough replicas, and enough DataNodes
- * are alive. Once both are reached it waits for the extension, and ends at the first full second
- * after it at which both still hold. Without blocks there is no extension. It never ends during a
+ * It has two conditions: a threshold share of the complete blocks has enough replicas, and enough DataNodes
+ * are alive. Once both hold, it waits for the extension period, and then ends at the first one-second check
+ * at which both still hold. Without blocks there is no extension. It never ends during a
  * transition to active. While it lasts, it logs its status at most every 20 seconds.
  */
 
@@ -27,7 +27,7 @@ interface Goal {
 }
 
 export class StartupSafeMode {
-  /** Undefined when it is off. `endMs` is known once the goals have been reached. */
+  /** Undefined outside startup safe mode. `endMs` is set once the conditions for leaving are met. */
   private wait: { safe: number; total: number; endMs?: number } | undefined;
   private beganMs = 0;
   private quietUntilMs = 0;
@@ -77,7 +77,7 @@ export class StartupSafeMode {
     } else if (this.now >= this.quietUntilMs) this.announce('ON.');
   }
 
-  /** Also called at the end of a manual safe mode, which logs the same lines. */
+  /** Leaves safe mode. Also called to leave manual safe mode, which logs the same lines. */
   end(): void {
     const { log, sys } = this.host;
     const wasOn = this.on;
@@ -111,7 +111,7 @@ export class StartupSafeMode {
     return this.missingBlocks <= 0 && this.goals.every(({ missing }) => missing <= 0);
   }
 
-  /** Java computes the threshold and the product in single precision. */
+  /** How many more blocks must be reported. Uses single precision, to round the threshold as Java does. */
   private get missingBlocks(): number {
     const { safe, total } = this.wait!;
     return (

@@ -1,4 +1,4 @@
-/** `DelegationTokenSecretManager`: the delegation tokens of a namespace, which are part of its edits. */
+/** `DelegationTokenSecretManager`: the delegation tokens of a namespace, which are persisted in its edit log. */
 
 import { INVALID_TOKEN, JavaException, type TokenIdentifier } from '../../../hadoop-common/api.ts';
 
@@ -25,7 +25,7 @@ export class DelegationTokens {
     this.bySequence.delete(sequence);
   }
 
-  /** @throws JavaException InvalidToken if it is cancelled or has ended */
+  /** @throws JavaException InvalidToken if the token was cancelled or has expired */
   check({ sequence, issuedMs }: TokenIdentifier, nowMs: number): void {
     const known = this.bySequence.get(sequence);
     if (known?.issuedMs === issuedMs && known.expiryMs >= nowMs) return;

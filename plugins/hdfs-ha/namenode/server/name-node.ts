@@ -87,7 +87,7 @@ async function loadNamesystem({ core }: NameNodeParts, first: ServingState): Pro
   log.info(FSNAMESYSTEM, `Finished loading FSImage in ${elapsed} msecs`);
 }
 
-/** `NameNodeRpcServer`: optionally with a second port for DataNodes and controllers. */
+/** `NameNodeRpcServer`: starts the client RPC port, and the optional service port for DataNodes and ZKFCs. */
 function startRpc({ core, context, rpcServers }: NameNodeParts): void {
   const { sys, log, namesystem, node } = core;
   log.info(NAMENODE_LOGGER, `RPC server is binding to ${node.rpc.host}:${node.rpc.port}`);

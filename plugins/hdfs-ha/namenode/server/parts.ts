@@ -9,7 +9,7 @@ export interface NameNodeParts {
   readonly core: NameNodeCore;
   readonly context: HAContext;
   readonly namesystem: Namesystem;
-  /** The main RPC server, and optionally a second one for DataNodes and controllers. */
+  /** The client RPC server, and the optional service RPC server for DataNodes and ZKFCs. */
   readonly rpcServers: RpcServer[];
   /** Wall-clock time. */
   readonly startedMs: number;

@@ -44,7 +44,7 @@ export function nameNodeKeys(
   };
 }
 
-/** Key -> its setting. */
+/** Configuration key -> the name of the namesystem setting that it changes. */
 const LIMITS = {
   'dfs.namenode.replication.max-streams': 'maxStreams',
   'dfs.namenode.replication.max-streams-hard-limit': 'maxStreamsHardLimit',

@@ -8,7 +8,7 @@ const VOLUME = '/dev/sda1';
 
 export function hasAvailableDiskSpace({ sys, log, node }: NameNodeCore): boolean {
   const reserved = node.conf.read(hdfsKeys['dfs.namenode.resource.du.reserved']);
-  // Hadoop checks only one directory per disk, and finds no space if that directory is gone.
+  // Like Hadoop, checks only one directory per disk, and reports no free space if that directory is gone.
   const watched =
     node.requiredEditsDirs.find((dir) => dir !== node.sharedEdits) ?? node.editsDirs.at(-1);
   const isGone = watched !== undefined && !sys.disk.exists(watched);

@@ -1,4 +1,4 @@
-/** Changes of snapshots, on the active NameNode and for edits on a standby. */
+/** Snapshot mutations, shared by the active NameNode and by edit replay on a standby. */
 
 import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';

@@ -1,4 +1,4 @@
-/** Snapshots in an image. */
+/** Saves snapshots to an image, and loads them back. */
 
 import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
@@ -36,7 +36,7 @@ function fileOf(file: INodeFile): SnapshotEntry['file'] {
   const replication = encodeReplication(file);
   const blocks = file.blocks.map(plainBlock);
   const last = blocks.pop();
-  // The last block can have grown since.
+  // Uses the snapshot's length for the last block, which may have grown since the snapshot was taken.
   if (last) blocks.push({ ...last, bytes: lengthOf(file) - sizeOf(blocks) });
   return { atime, replication, blockSize, blocks, writer: null };
 }

@@ -74,7 +74,7 @@ export class Snapshots {
     for (const snapshot of inOrder) children.set(snapshot.name, snapshot);
   }
 
-  /** Gives the block of a deleted file to a snapshot that contains it. False if there is none. */
+  /** Transfers a deleted file's block to a snapshot that contains it. Returns false if no snapshot does. */
   takeOver(block: BlockInfo): boolean {
     const [holder] = this.holders.get(block.id) ?? [];
     if (!holder) {

@@ -44,7 +44,7 @@ interface Failure {
 interface Source {
   readonly peer: RemoteNameNode;
   readonly info: NamespaceInfo;
-  /** The last transaction in its newest image, and in its edit log. */
+  /** The last txid in the source's newest image, and in its edit log. */
   readonly txids: { readonly image: number; readonly log: number };
 }
 
@@ -116,7 +116,7 @@ ${rule}
   return { reason: 'noPeer', logLine };
 }
 
-/** The directories are formatted before the edits are checked, so a failure leaves them without an image. */
+/** Installs the source's image. Formats before it checks the edits, so a failure leaves no image on disk. */
 async function install(
   core: NameNodeCore,
   { peer, info, txids }: Source,
@@ -130,7 +130,7 @@ async function install(
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
   editLog.openForRead();
 
-  // The new standby has to get everything after the image from the JournalNodes.
+  // Checks that the JournalNodes have all edits after the image, since the new standby needs them.
   if (txids.log !== txids.image && !args.includes('-skipSharedEditsCheck')) {
     const fromTxId = txids.image + 1;
     const onlyDurableTxns = node.conf.read(hdfsKeys['dfs.ha.tail-edits.in-progress']);

@@ -78,7 +78,7 @@ const MIN = 'dfs.namenode.replication.min';
 const MAX = 'dfs.replication.max';
 const MAINTENANCE = 'dfs.namenode.maintenance.replication.min';
 
-/** Pairs of which the first may not be greater than the second. */
+/** Pairs of values in which the first must not exceed the second. */
 const ORDERS = [
   [MAX, 32_767],
   [MIN, MAX],

@@ -34,7 +34,7 @@ export async function format(
     const items = [...image.storage.formattables, ...(shared ? [shared] : [])];
     if (!(await confirmFormat(sys, items, option))) return 1;
     const info = await image.format(clusterId);
-    // JournalNodes with data need `-force`, even if the user has confirmed.
+    // JournalNodes that hold data are formatted only with `-force`, even if the user has confirmed the prompt.
     await shared?.format(info, option.force);
     await image.saveImage(namesystem, 0);
     observeStorageIds(sys, info);

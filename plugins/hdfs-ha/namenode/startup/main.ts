@@ -1,4 +1,4 @@
-/** `NameNode.main`: runs the command of its options or starts a NameNode. */
+/** `NameNode.main`: runs a one-off command such as `-format`, or starts a NameNode. */
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { type DaemonProcess, GENERIC_USAGE } from '../../../hadoop-common/api.ts';

@@ -1,4 +1,4 @@
-/** `NameNode.initializeGenericKeys`, `FSNamesystem.getNamespaceDirs`: own and peer settings. */
+/** `NameNode.initializeGenericKeys`, `FSNamesystem.getNamespaceDirs`: settings of this NameNode and its peers. */
 
 import { illegalArgument, illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
@@ -38,7 +38,7 @@ export interface NodeConf {
   readonly autoFailover: boolean;
   readonly rpc: NetAddress;
   readonly rpcBind: string | undefined;
-  /** A separate port for DataNodes and controllers. */
+  /** The separate service RPC address for DataNodes and ZKFCs. */
   readonly serviceRpc: NetAddress | undefined;
   readonly serviceRpcBind: string | undefined;
   readonly http: NetAddress;
@@ -96,7 +96,7 @@ export function readNodeConf(sys: System, conf: Configuration): NodeConf {
   };
 }
 
-/** Call before work that involves the other NameNodes. @throws JavaException on a host without a NameNode */
+/** Checks that this host has a NameNode id, which work with other NameNodes needs. @throws JavaException */
 export function checkOwnId({ nameserviceId, nameNodeId }: NodeConf): void {
   if (nameNodeId !== undefined) return;
   throw illegalState(
@@ -124,7 +124,7 @@ function editsDirsOf(
   return isSet && dirs.length > 0 ? dirs : nameDirs;
 }
 
-/** `Util.stringCollectionAsURIs`: with or without `file://`. */
+/** `Util.stringCollectionAsURIs`: converts entries, with or without `file://`, to distinct paths. */
 function pathsOf(uris: readonly string[]): readonly string[] {
   const paths = uris.map((uri) => uri.replace(/^file:(?:\/\/)?/, '').replace(/\/+$/, ''));
   return [...new Set(paths)];

@@ -5,7 +5,7 @@ import { confirmPrompt } from '../../../hadoop-common/api.ts';
 import type { FormatPrompt } from '../startup/startup-option.ts';
 
 export interface Formattable {
-  /** The name in the question. */
+  /** The name shown in the confirmation prompt. */
   toString(): string;
   hasSomeData(): boolean | Promise<boolean>;
 }

@@ -94,8 +94,8 @@ export class NNStorage {
   }
 
   /**
-   * Locks the directories. Formats empty ones if another is formatted, and returns whether there were any.
-   * @throws JavaException if one is missing or locked, or all are empty
+   * Locks the directories, and formats the empty ones. Returns whether it formatted any.
+   * @throws JavaException if a directory is missing or locked, or all directories are empty
    */
   async open(): Promise<boolean> {
     for (const dir of this.dirs) {
@@ -162,7 +162,7 @@ export class NNStorage {
     for (const dir of this.locked.splice(0)) unlockDirectory(this.sys, dir);
   }
 
-  /** All images, newest first. A directory with a damaged `seen_txid` does not count. */
+  /** All images, newest first. Skips directories with a corrupt `seen_txid`. */
   images(): readonly ImageFile[] {
     const found: ImageFile[] = [];
     for (const dir of this.imageDirs) {
@@ -191,7 +191,7 @@ export class NNStorage {
     return this.sys.disk.exists(path) ? Number.parseInt(this.sys.disk.readText(path), 10) : 0;
   }
 
-  /** Records in every directory up to which transaction a later start must find edits. */
+  /** Writes `seen_txid` in every directory: the txid up to which a later startup must find edits. */
   async writeSeenTxId(txid: number): Promise<void> {
     await this.inEach(this.usable, (dir) =>
       writeAtomically(this.sys, `${NNStorage.current(dir)}/seen_txid`, `${txid}\n`),
@@ -203,7 +203,7 @@ export class NNStorage {
     this.isRestoring = isOn;
   }
 
-  /** Enables the disabled directories that exist. One that is still broken fails again at once. */
+  /** Re-enables the disabled directories that exist. A directory that is still broken is disabled again on use. */
   restoreRemovedDirs(): void {
     const { log, removed, sys } = this;
     if (!this.isRestoring || removed.size === 0) return;

@@ -46,7 +46,7 @@ export function parseVersion(values: Properties): NamespaceInfo | undefined {
   return { ...info, clusterId, blockPoolId };
 }
 
-/** Layout versions count down. @throws JavaException for files that a later release has written */
+/** Newer layout versions are lower numbers. @throws JavaException if a later release wrote the storage */
 export function checkLayout(dir: string, stored: number, own: number): void {
   if (Number.isNaN(stored) || stored >= own) return;
   throw new JavaException(

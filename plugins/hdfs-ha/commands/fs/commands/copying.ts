@@ -26,7 +26,7 @@ const THREADS = ['t', 'q'];
 /** What `-p` preserves by default: (t)imes, (o)wner, (p)ermissions. (a)cl and (x)attrs must be requested. */
 const USUALLY_KEPT = 'top';
 
-/** Reads all of stdin first, whereas the real client streams it. Slow input gets a caveat, as faults miss the write. */
+/** Reads all of stdin before writing. The real client streams its input, so slow input triggers a caveat. */
 async function readInput({ sys }: Call, minBytesForNote: number): Promise<Uint8Array> {
   const startMs = sys.clock.monotonic();
   const content = await sys.stdin.readAll();
