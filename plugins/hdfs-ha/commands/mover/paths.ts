@@ -6,7 +6,7 @@ import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
 import { isAbsolute, parsePath } from '../fs/path.ts';
 
-/** Defaults to the whole namespace if no path is given. @throws ParseException, IllegalArgumentException, IOException */
+/** Defaults to the whole namespace. @throws ParseException, IllegalArgumentException, IOException */
 export function pathsByNameservice(
   sys: System,
   args: readonly string[],

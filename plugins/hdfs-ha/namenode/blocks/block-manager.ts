@@ -101,7 +101,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
 
   // --- the life of a block ---------------------------------------------------------------------
 
-  /** Commits the length that the client reports, and completes the block if it has enough replicas. @throws IOException */
+  /** Commits the client's final length, and completes the block if it has enough replicas. @throws IOException */
   commitOrComplete(block: BlockInfo, committed: Block): void {
     if (isComplete(block)) return;
     if (block.state === 'UNDER_RECOVERY') {
