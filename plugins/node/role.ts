@@ -1,4 +1,4 @@
-/** Turns a program of the cluster file into a role, whose states follow from its output. */
+/** Turns a program from the cluster file into a role whose state is derived from the program's output. */
 
 import {
   loginEnvironment,
@@ -59,7 +59,7 @@ export function leadingStatesOf(program: ProgramPlan): string[] {
   return Object.keys(standing).filter((state) => standing[state] === 'leads');
 }
 
-/** The cluster file overrides the variables of a login, and a command line overrides both. */
+/** Merges environment variables. By rising precedence: login defaults, the cluster file, the command line. */
 function environmentOf(sys: System, declared: Record<string, string>): Record<string, string> {
   const login = loginEnvironment(sys.host.name);
   const typed = [...sys.env].filter(([name, value]) => login.get(name) !== value);

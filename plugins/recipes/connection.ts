@@ -22,7 +22,7 @@ export function connectToZooKeeper(sys: Sys, wire = withTracedConnections(sys)):
   return connect(wire, conf.quorum, { timeout: conf['session.timeout'] });
 }
 
-/** The name of this process: two of them can run on one host. */
+/** A unique name for this process. Includes the pid, because one host can run several. */
 export function processName({ host, pid }: Pick<Sys, 'host' | 'pid'>): string {
   return `${host.name}-${pid}`;
 }

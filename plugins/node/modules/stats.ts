@@ -14,7 +14,7 @@ export const FILE_TYPES = {
 
 const { S_IFMT, S_IFREG, S_IFDIR, S_IFLNK } = FILE_TYPES;
 
-/** All users but root have this id. */
+/** The uid of every named user except root. */
 export const USER_ID = 1_000;
 
 class Entry {
@@ -64,7 +64,7 @@ export class Stats extends Entry {
   }
 }
 
-/** An owner without an account has its id as its name. */
+/** The uid or gid for an owner's name. A numeric name is the id itself, as for an owner without an account. */
 export function idOf(name: string): number {
   if (name === 'root') return 0;
   return /^\d+$/.test(name) ? Number(name) : USER_ID;

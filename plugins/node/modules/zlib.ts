@@ -11,7 +11,7 @@ const KINDS = `BrotliCompress BrotliDecompress Deflate DeflateRaw Gunzip Gzip In
 
 const NOTHING = Buffer.alloc(0);
 
-/** The parts of a real stream that its synchronous functions use. */
+/** The internals of a real zlib stream that Node's synchronous zlib functions use. */
 interface Engine extends zlib.Gzip, zlib.ZlibReset {
   _handle: { close(): void } | null;
   _defaultFlushFlag: number;
@@ -24,14 +24,14 @@ class Zlib extends Transform {
   bytesWritten = 0;
   readonly #engine: Engine;
   readonly #handle: NonNullable<Engine['_handle']>;
-  /** The empty chunks that stand for calls of `flush`. */
+  /** Maps each empty chunk that represents a `flush()` call to its flush flag. */
   readonly #flags = new WeakMap<Buffer, number>();
 
   constructor(engine: Engine) {
     super();
     this.#engine = engine;
     this.#handle = engine._handle!;
-    // A synchronous call closes the engine, which must keep its state for the next chunk.
+    // Disables `close`: a synchronous call would close the engine, whose state the next chunk needs.
     this.#handle.close = () => {};
   }
 
@@ -65,7 +65,7 @@ class Zlib extends Transform {
   #process(chunk: Buffer, flag: number, done: TransformCallback): void {
     let result: Buffer;
     try {
-      // The engine writes the next result into the same memory.
+      // Copies the result, because the engine reuses its output buffer.
       result = Buffer.from(this.#engine._processChunk(chunk, flag));
     } catch (error) {
       return done(error as Error);

@@ -1,6 +1,6 @@
 /**
- * Finds and compiles the files of a program. A thread keeps the compiled code, which has no state,
- * so that the next start is cheap. ES modules and TypeScript become functions, line for line.
+ * Resolves and compiles a program's files. Compiled code is stateless, so it is cached per thread for fast
+ * restarts. ES modules and TypeScript are compiled to functions, with their line numbers preserved.
  */
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
@@ -17,11 +17,11 @@ export interface Compiled {
   /** Evaluates to a function that takes {@link PARAMETERS}, followed by the parameters of CommonJS. */
   readonly script: Script;
   readonly isModule: boolean;
-  /** It has `await` at its top level. */
+  /** Whether the file uses top-level `await`. */
   readonly isAsync: boolean;
   /** The specifiers of its `import` and `export … from` statements. */
   readonly imports: readonly string[];
-  /** TypeScript for CommonJS: a default import is `exports.default` of compiled modules. */
+  /** True for TypeScript compiled to CommonJS, where a default import reads `exports.default`. */
   readonly hasInterop: boolean;
 }
 
@@ -77,7 +77,7 @@ function readSource(file: string): string {
   return readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
 }
 
-/** `shown`: its name in stacks. @throws SyntaxError */
+/** Compiles `file`, which appears as `shown` in stack traces. @throws SyntaxError */
 export function compile(file: string, shown: string): Compiled {
   return withoutTraps(() => {
     const { mtimeMs, size } = statSync(file);
@@ -112,7 +112,7 @@ function typeOf(file: string): string | undefined {
 }
 
 function translate(text: string, file: string, shown: string, type: string | undefined): Compiled {
-  // jiti would replace `import.meta` with the real path.
+  // Hides `import.meta` from jiti, which would replace it with the path on the real machine.
   const source = text.replace(/(?<!['"`])\bimport\.meta\b/g, 'import$$meta');
   const code = jiti().transform({ source, filename: file, ts: isTypeScript(file), async: true });
   const failure = /^exports\.__JITI_ERROR__ = (.*)/.exec(code)?.[1];
@@ -131,7 +131,7 @@ function translate(text: string, file: string, shown: string, type: string | und
   return { script, isModule, isAsync, imports, hasInterop };
 }
 
-/** Parses the code in a static block, which forbids `await`. A plain function would read it as a name. */
+/** Detects top-level `await` by parsing the code in a class static block, where `await` is a syntax error. */
 function awaitsAtTop(body: string): boolean {
   try {
     if (body.includes('await')) new Script(`(class { static {${body}\n} })`);

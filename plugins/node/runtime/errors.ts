@@ -4,7 +4,7 @@ import type { Errno } from '../../../core/plugin/index.ts';
 
 export type Code = Errno | 'EBADF' | 'EMSGSIZE' | 'EROFS';
 
-/** The numbers and texts of libuv. */
+/** libuv's errno and message for each error code. */
 const ERRNO: Readonly<Record<Code, readonly [number, string]>> = {
   EACCES: [13, 'permission denied'],
   EADDRINUSE: [98, 'address already in use'],
@@ -45,7 +45,7 @@ export function wrongType(name: string, wanted: string): Error {
   return errorWithCode('ERR_INVALID_ARG_TYPE', message, TypeError);
 }
 
-/** The bytes of the argument `name`, without a copy if it is a buffer. */
+/** Converts `data` to a Buffer, without copying if it is binary. `name` is the argument's name for errors. */
 export function bytesOf(name: string, data: unknown, encoding?: BufferEncoding | null): Buffer {
   if (typeof data === 'string') return Buffer.from(data, encoding ?? 'utf8');
   if (ArrayBuffer.isView(data)) return Buffer.from(data.buffer, data.byteOffset, data.byteLength);
@@ -99,7 +99,7 @@ export function formatStack(
   return Error.prototype.toString.call(error) + lines.join('');
 }
 
-/** `/opt/Api/server.js:12`; empty if the stack has no call of the program. */
+/** The program's top stack frame, such as `/opt/Api/server.js:12`. Empty if the stack has no such frame. */
 export function topFrameLocation(error: unknown): string {
   const stack = (error as Error | undefined)?.stack;
   if (typeof stack !== 'string') return '';

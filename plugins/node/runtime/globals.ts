@@ -52,13 +52,13 @@ export function addGlobals(sandbox: object, runtime: Runtime): void {
     },
   );
   Object.assign(global.Atomics, refusingStubs(runtime, 'Atomics', 'wait waitAsync'));
-  // Node 20 adds these to its own context only.
+  // Copies these symbols into the sandbox, because Node 20 defines them only in its main context.
   for (const name of ['dispose', 'asyncDispose']) {
     if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
   }
 }
 
-/** Node loads some globals on first use, so the traps for real calls are off meanwhile. */
+/** Reads a real global with the determinism traps disabled, because Node loads some globals on first use. */
 function realGlobal(name: string): Callback {
   return withoutTraps(() => Reflect.get(globalThis, name));
 }

@@ -24,10 +24,10 @@ interface Module {
 type How = 'import' | 'require';
 
 export class Loader {
-  /** By the path that the program knows. */
+  /** Loaded modules, keyed by their path on the simulated host. */
   private readonly cache: Record<string, Module> = Object.create(null);
   private readonly code = new Map<string, Compiled>();
-  /** Files that wait for an `await` at the top level, their own or that of an import. */
+  /** Files that are suspended on a top-level `await`, in the file itself or in one of its imports. */
   private readonly waiting = new Map<string, Promise<unknown>>();
   private readonly namespaces = new Map<unknown, object>();
   private main: Module | undefined;
@@ -37,7 +37,7 @@ export class Loader {
     private readonly context: Context,
   ) {}
 
-  /** An ES module runs as a promise job, as in Node. @returns its promise */
+  /** Runs the main script. An ES module runs as a microtask, as in Node. @returns the ES module's promise */
   runMain(): Promise<unknown> | undefined {
     const { script } = this.runtime.project;
     if (this.compiled(script)?.isModule || this.awaits(script)) {
@@ -67,7 +67,7 @@ export class Loader {
     return this.runtime.project.show(file);
   }
 
-  /** A real path, or `node:` and a name. */
+  /** Resolves a specifier to a path on the real machine, or to `node:NAME` for a built-in module. */
   private resolve(specifier: string, from: string, how: How): string {
     if (isBuiltin(specifier)) return specifier.replace(/^(node:)?/, 'node:');
     const path = specifier.startsWith('file:')
@@ -84,7 +84,7 @@ export class Loader {
       : errorWithCode('MODULE_NOT_FOUND', `${missing}\nRequire stack:\n- ${this.show(from)}`);
   }
 
-  /** Finds a file that the cluster or a program has written on the host. It hides the project's file. */
+  /** Looks for the file on the simulated host's disk. A file there shadows the project's file of that path. */
   private onHost(specifier: string, from: string): string | undefined {
     const { sys, project } = this.runtime;
     const path = posix.resolve(this.show(from), '..', specifier);
@@ -128,7 +128,7 @@ export class Loader {
     return module;
   }
 
-  /** `chain`: the files that wait for this one. */
+  /** Loads a file that may use top-level `await`. `chain` lists its importers, to detect cycles. */
   private loadAsync(file: string, chain: readonly string[]): unknown {
     if (file.startsWith('node:') || chain.includes(file)) return undefined;
     const known = this.waiting.get(file);
@@ -165,7 +165,7 @@ export class Loader {
     return module;
   }
 
-  /** @returns the promise of a file with `await` */
+  /** Runs the module's code. @returns a promise if the file uses top-level `await` */
   private evaluate(file: string, module: Module): unknown {
     const { filename, path, exports } = module;
     const code = this.compiled(file);
@@ -211,7 +211,7 @@ export class Loader {
   }
 }
 
-/** TypeScript for CommonJS is compiled to calls of `require`. */
+/** How a file's imports are resolved: as `require` for TypeScript compiled to CommonJS, otherwise as `import`. */
 function howOf({ hasInterop }: Compiled): How {
   return hasInterop ? 'require' : 'import';
 }

@@ -1,4 +1,4 @@
-/** The event loop of a Node process, in virtual time. It also knows when nothing is left to do. */
+/** The event loop of a Node process, in virtual time. Also detects when nothing keeps the process alive. */
 
 import { AsyncResource } from 'node:async_hooks';
 import type { GuestSystem } from '../../../core/plugin/guest.ts';
@@ -7,7 +7,7 @@ import { type Tenant, ThreadLease } from './thread.ts';
 
 type Task = () => void;
 
-/** Time does not advance while code runs. After this many clock reads or rounds, a program is busy-waiting. */
+/** After this many clock reads or loop iterations at one instant, a program counts as busy-waiting. */
 const BUSY_ROUNDS = 1_000;
 const BUSY_READ_MS = 0.01;
 const BUSY_ROUND_MS = 0.1;
@@ -27,7 +27,7 @@ export class Loop {
   private readonly keepers = new Set<object>();
   private immediates: Task[] = [];
   private isDraining = false;
-  /** Synchronous calls that have returned, but whose time has not passed yet. */
+  /** The number of synchronous calls that have returned but whose simulated duration has not yet elapsed. */
   private blocks = 0;
   private clockReads = 0;
   private aheadMs = 0;
@@ -62,16 +62,16 @@ export class Loop {
     else this.keepers.delete(keeper);
   }
 
-  /** For handlers of the system: runs code of the program in the current event. */
+  /** Queues program code to run in the current simulator event. Called from system callbacks. */
   run(task: Task): void {
     this.tasks.push(task);
     this.wake();
   }
 
-  /** The timer does not keep the process alive. */
+  /** Runs `task` after `ms`. The timer does not keep the process alive. */
   timer(ms: number, task: Task): Timer {
     let isDue = true;
-    // A paused or blocked process can cancel a timer that has fired.
+    // Checks `isDue` again, because a paused or blocked process can cancel a timer that has already fired.
     const fire = () => this.run(() => isDue && task());
     const timer = this.guest.isAlive ? this.sys.timer(ms + this.aheadMs, fire) : undefined;
     return {
@@ -115,12 +115,12 @@ export class Loop {
     this.request((done) => this.immediate(done), task);
   }
 
-  /** For work that Node does in its thread pool. */
+  /** Runs `task` after a short delay, to model work in Node's thread pool. */
   later(task: Task): void {
     this.request((done) => this.sys.timer(POOL_MS + this.aheadMs, done), task);
   }
 
-  /** After a synchronous call: no task runs, and no output leaves, until `start` calls back. */
+  /** Models a blocking call: holds back all tasks and output until `start` calls `done`. */
   block(start: (done: Task) => void): void {
     this.blocks++;
     start(() => {
@@ -143,7 +143,7 @@ export class Loop {
     try {
       if (this.guest.isAlive) task();
     } catch (error) {
-      // A process that ends unwinds with an error.
+      // Guarded too, because a process that exits in the handler unwinds by throwing.
       this.guarded(() => this.onEvent('uncaughtException', error, 'uncaughtException'));
     }
   }

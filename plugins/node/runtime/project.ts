@@ -8,12 +8,12 @@ import { dirname, join, posix, relative, sep } from 'node:path';
 import { withoutTraps } from '../../../core/plugin/guest.ts';
 
 export class Project {
-  /** On the simulated host. */
+  /** The project's directory on the simulated host. */
   readonly home: string;
-  /** On the real machine, without links. */
+  /** The script's path on the real machine, with symlinks resolved. */
   readonly script: string;
   private readonly root: string;
-  /** Folder on the host -> real folder. Packages outside the project join as they are loaded. */
+  /** Directory on the simulated host -> real directory. Packages outside the project are added when loaded. */
   private readonly mounts = new Map<string, string>();
   /** Real file -> path on the host. */
   private readonly paths = new Map<string, string>();
@@ -26,7 +26,7 @@ export class Project {
     this.mounts.set(this.home, this.root);
   }
 
-  /** The path that the program gets for a real file. */
+  /** Maps the path of a real file to its path on the simulated host. */
   show(file: string): string {
     const known = this.paths.get(file);
     if (known !== undefined) return known;
@@ -48,7 +48,7 @@ export class Project {
     return this.shown.has(path);
   }
 
-  /** Undefined for a path outside the project and its packages. */
+  /** Maps a path on the simulated host to the real path. Undefined outside the project and its packages. */
   realOf(path: string): string | undefined {
     const mount = [...this.mounts].find(
       ([mountPoint]) => path === mountPoint || path.startsWith(`${mountPoint}/`),
@@ -61,7 +61,7 @@ export class Project {
     // Mounting a folder above the project would expose other files, so only this file is mounted.
     const real = found === undefined || isIn(this.root, found) ? file : found;
     const way = withoutTraps(() => relative(this.root, real)).replaceAll(sep, '/');
-    // Wherever a package is installed, it has the same path.
+    // Gives a package the same simulated path wherever it is installed.
     let folder = posix.resolve(this.home, way.replace(/^.*?\/(?=node_modules\/)/, '/'));
     while (this.mounts.has(folder)) folder += '~';
     this.mounts.set(folder, real);

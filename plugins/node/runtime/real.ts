@@ -11,7 +11,7 @@ export function real<T>(name: string): T {
   return withoutTraps(() => requireReal(name));
 }
 
-/** Modules list their members, so that a program sees the same ones in every version of Node. */
+/** Copies only the named members of a module, so that a program sees the same ones in every Node version. */
 export function pick(module: object, names: string): Record<string, unknown> {
   return Object.fromEntries(names.split(/\s+/).map((name) => [name, Reflect.get(module, name)]));
 }

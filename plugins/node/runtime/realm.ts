@@ -27,7 +27,7 @@ export function prepareRealm(runtime: Runtime): void {
 const JOINED = `Object Function Array Promise Map Set RegExp ArrayBuffer DataView Uint8Array
   Error TypeError RangeError SyntaxError AggregateError`.split(/\s+/);
 
-/** Node's own modules belong to another context. `instanceof` must not notice that. */
+/** Makes `instanceof` in the sandbox also accept objects from Node's main context, which built-ins return. */
 function joinClasses(global: Global): void {
   const isInstance = Function.prototype[Symbol.hasInstance];
   const join = (inner: object, isOuter: (value: unknown) => boolean) =>
@@ -130,7 +130,7 @@ function hideCollector(global: Global): void {
   Object.assign(global, { WeakRef: KeptRef, FinalizationRegistry: SilentRegistry });
 }
 
-/** Makes WebAssembly compile synchronously. V8 would use a background thread, in real time. */
+/** Makes WebAssembly compile synchronously, because V8's background compilation depends on wall-clock time. */
 function compileAtOnce(global: Global): void {
   type Class = new (...values: unknown[]) => object;
   const wasm: { Module: Class; Instance: Class } = Reflect.get(global, 'WebAssembly');

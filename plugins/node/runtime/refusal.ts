@@ -3,7 +3,7 @@
 import { errorWithCode, topFrameLocation } from './errors.ts';
 import type { Runtime } from './runtime.ts';
 
-/** A program can catch the error, so the result of the run names it too. */
+/** Creates the error for an unsimulated feature. The run's result lists it too, as the program may catch it. */
 export function refusal({ sys }: Pick<Runtime, 'sys'>, what: string): Error {
   const place = topFrameLocation(new Error());
   const asked = place === '' ? 'the program' : place;

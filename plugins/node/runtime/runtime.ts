@@ -7,7 +7,7 @@ import type { Project } from './project.ts';
 
 export interface Launch {
   readonly name: string;
-  /** On the real machine. */
+  /** The script's path on the real machine. */
   readonly script: string;
   readonly args: readonly string[];
   readonly env: Record<string, string>;
@@ -27,7 +27,7 @@ export interface Runtime {
   readonly global: typeof globalThis;
   /** A built-in module of this process, by its name without `node:`. */
   builtin<T>(name: string): T;
-  /** The `require` of a file, by the path that the program knows. */
+  /** Returns the `require` function for a file, given its path on the simulated host. */
   requireFrom(file: string): unknown;
 }
 

@@ -14,7 +14,7 @@ export interface Tenant {
   guarded(task: () => void): void;
   /** Gets the events that Node would emit on the real process, such as `unhandledRejection`. */
   emit(event: string, value: unknown, detail: unknown): void;
-  /** Whether the program has loaded a file of this name. */
+  /** Whether the program has loaded `file`. */
   owns(file: string): boolean;
 }
 
@@ -55,16 +55,16 @@ export class ThreadLease {
       [process, 'nextTick', ownTick],
       [process, 'emit', ownEmit],
       [Error, 'prepareStackTrace', ownStack],
-      // Most frames belong to Node and Quorate, and are filtered out later.
+      // Raises the limit, because most frames belong to Node or Quorate and are filtered out later.
       [Error, 'stackTraceLimit', 50],
       [EventEmitter, 'defaultMaxListeners', 10],
       [Blob.prototype, 'stream', blobStream],
-      // The default of Node 20; later versions have a larger one.
+      // Pins Node 20's default, which later versions have raised.
       [streams, 'highWaterMark', 16_384],
     ];
   }
 
-  /** Between two immediates, Node drains its queues and runs nothing else. */
+  /** Runs `task` between two real immediates, where Node drains its tick and microtask queues and nothing else. */
   run(task: () => void): Promise<void> {
     return new Promise((resolve) => {
       withoutTraps(() => {

@@ -1,4 +1,4 @@
-/** Classifies an answer for the history. A doubtful one is `unknown`, which cannot cause a false alarm. */
+/** Classifies responses for the history. An ambiguous response is `unknown`, which cannot cause a false alarm. */
 
 import { type AnswerPattern, type OperationPlan, testMatcher } from '../../../core/plugin/guest.ts';
 import type { Answer } from './send.ts';
@@ -28,7 +28,7 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
   if (isAmong(unknown)) return { end: 'unknown', why };
   if (isAmong(failed)) return { end: 'failed', why };
   const isBuiltInWrite = !/[./\\]/.test(model) && WRITES.includes(name);
-  // For a compare-and-set, a missing key or a missing field means that it has not happened.
+  // A compare-and-set whose response lacks the key or the field counts as not applied.
   const acknowledged = (output: unknown): Outcome => ({
     end: 'acknowledged',
     output: isBuiltInWrite && name === 'cas' ? Boolean(output) : output,
@@ -55,7 +55,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** Clients send numbers, but many services return them as strings. */
+/** Turns numeric strings into numbers, since many services return numbers as strings, and empty values into null. */
 function normalized(value: unknown): unknown {
   if (value === undefined || value === '') return null;
   return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : value;

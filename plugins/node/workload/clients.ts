@@ -29,7 +29,7 @@ export class Clients {
   async run(count: number): Promise<void> {
     await Promise.all(Array.from({ length: count }, (_, index) => this.runClient(index + 1)));
     await this.readBack();
-    // A lost write shows in the history, which then has a read that no order allows.
+    // Reports no lost writes here: the linearizability check finds them, as reads that no order can explain.
     this.operations.verified(0);
   }
 
@@ -38,7 +38,7 @@ export class Clients {
     const random = this.sys.random(`client ${client}`);
     while (await this.operations.pause(everyMs)) {
       const operation = random.pick(plan.operations);
-      // Any server may come first, even one that is partitioned and has not noticed yet.
+      // Tries the servers in random order, so that clients also hit one that is partitioned without knowing it.
       const key = random.pick(this.keysOf(operation));
       await this.tryServers(client, operation, key, random.shuffle(servers));
     }

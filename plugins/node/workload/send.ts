@@ -15,7 +15,7 @@ export interface Target {
 }
 
 export type Answer =
-  /** `code`: the status, or the exit code. `errors`: what a command has written to stderr. */
+  /** `code` is the HTTP status or the exit code. `errors` is the command's stderr. */
   | { readonly code: number; readonly text: string; readonly errors: string }
   /** There is no answer. */
   | { readonly why: string; readonly wasSent: boolean };

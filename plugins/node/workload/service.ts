@@ -1,4 +1,4 @@
-/** Makes a service of the program that has a `workload`, so that `assess` and `explore` have clients. */
+/** Defines a service for the program that has a `workload`, so that `assess` and `explore` can run its clients. */
 
 import { loadModel, type ProgramPlan, type WorkloadPlan } from '../../../core/plugin/guest.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { leadingStatesOf } from '../role.ts';
 import { Clients } from './clients.ts';
 
-/** A round elects the wanted host with a chance of at least 1 / hosts, so the rounds grow with the hosts. */
+/** Election attempts allowed per host. Each attempt elects the target with a probability of at least 1 / hosts. */
 const ROUNDS_PER_HOST = 8;
 
 const WORKLOAD = 'node/clients';

@@ -1,4 +1,4 @@
-/** Disables the guard on a holder's writes, to show that a former holder then overwrites the new one. */
+/** Disables fencing of a lock holder's writes, to show that a former holder then overwrites its successor's work. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
 

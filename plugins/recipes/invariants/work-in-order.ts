@@ -1,13 +1,13 @@
 /**
- * Two processes can believe that they hold the same lock: one that was paused learns late that its
- * session is over. So the work is checked: each piece has a number and its holder's fencing token, and a
- * later piece never has an older token. The order is by number, since a paused process reports late.
+ * Checks that fencing tokens never decrease from one piece of work to the next. Lock ownership cannot be
+ * checked directly: a paused process learns late that its session expired, so two can believe that they hold
+ * the lock. Work is ordered by its sequence number, not by time, because a paused process also reports late.
  */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 
-/** `event` has a `number` and a `token`. */
+/** Defines the invariant for the trace event named `event`, which must have `number` and `token` fields. */
 export function defineWorkOrderInvariant(summary: string, event: string) {
   return defineInvariant({
     summary,

@@ -10,7 +10,7 @@ export const configReader = {
   summary: 'Uses the configuration in `/config`, and hears of each change',
   states: ['waiting', 'configured'],
   standing: { waiting: 'seeks' },
-  // It waits until the timeline writes a configuration.
+  // The reader waits until the timeline writes a configuration.
   ready: { role: 'config-reader', host: 'each config-reader', is: '<waiting|configured>' },
   async main(sys: Sys<'waiting' | 'configured'>) {
     sys.state('waiting');
