@@ -1,4 +1,4 @@
-/** How the real YARN fails. clusters/explored has a scenario for the mode that storms find. */
+/** Known failure modes of the real YARN. clusters/explored has a scenario for the one that `explore` finds. */
 
 import type { ClusterPlan, FailureMode, KeyChange } from '../../core/plugin/index.ts';
 import {

@@ -1,4 +1,4 @@
-/** Files of YARN, and the start of its daemons until all nodes have registered. */
+/** Installs YARN's files, starts its daemons, and waits until all NodeManagers have registered. */
 
 import { type ClusterPlan, type FileTree, writeHadoopXml } from '../../core/plugin/index.ts';
 import {
@@ -22,7 +22,7 @@ const YARN_ENV = `# yarn-env.sh: read by the scripts of YARN after hadoop-env.sh
 # export YARN_NODEMANAGER_USER=yarn
 `;
 
-/** The minimum that a ResourceManager needs to start. The cluster's keys are added to it. */
+/** The minimal queue configuration that a ResourceManager needs to start. The cluster's keys are merged in. */
 export const ONE_QUEUE = {
   'yarn.scheduler.capacity.root.queues': 'default',
   'yarn.scheduler.capacity.root.default.capacity': '100',
@@ -68,7 +68,7 @@ export function configured(): FileTree {
   return { [`${HADOOP_CONF_DIR}/yarn-env.sh`]: `${YARN_ENV}\n${users.join('')}` };
 }
 
-/** NodeManagers start last: one that finds no active ResourceManager waits up to 45 s. */
+/** Starts NodeManagers last, because a NodeManager that finds no active ResourceManager backs off for up to 45 s. */
 export function running(cluster: ClusterPlan): Steps {
   const managers = hostsOf(cluster, 'ResourceManager');
   const nodes = hostsOf(cluster, 'NodeManager');

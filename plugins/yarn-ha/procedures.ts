@@ -55,7 +55,7 @@ const manager: Procedure = {
       'the stored applications would have to move',
     ],
   ),
-  // A standby refuses these commands, and reads the files when it becomes active.
+  // Only the active ResourceManager is refreshed. A standby rereads the files when it becomes active.
   refreshedWith(change, host, cluster) {
     if (change.file === QUEUES) return asAdmin('yarn rmadmin -refreshQueues', host, cluster);
     const isList = change.key === undefined && isHostList(change, host, [INCLUDE, EXCLUDE]);
@@ -97,7 +97,7 @@ const node: Procedure = {
   stoppedWith: 'yarn --daemon stop nodemanager',
   reads: readsOf(NODE, ...FILES),
   isMemberList: (setting, host) => isHostList(setting, host, [INCLUDE, EXCLUDE]),
-  // With recovery, a stopped node stays on the list, so its port is checked too.
+  // Also checks the port, because with recovery enabled a stopped node is still listed as running.
   checks(host, cluster) {
     const port = plannedPort(host, yarnKeys['yarn.nodemanager.localizer.address']);
     const lines = [`nc -z ${host.name} ${port}`, asAdmin(isListed(host), host, cluster)];
@@ -158,7 +158,7 @@ function retire(host: HostPlan, rollout: Rollout): void {
   ]);
 }
 
-/** The command for a manual failover. None with automatic failover, where stopping the active one is enough. */
+/** The commands for a manual failover. Empty with automatic failover, where stopping the active daemon suffices. */
 function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   const peer = hostsWith(MANAGER, cluster).find(({ name }) => name !== host.name);
   const automatic = plannedKeys(host).get('yarn.resourcemanager.ha.automatic-failover.enabled');

@@ -1,4 +1,4 @@
-/** An exclusive lock, with or without a queue. A process can open many sessions that all want it. */
+/** An exclusive lock, with or without a queue. One process can open many sessions that contend for the lock. */
 
 import { type Client, Mutex, NaiveMutex } from '../../../core/plugin/zookeeper.ts';
 import { withTracedConnections } from '../../zookeeper/api.ts';

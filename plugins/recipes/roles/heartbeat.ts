@@ -1,6 +1,6 @@
 /**
- * Heartbeats without a connection between the two: a member has an ephemeral znode, and the monitor
- * watches the parent. ZooKeeper deletes the znode when the member's session has ended.
+ * Failure detection without a direct connection: each member owns an ephemeral znode, and the monitor
+ * watches the parent znode. ZooKeeper deletes a member's znode when its session ends.
  */
 
 import { followChildren } from '../../../core/plugin/zookeeper.ts';

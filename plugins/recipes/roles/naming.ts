@@ -16,7 +16,7 @@ export const idMaker = {
         const path = await zk.create('/names/id-', null, { mode: 'persistentSequential' });
         sys.observe('named', { name: path.slice('/names/'.length) });
       } catch (error) {
-        // The znode may have been created. Its name then stays unused.
+        // Ignores outages. If the znode was created anyway, its name just stays unused.
         if (!isOutage(error)) throw error;
       }
       await sys.sleep(every);

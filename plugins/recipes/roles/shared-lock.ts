@@ -25,7 +25,7 @@ export const sharedReader = {
         const first = await value();
         await sys.sleep(every);
         const last = await value();
-        // Counts only if the lock was held until after the second read.
+        // Reports the two reads only if the lock is still held after the second.
         const own = await zk.exists(held.held);
         if (own) sys.observe('shared-read', { first, last });
       } catch (error) {

@@ -1,4 +1,4 @@
-/** Checks for common mistakes in the configuration of YARN. Clusters turn them off by these names. */
+/** Checks for common mistakes in YARN's configuration. A cluster file can disable a check by its name here. */
 
 import { queueCapacities, unmodelledSettings } from './left-out.ts';
 import {

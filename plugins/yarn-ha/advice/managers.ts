@@ -39,7 +39,7 @@ export const sameAddress: AdviceDefinition = {
     for (const { planned, ids } of haHosts(cluster)) {
       const owners = new Map<string, string>();
       for (const id of ids) {
-        // `planned.get` alone would fall back to the key without the id.
+        // Accepts only the key with this id as its suffix. `planned.get` alone would fall back to the plain key.
         const own = (key: typeof HOSTNAME | typeof ADDRESS) =>
           planned.at(key, id).key === `${key.name}.${id}` ? planned.get(key, id) : undefined;
         const address = own(ADDRESS) ?? own(HOSTNAME);

@@ -28,7 +28,7 @@ export function findApplication(
   });
 }
 
-/** Returns when the application is stored. @throws JavaException if it was refused */
+/** Resolves once the ResourceManager has stored the application. @throws JavaException if it is rejected */
 export async function submitApplication(
   { sys, log }: Client,
   manager: Manager,

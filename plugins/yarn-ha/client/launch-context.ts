@@ -14,7 +14,7 @@ import type { Resource } from '../records/resource.ts';
 
 /** A public {@link Launch}, with the fields that only built-in frameworks need. */
 export interface InternalLaunch extends Launch {
-  /** Files whose size and time are known. */
+  /** Files to localize whose size and modification time are already known. */
   readonly localResources?: readonly LocalResource[];
   readonly services?: readonly string[];
 }

@@ -1,6 +1,6 @@
 /**
  * `AMRMClient` and `NMClient`: how an ApplicationMaster gets containers for its tasks, and starts them.
- * After a failover it registers again and repeats what it still needs.
+ * After a failover, the client registers again and resends its outstanding requests.
  */
 
 import { illegalArgument } from '../../../core/java/index.ts';
@@ -37,7 +37,7 @@ import { masterProxy } from './proxies.ts';
 const ANY = '*';
 const UNREGISTERING_MS = 1_000;
 
-/** Log lines that a framework with its own client, such as MapReduce, words differently. */
+/** Overrides for log messages, for frameworks such as MapReduce whose real client logs different text. */
 export interface MasterLog {
   registered?(queue: string, most: Resource): void;
   outOfSync(): void;
@@ -58,7 +58,7 @@ interface Assigned<T> {
 
 export interface InternalHeartbeat<T> extends Public.Heartbeat<T> {
   readonly allocated: readonly Assigned<T>[];
-  /** Containers that no task needed any more. They are released. */
+  /** Allocated containers that no task needs any more. The client releases them. */
   readonly surplus: readonly Container[];
   /** The resources that the application can still get. Undefined if the master had to register again. */
   readonly headroom?: Resource;
@@ -67,13 +67,13 @@ export interface InternalHeartbeat<T> extends Public.Heartbeat<T> {
 export class MasterClient<T> implements Public.ApplicationMaster<T> {
   readonly applicationId: string;
   readonly attempt: number;
-  /** The largest container that it can get. */
+  /** The maximum container size that the ResourceManager allows. */
   most: Resource = NO_RESOURCES;
   private readonly attemptId: string;
   private readonly manager: Remote<ApplicationMasterProtocol>;
   private waiting: PendingRequest<T>[] = [];
   private readonly sizes = new Map<number, Resource>();
-  /** Keys (`priority place`) of the requests that have changed since the last heartbeat. */
+  /** The requests changed since the last heartbeat, each identified by its priority and host (or `*`). */
   private changed = new Set<string>();
   private readonly assigned = new Map<string, Assigned<T>>();
   private readonly releases = new Set<string>();
@@ -166,7 +166,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     });
   }
 
-  /** @throws JavaException if the node does not take the container */
+  /** @throws JavaException if the NodeManager rejects the container */
   async startContainer(container: Container, given: InternalLaunch): Promise<void> {
     const { process } = this;
     const files = await statLocalResources(process, given);
@@ -195,7 +195,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     }
   }
 
-  /** Returns undefined if it had to register again, as after a failover. */
+  /** Sends one `allocate` call. Returns undefined if the master had to register again, as after a failover. */
   private async allocate(progress: number): Promise<Allocation | undefined> {
     const { attemptId, responseId } = this;
     const asks = this.asks();
@@ -226,7 +226,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
     });
   }
 
-  /** Gives a container to a task that prefers its node, or to the first one that waits. */
+  /** Assigns a container to a task that prefers the container's node, or else to the first waiting task. */
   private place(container: Container): Assigned<T> | undefined {
     const [host = ''] = container.nodeId.split(':');
     const fitting = this.waiting.filter(({ priority }) => priority === container.priority);

@@ -1,4 +1,4 @@
-/** `NMProxy`: calls to a NodeManager are tried again while it cannot be reached. */
+/** `NMProxy`: retries calls to a NodeManager while it is unreachable. */
 
 import { illegalArgument } from '../../../core/java/index.ts';
 import {

@@ -29,7 +29,7 @@ export function resourceManagerIds(conf: Configuration): readonly (string | unde
   return isHaEnabled(conf) ? conf.read(yarnKeys['yarn.resourcemanager.ha.rm-ids']) : [undefined];
 }
 
-/** `key.rm1`, or the host of `yarn.resourcemanager.hostname.rm1` with the default port. */
+/** Reads the address from `KEY.ID`. Falls back to `yarn.resourcemanager.hostname.ID` with the default port. */
 export function addressOfRM(conf: Configuration, key: AddressKey, id?: string): NetAddress {
   const suffixes = id === undefined ? [] : [id];
   const own = conf.get([key, ...suffixes].join('.'));

@@ -19,7 +19,7 @@ export class RMHAServiceTarget extends HAServiceTarget {
     this.hash = sys.random('RMHAServiceTarget').int(0x1000000, 0x7fffffff).toString(16);
   }
 
-  /** The Java class does not override `toString`, so this is its name and a hash. */
+  /** Returns the class name and a hash, because the Java class does not override `toString`. */
   override toString(): string {
     return `org.apache.hadoop.yarn.client.RMHAServiceTarget@${this.hash}`;
   }

@@ -57,7 +57,7 @@ export function rmProxy<P>(
 /** The name of the proxy in logs: `ApplicationClientProtocolPBClientImpl`. */
 const clientClass = (protocol: string): string => `${protocol.split('.').at(-1)}ClientImpl`;
 
-/** Unlike clients of HDFS, clients of YARN check the principal of the server. */
+/** The RPC option that verifies the server's Kerberos principal, which YARN clients do, unlike HDFS clients. */
 function principalOption({ conf }: HAContext) {
   return { serverPrincipal: conf.read(yarnKeys['yarn.resourcemanager.principal']) ?? '' };
 }
@@ -72,7 +72,7 @@ function limitsOf({ conf }: HAContext) {
   return { maxFailovers: set < 0 ? fitting : set, maxRetries: 0, sleepBaseMs, sleepMaxMs };
 }
 
-/** Without high availability: one address, and a fixed pause after the retries of each connection. */
+/** The proxy for a cluster without HA: retries one address, with a fixed pause after each failed connection. */
 function singleProxy<P>(process: HAContext, protocol: string, key: AddressKey): Remote<P> {
   const { conf, rpc, sys, log } = process;
   const address = addressOfRM(conf, key);

@@ -1,4 +1,4 @@
-/** `YarnClient`: the client behind `quorate/plugin/yarn`. Built-in frameworks also get its full records. */
+/** `YarnClient`: implements `quorate/plugin/yarn`, and gives built-in frameworks the full application reports. */
 
 import {
   type HadoopProcess,
@@ -26,9 +26,9 @@ const ENDS: readonly ApplicationReport['state'][] = ['FINISHED', 'FAILED', 'KILL
 const POLL_MS = 1_000;
 
 export interface InternalApplication extends Application, InternalLaunch {
-  /** From {@link YarnClient.newApplicationId}, for files that are named after it. */
+  /** An id from {@link YarnClient.newApplicationId}, for callers that need it to name files before submitting. */
   readonly applicationId?: string;
-  /** By default none or, with Kerberos, a new delegation token for HDFS. */
+  /** Defaults to a new HDFS delegation token with Kerberos, and to no tokens without. */
   readonly tokens?: readonly Token[];
 }
 
@@ -94,7 +94,7 @@ export class YarnClient implements Yarn {
     this.process.rpc.close();
   }
 
-  /** Containers have no Kerberos ticket, so they need a delegation token for HDFS. */
+  /** With Kerberos, fetches an HDFS delegation token, because containers have no Kerberos ticket. */
   private async newTokens(): Promise<readonly Token[]> {
     const { sys, conf } = this.process;
     if (!kerberosUserOf(sys) || !conf.get('fs.defaultFS')?.startsWith('hdfs:')) return [];

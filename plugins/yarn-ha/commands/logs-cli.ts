@@ -1,6 +1,6 @@
 /**
  * `org.apache.hadoop.yarn.client.cli.LogsCLI`: `yarn logs`. The logs of a running application come from its
- * nodes. After its end they are in HDFS, if `yarn.log-aggregation-enable` is on.
+ * nodes. Those of a finished application come from HDFS, if `yarn.log-aggregation-enable` is on.
  */
 
 import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
@@ -15,7 +15,7 @@ import { LOGS_OPTIONS } from './cli/options.ts';
 import { defineYarnTool, notModelled, parseLine, type ToolContext } from './cli/tool.ts';
 import { printStored, storedLogs } from './stored-logs.ts';
 
-/** `-applicationId` is not in `LOGS_OPTIONS`, because the help shows it only in its first line. */
+/** Adds `-applicationId`, which `LOGS_OPTIONS` omits because the help shows it only in the usage line. */
 const OPTIONS = { ...LOGS_OPTIONS, '-applicationId <Application ID>': '' };
 
 /** Modelled only for logs that are stored in HDFS. */

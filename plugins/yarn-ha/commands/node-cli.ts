@@ -62,7 +62,7 @@ function statesOf(sys: System, names: readonly string[]): readonly NodeState[] |
   return names.length === 0 ? ['RUNNING'] : states;
 }
 
-/** The simulation does not measure the real use of memory and CPU. */
+/** Always zero, because the simulation does not measure memory or CPU usage. */
 const UTILIZATION = {
   'Resource Utilization by Node': 'PMem:0 MB, VMem:0 MB, VCores:0.0',
   'Resource Utilization by Containers': 'PMem:0 MB, VMem:0 MB, VCores:0.0',

@@ -1,4 +1,4 @@
-/** The logs of an ended application, which its nodes have copied to HDFS, for `yarn logs`. */
+/** Reads the aggregated logs of a finished application from HDFS, for `yarn logs`. */
 
 import type { CommandLine } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -8,7 +8,7 @@ import { type ContainerLog, logText } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
 import type { ToolContext } from './cli/tool.ts';
 
-/** Undefined if there are none. */
+/** Returns the application's aggregated logs, or undefined if HDFS has none. */
 export async function storedLogs(
   { conf, sys }: ToolContext,
   owner: string,
@@ -25,7 +25,7 @@ export async function storedLogs(
   return logs;
 }
 
-/** Returns false if there is no such log. @param wanted names of files; none means all */
+/** Prints the log files named in `wanted`, or all if it is empty. Returns false if no log matches. */
 export function printStored(
   sys: System,
   all: readonly ContainerLog[],

@@ -1,5 +1,5 @@
 /**
- * Historical bugs of YARN with high availability. The fault `yarn-ha/behaviour` switches one.
+ * Historical bugs of YARN with high availability. The fault `yarn-ha/behaviour` turns each bug on or off.
  * docs/historical-bugs.md is generated from this table.
  */
 

@@ -1,4 +1,4 @@
-/** Import hints for YARN: the names of its daemons, and where they run if no file says so. */
+/** Import hints for YARN: the names of its daemons, and their default hosts if the imported files name none. */
 
 import type {
   DraftCluster,
@@ -87,7 +87,7 @@ function nodeManagers(cluster: DraftCluster): Placement {
     : placeWorkers(cluster, 'NodeManager', dataNodes, 'beside the DataNodes');
 }
 
-/** Adds the addresses that Ambari and Cloudera Manager write when they place the daemons. */
+/** Adds the address keys that Ambari and Cloudera Manager write when they assign daemons to hosts. */
 function addresses(cluster: DraftCluster): MissingConf[] {
   const hosts = hostsRunning(cluster, 'ResourceManager');
   const [first] = hosts;
@@ -140,7 +140,7 @@ function hostLists(cluster: DraftCluster): MissingConf[] {
     if (!path || first.conf[path]) return [];
     const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
     if (/^\/[^$]*$/.test(path)) return [{ why, conf: { [path]: NO_HOSTS } }];
-    // A relative path, or one with a variable, cannot be resolved.
+    // Substitutes a fixed path, because a relative path or a path with a variable cannot be resolved.
     const conf = { 'yarn-site.xml': { [key]: '/etc/no-hosts' }, '/etc/no-hosts': NO_HOSTS };
     return [{ why, conf }];
   });

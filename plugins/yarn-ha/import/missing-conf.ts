@@ -55,7 +55,7 @@ function standIns(host: HostPlan): MissingConf[] {
   ];
 }
 
-/** In Hadoop 3, the master of a job fails if one of several ResourceManagers has no web address. */
+/** Adds the ResourceManager web addresses that a Hadoop 2 cluster may lack. Hadoop 3 jobs fail without them. */
 function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
   const managers = releaseOf(host, source)?.major === 2 ? plannedManagers(host) : [];
   const site = managers.flatMap(({ id, host: name }) =>

@@ -5,7 +5,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 
 interface Writers {
   newest: number;
-  /** Host -> the newest epoch when its last write began. */
+  /** Host -> the cluster's newest epoch at the time that the host began its last write. */
   readonly begun: Map<string, number>;
 }
 

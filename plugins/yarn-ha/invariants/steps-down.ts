@@ -6,7 +6,7 @@ import { msg, type Text } from '../../../core/plugin/internal.ts';
 /** Allowance for the latency of timers and messages. */
 const GRACE_US = 1_000_000;
 
-/** Host of an active ResourceManager -> when it must be standby, in microseconds. */
+/** Host of an active ResourceManager -> its deadline for becoming standby, in microseconds. */
 type Actives = Map<string, number>;
 
 function check(actives: Actives, { time }: TraceEvent, fail: (why: Text) => void) {

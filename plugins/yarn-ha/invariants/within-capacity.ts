@@ -10,7 +10,7 @@ export const withinCapacity = defineInvariant({
   summary: 'the containers of a node need no more memory than it has',
   start: (): Nodes => new Map(),
   on: {
-    // Containers that the previous ResourceManager allocated may never have started; nodes report those that run.
+    // Resets on failover: earlier allocations may never have started, and nodes report running containers again.
     activated: (nodes) => nodes.clear(),
     'container-recovered': add,
     'container-allocated'(nodes, event, fail) {

@@ -1,4 +1,4 @@
-/** Keys of `capacity-scheduler.xml`; names with `*` belong to one queue. */
+/** Keys of `capacity-scheduler.xml`. A `*` in a name stands for a queue's path. */
 
 import { bool, float, hadoopKeys, int, list, text } from '../../hadoop-common/api.ts';
 
@@ -40,7 +40,7 @@ export const capacityKeys = hadoopKeys('capacity-scheduler.xml', {
   'yarn.scheduler.capacity.root.*.user-limit-factor': float(1, 'part of one user', UNENFORCED),
 });
 
-/** Keys without effect that the distribution's file has, declared so that a copy of it causes no warnings. */
+/** Unmodelled keys in the file that Hadoop ships. They are declared so that a copy of that file causes no warnings. */
 const SHIPPED: Readonly<Record<string, string>> = {
   'root.*.acl_submit_applications': 'who may submit applications',
   'root.*.acl_administer_queue': 'who may change applications of others',

@@ -3,7 +3,7 @@
 import { defineMeasure, type Period } from '../../../core/plugin/index.ts';
 
 interface Jobs {
-  /** Application id -> its submission, in microseconds. */
+  /** Application id -> its submission time, in microseconds. */
   readonly running: Map<string, number>;
   readonly ended: Period[];
 }

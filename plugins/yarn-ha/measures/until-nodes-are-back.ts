@@ -18,7 +18,7 @@ export const untilNodesAreBack = defineMeasure<Nodes>({
     'role/state'(nodes, { host, time, data }) {
       if (data.role === 'ResourceManager' && data.state === 'active') {
         nodes.since = time;
-        // A node that has not noticed the failover still says that it is registered.
+        // Marks every node as missing, because a node that has not noticed the failover still reports being registered.
         for (const node of nodes.all) nodes.missing.add(node);
       }
       if (data.role !== 'NodeManager') return;

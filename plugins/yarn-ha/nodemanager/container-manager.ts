@@ -17,7 +17,7 @@ export class ContainerManager implements Protocol {
   /** Identifies the ResourceManager with which the node last registered. */
   rmIdentifier: number | undefined;
   private readonly containers = new Map<string, NodeContainer>();
-  /** Ended containers that the ResourceManager knows of, but their ApplicationMaster may not yet. */
+  /** Completed containers that were reported to the ResourceManager, but perhaps not yet to their master. */
   private readonly reported = new Map<string, NodeContainer>();
   /** Application id -> its user. */
   private readonly applications = new Map<string, string>();
@@ -62,7 +62,7 @@ export class ContainerManager implements Protocol {
     void own.run(this.localizer).then(() => this.ended(own));
   };
 
-  /** Empty while the state store works. */
+  /** The state store's error message, or empty if the store is healthy. */
   get storeFailure(): string {
     return this.places.store?.failure ?? '';
   }
@@ -98,7 +98,7 @@ export class ContainerManager implements Protocol {
     return [...this.containers.values()].filter(({ isDone }) => !isDone);
   }
 
-  /** For heartbeats. Includes ended containers until the ResourceManager knows of their end. */
+  /** Container statuses for a heartbeat. Completed containers stay until the ResourceManager acknowledges them. */
   get statuses(): readonly RegisteredContainer[] {
     return [...this.containers.values()].map(({ status }) => status);
   }
@@ -107,12 +107,12 @@ export class ContainerManager implements Protocol {
     return [...this.applications.keys()];
   }
 
-  /** For the registration with a new ResourceManager, which passes them on to their ApplicationMasters. */
+  /** Completed containers to resend when registering with a new ResourceManager, which notifies their masters. */
   get reportedStatuses(): readonly RegisteredContainer[] {
     return [...this.reported.values()].map(({ status }) => status);
   }
 
-  /** Called when the ResourceManager knows that these containers have ended. */
+  /** Called when the ResourceManager has acknowledged that these containers have completed. */
   markReported(containerIds: readonly string[]): void {
     for (const id of containerIds) {
       const container = this.containers.get(id);
@@ -123,12 +123,12 @@ export class ContainerManager implements Protocol {
     }
   }
 
-  /** Called when their ApplicationMasters know it too. */
+  /** Drops completed containers once their ApplicationMasters have been notified. */
   forget(containerIds: readonly string[]): void {
     for (const id of containerIds) this.reported.delete(id);
   }
 
-  /** Stops the containers and applications that the answer to a heartbeat names. */
+  /** Stops the containers and applications listed in a heartbeat response. */
   clean(containerIds: readonly string[], applicationIds: readonly string[]): void {
     for (const containerId of containerIds) void this.containers.get(containerId)?.stop();
     for (const applicationId of applicationIds) {

@@ -1,4 +1,4 @@
-/** `ContainerImpl`: one container on its node, from its files to the exit code of its process. */
+/** `ContainerImpl`: the lifecycle of one container on its node, from localization until its process exits. */
 
 import { heapFlagError } from '../../../core/java/index.ts';
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
@@ -37,7 +37,7 @@ const TABLE = transitionTable(
 
 type State = StateOf<typeof TABLE>;
 
-/** The last state of a container -> the counter of its outcome; `killed` for all others. */
+/** Final container state -> the counter to increment. States not listed count as `killed`. */
 const ENDS: Partial<Record<State, 'completed' | 'failed'>> = {
   EXITED_WITH_SUCCESS: 'completed',
   EXITED_WITH_FAILURE: 'failed',
@@ -60,7 +60,7 @@ export class NodeContainer {
   private createdAt: number;
   private readonly life = new Lifecycle(TABLE, 'NEW');
   private child: Pick<Child, 'pid'> | undefined;
-  /** Resolves when the process has ended. */
+  /** Resolves when the container's process has exited. */
   private gone: Promise<unknown> = Promise.resolve();
   /** Resolves when the last signal of a kill has been sent. */
   private killed: Promise<void> = Promise.resolve();
@@ -99,7 +99,7 @@ export class NodeContainer {
     };
   }
 
-  /** Runs until the process has ended. */
+  /** Localizes and launches the container. Resolves when its process has exited. */
   async run(localizer: Localizer): Promise<void> {
     this.move('LOCALIZING');
     try {
@@ -150,7 +150,7 @@ export class NodeContainer {
     });
   }
 
-  /** `RecoveredContainerLaunch`: an earlier NodeManager has started the process. */
+  /** `RecoveredContainerLaunch`: takes over a container that was launched before the NodeManager restarted. */
   async reacquire({ createdAt, pid }: StoredContainer): Promise<void> {
     const { log, sys } = this.process;
     const { containerId } = this.container;
@@ -191,7 +191,7 @@ export class NodeContainer {
     });
   }
 
-  /** Resolves when the process has been sent its last signal, even if an earlier call sends it. */
+  /** Kills the container. Resolves once the last signal is sent, even if an earlier call started the kill. */
   stop(why: 'asked' | 'resync' | 'shutdown' = 'asked'): Promise<void> {
     const begin = () => {
       this.move('KILLING');
@@ -212,7 +212,7 @@ export class NodeContainer {
     return this.killed;
   }
 
-  /** SIGTERM, and SIGKILL a little later. */
+  /** Sends SIGTERM, then SIGKILL after a short delay. */
   private async signal(): Promise<void> {
     const { conf, sys } = this.process;
     const { child } = this;

@@ -27,7 +27,7 @@ export class DiskHealth {
     if (this.isEnabled) this.check();
   }
 
-  /** Checks the disk when it is time. Called with each heartbeat, so that it needs no timer. */
+  /** Checks the disk if the check interval has elapsed. Called on each heartbeat, so no timer is needed. */
   update(): string {
     const { conf, sys } = this.process;
     const every = conf.read(yarnKeys['yarn.nodemanager.disk-health-checker.interval-ms']);

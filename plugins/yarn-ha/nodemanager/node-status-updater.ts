@@ -40,7 +40,7 @@ export class NodeStatusUpdater {
     this.loop = new DaemonLoop(process.sys);
   }
 
-  /** @throws JavaException if no ResourceManager takes it */
+  /** @throws JavaException if no ResourceManager accepts the registration */
   async register(): Promise<void> {
     const { log } = this.process;
     const { nodeId, resource } = this.node;
@@ -75,7 +75,7 @@ export class NodeStatusUpdater {
         answer = await this.tracker.nodeHeartbeat(status);
       } catch (error) {
         if (!(error instanceof JavaException)) throw error;
-        // Only a refused connection counts as a ResourceManager that is gone for good.
+        // Retries after every error except a refused connection, which means that the ResourceManager is gone.
         if (error.javaClass !== JAVA.connect) {
           this.process.log.error(LOGGER, 'Caught exception in status-updater', error);
           await this.loop.sleep(RETRY_MS);
@@ -134,7 +134,7 @@ export class NodeStatusUpdater {
     return this.process.shutDown(0);
   }
 
-  /** Unregisters the node, but waits only briefly, because no ResourceManager may be active. */
+  /** Unregisters the node with a short time-out, because there may be no active ResourceManager. */
   async unregister(): Promise<void> {
     const { log, sys } = this.process;
     if (!this.loop.running) return;

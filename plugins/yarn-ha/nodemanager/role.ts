@@ -129,7 +129,7 @@ function servicesOf({ conf }: DaemonProcess): readonly string[] {
     const text = `The auxiliary service name: ${invalid} is invalid. The valid service name should only contain a-zA-Z0-9_ and cannot start with numbers.`;
     throw illegalArgument(text);
   }
-  // Services of other software, such as Spark's shuffle, have a class, and do nothing here.
+  // Accepts third-party services, such as Spark's shuffle, if their class is configured. They are not simulated.
   const unknown = services.find(
     (name) => !SERVICES.includes(name) && !conf.get(`yarn.nodemanager.aux-services.${name}.class`),
   );

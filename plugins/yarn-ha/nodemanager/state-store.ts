@@ -17,7 +17,7 @@ export interface StoredContainer {
 }
 
 export class NMStateStore {
-  /** After a failed write, the node is unhealthy until it starts again. */
+  /** The error of a failed write. Once set, the node stays unhealthy until the NodeManager restarts. */
   failure: string | undefined;
 
   private constructor(
@@ -42,7 +42,7 @@ export class NMStateStore {
     const { disk } = this.process.sys;
     const files = disk.list(this.folder).filter((file) => file.endsWith('.json'));
     const texts = files.map((file) => disk.readText(`${this.folder}/${file}`));
-    // A failed write leaves an empty file.
+    // Skips empty files, which failed writes leave behind.
     return texts.filter((text) => text !== '').map((text) => JSON.parse(text));
   }
 
@@ -66,7 +66,7 @@ export class NMStateStore {
     }
   }
 
-  /** Written when the process of the container ends, even if no NodeManager is running. */
+  /** The path of the file that gets a container's exit code, even if no NodeManager is running at its exit. */
   exitCodeFile(containerId: string): string {
     return `${this.folder}/${containerId}.pid.exitcode`;
   }

@@ -15,7 +15,7 @@ const RESERVED = [
   [1_024, /-XX:(CompressedClassSpaceSize|MaxMetaspaceSize|-UseCompressed)/],
   [240, /-XX:(ReservedCodeCacheSize|-TieredCompilation|TieredStopAtLevel)/],
 ] as const;
-/** The monitor checks every 3 s. It kills at the first check above twice the limit, and else at the second. */
+/** Kill delays. The monitor polls every 3 s, and kills at its first poll above twice the limit, else at its second. */
 const FIRST_LOOK_MS = 500;
 const SECOND_LOOK_MS = 4_500;
 
@@ -46,7 +46,7 @@ export function virtualMemoryOverrun(
   };
 }
 
-/** By default, Hadoop 3.3.6 leaves the memory checks to cgroups, even on a node without them. */
+/** Whether the limit is enforced. By default it is not: Hadoop 3.3.6 defers to cgroups, even on nodes without any. */
 function isChecked(conf: Configuration): boolean {
   const isLeftToCgroups = conf.read(yarnKeys['yarn.nodemanager.resource.memory.enforced']);
   return !isLeftToCgroups && conf.read(yarnKeys['yarn.nodemanager.vmem-check-enabled']);

@@ -4,7 +4,7 @@ import type { FinalStatus } from '../records/application.ts';
 import type { Container, ContainerStatus } from '../records/container.ts';
 import type { Resource } from '../records/resource.ts';
 
-/** `ResourceRequest`: a request replaces an earlier one with the same priority and place. */
+/** `ResourceRequest`: a request replaces an earlier one with the same priority and host. */
 export interface ResourceRequest {
   readonly priority: number;
   /** A host, or `*` for any. */
@@ -37,7 +37,7 @@ export interface ApplicationMasterProtocol {
     asks: readonly ResourceRequest[];
     releases: readonly string[];
   }): Allocation;
-  /** Repeated until the final state is in the state store. */
+  /** The master repeats this call until the final state is in the state store. */
   finishApplicationMaster(params: {
     attemptId: string;
     finalStatus: FinalStatus;

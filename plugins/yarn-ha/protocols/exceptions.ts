@@ -21,7 +21,7 @@ export function yarnException(message: string): JavaException {
   return new JavaException(YARN.yarn, message);
 }
 
-/** Thrown for wrong configuration and the like; it ends the process. */
+/** A fatal error, such as invalid configuration, that makes the process exit. */
 export function yarnRuntimeException(message: string): JavaException {
   return new JavaException(YARN.runtime, message);
 }

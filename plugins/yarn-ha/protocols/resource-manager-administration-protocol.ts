@@ -7,7 +7,7 @@ type Empty = Record<string, never>;
 
 export interface ResourceManagerAdministrationProtocol {
   refreshQueues(params: Empty): void;
-  /** Excluded nodes leave at once or, with a time limit, when their work is done. -1: no limit. */
+  /** Decommissions excluded nodes: at once, or gracefully within `gracefulSeconds` (-1 for no limit). */
   refreshNodes(params: { gracefulSeconds?: number }): void;
   checkForDecommissioningNodes(params: Empty): readonly string[];
   refreshNodesResources(params: Empty): void;

@@ -9,7 +9,7 @@ export interface Heartbeat {
   readonly diagnostics: string;
   readonly containersToClean: readonly string[];
   readonly applicationsToClean: readonly string[];
-  /** `containersToBeRemovedFromNM`: ended containers that their ApplicationMasters know of. */
+  /** `containersToBeRemovedFromNM`: completed containers whose ApplicationMasters have been notified. */
   readonly containersToForget?: readonly string[];
   readonly nextIntervalMs: number;
 }
@@ -21,7 +21,7 @@ export interface ResourceTracker {
     resource: Resource;
     containers: readonly RegisteredContainer[];
     applications: readonly string[];
-    /** Left out by a healthy node. */
+    /** Why the node is unhealthy. Absent for a healthy node. */
     healthReport?: string;
   }): {
     readonly action: 'NORMAL' | 'SHUTDOWN';

@@ -1,4 +1,4 @@
-/** `quorate/plugin/yarn`: submits applications to YARN, and is the client of an ApplicationMaster. */
+/** `quorate/plugin/yarn`: clients for submitting YARN applications and for writing an ApplicationMaster. */
 
 import type { SiteKeys, System } from '../../../core/plugin/index.ts';
 import { HadoopProcess } from '../../hadoop-common/api.ts';

@@ -2,9 +2,9 @@
 
 /** What runs in a container. */
 export interface Launch {
-  /** A line for the shell, which finds the commands and roles of plugins by name. */
+  /** A shell command line. It can run the commands and roles of plugins by name. */
   readonly command: string;
-  /** Variables beside those of YARN, such as `CONTAINER_ID`. */
+  /** Environment variables, in addition to those that YARN sets, such as `CONTAINER_ID`. */
   readonly env?: Readonly<Record<string, string>>;
   /** Paths in HDFS. The NodeManager copies the files into the container's directory first. */
   readonly files?: readonly string[];
@@ -19,15 +19,15 @@ export interface ContainerSize {
 
 /** An application, and the container of its ApplicationMaster. */
 export interface Application extends Launch, ContainerSize {
-  /** For lists and checks. */
+  /** The name that application listings show and that checks refer to. */
   readonly name: string;
   /** Default: `YARN`. */
   readonly type?: string;
   /** Default: `default`. */
   readonly queue?: string;
-  /** How often the ApplicationMaster is started. Default: the limit of the ResourceManager. */
+  /** The maximum number of ApplicationMaster attempts. Default: the ResourceManager's limit. */
   readonly maxAttempts?: number;
-  /** They are stored in lower case. */
+  /** Application tags, which YARN stores in lower case. */
   readonly tags?: readonly string[];
 }
 
@@ -37,9 +37,9 @@ export type FinalStatus = 'SUCCEEDED' | 'FAILED' | 'KILLED';
 export interface ApplicationStatus {
   /** `application_1735689647958_0001`. */
   readonly applicationId: string;
-  /** As it was submitted. */
+  /** The name given at submission. */
   readonly name: string;
-  /** As it was submitted. */
+  /** The application type given at submission. */
   readonly type: string;
   /** The user who submitted it. */
   readonly user: string;
@@ -59,13 +59,13 @@ export interface ApplicationStatus {
   readonly finalStatus: FinalStatus | 'UNDEFINED';
   /** From 0 to 1. */
   readonly progress: number;
-  /** Why it waits or has ended. */
+  /** Why the application is waiting, or why it ended. */
   readonly diagnostics: string;
   /** `appattempt_1735689647958_0001_000001`. */
   readonly currentAttemptId: string;
-  /** Of the ApplicationMaster; `N/A` before it has registered. */
+  /** The ApplicationMaster's host, or `N/A` until the master has registered. */
   readonly host: string;
-  /** The port that it has registered; else -1. */
+  /** The port that the ApplicationMaster registered, or -1. */
   readonly rpcPort: number;
 }
 
@@ -73,13 +73,13 @@ export interface ApplicationStatus {
 export interface Yarn {
   /** Returns when the ResourceManager has stored the application. */
   submit(application: Application): Promise<ApplicationStatus>;
-  /** Undefined if the ResourceManager does not know it. */
+  /** Returns the application's status, or undefined if the ResourceManager does not know the id. */
   status(applicationId: string): Promise<ApplicationStatus | undefined>;
-  /** Waits until it has ended. Throws also if the ResourceManager does not know it any more. */
+  /** Waits until the application has ended. Throws if the ResourceManager no longer knows the id. */
   ended(applicationId: string): Promise<ApplicationStatus>;
   /** All applications, or those of these types. */
   list(types?: readonly string[]): Promise<readonly ApplicationStatus[]>;
-  /** Returns when it has ended. */
+  /** Kills the application, and waits until it has ended. */
   kill(applicationId: string): Promise<void>;
   /** Closes the connections. */
   close(): void;
@@ -89,14 +89,14 @@ export interface Yarn {
 export interface MasterAddress {
   /** The port on which it serves its clients, for {@link ApplicationStatus}. */
   readonly rpcPort?: number;
-  /** Its web page. */
+  /** The URL of the ApplicationMaster's web page. */
   readonly trackingUrl?: string;
 }
 
 export interface ContainerRequest extends ContainerSize {
   /** Hosts that are preferred. */
   readonly hosts?: readonly string[];
-  /** Lower numbers are served first. All requests of one priority have one size. Default: 1. */
+  /** Lower numbers are allocated first. Requests with the same priority must have the same size. Default: 1. */
   readonly priority?: number;
 }
 
@@ -109,7 +109,7 @@ export interface Container {
 
 /** A container, and the task that it was requested for. */
 export interface Assigned<T> {
-  /** As it was passed to `request`. */
+  /** The task that was passed to `request`. */
   readonly task: T;
   /** For `start` and `release`. */
   readonly container: Container;
@@ -118,13 +118,13 @@ export interface Assigned<T> {
 export interface Completed<T> extends Assigned<T> {
   /** The exit code. -100: released, or lost with its node. -1000: it did not start. */
   readonly exitStatus: number;
-  /** Why it has failed. */
+  /** Why the container failed. */
   readonly diagnostics: string;
 }
 
 /** The changes since the last heartbeat. */
 export interface Heartbeat<T> {
-  /** Start or release each of them. */
+  /** Newly allocated containers. The caller must start or release each one. */
   readonly allocated: readonly Assigned<T>[];
   /** Containers that have ended. Request another to repeat a task. */
   readonly completed: readonly Completed<T>[];
@@ -134,7 +134,7 @@ export interface Heartbeat<T> {
 export interface ApplicationMaster<T> {
   /** The application of this master. */
   readonly applicationId: string;
-  /** From 1. A later attempt starts without containers. */
+  /** The attempt number, starting at 1. A later attempt starts without containers. */
   readonly attempt: number;
   /** Asks for a container with the next heartbeat. */
   request(task: T, request?: ContainerRequest): void;
@@ -147,8 +147,8 @@ export interface ApplicationMaster<T> {
   heartbeat(progress: number): Promise<Heartbeat<T>>;
   /** Starts a container, and does not wait. If that fails, a heartbeat reports it as completed. */
   start(container: Container, launch: Launch): void;
-  /** Gives a container back, which ends its process. No heartbeat reports it any more. */
+  /** Releases a container, which kills its process. Later heartbeats do not report the container. */
   release(container: Container): void;
-  /** Ends the application. Returns when that is stored; the process should then exit. @throws JavaException */
+  /** Ends the application and waits until its final state is stored. The caller should then exit. @throws JavaException */
   finish(status: FinalStatus, diagnostics?: string): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** What the logs of the real daemons and containers of YARN say about them. */
+/** Log patterns that reveal the states of real YARN daemons and containers. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 

@@ -49,7 +49,7 @@ export interface Submission {
   readonly type: string;
   readonly queue: string;
   readonly priority: number;
-  /** In lower case; absent without any. */
+  /** Application tags, in lower case. Absent if there are none. */
   readonly tags?: readonly string[];
   /** 0 means the limit of the ResourceManager. */
   readonly maxAttempts: number;

@@ -16,7 +16,7 @@ export interface Container {
   readonly rmIdentifier?: number;
 }
 
-/** `ContainerExitStatus`: codes that no process returns. */
+/** `ContainerExitStatus`: exit statuses that YARN assigns itself, as opposed to process exit codes. */
 export const EXIT = {
   /** The container has not ended. */
   invalid: -1000,
@@ -44,7 +44,7 @@ export interface ContainerReport {
   readonly container: Container;
   readonly state: 'NEW' | 'RUNNING' | 'COMPLETE';
   readonly startTime: number;
-  /** 0 while it runs. */
+  /** 0 while the container is running. */
   readonly finishTime: number;
   readonly user: string;
 }

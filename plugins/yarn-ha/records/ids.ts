@@ -1,4 +1,4 @@
-/** Ids of applications, attempts and containers, which are texts as in Hadoop's output. */
+/** Formats and parses the ids of applications, attempts and containers, as Hadoop prints them. */
 
 import { illegalArgument } from '../../../core/java/index.ts';
 
@@ -39,7 +39,7 @@ export function containerIdText(of: ContainerId): string {
   return `container_${era}${clusterTimestamp}_${padded(id, 4)}_${padded(attempt, 2)}_${padded(container, 6)}`;
 }
 
-/** `ContainerId.getContainerId`: the epoch and the number in one. */
+/** `ContainerId.getContainerId`: packs the epoch and the container's sequence number into one number. */
 export function containerNumber({ epoch, container }: ContainerId): number {
   return epoch * EPOCH_FACTOR + container;
 }

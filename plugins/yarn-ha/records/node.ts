@@ -2,7 +2,7 @@
 
 import type { Resource } from './resource.ts';
 
-/** In the order of Hadoop's messages. */
+/** Node states, in the order in which Hadoop's messages list them. */
 export const NODE_STATES = [
   'NEW',
   'RUNNING',
@@ -26,7 +26,7 @@ export interface NodeReport {
   readonly capability: Resource;
   readonly lastHealthUpdate: number;
   readonly healthReport: string;
-  /** Absent in `/default-rack`. */
+  /** Undefined if the node is in `/default-rack`. */
   readonly rack?: string;
 }
 

@@ -190,7 +190,7 @@ export class ActiveServices {
     await this.context.store.close();
   }
 
-  /** New containers wait until nodes have had time to report the old ones. */
+  /** Whether the scheduler may allocate. After recovery, it first gives nodes time to report their containers. */
   private isReady(): boolean {
     const { log, sys } = this.process;
     if (this.readyAt === 0) return true;

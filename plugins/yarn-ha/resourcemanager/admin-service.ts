@@ -25,7 +25,7 @@ interface ManagedResourceManager {
   readonly isAutomatic: boolean;
   transitionToActive(): Promise<void>;
   transitionToStandby(): Promise<void>;
-  /** After a forced change to standby. */
+  /** Called after an administrator has forced a transition to standby. */
   forcedToStandby(): Promise<void>;
   refreshQueues(): void;
   refreshNodes(graceful: GracefulTimeout | undefined): void;

@@ -71,7 +71,7 @@ export class ApplicationMasterService implements Protocol {
 
   finishApplicationMaster: Protocol['finishApplicationMaster'] = (params) => {
     const { attemptId, finalStatus, diagnostics, trackingUrl } = params;
-    // The attempt may have ended before a failover, without its master getting the answer.
+    // Succeeds for an attempt that has already finished: its master may have lost the reply in a failover.
     const ended = this.context.applications.get(applicationIdText(parseAttemptId(attemptId)));
     if (ended?.isFinalStored) return { isUnregistered: true };
     if (ended?.current?.attemptId === attemptId && ended.current.final?.state === 'FINISHED')

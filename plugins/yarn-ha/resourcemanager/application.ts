@@ -44,7 +44,7 @@ export class Application implements AttemptOwner {
   /** The nodes that ran its containers, and must clean up when it ends. */
   readonly ranOn = new Set<string>();
   private readonly life = new Lifecycle(TABLE, 'NEW');
-  /** The diagnostics of the request to kill it. */
+  /** The diagnostics from the kill request, if there was one. */
   private killedBecause: string | undefined;
   /** The state that clients see, which lags while a final state is being saved. */
   private shown: ApplicationState = 'NEW';
@@ -192,7 +192,7 @@ export class Application implements AttemptOwner {
     return this.attempts.filter(({ isToBlame }) => isToBlame).length;
   }
 
-  /** The limit of attempts that it asked for, capped by the ResourceManager's limit. */
+  /** The application's requested maximum number of attempts, capped by the ResourceManager's limit. */
   get mostAttempts(): number {
     const { conf } = this.context.process;
     const usual = conf.read(yarnKeys['yarn.resourcemanager.am.max-attempts']);
@@ -264,7 +264,7 @@ export class Application implements AttemptOwner {
     }
   }
 
-  /** The reason to kill it if its queue is gone. @throws JavaException with `application.fail-fast` */
+  /** Why to kill the application if its queue no longer exists. @throws JavaException with `application.fail-fast` */
   private lostQueue(): string | undefined {
     const { queues, limits } = this.context.scheduler;
     const { queue } = this.submission;
@@ -347,7 +347,7 @@ export class Application implements AttemptOwner {
   }
 }
 
-/** The diagnostics of an ApplicationMaster at its end. Empty ones are left out unless it has failed. */
+/** The attempt's final diagnostics. Undefined if they are empty and the status is SUCCEEDED or UNDEFINED. */
 function finalDiagnostics({ final }: Attempt): string | undefined {
   return final?.status === 'SUCCEEDED' || final?.status === 'UNDEFINED'
     ? final.diagnostics || undefined

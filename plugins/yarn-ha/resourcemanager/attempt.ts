@@ -87,12 +87,12 @@ export class Attempt {
     return this.life.state;
   }
 
-  /** Whether its final state is decided, and its ApplicationMaster no longer wanted. */
+  /** Whether the attempt's final state is decided and its ApplicationMaster should no longer run. */
   get isFinal(): boolean {
     return this.final !== undefined && this.state !== 'FINISHING';
   }
 
-  /** Whether it counts towards the limit of attempts. */
+  /** Whether this attempt failed in a way that counts towards the maximum number of attempts. */
   get isToBlame(): boolean {
     return this.state === 'FAILED' && !EXCUSED.includes(this.final?.exitStatus ?? EXIT.invalid);
   }
@@ -238,7 +238,7 @@ export class Attempt {
     };
   }
 
-  /** Releases its containers. Their nodes stop those that still run. */
+  /** Releases the attempt's containers. NodeManagers then stop any that are still running. */
   private release(): void {
     const { nodes, process, scheduler } = this.context;
     if (this.rpcPort >= 0 && this.state !== 'FINISHED') this.progress = 1;

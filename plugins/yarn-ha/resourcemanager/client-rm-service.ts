@@ -1,4 +1,4 @@
-/** `ClientRMService`: answers clients, on port 8032 and behind the web pages. */
+/** `ClientRMService`: handles client RPCs on port 8032, and backs the web pages. */
 
 import { JAVA, JavaException, type Served, userOf } from '../../hadoop-common/api.ts';
 import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
@@ -109,7 +109,7 @@ export class ClientRMService implements Protocol {
     void this.context.store.storeApplication(application.stored, false);
   };
 
-  /** Changes nothing: the highest priority of the cluster is the default, 0. */
+  /** A no-op, because the cluster's maximum priority is 0, which is also the default priority. */
   updateApplicationPriority: Protocol['updateApplicationPriority'] = ({ applicationId }) =>
     this.application(applicationId).submission.priority;
 

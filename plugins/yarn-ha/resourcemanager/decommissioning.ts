@@ -39,7 +39,7 @@ export class Decommissioning {
     }
   }
 
-  /** Returns the nodes that are no longer excluded to RUNNING. */
+  /** Moves decommissioning nodes back to RUNNING if they are no longer excluded. */
   recommission(): void {
     const { nodes, process } = this.context;
     for (const node of [...this.leaving.keys()]) {
@@ -52,7 +52,7 @@ export class Decommissioning {
     }
   }
 
-  /** Whether the node may leave now. Called with each heartbeat. */
+  /** Whether the node can be decommissioned now. Called on each heartbeat. */
   isReady(node: RMNode): boolean {
     const leaving = this.leaving.get(node);
     if (!leaving || node.state !== 'DECOMMISSIONING') return false;

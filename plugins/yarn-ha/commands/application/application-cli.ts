@@ -15,7 +15,7 @@ import { containerActions } from './containers.ts';
 
 interface Subject {
   readonly options: OptionTable;
-  /** In the order in which the tool looks for them. */
+  /** The tool's actions by option name, in order of precedence. */
   readonly actions: Readonly<Record<string, Action>>;
 }
 

@@ -22,7 +22,7 @@ import {
 } from '../cli/tool.ts';
 
 export interface Action {
-  /** The other options that are allowed with this one; any by default. */
+  /** The options that may be combined with this action. By default, all. */
   readonly beside?: readonly string[];
   readonly needs?: string;
   run(context: ToolContext, line: CommandLine): Promise<number>;
@@ -145,7 +145,7 @@ export async function findApplicationReport(
   return findApplication(clientProxy(context), applicationId);
 }
 
-/** Ends with 255 only if none of the applications exists. */
+/** Kills the listed applications. Returns exit code 255 only if none of them exists. */
 async function killAll(context: ToolContext, line: CommandLine): Promise<number> {
   const { sys } = context;
   let code = FAILED;

@@ -85,7 +85,7 @@ export class Usage {
     return code;
   }
 
-  /** For a command line without an action, which is an error unless it has `-help`. */
+  /** Handles a command line without an action: prints the usage, and fails unless `-help` was given. */
   noAction(line: CommandLine, errorCode: number): number {
     if (line.has('help')) return this.print(0);
     this.sys.stderr.write('Invalid Command Usage : \n');

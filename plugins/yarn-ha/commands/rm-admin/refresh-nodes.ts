@@ -1,4 +1,4 @@
-/** `yarn rmadmin -refreshNodes -g`: nodes leave when their work is done, and the client can wait for it. */
+/** `yarn rmadmin -refreshNodes -g`: decommissions nodes gracefully, and optionally waits for them. */
 
 import { javaInt, parseCommandLine } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
@@ -12,7 +12,7 @@ const OPTIONS = ['-refreshNodes', '-g,--graceful [<seconds>]', '-client', '-serv
 
 export interface GracefulRefresh {
   readonly seconds: number;
-  /** Whether the client waits until the nodes have left. */
+  /** Whether the client waits until the nodes are decommissioned. */
   readonly waits: boolean;
 }
 

@@ -20,7 +20,7 @@ import { ADMIN_USAGE, HA_USAGE, rmAdminHelp, rmAdminUsage } from './usage.ts';
 
 type Administration = Remote<ResourceManagerAdministrationProtocol>;
 
-/** Commands that only ask the active ResourceManager to read something again. */
+/** Commands that only ask the active ResourceManager to reload part of its configuration. */
 const REFRESH: Readonly<Record<string, (proxy: Administration) => Promise<void>>> = {
   '-refreshQueues': (proxy) => proxy.refreshQueues({}),
   '-refreshNodes': (proxy) => proxy.refreshNodes({}),

@@ -98,7 +98,7 @@ function logsPage({ sys }: DaemonProcess, view: NodeView, request: HttpRequest):
   if (!isLink && !path.startsWith(CONTAINERS)) {
     return refusalPage(sys, 'NodeManager', path, `see ${NODE}/info`);
   }
-  // The second part is `logs`, or the user in a link.
+  // Skips the second path segment, which is `logs` in a REST path and the user name in a link.
   const [containerId = '', , name] = path.slice((isLink ? LINKS : CONTAINERS).length).split('/');
   const folder = `${view.logs}/${applicationIdText(parseContainerId(containerId))}/${containerId}`;
   if (!sys.disk.exists(folder)) throw notFound(`container with id: ${containerId} not found`);
