@@ -27,7 +27,7 @@ export const service: ServiceDefinition = {
   handOver,
 };
 
-/** Steps that move the active state to another host. Undefined if stopping the active one does it. */
+/** The steps of a manual failover. Undefined with automatic failover, where stopping the active daemon suffices. */
 function handOver({ from, to }: HandOver, cluster: ClusterPlan): readonly unknown[] | undefined {
   const automatic = yarnKeys['yarn.resourcemanager.ha.automatic-failover.enabled'];
   if (new KeyChanges(cluster).valueOf(automatic)) return undefined;

@@ -100,7 +100,7 @@ const assumed: AdviceDefinition = {
   },
 };
 
-/** The hosts of `server.1` and so on, by key. */
+/** The host name in each `server.N` line, paired with the line's key. */
 export function namedServers(host: HostPlan): [key: string, name: string][] {
   return serverEntries(host).flatMap(([key, value]) => {
     const name = value.split(':')[0]?.trim() ?? '';

@@ -57,7 +57,7 @@ const FILES: FileTree = {
   'lib/jline-2.14.6.jar': '',
 };
 
-/** The files below a directory; `''` gives paths relative to the archive. */
+/** The archive's files, placed under `root`. An empty `root` gives relative paths. */
 export function archiveTree(root: string = ARCHIVE_ROOT): FileTree {
   const prefix = root === '' ? '' : `${root.replace(/\/$/, '')}/`;
   return Object.fromEntries(Object.entries(FILES).map(([path, file]) => [prefix + path, file]));

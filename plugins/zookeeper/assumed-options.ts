@@ -1,6 +1,6 @@
 /**
- * JVM options that servers need for TLS and that no file of the cluster sets. Real servers get them
- * elsewhere, such as from a systemd unit. Simulated ones get them from a profile script.
+ * JVM options that servers need for TLS but that none of the cluster's files sets. Real servers get them from
+ * elsewhere, such as a systemd unit. Simulated servers get them from a script in /etc/profile.d.
  */
 
 import type { HostPlan } from '../../core/plugin/index.ts';

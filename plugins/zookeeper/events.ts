@@ -1,4 +1,4 @@
-/** The events of the engine, for reports and checks. */
+/** The trace events of the ZooKeeper server, for reports and checks. */
 
 import { type ClusterPlan, type EventDefinition, type Type, t } from '../../core/plugin/index.ts';
 import {

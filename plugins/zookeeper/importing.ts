@@ -17,7 +17,7 @@ import { dataDirOf, ROLE, serverEntries, serverHosts, serverId } from './zoo-cfg
 const FILE = 'zoo.cfg';
 const ID_VARIABLES = ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'];
 const START_SCRIPT = /\bstart-zookeeper(\s.*)/s;
-/** Ids are one byte. */
+/** The highest server id, because an id must fit into one byte. */
 const MAX_SERVERS = 255;
 
 interface Image {
@@ -108,7 +108,7 @@ export const importing: ImportHints = {
     if (image === BITNAMI) return image.keys[key]?.[0] ?? `ZOO_CFG_${key.replaceAll('.', '_')}`;
     return image?.keys[key]?.[0];
   },
-  // These scripts send `ruok`, which a server answers as soon as it listens, also without a quorum.
+  // Models these probe scripts as `ruok`, which a server answers as soon as it listens, even without a quorum.
   probeCommand(command) {
     const [script, port = '2181'] =
       /^\S*\b(?:zookeeper-ready|zkOk\.sh)(?: (\d+))?$/.exec(command) ?? [];
@@ -126,7 +126,7 @@ function placeStandalone(cluster: DraftCluster): Placement | undefined {
 
 function imageOf({ image, command, variables, roles, mounted }: Container): Image | undefined {
   const has = (prefix: string) => [...variables.keys()].some((name) => name.startsWith(prefix));
-  // An image writes the file only if it has none.
+  // Skips containers that mount a `zoo.cfg`, because images generate the file only if it is missing.
   if (mounted.includes(FILE) || (!roles.includes(ROLE) && !variables.has('ZOO_SERVERS')))
     return undefined;
   if (image.includes('bitnami') || has('ZOO_SERVER_ID')) return BITNAMI;
@@ -254,7 +254,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
   return [{ why, conf: { [FILE]: Object.fromEntries(own) } }];
 }
 
-/** A server's own line can say `0.0.0.0`. Replaces that with its name, if another file has it. */
+/** Replaces `0.0.0.0` in a server's own `server.N` line with its host name, if another imported file names it. */
 function ownAddress(host: HostPlan, named: readonly NamedHost[]): MissingConf[] {
   const short = (name: string) => (/^[\d.]+$/.test(name) ? name : name.split('.')[0]);
   const others = namedServers(host).map(([, name]) => short(name));
@@ -271,12 +271,12 @@ function idOf({ variables }: ImportSource['listed'][number]): string | undefined
   return ID_VARIABLES.flatMap((name) => variables?.get(name)?.match(/^\d+$/) ?? [])[0];
 }
 
-/** Images write `myid` from a variable. If that differs from the host's server line, the mistake is kept. */
+/** Writes `myid` from the image's id variable where that contradicts `server.N`, to preserve the mistake. */
 function mismatchedIds({ hosts, source }: DraftCluster): MissingConf[] {
   return serverHosts({ hosts }).flatMap((host) => {
     const container = source.listed.find(({ names }) => names[0] === host.name);
     const [id, own] = [container && idOf(container), serverId(host)];
-    // The pods of a StatefulSet share their variables, until a script gives each its id.
+    // Skips managed clusters: the pods of a StatefulSet share their variables, and a script assigns each its id.
     if (id === undefined || own === undefined || Number(id) === own || source.isManaged) return [];
     const why = `A variable gives \`${host.name}\` the id ${id}, although its line is \`server.${own}\`.`;
     return { why, host: host.name, conf: { [`${dataDirOf(host)}/myid`]: `${id}\n` } };

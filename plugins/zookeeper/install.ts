@@ -85,8 +85,8 @@ function firstMember(host: HostPlan, members: readonly HostPlan[]): HostPlan | u
 }
 
 /**
- * The default `zoo.cfg`: a member on each host with the role, or on all if no host has any role. It
- * does not apply if the cluster lists its members itself.
+ * The default `zoo.cfg`: one member on each host with the ZooKeeper role, or on every host if no roles are
+ * assigned at all. Not used if the cluster file has its own `server.N` lines.
  */
 export function defaultZooCfg(
   cluster: ClusterPlan,
@@ -98,7 +98,7 @@ export function defaultZooCfg(
   if (claimed.length === 0 && isClaimed) return {};
   const members = claimed.length > 0 ? claimed : cluster.hosts;
   const keys: Record<string, string> = { dataDir: `${ZOOKEEPER_HOME_DIR}/data` };
-  // The server ignores a single line, but the line tells Quorate which host runs it.
+  // Writes even a single `server.N` line: ZooKeeper ignores it, but Quorate uses it to find the server's host.
   if (members.length > 1 || members.length < cluster.hosts.length) {
     for (const [at, { name }] of members.entries()) keys[`server.${at + 1}`] = `${name}:2888:3888`;
   }

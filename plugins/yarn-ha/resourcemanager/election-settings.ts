@@ -41,7 +41,7 @@ export function electionSettings(conf: Configuration): ElectorSettings {
   };
 }
 
-/** The content of the lock and of the breadcrumb. */
+/** The data of the election's lock znode and breadcrumb znode. */
 export function activeRMInfo(conf: Configuration, rmId: string): Uint8Array {
   const info = create(ActiveRMInfoSchema, { clusterId: requiredClusterId(conf), rmId });
   return toBinary(ActiveRMInfoSchema, info);

@@ -17,7 +17,7 @@ export class HostLists {
   private included: ReadonlySet<string> = new Set();
   excluded: ReadonlySet<string> = new Set();
 
-  /** At the start, a file that cannot be read switches both lists off. */
+  /** Loads both lists. If a file is unreadable at startup, both lists are disabled. */
   constructor(private readonly process: HadoopProcess) {
     try {
       this.refresh();
@@ -44,7 +44,7 @@ export class HostLists {
     return (this.included.size === 0 || isIn(this.included)) && !isIn(this.excluded);
   }
 
-  /** The format is host names with `#` comments or, in a file `*.xml`, `<name>` elements. */
+  /** Reads a host list: host names with `#` comments, or `<name>` elements if the file name ends in `.xml`. */
   private read(path: string): ReadonlySet<string> {
     if (path === '') return new Set();
     try {

@@ -7,7 +7,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 import type { DaemonLoop, HadoopKey, HadoopProcess } from '../../hadoop-common/api.ts';
 
 export class LivenessMonitor {
-  /** Name -> the end of its lease.  */
+  /** Node or attempt id -> the expiry time of its lease. */
   private readonly leases = new Map<string, number>();
   private readonly termMs: number;
 
@@ -37,7 +37,7 @@ export class LivenessMonitor {
         this.forget(name);
         const text = `Expired:${name} Timed out after ${Math.floor(limitMs / 1_000)} secs`;
         log.info('util.AbstractLivelinessMonitor', text);
-        // The expiry gets its own timer, so that the trace names the key that caused it.
+        // Expires through a zero-delay timer, so that the trace shows the configuration key of the time-out.
         const awaits = name.includes(':') ? name.split(':')[0]! : [];
         sys.timer(0, () => this.expired(name), {
           label: msg`[no-heartbeat] no heartbeat of ${name}`,

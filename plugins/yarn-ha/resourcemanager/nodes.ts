@@ -1,4 +1,4 @@
-/** `RMNodeImpl`: the registered nodes, and the orders that wait for their next heartbeat. */
+/** `RMNodeImpl`: the registered nodes, and the commands queued for each node's next heartbeat response. */
 
 import { type DaemonProcess, DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import type { NodeReport, NodeState } from '../records/node.ts';
@@ -11,7 +11,7 @@ export class RMNode {
   state: NodeState = 'NEW';
   lastHealthUpdate: number;
   rack = DEFAULT_RACK;
-  /** Why it is unhealthy, or empty. */
+  /** Why the node is unhealthy. Empty for a healthy node. */
   healthReport = '';
   responseId = 0;
   readonly containersToClean: string[] = [];
@@ -41,7 +41,7 @@ export class Nodes {
     private readonly scheduler: Scheduler,
   ) {}
 
-  /** A node that is registered and not lost. It can be unhealthy. */
+  /** Returns the node if it is registered and not lost, even if it is unhealthy. */
   active(nodeId: string): RMNode | undefined {
     const node = this.all.get(nodeId);
     return node && isPresent(node) ? node : undefined;
@@ -74,7 +74,7 @@ export class Nodes {
     this.active(nodeId)?.containersToClean.push(containerId);
   }
 
-  /** Lets a node forget an ended container, which its ApplicationMaster now knows of. */
+  /** Tells a node, at its next heartbeat, to drop a completed container whose master has been notified. */
   forget(nodeId: string, containerId: string): void {
     this.active(nodeId)?.containersToForget.push(containerId);
   }

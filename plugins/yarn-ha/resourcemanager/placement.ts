@@ -1,4 +1,4 @@
-/** Which hosts run a ResourceManager according to the planned files. */
+/** Finds the ResourceManagers' hosts and ports in the cluster's planned configuration files. */
 
 import { type HostPlan, isNamed } from '../../../core/plugin/index.ts';
 import { plannedKeys, portIn, readList } from '../../hadoop-common/api.ts';
@@ -17,7 +17,7 @@ export interface PlannedManager {
   port(key: AddressKey): number;
 }
 
-/** The host of each ResourceManager comes from its address keys, whose default is `hostname`. */
+/** Lists the ResourceManagers in a host's planned configuration, from their address keys or `hostname` keys. */
 export function plannedManagers(host: Host): PlannedManager[] {
   const keys = plannedKeys(host);
   const isHa = keys.get('yarn.resourcemanager.ha.enabled') === 'true';
@@ -40,7 +40,7 @@ export function plannedManagerOn(host: Host): PlannedManager | undefined {
   );
 }
 
-/** The port of the ResourceManager on a host, even if only a command starts one there. */
+/** The port for `key` of the ResourceManager on `host`. Also works if the host has no ResourceManager role. */
 export function managerPort(host: Host, key: AddressKey): number {
   return (plannedManagerOn(host) ?? plannedManagers(host)[0])?.port(key) ?? PORTS[key];
 }

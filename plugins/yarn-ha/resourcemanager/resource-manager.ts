@@ -42,13 +42,13 @@ export class ResourceManager {
   readonly id: string | undefined;
   readonly isAutomatic: boolean;
   readonly hosts: HostLists;
-  /** A standby has settings too, and checks the files against them when it becomes active. */
+  /** The scheduler settings. A standby keeps them too, to validate the files against when it becomes active. */
   settings: SchedulerSettings;
   state: HAServiceState = 'initializing';
   active: ActiveServices | undefined;
-  /** When it entered its state, on the clock of its host. */
+  /** When the current HA state was entered, by the host's clock. */
   since: number;
-  /** The excluded hosts when it started or last stepped down. */
+  /** The hosts that were excluded when this ResourceManager started or last stepped down. */
   private excludedAtRest: ReadonlySet<string>;
   private elector: EmbeddedElector | undefined;
   private adminActivity: Bean | undefined;
@@ -144,7 +144,7 @@ export class ResourceManager {
       log.info(LOGGER, 'Transitioning to standby state');
       const services = this.active;
       this.active = undefined;
-      // Clients are refused from now on, even if closing the store takes time.
+      // Enters standby first, so that clients are refused even while the state store is still closing.
       this.enter('standby');
       await services?.stop();
       if (services) this.rereadAsStandby();
@@ -152,7 +152,7 @@ export class ResourceManager {
     });
   }
 
-  /** After `-transitionToStandby --forcemanual`, Hadoop 3.3.6 keeps the lock (YARN-11870). */
+  /** Rejoins the election after a forced standby, unless YARN-11870 is on: Hadoop 3.3.6 keeps the lock. */
   async forcedToStandby(): Promise<void> {
     if (!hasYarnBug(this.process.sys, 'YARN-11870')) await this.elector?.rejoin();
   }
@@ -226,7 +226,7 @@ export class ResourceManager {
     log.error(LOGGER, `Received RMFatalEvent of type ${type}, caused by ${cause}`);
     if (!this.isHa) {
       if (type !== 'STATE_STORE_OP_FAILED') return this.process.terminate(1, cause);
-      // By default it has the value of 'yarn.fail-fast'.
+      // `yarn.resourcemanager.fail-fast` defaults to the value of `yarn.fail-fast`.
       if (/^\s*true\s*$/i.test(conf.read(yarnKeys['yarn.resourcemanager.fail-fast']))) {
         const text =
           'Shutting down the resource manager because a state store operation failed, and the resource manager is configured to fail fast. See the yarn.fail-fast and yarn.resourcemanager.fail-fast properties.';

@@ -1,4 +1,4 @@
-/** `ResourceTrackerService`: NodeManagers register, report and leave. */
+/** `ResourceTrackerService`: handles the registration, heartbeats and unregistration of NodeManagers. */
 
 import { DEFAULT_RACK, type RackMapping, type Served } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
@@ -179,7 +179,7 @@ export class ResourceTrackerService implements Protocol {
     if (node) this.remove(node, 'LOST');
   }
 
-  /** `-refreshNodes`: nodes that are excluded now leave at once, or when their work is done. */
+  /** `-refreshNodes`: decommissions newly excluded nodes, either at once or gracefully. */
   refreshNodes(graceful: GracefulTimeout | undefined): void {
     const { nodes, process } = this.context;
     this.decommissioning.recommission();
@@ -205,7 +205,7 @@ export class ResourceTrackerService implements Protocol {
     this.unschedule(node);
   }
 
-  /** A node with a full disk gets no containers, and loses those that it has. */
+  /** Applies a node's health report. An unhealthy node loses its containers and gets no new ones. */
   private noteHealth(node: RMNode, report: string): void {
     const { nodes, process, scheduler } = this.context;
     const { nodeId } = node;

@@ -1,4 +1,4 @@
-/** The parts of an active ResourceManager. Each activation has its own. */
+/** The components of an active ResourceManager. Each transition to active creates a new set. */
 
 import type { DaemonProcess } from '../../hadoop-common/api.ts';
 import type { ContainerStatus } from '../records/container.ts';

@@ -22,7 +22,7 @@ import { ResourceManager } from './resource-manager.ts';
 const LOGGER = 'resourcemanager.ResourceManager';
 const HOSTNAME = 'yarn.resourcemanager.hostname';
 const WEB = 'yarn.resourcemanager.webapp.address';
-/** Kinds of tokens, each with the liveness monitor whose expiry bounds the rolling interval of its key. */
+/** Token kinds, each with the liveness monitor whose expiry interval limits how often its key may be rolled. */
 const SECRETS = [
   ['container-tokens', 'nm'],
   ['nm-tokens', 'nm'],
@@ -137,7 +137,7 @@ function checkAddress(conf: Configuration, id: string): void {
   );
 }
 
-/** Deletes the state store, even under an active ResourceManager. */
+/** Deletes the state store, even while a ResourceManager is active. */
 async function formatStateStore(process: DaemonProcess): Promise<number> {
   const name = process.conf.read(yarnKeys['yarn.resourcemanager.store.class']);
   if (!name.endsWith('.ZKRMStateStore')) {
@@ -145,7 +145,7 @@ async function formatStateStore(process: DaemonProcess): Promise<number> {
     throw hadoopIllegalArgument(recordRefusal(process.sys, 'ResourceManager', feature));
   }
   const store = new ZkBackend(process, process.sys.host.name);
-  // Opening the store takes over the permission to delete from the active ResourceManager.
+  // Opening the store fences the active ResourceManager, and gives this process the permission to delete.
   await store.open();
   process.log.info(LOGGER, 'Deleting ResourceManager state store...');
   await store.format();

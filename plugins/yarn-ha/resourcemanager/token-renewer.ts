@@ -1,4 +1,4 @@
-/** `DelegationTokenRenewer`: renews the tokens of applications, and cancels them when these end. */
+/** `DelegationTokenRenewer`: renews an application's tokens, and cancels them when the application ends. */
 
 import type { Timer } from '../../../core/plugin/index.ts';
 import {

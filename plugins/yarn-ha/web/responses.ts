@@ -10,7 +10,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { marshalXml } from './marshal.ts';
 
-/** YARN and HDFS spell the name of this header differently. */
+/** Defined separately from HDFS's header, because YARN spells the header name differently. */
 export const FRAME_OPTIONS_HEADER = { 'X-Frame-Options': 'SAMEORIGIN' } as const;
 
 export function plainText(

@@ -28,7 +28,7 @@ const WORDS: ReadonlyMap<number, string> = new Map([
   [Code.quotaExceeded, 'Quota has exceeded : '],
 ]);
 
-/** Messages without a path. */
+/** Error code -> message, for errors whose message includes no path. */
 const SENTENCES: ReadonlyMap<number, string> = new Map([
   [
     Code.reconfigInProgress,

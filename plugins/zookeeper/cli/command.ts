@@ -14,16 +14,16 @@ export interface CliContext {
 
 export interface CliCommand extends Partial<Omit<CommandSyntax, 'parser'>> {
   readonly name: string;
-  /** Printed after the name in the help, and when there are too few words. */
+  /** Printed after the command name, in the help and when arguments are missing. */
   readonly usage: string;
-  /** Minimum number of words, including the command's name. Fewer print the usage. */
+  /** The minimum number of arguments, counting the command name. With fewer, the usage is printed. */
   readonly arity: number;
-  /** The old form `name path [watch]`, where `-w` now replaces the third word. */
+  /** Describes the deprecated syntax `name path [watch]`, whose last argument has been replaced by `-w`. */
   readonly deprecated?: { readonly old: string; readonly now: string; readonly watch: boolean };
   run(context: CliContext, options: CommandLine): Promise<void>;
 }
 
-/** The path is the word after the name. */
+/** Returns the path, which is the first argument after the command name. */
 export function pathArgument(options: CommandLine): string {
   return options.args[1] ?? '';
 }

@@ -32,7 +32,7 @@ async function numbersAt(zk: ZooKeeper, node: string): Promise<Numbers> {
   };
 }
 
-/** `count=3,bytes=-1=;byteHardLimit=-1`: old servers stop reading at the `=` after the bytes. */
+/** Formats limits as `count=3,bytes=-1=;byteHardLimit=-1`. The extra `=` hides the newer keys from old servers. */
 function textOf({ count, bytes, ...newer }: Numbers): string {
   const rest = Object.entries(newer)
     .map(([key, value]) => `;${key}=${value}`)
@@ -55,7 +55,7 @@ const KEYS: Readonly<Record<string, QuotaKey>> = {
 export const setquota: CliCommand = {
   name: 'setquota',
   usage: '-n|-b|-N|-B val path',
-  // The message about a missing option quotes these words.
+  // These descriptions appear in the error message for a missing option.
   options: {
     '-n <arg>': 'num soft quota',
     '-b <arg>': 'bytes soft quota',

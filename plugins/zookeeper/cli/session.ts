@@ -2,8 +2,8 @@
  * A run of zkCli.sh: its connection, and the lines typed so far.
  *
  * - The exit code is that of the last command before `quit`.
- * - A line without words (a lone quote) runs the command before it again.
- * - `redo` takes the place of its own line in the history.
+ * - A line without tokens, such as a lone quote, repeats the previous command.
+ * - The history records the command that `redo` repeats, not the `redo` itself.
  * - Without a live session, commands print "Not connected" and succeed.
  */
 
@@ -47,7 +47,7 @@ export class CliSession {
     return `[zk: ${this.servers}(${this.zk.state}) ${this.history.length}] `;
   }
 
-  /** @throws JavaException, which ends the program */
+  /** @throws JavaException, which makes zkCli.sh exit */
   async line(text: string): Promise<void> {
     if (text === '') return;
     this.current = text;

@@ -32,7 +32,7 @@ export async function childrenOf(
   }
 }
 
-/** Parents before their children. */
+/** Lists a subtree breadth-first, so that parents come before their children. */
 export async function listSubTree(zk: ZooKeeper, root: string): Promise<string[]> {
   const tree = [root];
   for (const path of tree) {

@@ -16,7 +16,7 @@ export const addWatch: CliCommand = {
   arity: 2,
   async run({ zk, kept }, options) {
     const given = options.get('m')?.toUpperCase();
-    // The command object is reused and keeps the mode of its last call.
+    // Defaults to the previous call's mode, because the real client reuses its command object.
     const mode = given ?? kept.get('addWatch') ?? 'PERSISTENT_RECURSIVE';
     if (options.args.length !== 2 || !Object.hasOwn(MODES, mode)) {
       throw new CliError(`addWatch ${ADD_WATCH_USAGE}`);

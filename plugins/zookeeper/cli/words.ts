@@ -1,6 +1,6 @@
 /**
- * Splits a line of zkCli.sh into words. A quote groups words only at the start of a word, and an
- * unmatched quote is dropped. A line of blanks is one word, which is not a valid command.
+ * Splits a zkCli.sh line into arguments. A quote takes effect only at the start of an argument, and an
+ * unmatched quote is dropped. A whitespace-only line yields one argument, which is not a valid command.
  */
 
 export function splitCliLine(line: string): string[] {

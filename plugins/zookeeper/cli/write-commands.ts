@@ -52,7 +52,7 @@ function createMode(options: CommandLine): CreateOptions {
   return { mode: s ? 'persistentSequential' : 'persistent' };
 }
 
-/** `-v`, or any version. An invalid number ends the program, as in Java. */
+/** The version given with `-v`, or -1 for any version. An invalid number makes zkCli.sh exit, as in Java. */
 function versionOf(options: CommandLine): number {
   const text = options.get('v');
   return text === undefined ? -1 : parseJavaInt(text);

@@ -26,7 +26,7 @@ export function javaProgram(declared: Omit<Command, 'kind' | 'jvm' | 'startup'>)
   return { kind: 'command', jvm: true, startup: { minMs: 250, maxMs: 450 }, ...declared };
 }
 
-/** Runs a tool. An uncaught exception ends it with exit code 1. */
+/** Runs a tool. On an uncaught exception, the tool exits with code 1. */
 export async function runJavaTool(sys: System, body: () => Promise<number>): Promise<number> {
   try {
     return await body();

@@ -2,7 +2,7 @@
 
 import { type Certificate, DerError, derParts } from '../platform.ts';
 
-/** OpenSSL begins with the last part: `O = Lab, CN = m1`. */
+/** Formats a distinguished name as OpenSSL does, with the components reversed: `O = Lab, CN = m1`. */
 export function opensslName(text: string): string {
   return text
     .split(/(?<!\\),/)

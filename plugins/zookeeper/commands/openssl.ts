@@ -95,7 +95,7 @@ async function readCertificate(
   }
 }
 
-/** Ends after the handshake, as with an empty input. */
+/** `openssl s_client`. Exits after the handshake, as the real command does when stdin is empty. */
 async function client(sys: System, options: readonly string[]): Promise<number> {
   const [host = '', port] = (options[options.indexOf('-connect') + 1] ?? '').split(':');
   if (!options.includes('-connect') || !/^\d+$/.test(port ?? ''))

@@ -31,7 +31,7 @@ export const purgeTxnLogMain = javaProgram({
   },
 });
 
-/** The error in the arguments, which may be an empty text; undefined if they are valid. */
+/** Validates the arguments. Returns an error message, possibly empty, or undefined if they are valid. */
 function complaint(sys: System, args: readonly string[]): string | undefined {
   if (args.length < 3 || args.length > 4) return '';
   for (const path of args.slice(0, -2)) {

@@ -109,7 +109,7 @@ async function run(sys: System): Promise<number> {
 
 interface Size {
   bytes: number;
-  /** Descendants. */
+  /** The number of descendants. */
   nodes: number;
 }
 
@@ -126,7 +126,7 @@ function load(sys: System, given: string): Sizes {
   const sizes = new Map(
     [...tree.entries()].map(([at, { data }]) => [at, { bytes: data?.length ?? 0, nodes: 0 }]),
   );
-  // Parents come before their children, so each size is complete when it is added to its parent.
+  // Iterates in reverse, children first, so that each size is complete when it is added to its parent.
   for (const [at, size] of [...sizes].slice(1).reverse()) {
     const parent = sizes.get(parentOf(at)) as Size;
     parent.bytes += size.bytes;

@@ -27,7 +27,7 @@ import {
 const USAGE = `USAGE: SnapshotFormatter [-d|-json] snapshot_file
        -d show data too, in Base64
        -json print JSON`;
-/** The number before the first inode. Each znode gets an inode number, like a file. */
+/** The base of the fake inode numbers that the JSON output gives to znodes. */
 const FIRST_INODE = 1000;
 
 export const snapshotFormatterMain = javaProgram({

@@ -180,7 +180,7 @@ function chop(sys: System, path: string, zxid: bigint): void {
   }
 }
 
-/** Copies the records up to the zxid `last`. @returns whether that succeeded. @throws the first damage */
+/** Copies the records up to zxid `last`. @returns whether that succeeded. @throws at the first damaged record */
 function writeUpTo(
   sys: System,
   { header, records, flaw }: StoredLog,
@@ -227,7 +227,7 @@ function damageOf({ bytes, checksum, isSound }: StoredRecord): JuteError | undef
   }
 }
 
-/** Zxids count up by one, and a new epoch begins with 1. */
+/** Describes the gaps between zxids. Counters should rise by one, and restart at 1 in a new epoch. */
 function gapsIn(zxids: readonly bigint[]): string[] {
   return zxids.slice(1).flatMap((zxid, at) => {
     const before = zxids[at] as bigint;

@@ -36,7 +36,7 @@ function recordText(input: JuteReader, type: number): string {
         .map((inner) => `${opName(inner.type)}:${dataText(inner.data)}`)
         .join(';');
     case Op.closeSession:
-      // Servers before 3.6, and those with closeSessionTxn.enabled=false, log no list.
+      // The list of ephemeral znodes is absent before 3.6, and with closeSessionTxn.enabled=false.
       return input.remaining === 0 ? '' : juteText(readTxn(input, type));
     case Op.check:
       // Valid only inside a multi.

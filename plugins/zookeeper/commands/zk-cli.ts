@@ -139,7 +139,7 @@ async function connected(sys: System, session: CliSession, timeoutMs: number): P
   throw new JavaException('java.io.IOException', text);
 }
 
-/** Without a terminal, JLine is modelled as missing. The real client would use it there too. */
+/** Reads commands from stdin. Without a terminal, acts as if JLine were missing, unlike the real client. */
 async function readCommands(sys: System, session: CliSession): Promise<void> {
   const { interactive } = sys.stdin;
   sys.print('Welcome to ZooKeeper!');

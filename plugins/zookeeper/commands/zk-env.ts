@@ -39,7 +39,7 @@ export function shellScript({ main, ...declared }: Script): Command {
   };
 }
 
-/** `. zkEnv.sh`. @returns the exit code if one of the files ends the script */
+/** Simulates `. zkEnv.sh`. @returns the settings, or the exit code if a sourced file exits */
 async function zkEnv(sys: System): Promise<ZkEnv | number> {
   const [script = 'zkServer.sh', ...given] = sys.argv;
   const binDir = resolvePath(sys.cwd, dirname(script));
@@ -54,7 +54,7 @@ async function zkEnv(sys: System): Promise<ZkEnv | number> {
 
 /**
  * Sets the variables of `zookeeper-env.sh` and `java.env` in `sys.env`. @returns the folder of these
- * files, or the exit code if one of them ends the script
+ * files, or the exit code if one of the files calls `exit`
  */
 export async function readEnvironment(
   sys: System,
@@ -79,7 +79,7 @@ export function jvmFlags(
   return javaProperties(flags.join(' ').split(/\s+/));
 }
 
-/** Runs a file if it is there. The scripts use its variables whether they are exported or not. */
+/** Sources a file if it exists. All its variables take effect, even those that it does not export. */
 async function source(sys: System, path: string): Promise<number | undefined> {
   if (!sys.disk.exists(resolvePath(sys.cwd, path))) return undefined;
   const variables = new Variables();

@@ -11,7 +11,7 @@ export interface ServerScript extends ZkEnv {
   readonly mainClass: string;
 }
 
-/** Everything before the `case`: the two lines on stderr, the data and the log directory. */
+/** Runs the script up to its `case` statement: prints two lines to stderr, and sets up the data and log directories. */
 export function prepareServerScript(sys: System, env: ZkEnv): ServerScript | number {
   const mainClass = jmx(sys);
   const [verb, name = ''] = env.args;

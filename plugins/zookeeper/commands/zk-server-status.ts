@@ -1,7 +1,7 @@
 /**
  * `zkServer.sh status`: asks the server for its mode. The port is the first of: a clean `clientPort`,
  * the server's own line in zoo.cfg or in the dynamic file, any `clientPort`, `secureClientPort`.
- * The script prints a message for each place without a port.
+ * The script prints a message for each of these sources that has no port.
  */
 import { resolvePath } from '../../linux/api.ts';
 import type { System } from '../platform.ts';

@@ -13,7 +13,7 @@ import { serverStatus } from './zk-server-status.ts';
 const START_CHECK_MS = 1000;
 const STOP_PAUSE_MS = 1000;
 const RESTART_PAUSE_MS = 3000;
-/** The line of `kill` in the script of 3.8.4, for bash's message. */
+/** The line number of the `kill` call in the 3.8.4 script, which bash's error message includes. */
 const KILL_LINE = 219;
 
 export const zkServer = shellScript({
@@ -84,7 +84,7 @@ async function start(sys: System, script: ServerScript): Promise<number> {
   return started ? 0 : 1;
 }
 
-/** The real script execs Java. Here it waits for Java and forwards signals. */
+/** Runs Java as a child, waits for it and forwards signals. The real script uses `exec` instead. */
 async function startForeground(sys: System, script: ServerScript): Promise<number> {
   const env = serverEnvironment(sys, script);
   const java = javaOf(sys, script);
@@ -95,7 +95,7 @@ async function startForeground(sys: System, script: ServerScript): Promise<numbe
   return (await child.exited).code;
 }
 
-/** The environment of the JVM, with `-cp` as a variable for readers of the class path. */
+/** The JVM's environment. Adds `CLASSPATH`, so that simulated code can read the value of `-cp`. */
 function serverEnvironment(sys: System, script: ServerScript): ReadonlyMap<string, string> {
   return new Map([...sys.env, ['CLASSPATH', classPath(sys, script)]]);
 }
@@ -130,7 +130,7 @@ async function stop(sys: System, script: ServerScript): Promise<number> {
   return 0;
 }
 
-/** With the messages of bash's builtin `kill`. */
+/** Signals `pid`, and reports errors as bash's `kill` builtin does. */
 function kill(sys: System, script: ServerScript, pid: string): void {
   const complain = (text: string) =>
     sys.stderr.write(`${script.script}: line ${KILL_LINE}: kill: ${text}\n`);
@@ -141,7 +141,7 @@ function kill(sys: System, script: ServerScript, pid: string): void {
   else sys.kill(Number(pid), 'TERM');
 }
 
-/** Runs the script twice, as the real one does, which loses `--config`. */
+/** Reruns the script with `stop`, then with `start`. As in the real script, `--config` is not passed on. */
 async function restart(sys: System, env: ZkEnv): Promise<number> {
   const again = (verb: string) => {
     const argv = [env.script, verb, ...env.args.slice(1)];

@@ -31,7 +31,7 @@ export function describeOwnerMismatch(
   return msg`[owner] owner is ${shown}${holderOf(owner, world)} (${theirs})`;
 }
 
-/** Selects the hosts and processes of the check when its step begins. */
+/** Resolves the `owner` selector to hosts and processes at the start of the check's step. */
 export function chooseHolders(wanted: Holder | undefined, world: CheckWorld): void {
   if (wanted?.kind === 'processes') processesOf(wanted, world);
 }

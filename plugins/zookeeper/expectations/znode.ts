@@ -1,6 +1,6 @@
 /**
- * `{ znode: /a, is: alice }`: checks the committed tree, as seen by the running server that has
- * applied most, or by a given server with `seen-from`.
+ * `{ znode: /a, is: alice }`: checks the committed tree on the running server with the highest
+ * applied zxid, or on the server named by `seen-from`.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
  * Enables the servers' hook `contents`, so that the client invariants can check the replies and watch
- * events of `zookeeper/sessions`. It must come first: the invariants cannot see earlier transactions.
+ * events of `zookeeper/sessions`. Must precede any writes, because the invariants cannot see earlier transactions.
  */
 
 import { defineFault } from '../../../core/plugin/index.ts';

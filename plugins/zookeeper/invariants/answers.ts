@@ -12,7 +12,7 @@ import type { Node, ReferenceTree } from './reference/tree.ts';
 
 const NO_NODE = -101;
 const NO_AUTH = -102;
-/** One of these permissions is required. */
+/** Read operation -> a permission mask. The client needs at least one permission of the mask. */
 const READS: ReadonlyMap<string, number> = new Map([
   ['exists', READ],
   ['getData', READ],
@@ -64,7 +64,7 @@ function checkRead(
       fail(msg`[refused-who-may] ${at} is refused to [${identities}], who may read it`);
     return;
   }
-  // Releases without ZOOKEEPER-2590 answer `exists` to everybody.
+  // Exempts `exists`, because releases without ZOOKEEPER-2590 do not check its ACL.
   if (!isAllowed && op !== 'exists')
     fail(msg`[shown-who-may] ${at} is shown to [${identities}], who may not read it`);
   const counted = node && withQuotaCounts(tree, path, node, zxid);

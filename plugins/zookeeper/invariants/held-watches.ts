@@ -31,7 +31,7 @@ export class HeldWatches {
     this.tables[table].set(path, mode);
   }
 
-  /** @returns whether these tables had a watch on the path */
+  /** Removes the watches on `path` from the given watch tables. @returns whether there were any */
   unwatch(tables: readonly Table[], path: string): boolean {
     return tables.filter((table) => this.tables[table].delete(path)).length > 0;
   }

@@ -44,7 +44,7 @@ export class ServerIds {
   }
 }
 
-/** The history that the leader of each epoch began with. */
+/** The initial history of each epoch's leader. */
 export class EpochHistories {
   private readonly begun = new Map<number, number>();
 
@@ -52,7 +52,7 @@ export class EpochHistories {
     this.begun.set(event.data.epoch as number, zxidOf(event));
   }
 
-  /** The last transaction of a history. Resolves a zxid with counter 0 to the history that its epoch began with. */
+  /** The zxid of a history's last transaction. A zxid with counter 0 resolves to its epoch's initial history. */
   last(name: number): number {
     let zxid = name;
     while (counterOf(zxid) === 0) {
@@ -81,7 +81,7 @@ export class EpochHistories {
     return zxid <= end;
   }
 
-  /** Epochs with an established leader, and the history that each began with. */
+  /** Each epoch with an established leader, paired with its initial history. */
   entries(): Iterable<[epoch: number, begun: number]> {
     return this.begun;
   }

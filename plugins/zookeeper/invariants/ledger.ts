@@ -16,7 +16,7 @@ export class Ledger<T> {
   private readonly pages = new Map<number, T[]>();
   private droppedBelow = 0;
 
-  /** `floor` returns a transaction that all servers have permanently. */
+  /** @param floor returns the last zxid that every server has applied and written to disk */
   constructor(private readonly floor: () => number) {}
 
   /** Undefined for a transaction that was not stored or is already dropped. */
@@ -24,7 +24,7 @@ export class Ledger<T> {
     return this.pages.get(Math.floor(zxid / PAGE))?.[zxid % PAGE];
   }
 
-  /** All servers had the transaction, so its entry was dropped. */
+  /** Whether the entry was dropped because every server has the transaction. */
   isDropped(zxid: number): boolean {
     return zxid < this.droppedBelow;
   }
@@ -58,7 +58,7 @@ class Progress {
   private readonly logged = new Map<number, number>();
   private readonly applied = new Map<number, number>();
 
-  /** The last transaction that all of them have applied and on disk. */
+  /** The last zxid that every known server has applied and written to disk. */
   readonly floor = (): number => {
     let floor = Number.POSITIVE_INFINITY;
     for (const [server, applied] of this.applied) {
@@ -80,7 +80,7 @@ class Progress {
     this.setApplied(event, zxid);
   }
 
-  /** After a restart: the server's log ends here, but its tail may still be truncated. */
+  /** Records where a restarted server's log ends. The tail of the log may still be truncated later. */
   recordRestart(event: TraceEvent, zxid: number): void {
     this.servers.recordId(event);
     this.setLogged(event, zxid);

@@ -57,7 +57,7 @@ export const linearizableWrites = defineInvariant({
       state.waiting.delete(messageKeyOf(event));
       if (event.data.err !== 0) return;
       if (isWrite(request.asked)) return acknowledge(state, event, request, fail);
-      // A leader that does not know yet that it was replaced replies with its own state.
+      // Compares only within one epoch, because a deposed leader that has not noticed replies with stale state.
       const zxid = zxidOf(event);
       if (zxid < request.after && epochOf(zxid) === epochOf(request.after)) {
         fail(

@@ -18,7 +18,7 @@ interface State {
   readonly promised: Map<number, Set<number>>;
   readonly started: Set<number>;
   readonly joining: Set<number>;
-  /** Memberships in use by servers that joined while these were only proposed. */
+  /** Uncommitted memberships that joining servers have adopted through the NEWLEADER exception. */
   readonly early: Set<number>;
 }
 
@@ -44,7 +44,7 @@ export const membership = defineInvariant({
   on: {
     membership: ({ memberships, inForce, started }, event) => {
       memberships.recordMembership(event);
-      // The membership in a server's own files at its start has been in force.
+      // Trusts the membership that a server reads from its own files at startup to have been in force.
       if (!started.has(processKey(event))) inForce.add(Number(event.data.version as bigint));
       started.add(processKey(event));
     },

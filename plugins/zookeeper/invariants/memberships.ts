@@ -44,7 +44,7 @@ export class Members {
 
 /** The memberships of an epoch. */
 interface EpochMemberships {
-  /** The membership that its leader began with. */
+  /** The version of the leader's membership at the start of the epoch. */
   readonly begun: number;
   /** Memberships proposed in the epoch, as zxids in order. */
   readonly proposed: number[];
@@ -69,13 +69,13 @@ export class MembershipHistory {
     this.reported.set(server, [...(this.reported.get(server) ?? []), version]);
   }
 
-  /** A server has started or its role has ended, which clears the memberships it reported. */
+  /** Clears a server's reported memberships when it starts or stops leading or following. */
   recovered(event: TraceEvent): void {
     this.servers.recordId(event);
     this.reported.delete(this.servers.keyOf(event));
   }
 
-  /** A leader is established. @returns the memberships that must have agreed; empty if unknown */
+  /** Records a newly established leader. @returns the memberships whose quorums it needed, or none if unknown */
   established(event: TraceEvent): readonly Members[] {
     const versions = [...new Set(this.reported.get(this.servers.keyOf(event)) ?? [])];
     if (versions.length === 0) return [];

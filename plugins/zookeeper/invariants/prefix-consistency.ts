@@ -1,6 +1,6 @@
 /**
  * Prefix consistency: of any two histories, one is a prefix of the other. Servers at the same zxid
- * therefore have the same tree, whatever its source.
+ * must therefore have the same tree, however they obtained it.
  */
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
@@ -16,7 +16,7 @@ interface Trees {
 
 function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void {
   const zxid = zxidOf(event);
-  // Epoch 0 is the empty tree or a standalone server.
+  // Skips epoch 0, which is the empty tree or the history of a standalone server.
   if (epochOf(zxid) === 0 || servers.isAlone(event)) return;
   const { host } = event;
   const tree = event.data.tree as number;

@@ -1,6 +1,6 @@
 /**
- * Quorum: a leader commits only what enough voters have on disk (`logged`), and a new membership
- * only with a quorum of the old and the new. Without reconfiguration, `established` gives the quorum size.
+ * Quorum: a leader commits only what a quorum of voters has on disk (`logged`). A reconfiguration needs quorums
+ * of both the old and the new membership. Without one, the quorum size comes from the `established` event.
  */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';

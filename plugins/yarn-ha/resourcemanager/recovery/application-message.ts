@@ -70,7 +70,7 @@ export function encodeApplication(application: StoredApplication): Uint8Array {
       applicationName: submission.name,
       queue: submission.queue,
       priority: { priority: submission.priority },
-      // An ended application keeps only what its report needs.
+      // For a completed application, stores only the fields that its report needs.
       ...(isEnded
         ? { amContainerSpec: { applicationAcls: ACLS }, unmanagedAm: false }
         : {

@@ -18,7 +18,7 @@ import {
 } from './message-parts.ts';
 import type { StoredAttempt } from './stored-records.ts';
 
-/** The inputs of container tokens. Nothing checks the tokens; they only have the real length. */
+/** Inputs for building container tokens. The tokens are never verified, and only have a realistic length. */
 export interface TokenSecrets {
   readonly masterKeyId: number;
   readonly clusterTimestamp: number;

@@ -55,7 +55,7 @@ export class FileSystemBackend implements StateBackend {
 
   async close(): Promise<void> {}
 
-  /** An application is a folder with a file of the same name, beside the files of its attempts. */
+  /** Maps a record to its file. An application's record is `ID/ID`, in the same directory as its attempts. */
   private at(path: string): string {
     return `${this.root}/${path.replace(APPLICATION, '$1/$2')}`;
   }

@@ -1,4 +1,4 @@
-/** `MemoryRMStateStore`: everything is lost when the ResourceManager ends or becomes standby. */
+/** `MemoryRMStateStore`: all state is lost when the ResourceManager exits or becomes standby. */
 
 import type { StateBackend } from './state-backend.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Keys that the ResourceManager stores beside its applications. The simulation does not use them:
+ * The secret keys for tokens that the ResourceManager writes to its state store. The simulation never uses them:
  * they are random bytes of the right length, in the right records.
  */
 
@@ -18,7 +18,7 @@ const DAY_MS = 86_400_000;
 /** A key is renewed after a day, and its tokens live for seven more. */
 const KEY_LIFETIME_MS = 8 * DAY_MS;
 
-/** Writes the keys of a ResourceManager that becomes active. */
+/** Writes the secret keys to the state store when a ResourceManager becomes active. */
 export async function storeKeys(sys: System, backend: StateBackend): Promise<void> {
   const random = sys.random('security-records');
   if (((await backend.read(AMRM)) ?? []).length === 0) {
@@ -42,7 +42,7 @@ export async function storeKeys(sys: System, backend: StateBackend): Promise<voi
   }
 }
 
-/** `WritableUtils.writeVLong` of a time: a byte with the length, then the digits. */
+/** Encodes a timestamp like `WritableUtils.writeVLong`: a length byte, then the value's big-endian bytes. */
 function javaLong(value: number): readonly number[] {
   const bytes: number[] = [];
   for (let rest = value; rest > 0; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);

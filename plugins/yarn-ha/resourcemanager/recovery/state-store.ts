@@ -22,11 +22,11 @@ export interface RecoveredApplication {
 }
 
 export class RMStateStore {
-  /** Writes happen one after the other, as on the dispatcher's thread. */
+  /** Serializes the writes, as Hadoop's single dispatcher thread does. */
   private queue: Promise<unknown> = Promise.resolve();
   private epoch = 0;
 
-  /** @param failed called when a write fails; the write then never ends */
+  /** @param failed called when a write fails. That write's promise then never settles. */
   constructor(
     private readonly process: HadoopProcess,
     private readonly backend: StateBackend,

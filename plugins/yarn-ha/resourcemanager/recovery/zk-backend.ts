@@ -26,7 +26,7 @@ const ROOT = 'ZKRMStateRoot';
 const FENCING_LOCK = 'RM_ZK_FENCING_LOCK';
 const CREATE_DELETE = 4 | 8;
 
-/** Znodes that exist even without content, in the order of their creation. */
+/** The znodes that are always created, even in an empty store, in creation order. */
 const FOLDERS = [
   'RMAppRoot',
   'RMAppRoot/HIERARCHIES',
@@ -47,7 +47,7 @@ export class ZkBackend implements StateBackend {
   private readonly client: ZooKeeper;
   private isOpen = true;
 
-  /** @param owner the host of the ResourceManager, which names it in the ACL */
+  /** @param owner the ResourceManager's host name, used as its identity in the ACL */
   constructor(
     private readonly process: HadoopProcess,
     private readonly owner: string,
@@ -77,7 +77,7 @@ export class ZkBackend implements StateBackend {
     for (const folder of FOLDERS) await this.make(this.at(folder));
   }
 
-  /** By default, it grants create and delete only to a new random identity of this session. */
+  /** The root znode's ACL. By default, only this session's new random identity may create and delete. */
   private rootAcl(): readonly Acl[] {
     const { conf, sys } = this.process;
     const given = conf.read(yarnKeys['yarn.resourcemanager.zk-state-store.root-node.acl']);
@@ -133,7 +133,7 @@ export class ZkBackend implements StateBackend {
     for (const node of tree) await this.retrying(() => this.client.delete(node));
   }
 
-  /** An empty transaction, which finds out whether this ResourceManager is still the active one. */
+  /** Runs an empty fenced transaction, which fails if another ResourceManager has taken over. */
   verify(): Promise<void> {
     return this.retrying(() => this.fenced());
   }
@@ -164,7 +164,7 @@ export class ZkBackend implements StateBackend {
     }
   }
 
-  /** Curator's `RetryNTimes`: a lost connection delays an operation, and does not fail it. */
+  /** Retries `action` after a connection loss, like Curator's `RetryNTimes`. */
   private async retrying<T>(action: () => Promise<T>): Promise<T> {
     const { conf, sys } = this.process;
     const maxRetries = conf.read(yarnKeys['hadoop.zk.num-retries']);

@@ -9,7 +9,7 @@ import type { SchedulerNode } from './scheduler-node.ts';
 export interface SizeLimits {
   readonly minimum: Resource;
   readonly maximum: Resource;
-  /** How long after the start only `maximum` applies, because nodes are still registering. */
+  /** The grace period after startup, while nodes register, during which node sizes do not lower `maximum`. */
   readonly nodesReturnMs: number;
 }
 

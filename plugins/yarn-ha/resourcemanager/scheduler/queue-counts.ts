@@ -22,7 +22,7 @@ const ENDS: Readonly<Record<string, Counter>> = {
 export class QueueCounts {
   private readonly queues = new Map<string, Record<Counter, number>>();
 
-  /** @param path of a leaf: `root.default` */
+  /** Increments a counter. @param path the path of a leaf queue, such as `root.default` */
   add(path: string, what: Counter): void {
     const counts = this.queues.get(path) ?? { ...ZEROS };
     counts[what] += 1;

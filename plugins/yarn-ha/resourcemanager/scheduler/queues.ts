@@ -9,9 +9,9 @@ export interface Queue {
   /** `root.default` */
   readonly path: string;
   readonly state: 'RUNNING' | 'STOPPED';
-  /** Its share of its parent, from 0 to 1. */
+  /** The queue's share of its parent's capacity, from 0 to 1. */
   readonly part: number;
-  /** Its share of the cluster. */
+  /** The queue's share of the whole cluster, from 0 to 1. */
   readonly capacity: number;
   readonly maximumCapacity: number;
   readonly children: readonly Queue[];
@@ -23,12 +23,12 @@ const KEYS = {
   capacity: 'yarn.scheduler.capacity.root.*.capacity',
   'maximum-capacity': 'yarn.scheduler.capacity.root.*.maximum-capacity',
 } as const;
-/** How far the sum of the shares of siblings may be from 1. */
+/** How far the capacities of sibling queues may be from adding up to 1. */
 const TOLERANCE = 0.0005;
 
 /**
- * @param before the queues in use, which may vanish or get children only when they are stopped
- * @throws JavaException for what a ResourceManager refuses
+ * @param before the current queue tree. Its queues must be stopped before they are removed or get children.
+ * @throws JavaException for a configuration that the real ResourceManager rejects
  */
 export function readQueues(conf: Configuration, before?: Queue): Queue {
   if (readList(conf.get('yarn.scheduler.capacity.root.queues') ?? '').length === 0) {
@@ -70,7 +70,7 @@ function readQueue(
   const maximum = setting(path, 'maximum-capacity');
   const maximumCapacity = Number(maximum) === -1 ? 1 : partIn(maximum, 1);
   const written = setting(path, 'state')?.toUpperCase();
-  // A queue in use keeps its state unless the file names one.
+  // An existing queue keeps its state unless the file sets a state for it.
   const old = before && queueNamed(before, path);
   const state = written ?? old?.state ?? (above.isStopped ? 'STOPPED' : 'RUNNING');
   const own = {

@@ -21,18 +21,18 @@ export class SchedulerAttempt {
   /** Containers that were allocated or have ended since the last answer to the ApplicationMaster. */
   readonly allocated: Container[] = [];
   readonly completed: EndedContainer[] = [];
-  /** The last answer, which may have been lost. */
+  /** The last `allocate` response, kept for resending in case it was lost. */
   sent: { readonly answer: Allocation; readonly ended: readonly EndedContainer[] } | undefined;
-  /** Whether its queue lets it run; until then it gets no container. */
+  /** Whether the queue has activated this attempt. An inactive attempt gets no containers. */
   isActive = false;
   /** Whether the next container is the one of its ApplicationMaster. */
   needsMaster = false;
   memorySeconds = 0;
   vcoreSeconds = 0;
-  /** The number of containers that it has been given. */
+  /** The number of containers allocated to this attempt so far. */
   started = 0;
   private readonly asks = new Map<string, ResourceRequest>();
-  /** Heartbeats of nodes that it did not prefer, since its last container. */
+  /** Heartbeats of non-preferred nodes that this attempt has skipped since its last allocation. */
   private missed = 0;
 
   constructor(
@@ -57,8 +57,8 @@ export class SchedulerAttempt {
   }
 
   /**
-   * The most urgent request that this node can serve. A request with preferred hosts skips other nodes
-   * until it has missed `patience` of them (delay scheduling).
+   * The highest-priority request that this node can satisfy. With delay scheduling, a request with preferred
+   * hosts accepts another node only after skipping `patience` node heartbeats.
    */
   wantedOn(
     node: SchedulerNode,

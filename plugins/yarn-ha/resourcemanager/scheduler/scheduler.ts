@@ -1,5 +1,5 @@
 /**
- * The scheduler allocates containers when a node reports. Queues with less in use come first; within a
+ * The scheduler allocates containers on each node heartbeat. The least used queue goes first; within a
  * queue, applications are served by priority and age.
  */
 
@@ -69,7 +69,7 @@ export class Scheduler {
     this.activate();
   }
 
-  /** Returns the containers that are lost with it. */
+  /** Removes a node, and returns the containers that are lost with it. */
   removeNode(nodeId: string): readonly LiveContainer[] {
     const node = this.nodes.get(nodeId);
     if (!node) return [];
@@ -105,7 +105,7 @@ export class Scheduler {
     this.activate();
   }
 
-  /** Returns its containers, which must be stopped. */
+  /** Removes an attempt, and returns its containers, which the caller must stop. */
   removeAttempt(attemptId: string): readonly LiveContainer[] {
     const attempt = this.attempts.get(attemptId);
     if (!attempt) return [];
@@ -116,7 +116,7 @@ export class Scheduler {
     return left;
   }
 
-  /** Why an application waits, as its report says; undefined if it may run. */
+  /** The diagnostics for an attempt that is waiting to be activated. Undefined for an active attempt. */
   waitingReason(attempt: SchedulerAttempt): string | undefined {
     if (attempt.isActive) return undefined;
     const limit = this.masterLimit();
@@ -177,7 +177,7 @@ export class Scheduler {
 
   // --- containers ------------------------------------------------------------------------------
 
-  /** Allocates containers on a node that has reported, up to the first that does not prefer this host. */
+  /** Allocates containers on a node's heartbeat. Stops after the first allocation that is not node-local. */
   allocateOn(node: SchedulerNode): void {
     for (let found = this.nextFor(node); found; found = this.nextFor(node)) {
       this.allocate(node, found.attempt, found.wanted);
@@ -271,7 +271,7 @@ export class Scheduler {
     sys.observe('yarn-ha/container-completed', { container: containerId, exitStatus });
   }
 
-  /** Queues the end of a container for the next answer to its ApplicationMaster. */
+  /** Queues a container's completion for the next `allocate` response to its ApplicationMaster. */
   report(live: LiveContainer, status: ContainerStatus): void {
     this.attempts.get(live.attemptId)?.completed.push({ nodeId: live.container.nodeId, status });
   }

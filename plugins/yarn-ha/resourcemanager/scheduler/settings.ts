@@ -16,7 +16,7 @@ type Unenforced = readonly [
   what: Text,
 ];
 
-/** Keys with which the real scheduler would refuse, delay or kill a job that runs here. */
+/** Keys that are not enforced here, although they could make the real scheduler reject, delay or kill a job. */
 const UNENFORCED: readonly Unenforced[] = [
   [
     /\.queue-mappings$/,
@@ -50,13 +50,13 @@ export interface SchedulerSettings {
   readonly limits: SchedulerLimits;
 }
 
-/** @param before the settings in use. @throws JavaException for what a ResourceManager refuses */
+/** @param before the current settings. @throws JavaException for settings that a real ResourceManager rejects */
 export function readSchedulerSettings(sys: System, before?: SchedulerSettings): SchedulerSettings {
   const conf = Configuration.load(sys, YARN_SITE, CAPACITY_SCHEDULER);
   const memory = rangeOf(conf, 'memory');
   const cores = rangeOf(conf, 'vcores');
   const limits = {
-    // Only a restart changes the smallest container.
+    // Keeps the minimum container size on a refresh, because changing it requires a restart.
     minimum: before?.limits.minimum ?? { memoryMb: memory.min, vcores: cores.min },
     maximum: { memoryMb: memory.max, vcores: cores.max },
     nodesReturnMs: conf.read(

@@ -1,4 +1,4 @@
-/** The resource usage of an application: so far, and now. */
+/** The cumulative and current resource usage of an application. */
 
 import type { ResourceUsage } from '../../records/application.ts';
 import { sumResources } from '../../records/resource.ts';

@@ -8,9 +8,9 @@ export interface ClusterView {
   /** `rm1`; undefined without high availability. */
   readonly id: string | undefined;
   readonly state: HAServiceState;
-  /** When it entered its state, in milliseconds; also the id of the cluster. */
+  /** When the current HA state was entered, in milliseconds. Also shown as the cluster id. */
   readonly since: number;
-  /** The connection of the elector; undefined without one. */
+  /** The state of the elector's ZooKeeper connection. Undefined if there is no elector. */
   readonly zooKeeperState: string | undefined;
   readonly rpcActivity: readonly Bean[];
   readonly settings: SchedulerSettings;

@@ -1,4 +1,4 @@
-/** The beans of a ResourceManager. A standby has them too, with figures of 0. */
+/** The JMX beans of a ResourceManager. A standby exposes them too, with all metrics at 0. */
 
 import { json } from '../../../../core/java/index.ts';
 import {

@@ -148,7 +148,7 @@ function scheduler(active: ActiveServices): object {
   };
 }
 
-/** @param above the part of the cluster that the parent of the queue has */
+/** @param above the parent queue's share of the cluster */
 function queueInfo(active: ActiveServices, queue: Queue, above: number): object {
   const { applications, scheduler } = active.context;
   const { capacity, children, maximumCapacity, name, state } = queue;

@@ -1,4 +1,4 @@
-/** The beans `QueueMetrics`: one for each queue, with the queues below it. */
+/** One `QueueMetrics` JMX bean per queue. A queue's metrics include its descendants. */
 
 import { javaFloat } from '../../../../core/java/index.ts';
 import { type Bean, metricsBean } from '../../../hadoop-common/api.ts';

@@ -111,7 +111,7 @@ function logsLink(address: string, containerId: string | undefined, user: string
   return `http://${address}/node/containerlogs/${containerId}/${user}`;
 }
 
-/** The simulation does not measure the real use of memory and CPU. */
+/** Always zero, because the simulation does not measure memory or CPU usage. */
 const UNMEASURED = {
   nodePhysicalMemoryMB: 0,
   nodeVirtualMemoryMB: 0,

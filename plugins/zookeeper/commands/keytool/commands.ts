@@ -1,4 +1,4 @@
-/** The commands of `keytool` that key stores for TLS need. */
+/** The `keytool` commands needed to set up TLS key stores. */
 
 import {
   type Certificate,
@@ -129,7 +129,7 @@ function writeOutput(sys: System, file: string | undefined, text: string): void 
   else writeFile(sys, file, text);
 }
 
-/** A simulated request is the entry's certificate under another PEM label. */
+/** Simulates a certificate signing request as the entry's certificate with a different PEM label. */
 const certreq: Run = async (sys, options) => {
   const store = await Store.open(sys, options, false);
   const text = pemOf(store.get(aliasOf(options)).chain[0]!).replaceAll('CERTIFICATE', REQUEST);

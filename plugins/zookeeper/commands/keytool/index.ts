@@ -1,4 +1,4 @@
-/** `keytool` of the JDK, as far as key stores for TLS need it. Its texts are those of Java 17. */
+/** The subset of the JDK's `keytool` needed for TLS key stores. Its output matches Java 17. */
 
 import { refuse, splitList } from '../../../../core/plugin/internal.ts';
 import type { Command } from '../java-tool.ts';

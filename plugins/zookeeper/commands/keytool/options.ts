@@ -41,7 +41,7 @@ export class Options {
     return this.all(name).at(-1);
   }
 
-  /** An option that may be repeated. */
+  /** Returns all values of a repeatable option. */
   all(name: string): readonly string[] {
     return this.values.get(name) ?? [];
   }
@@ -55,7 +55,7 @@ export class Options {
   }
 }
 
-/** `-startdate`: `2025/01/31 12:00:00`, a part of it, or a distance such as `-1d+2H`. @throws KeytoolError */
+/** Parses `-startdate`: `2025/01/31 12:00:00`, a part of that, or an offset like `-1d+2H`. @throws KeytoolError */
 export function startDate(text: string | undefined, nowMs: number): number {
   if (text === undefined) return nowMs;
   const ms = /^([+-]\d+[ymdHMS])+$/.test(text) ? shifted(text, nowMs) : dateIn(text, nowMs);

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { type Certificate, type Entry, javaDate, mediumDate } from '../../platform.ts';
 
-/** `CN=alice, O=Lab`. */
+/** Adds a space after each comma of a distinguished name: `CN=alice, O=Lab`. */
 export const spaceNameParts = (name: string): string => name.replace(/(?<!\\),/g, ', ');
 
 /** `AB:CD:…`. */

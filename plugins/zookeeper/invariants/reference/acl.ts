@@ -1,6 +1,6 @@
 /**
- * Permissions by ZooKeeper's documented rules, for `world`, `digest` and `auth`, without `super`
- * and addresses. Entries are texts such as `31:digest:user:…`, identities such as `digest:user:…`.
+ * ZooKeeper's documented ACL rules for the `world`, `digest` and `auth` schemes, but not `super` or
+ * `ip`. ACL entries are strings such as `31:digest:user:…`, and identities strings such as `digest:user:…`.
  */
 
 export const READ = 1;

@@ -1,7 +1,7 @@
 /**
- * Nodes that a leader deletes by itself: empty containers that had children, and nodes whose TTL
- * has expired. Between the check of the applied tree and the deletion, only the children are
- * checked again.
+ * Checks the deletions that a leader makes by itself: of empty containers that once had children, and of
+ * expired TTL nodes. The leader picks candidates from its applied tree, and rechecks only their children
+ * before it deletes them.
  */
 
 import type { PreparedTransaction } from './draft.ts';
