@@ -1,6 +1,6 @@
 /**
- * Creates the key stores that a host's configuration names but the cluster does not contain. One
- * authority signs all their certificates.
+ * Generates the key stores that a host's configuration refers to but that the cluster file does not provide.
+ * A single certificate authority signs all their certificates.
  */
 
 import { type FileTree, type HostPlan, namesOf } from '../../core/plugin/index.ts';
@@ -19,7 +19,7 @@ import { FOLDER_VARIABLES } from './zoo-cfg.ts';
 /** `ssl.keyStore.location=…` in any file, `-D` flag or `<property>`, with the rest of the line. */
 const SETTING =
   /ssl\.(?:quorum\.)?(key|trust)Store\.(location|passwordPath|password)(?:\s*[=:]\s*|<\/name>\s*<value>)(?=([^\n<]*))/g;
-/** The content of password files that the cluster does not contain. */
+/** The password written to password files that the cluster file does not provide. */
 const PASSWORD = 'changeit';
 const VALID = { fromMs: Date.UTC(2000, 0), untilMs: Date.UTC(2049, 11, 31) };
 const AUTHORITY = 'CN=Lab CA,O=Quorate';

@@ -32,7 +32,7 @@ const server: Procedure = {
 
 export const procedures = { [ROLE]: server };
 
-/** One server at a time, so that each old majority overlaps each new one. */
+/** Adds one server at a time, so that every old majority overlaps every new majority. */
 function add(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
   const edits = listing(host, peers);
@@ -58,7 +58,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.update(ROLE);
 }
 
-/** Stops the server first: if it were the leader, the servers that no longer list it could not join. */
+/** Stops the server before reconfiguring: if it stayed leader, peers that no longer list it could not follow it. */
 function remove(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
   const edits = (other: HostPlan) =>
@@ -74,7 +74,7 @@ function remove(host: HostPlan, rollout: Rollout): void {
   rollout.update(ROLE);
 }
 
-/** A server with a lower id can only join once the others know its address, so its check comes last. */
+/** Moves a server to another host. Checks it last: with a lower id, it can join only once its peers know its address. */
 function move(from: HostPlan, to: HostPlan, rollout: Rollout): void {
   const peers = peersOf(from, rollout);
   if (isDynamic(from))
@@ -109,7 +109,7 @@ function listing(added: HostPlan, peers: readonly HostPlan[]) {
   return (host: HostPlan, wanted: HostPlan): SettingEdit[] => {
     if (![added, ...peers].some(({ name }) => name === host.name)) return [];
     return [...new Set([...members, ...serverKeys(host)])].map((key) => {
-      // A server's own line may say 0.0.0.0, so the line for others comes from another host.
+      // Copies a server's line from another host's file, because its own file may have 0.0.0.0 as the address.
       const sources = key === keyOf(added) ? [wanted, added] : [host, ...peers];
       const lines = sources.flatMap((source) => zooCfgKeys(source)[key] ?? []);
       return { file: FILE, key, after: members.has(key) ? lines[0] : undefined };

@@ -84,7 +84,7 @@ function fromFile(sys: System, path: string): QuorumConfig | undefined {
     : absolute(sys, result.config);
 }
 
-/** A host or class name in the file that does not resolve. The names of peers are resolved later. */
+/** Finds a host or class name in `zoo.cfg` that does not resolve. Peer names are resolved later, not here. */
 function unknownName(
   sys: System,
   config: QuorumConfig,
@@ -108,7 +108,7 @@ function unknownName(
   };
 }
 
-/** An unknown hash algorithm makes the class of the scheme `digest` fail to load, which ends `main`. */
+/** Fails as the real server does for an unknown `digest` hash algorithm: with a class initialization error. */
 function refuseHash(sys: System, hash: string): number {
   const why = `don't support this ACL digest algorithm: ${hash} in the current environment`;
   sys.stderr.write('Exception in thread "main" java.lang.ExceptionInInitializerError\n');

@@ -14,8 +14,8 @@ export const service: ServiceDefinition = {
 };
 
 /**
- * Steps that make `to` the leader. The newest epoch wins an election, so a minority is stopped, the rest
- * begin a new epoch, and then only `to` and that minority vote. That needs an odd number of voters.
+ * Steps that make `to` the leader. Stops a minority so that the other servers move to a newer epoch, then lets
+ * only `to` and that minority vote. `to` wins with the newest epoch. Requires an odd number of voters.
  */
 function handOver({ from, to }: HandOver, cluster: ClusterPlan): readonly unknown[] {
   const voters = serverHosts(cluster).filter((host) => !isObserver(host));

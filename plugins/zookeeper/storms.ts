@@ -2,7 +2,7 @@
 
 import type { ClusterPlan, StormsDefinition } from '../../core/plugin/index.ts';
 
-/** If the cluster has other systems, their daemons are ZooKeeper's clients, and no workload is needed. */
+/** Whether ZooKeeper is the cluster's only system. Otherwise other daemons are its clients, replacing a workload. */
 function isAlone({ hosts }: ClusterPlan): boolean {
   return hosts.every(({ roles }) => roles.every((role) => role === 'QuorumPeerMain'));
 }

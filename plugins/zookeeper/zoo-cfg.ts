@@ -123,7 +123,7 @@ function myidFile(host: HostPlan): Readonly<Record<string, string>> {
   return id === undefined ? {} : { [`${dataDirOf(host)}/myid`]: `${id}\n` };
 }
 
-/** The server ignores blanks after a value, which Java's properties keep. */
+/** The host's `dataDir`. Trims the value, as the server does, because Java properties keep trailing spaces. */
 export function dataDirOf(host: Host): string {
   return resolveFromRootHome(zooCfgKeys(host).dataDir?.trim() ?? '/tmp/zookeeper');
 }
@@ -178,7 +178,7 @@ export function isObserver(host: Host): boolean {
   return /:observer\b/.test(ownServerLine(host));
 }
 
-/** With at most one server in the file there are no elections, unless configured otherwise. */
+/** Whether the server runs standalone: no `server.N` lines, or just one without `standaloneEnabled=false`. */
 export function isStandalone(host: Host): boolean {
   const { length } = serverEntries(host);
   return length === 0 || (length === 1 && zooCfgKeys(host).standaloneEnabled?.trim() !== 'false');

@@ -1,4 +1,4 @@
-/** Runs a student's steps for grading, apart from the student's own run. */
+/** Replays a student's steps in a separate run, to grade them. */
 
 import type { InteractiveRunner } from '../../core/interactive/shell/live-options.ts';
 import type { LabSetup } from './lab/setup.ts';

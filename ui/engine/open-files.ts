@@ -77,7 +77,7 @@ function webSitesOf({ hosts }: ClusterModel, { roles }: Registry): WebSite[] {
     hosts.flatMap((host) => {
       const port = host.roles.includes(role) ? definition.webPort?.(host) : undefined;
       if (port === undefined) return [];
-      // ZooKeeper's admin server has no page at its root.
+      // Opens `/commands` for ZooKeeper, whose admin server has no page at `/`.
       const url = `http://${host.name}:${port}/${role === 'QuorumPeerMain' ? 'commands' : ''}`;
       const isMaster = Object.values(definition.standing ?? {}).includes('leads');
       return [{ host: host.name, role, url, isMaster }];

@@ -39,7 +39,7 @@ export interface Engine {
   /** Stops the run in progress. */
   stop(): Promise<void>;
   /**
-   * Samples the events of a host in a period. Like `causes`, it rejects for a run with more than a
+   * Returns a sample of a host's events in a time range. Like `causes`, rejects if the run has more than a
    * million events.
    */
   events(run: number, query: EventQuery): Promise<readonly ChartEvent[]>;
@@ -136,7 +136,7 @@ export interface LabRequest {
   readonly desk?: TerminalsState | undefined;
   /** The language of an exercise, such as `zh-CN`. */
   readonly locale?: string;
-  /** Known troubles, to offer hints for failed commands. Not used in an exercise. */
+  /** Known error messages with their fixes, used for hints after a failed command. Not used in an exercise. */
   readonly troubles?: readonly Trouble[] | undefined;
 }
 
@@ -194,7 +194,7 @@ export interface WebResponse {
 export type LabEvent =
   /** Text for the terminal of a host. */
   | { readonly kind: 'screen'; readonly host: string; readonly text: string }
-  /** A line of the shell itself, which the page translates. */
+  /** A message from the shell itself, not from a command. The page translates it. */
   | { readonly kind: 'said'; readonly host: string; readonly line: Text }
   /** The engine is waiting for a line. The prompt is undefined for a host without power. */
   | {
@@ -239,7 +239,7 @@ export interface Lab {
   undo(): Promise<void>;
   /** The typed steps as a scenario file; in an exercise, as an answer. */
   toYaml(name: string): Promise<string>;
-  /** The student's and the intended fix of an exercise. The page shows them once it is solved. */
+  /** The student's fix and the intended fix for an exercise. The page shows both once the exercise is solved. */
   repairs(): Promise<Solutions>;
   chart(): Promise<RunChart>;
   causes(event: EventRef): Promise<readonly ChainLink[]>;

@@ -17,7 +17,7 @@ export interface FinishedRun {
   readonly text: string;
 }
 
-/** The minimum real time between two progress updates. */
+/** The minimum wall-clock time between two progress updates. */
 const PROGRESS_EVERY_MS = 50;
 
 export async function runAndCollect(
@@ -41,7 +41,7 @@ export async function runAndCollect(
     seed,
     interrupted: () => watch.current.stopped,
     onStep: ({ path, setup }) => {
-      // The steps of the stage have the paths `0.1`, `0.2` and so on.
+      // Counts only top-level steps. Setup steps are nested one level deeper, with paths such as `0.1`.
       if (path.split('.').length === (setup ? 2 : 1)) done++;
     },
     onProgress: (time, title) => {

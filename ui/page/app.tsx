@@ -21,7 +21,7 @@ export function App({ workspace }: { workspace: Workspace }) {
     document.getElementById(PAGE_ELEMENT_IDS.still)?.toggleAttribute('hidden', !isFront);
     document.getElementById(PAGE_ELEMENT_IDS.app)?.toggleAttribute('hidden', isFront);
   }, [isFront]);
-  // Texts are translated during rendering, so a change of language renders everything again.
+  // Re-renders the whole page when the language changes, because strings are translated during rendering.
   useStore(language);
   return isFront ? null : <Screen workspace={workspace} address={address} />;
 }

@@ -1,7 +1,7 @@
 /**
- * The end of a session: only by expiry at a leader or standalone server, or when its client closes
- * it. The same transaction deletes all its ephemeral nodes and no others. Later, nothing is created
- * for it.
+ * A session ends only when a leader or standalone server expires it, or when its client closes it. The
+ * closing transaction deletes exactly the session's ephemeral nodes, and no node is created for the
+ * session afterwards.
  */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
@@ -62,7 +62,7 @@ class SessionEnds {
     }
   }
 
-  /** Session ids may be reused after a reboot. */
+  /** Marks a session as open, even if its id has ended before: ids may be reused after a reboot. */
   private begin(session: string): void {
     this.opened.add(session);
     this.ended.delete(session);

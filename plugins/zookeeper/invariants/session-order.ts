@@ -46,7 +46,7 @@ export const sessionOrder = defineInvariant({
         if (cxid !== due)
           fail(msg`[request-answered-where] request ${cxid} is answered where ${due} was due`);
       }
-      // An error before any processing has no zxid.
+      // Skips replies without a zxid, which are errors returned before the request was processed.
       const zxid = zxidOf(event);
       if (zxid > 0) checkNotOlder(state, sessionOf(event), zxid, fail);
     },

@@ -1,4 +1,4 @@
-/** Apache ZooKeeper itself: its jars, and what its log says about a server. */
+/** The real Apache ZooKeeper: its Maven artifacts, and the log patterns that reveal a server's state. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 
@@ -8,7 +8,7 @@ export default {
   versions: { zookeeper: '3.8.4' },
   software: {
     zookeeper: {
-      // The distribution has the others too, but the artifact does not ask for them.
+      // Also lists libraries that the distribution ships but that the `zookeeper` artifact does not depend on.
       artifacts: [
         'org.apache.zookeeper:zookeeper:{zookeeper}',
         'commons-cli:commons-cli:1.5.0',
@@ -51,7 +51,7 @@ export default {
     },
   },
   expectations: ['znode'],
-  // It only explains why a check of a znode failed.
+  // Optional, because this event only serves to explain a failed znode check.
   optionalEvents: ['zookeeper/committed'],
   masks: [
     [/^ERROR \[.*?\] - /, 'ERROR '],

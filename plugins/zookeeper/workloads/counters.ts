@@ -1,6 +1,6 @@
 /**
  * `zookeeper/counters`: clients increment counters by compare-and-set despite lost connections. At
- * the end, acknowledged increments must be present, those without a reply may be.
+ * the end, every acknowledged increment must be present. Increments without a reply may or may not be.
  */
 
 import { defineWorkload, type Operations, type System, t } from '../../../core/plugin/index.ts';
@@ -54,7 +54,7 @@ async function prepare(zk: Client, path: string): Promise<void> {
   await zk.tryCreate(path, '0');
 }
 
-/** A client that is replaced when its session ends. */
+/** Holds a ZooKeeper client, and replaces it with a new client when the session ends. */
 class Session {
   private client: Client | undefined;
 
@@ -123,7 +123,7 @@ class CountingClient {
     }
   }
 
-  /** Reads the counters back and settles this client's increments. */
+  /** Reads the counters back, and determines which of this client's increments were applied. */
   async verify(session: Session, paths: readonly string[]): Promise<void> {
     for (const path of paths) {
       const own = this.incrementsOf(path);
@@ -131,7 +131,7 @@ class CountingClient {
         await zk.sync(path);
         const read = await zk.getData(path);
         if (!own.lacks(this.shareOf(read.text))) return read;
-        // A deposed leader answers `sync` by itself. Only a write proves that the value is the newest.
+        // Writes first, to be sure that the read is current. `sync` is not enough, as a deposed leader answers it alone.
         await zk.setData(path.slice(0, path.lastIndexOf('/')), '');
         return zk.getData(path);
       });

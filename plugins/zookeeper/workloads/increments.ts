@@ -1,16 +1,16 @@
 /**
- * Tracks one client's increments of one counter. An increment without a reply is settled by the
- * next successful write, whose version condition proves that the value read before was the newest.
+ * Tracks one client's increments of one counter. The outcome of an increment without a reply is resolved by
+ * the next successful write, whose version check proves that the value it read was current.
  */
 
 import type { Operation } from '../../../core/plugin/index.ts';
 
 export interface IncrementCounts {
-  /** Acknowledged, but missing. */
+  /** Increments that were acknowledged but are missing from the counter. */
   lost: number;
-  /** Without a reply, but took place. */
+  /** Increments that got no reply but were applied. */
   tookPlace: number;
-  /** Present, but never requested. */
+  /** Increments that are in the counter but were never requested. */
   unexplained: number;
 }
 
@@ -19,12 +19,12 @@ export class Increments {
   private known = 0;
   /** Number of later increments without a reply. */
   private open = 0;
-  /** Acknowledged increments, by the share before them. */
+  /** Acknowledged increments, indexed by the client's count before each increment. */
   private readonly operations: (Operation | undefined)[] = [];
 
   constructor(private readonly findings: IncrementCounts) {}
 
-  /** An increment was acknowledged. `share` is the client's share as read before it. */
+  /** Records an acknowledged increment. `share` is this client's count in the counter before the increment. */
   acknowledged(share: number, operation?: Operation): void {
     this.settle(share);
     this.operations[share] = operation;
@@ -35,12 +35,12 @@ export class Increments {
     this.open++;
   }
 
-  /** Whether acknowledged increments are missing from this share. */
+  /** Whether `share`, this client's count in the counter, is missing acknowledged increments. */
   lacks(share: number): boolean {
     return share < this.known;
   }
 
-  /** Settles open increments. `share` is the confirmed share of the client. */
+  /** Resolves the increments without a reply, given `share`, this client's confirmed count in the counter. */
   settle(share: number): void {
     const more = share - this.known;
     if (more < 0) {

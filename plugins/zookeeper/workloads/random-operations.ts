@@ -30,7 +30,7 @@ const newWatcher = () => () => {};
 const maybeWatch = (random: Random) => (random.chance(600_000) ? newWatcher() : undefined);
 
 const CREATOR_ACL: Acl = { perms: 31, scheme: 'auth', id: '' };
-/** Other clients have all permissions, only read, all but read, or none. */
+/** ACLs to choose from. They give other clients all permissions, only read, all but read, or none. */
 const LISTS: readonly (readonly Acl[])[] = [
   OPEN_ACL,
   OPEN_ACL,
@@ -88,7 +88,7 @@ const getCounts: Action = (zk, _, root) => zk.getData(`${quotaOf(root)}/zookeepe
 const remove: Action = (zk, random, root) =>
   zk.delete(randomPath(random, root), randomVersion(random));
 
-/** Deletes a random sequential node, so that they do not accumulate. */
+/** Deletes a random sequential node, so that sequential nodes do not accumulate. */
 const removeNumbered: Action = async (zk, random, root) => {
   const parent = `${root}/${random.pick(NAMES)}`;
   const { children } = await zk.getChildren(parent);

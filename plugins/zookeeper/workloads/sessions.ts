@@ -54,7 +54,7 @@ type Reports = Pick<Operations, 'pause' | 'begin'>;
 
 /** Runs bursts of random operations, and opens a new session when one has ended. */
 export class RandomSession {
-  /** `sys` is tapped if the operations are to be checked. */
+  /** To have the invariants check the operations, pass a `sys` from `withTracedConnections`. */
   constructor(
     private readonly sys: System,
     private readonly options: SessionOptions,
@@ -77,7 +77,7 @@ export class RandomSession {
     await zk.close();
   }
 
-  /** An error counts as completed: only the correctness of replies matters. */
+  /** Runs one random operation. An error counts as completion, because only the correctness of replies is checked. */
   private async operation(reports: Reports, zk: Client, random: Random): Promise<void> {
     const operation = reports.begin('a random operation', `session ${this.options.label}`);
     try {

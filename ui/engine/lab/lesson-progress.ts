@@ -32,7 +32,7 @@ export class LessonProgress {
   private readonly ticked = new Map<Step, Set<number>>();
   private readonly bound = new Set<Step>();
 
-  /** `source` resolves names with their current values. */
+  /** @param source returns what is needed to expand the variables in a line to their current values */
   constructor(
     private readonly sections: readonly LessonSection[],
     private readonly source: () => LineSource,

@@ -46,7 +46,7 @@ export class LocalLab implements Lab {
   private startMs: number | undefined;
   private hasPaused = false;
   private isClosed = false;
-  /** Set after the run has ended. Restarts it without the last step. */
+  /** Restarts the run without its last step. Defined only after the run has ended. */
   private restart: (() => void) | undefined;
   private readonly waiting: (() => void)[] = [];
 
@@ -71,7 +71,7 @@ export class LocalLab implements Lab {
         this.live.position = position;
       },
       show: (host, text) => emit({ kind: 'screen', host, text }),
-      // The task quotes output of the real software, which is not translated.
+      // Skips translation for a line that the task quotes, because it is output of the real software.
       say: (host, line) =>
         this.tutor?.task().includes(english(line))
           ? emit({ kind: 'screen', host, text: `${line}\n` })

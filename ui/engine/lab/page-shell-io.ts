@@ -159,7 +159,7 @@ export class PageShellIO extends ShellIO {
     receive(sent.typed);
   }
 
-  /** A special prompt, such as the `>` of an unfinished line, goes only to the current terminal. */
+  /** The prompt of each terminal. Only the current terminal gets a special prompt, such as the continuation `>`. */
   private prompts(asked: string): Record<string, string | undefined> {
     const { place } = this;
     if (!place) return {};

@@ -96,7 +96,7 @@ function lessonText(source: string, start: string, typed: readonly TypedStep[]):
 
 /** Returns where the run pauses: before the requested step, at its end, and after a failure. */
 function stopsOf(scenario: ScenarioModel, at: LabRequest['at']): Breakpoints {
-  // An exercise always pauses before its solution, so that no link can skip past it.
+  // Ignores `at` in an exercise, so that a link cannot skip past the pause before the solution.
   if (scenario.exercise) return learnerStops(scenario);
   return { end: true, failure: true, ...(at && { path: at.stepPath }) };
 }

@@ -32,9 +32,9 @@ export interface ChartProps {
   readonly flags?: readonly TimeMarker[];
   /** The period that is visible at first. Default: the whole run. */
   readonly start?: Period | undefined;
-  /** When it changes, the chart scrolls to this period. */
+  /** The chart scrolls to this period whenever the prop changes. */
   readonly scrollTo?: Period | undefined;
-  /** Loads the events in view. Without it, only state changes can be selected. */
+  /** Loads the events in view. If omitted, only state changes can be selected. */
   readonly readEvents?: ReadEvents | undefined;
   onMoment(timeMs: number): void;
   /** Called when the user selects an event, to show its causes. */
@@ -53,7 +53,7 @@ export function Chart(props: ChartProps) {
   const { width, height } = useSize(frame);
   const isDark = useDarkMode();
   const [top, setTop] = useState(0);
-  // Stored by name, because the rows of an interactive run shift when a role starts.
+  // Tracks the selected row by name, because row indexes shift in an interactive run when a role starts.
   const [currentName, setCurrentName] = useState<string>();
   const rows = useMemo(() => layOutRows(chart), [chart]);
   const viewport = useChartView(chart, steps, props.start);

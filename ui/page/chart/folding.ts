@@ -28,7 +28,7 @@ export function foldIdleTime(
     shown.push(shown.at(-1)! + length);
     times.push(timeMs);
   };
-  // A margin on both sides is not folded, so that events do not touch the fold.
+  // Leaves an unfolded margin on both sides, so that events do not touch the fold.
   const margin = quietMs / 4;
   for (let at = 1; at < sorted.length; at++) {
     const from = sorted[at - 1]! + margin;

@@ -65,7 +65,7 @@ function paintFaults(pen: CanvasPen, { host, y, height }: Row, { chart, scale }:
   const faults = faultsOnHost(chart, host.name);
   for (const [at, fault] of faults.entries()) {
     const [x0, x1] = [scale.x(fault.fromMs), scale.x(fault.toMs)];
-    // The title may extend past a short fault, such as a kill, up to the next one.
+    // Lets the label of a short fault, such as a kill, extend up to the start of the next fault.
     const end = Math.max(x1, scale.x(faults[at + 1]?.fromMs ?? chart.endMs));
     if (end < 0 || x0 > scale.width) continue;
     pen.box(x0, y + 3, x1, height - 5, theme.signalWash);

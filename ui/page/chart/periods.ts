@@ -3,7 +3,7 @@
 import type { Period } from '../../../core/scenario/chart.ts';
 import { binarySearch } from './search.ts';
 
-/** Periods exclude their end, except at the end of the chart. */
+/** Whether a period contains `timeMs`. The period's end is exclusive, unless it is the end of the chart. */
 export function periodContains({ fromMs, toMs }: Period, timeMs: number, endMs: number): boolean {
   return fromMs <= timeMs && (timeMs < toMs || toMs >= endMs);
 }

@@ -45,7 +45,7 @@ export interface ChartScene {
 export const RIGHT_MARGIN = 8;
 export const AXIS_HEIGHT = 20;
 export const STEPS_HEIGHT = 20;
-/** Axis and steps stay in place when the rows scroll. */
+/** The height of the time axis and the step bars, which stay fixed when the rows scroll. */
 export const HEADER_HEIGHT = AXIS_HEIGHT + STEPS_HEIGHT + 2;
 
 export function faultsOnHost(chart: RunChart, host: string): readonly FaultBar[] {

@@ -17,7 +17,7 @@ const STEPS_MS = [
   ...[1, 2, 6, 12, 24, 120, 240].map((hours) => hours * HOUR),
 ];
 
-/** Folded periods have no ticks. */
+/** Returns ticks at least `roomPx` apart, skipping folded idle periods. */
 export function axisTicks(scale: TimeScale, roomPx: number): Tick[] {
   const { view, width } = scale;
   const minStepMs = (roomPx / width) * (view.to - view.from);

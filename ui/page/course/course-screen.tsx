@@ -91,7 +91,7 @@ interface ChapterProps {
   readonly isSearched: boolean;
 }
 
-/** The exercises of a chapter are collapsed if it has more than this. */
+/** A chapter with more exercises than this shows them collapsed. */
 const MAX_EXPANDED_EXERCISES = 6;
 
 function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
@@ -142,7 +142,7 @@ const LEVEL_TITLES = {
   hard: 'Hard exercises',
 } as const;
 
-/** The student should discover an exercise's error message, so it is shown only in search results. */
+/** One row of the lesson list. Shows an exercise's error message only in search results, to avoid spoiling it. */
 function LessonRow({ lesson, isSearched }: { lesson: Lesson; isSearched: boolean }) {
   const { title, about } = lesson[language.value];
   const standing = lessonStatus(lesson);

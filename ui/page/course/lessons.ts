@@ -7,7 +7,7 @@ import { loadWork } from '../lab/saved-work.ts';
 import { language } from '../language/language.ts';
 
 export interface Lesson extends CourseLesson {
-  /** Both start at 1. */
+  /** `chapter` and `number` both start at 1. */
   readonly chapter: number;
   readonly number: number;
 }
@@ -53,7 +53,7 @@ export function lessonStatus(lesson: Lesson): LessonStatus {
   const { steps, hints, isDone, draft } = loadWork(lessonAddress(lesson));
   // Progress saved by older versions marks a lesson as done once its run was watched. That still counts.
   const isWatched = loadWork({ screen: 'run', file: lesson.file, index: 0 }).isDone;
-  // A cluster has no goal, so any step completes it.
+  // A lesson that is just a cluster file has no goal, so any typed step completes it.
   if (isDone || isWatched || (lesson.kind === 'cluster' && steps.length > 0)) return 'done';
   return steps.length > 0 || hints > 0 || draft ? 'begun' : 'new';
 }

@@ -14,7 +14,7 @@ interface ReplayProviderProps {
   children(replay: Promise<Replay> | undefined): ComponentChildren;
 }
 
-/** Avoids a replay for each position while the user drags the cursor. */
+/** Debounce delay, so that dragging the time cursor does not start a replay at every position. */
 const DEBOUNCE_MS = 250;
 
 export function ReplayProvider({ workspace, place, request, children }: ReplayProviderProps) {

@@ -40,7 +40,7 @@ const IGNORE_FAILURE: Fail = () => {};
 
 export class ReferenceModel {
   readonly tree = new ReferenceTree();
-  /** True if contents were missing, so that the tree is unknown. */
+  /** True if `contents` events were missing from the trace, so that the tree cannot be reconstructed. */
   isTreeUnknown = false;
   private readonly histories = new EpochHistories();
   /** Traced transactions that are not known to be committed. */
@@ -96,7 +96,7 @@ export class ReferenceModel {
     return this.committed.get(zxid);
   }
 
-  /** A leader is established, so its whole history is committed. */
+  /** Handles a newly established leader, whose whole history now counts as committed. */
   established(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
     this.histories.establish(event);
     this.appliedAt.set(processKey(event), zxidOf(event));
@@ -116,7 +116,7 @@ export class ReferenceModel {
     this.appliedAt.set(processKey(event), zxidOf(event));
   }
 
-  /** This transaction and all before it are committed. */
+  /** Marks the event's transaction and all earlier transactions as committed. */
   commitUpTo(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
     const zxid = zxidOf(event);
     if (this.isTreeUnknown || zxid <= this.applied) return;
@@ -163,7 +163,7 @@ export class ReferenceModel {
     fail(`${hex(zxid)} is ${is} where ${JSON.stringify(expected)} was due`);
   }
 
-  /** The expected changes. Each operation sees the earlier ones; all succeed or none. */
+  /** The changes that a request should make. In a multi, each operation sees the earlier ones, and all or none apply. */
   private expected(
     { asked, identities }: Request,
     contents: TracedTransaction,
@@ -183,7 +183,7 @@ export class ReferenceModel {
 
 type Handler = (state: { readonly reference: ReferenceModel }, event: TraceEvent) => void;
 
-/** Event handlers that update a reference. Each invariant handles `client-asked` itself. */
+/** Event handlers that update a {@link ReferenceModel}. Each invariant handles `client-asked` itself. */
 export const TRACK_REFERENCE = {
   'client-identified': ({ reference }, event) => reference.recordIdentity(event),
   contents: ({ reference }, event) => reference.recordContents(event),

@@ -11,9 +11,9 @@ import { OPEN } from './acl.ts';
 export interface Node {
   readonly data: string | null;
   readonly stat: PlainStat;
-  /** Total number of children created, which is the number of the next sequential one. */
+  /** The number of children ever created, which is also the next sequence number. */
   readonly createdChildren: number;
-  /** Names, sorted. */
+  /** The names of the children, sorted. */
   readonly names: readonly string[];
   readonly acl: readonly string[];
   /** Why the node may be deleted automatically: a container, or its TTL in ms. */
@@ -44,7 +44,7 @@ interface State {
 export interface TransactionInfo {
   readonly zxid: number;
   readonly time: number;
-  /** Hexadecimal. */
+  /** The session id, in hexadecimal. */
   readonly session: string;
 }
 
@@ -122,7 +122,7 @@ export class ReferenceTree {
     return states.filter((state) => state.zxid === zxid).map(({ node }) => node);
   }
 
-  /** Sorted. */
+  /** The sorted paths of a session's ephemeral nodes. */
   ephemeralsOf(session: string): string[] {
     return [...(this.owned.get(session) ?? [])].sort();
   }

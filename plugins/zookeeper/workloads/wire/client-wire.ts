@@ -23,7 +23,7 @@ interface Pending {
 }
 
 export class ClientWire {
-  /** Receive the bytes that the client sends, and the bytes that it receives. */
+  /** Frame assemblers for the bytes that the client sends and the bytes that it receives. */
   readonly requests: FrameAssembler;
   readonly replies: FrameAssembler;
   private readonly pending: Pending[] = [];
@@ -55,7 +55,7 @@ export class ClientWire {
     if (asked.op !== 'ping') this.trace('client-asked', { cxid, operation });
   }
 
-  /** The trace contains the usual digest instead of the password. */
+  /** Traces an auth packet, recording the digest id instead of the password. */
   private identify({ scheme, auth }: AuthPacket): void {
     if (scheme !== 'digest' || auth === null) return;
     const id = digestId(auth, 'sha1');
@@ -77,7 +77,7 @@ export class ClientWire {
     this.trace('client-answered', { cxid: xid, zxid, err, answer: JSON.stringify(answer) });
   }
 
-  /** Normally the oldest request. The invariants check the order. */
+  /** Removes and returns the pending request with this xid. The order of replies is left to the invariants. */
   private takeAsked(xid: number): TracedRequest | undefined {
     const at = this.pending.findIndex(({ cxid }) => cxid === xid);
     return at < 0 ? undefined : this.pending.splice(at, 1)[0]?.asked;
