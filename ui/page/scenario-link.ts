@@ -8,7 +8,7 @@ export interface SharedScenario {
   readonly open: ScenarioPlace;
 }
 
-/** Links without a version are of version 1. */
+/** The version of the link format. A link without a version counts as version 1. */
 const VERSION = 1;
 
 export async function packScenario(carried: SharedScenario): Promise<string> {

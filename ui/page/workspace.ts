@@ -27,7 +27,7 @@ import { Store } from './store.ts';
 export interface Run extends ScenarioPlace {
   readonly seed: number;
   readonly result: ScenarioResult;
-  /** Undefined if it was dropped to save space. Running the scenario again recreates it. */
+  /** Undefined if the chart was dropped to save memory. Running the scenario again recreates it. */
   readonly chart: RunChart | undefined;
   /** The id of the run in the engine. Undefined for a run that is embedded in a report. */
   readonly engineId?: number;
@@ -106,7 +106,7 @@ export class Workspace {
     return run;
   }
 
-  /** Throws if a run fails or lasts differently than in the report, because values were removed from the files. */
+  /** For a report with reduced files: throws if the rerun's outcome or duration differs from the reported run. */
   private checkReducedReplay({ file, index, seed, result }: Run): void {
     const { isReduced, runs } = this.embedded;
     const reported = runs.find(

@@ -149,6 +149,6 @@ export interface ApplicationMaster<T> {
   start(container: Container, launch: Launch): void;
   /** Releases a container, which kills its process. Later heartbeats do not report the container. */
   release(container: Container): void;
-  /** Ends the application and waits until its final state is stored. The caller should then exit. @throws JavaException */
+  /** Ends the application and waits until that is stored. The caller should then exit. @throws JavaException */
   finish(status: FinalStatus, diagnostics?: string): Promise<void>;
 }

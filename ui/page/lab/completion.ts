@@ -6,7 +6,7 @@ export interface Completion {
   readonly choices: readonly string[];
 }
 
-/** `found` lists the candidates for the last word. A candidate that is a whole word ends with a space. */
+/** Completes the last word of `typed` from the candidates in `found`. A complete candidate ends with a space. */
 export function completeWord(typed: string, found: readonly string[]): Completion {
   // Paths and options can also begin in the middle of a word: `--conf=/etc`.
   const words = [/\S*$/, /[^\s=:'"]*$/].map((pattern) => pattern.exec(typed)![0]);

@@ -19,7 +19,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
   const area = useRef<HTMLTextAreaElement>(null);
   // A layout effect, because keys still go to the terminal until the dialog is open.
   useLayoutEffect(() => dialog.current!.showModal(), []);
-  // A textarea normalizes line endings to LF.
+  // Normalizes line endings before comparing, because a textarea converts them to LF.
   const isChanged = () => area.current!.value !== text.replace(/\r\n?/g, '\n');
   const save = () => dialog.current!.close('save');
   const discard = () =>
@@ -33,7 +33,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const isSave = event.key === 's' && (event.ctrlKey || event.metaKey);
-    // Users of vi press Esc out of habit, which must not discard their edit.
+    // Ignores Esc if there are unsaved changes, because vi users press it out of habit.
     if (isSave || (event.key === 'Escape' && isChanged())) event.preventDefault();
     if (isSave) save();
   };

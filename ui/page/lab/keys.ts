@@ -1,4 +1,4 @@
-/** Splits terminal input into keys. A paste contains many, and a function key is an escape sequence. */
+/** Splits terminal input into keystrokes. A paste has many keystrokes, and an escape sequence counts as one. */
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the sequences begin with Escape
 const KEY = /\x1b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z]|[a-z])|\r\n|[\s\S]/gu;

@@ -30,7 +30,7 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
       workspace={workspace}
       badge={<strong class="badge">{t(exercise ? 'EXERCISE' : 'LAB')}</strong>}
       name={answer ?? displayName(info, lesson)}
-      // The file name of an exercise often gives the solution away.
+      // Hides an exercise's file name, which often gives the solution away.
       place={exercise ? '' : place}
     >
       <button

@@ -14,7 +14,7 @@ export interface LineOutput {
   readonly row: number;
 }
 
-/** `row`: the cursor row that the previous call returned, or 0. */
+/** Returns the output that redraws the input line. `row` is the cursor row from the previous call, or 0. */
 export function drawLine(
   prompt: string,
   line: { readonly text: string; readonly cursor: number },

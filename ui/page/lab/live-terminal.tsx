@@ -53,7 +53,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
     terminal.textarea?.addEventListener('blur', () => {
       isKeyDown = false;
     });
-    // In screen reader mode, xterm drops input that has no key event, such as dictation.
+    // Forwards input without a key event, such as dictation, which xterm drops in screen reader mode.
     terminal.textarea?.addEventListener('input', (event) => {
       const { inputType, data } = event as InputEvent;
       if (inputType === 'insertText' && data && !isKeyDown) state.receive(data);
@@ -61,7 +61,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
     const observer = new ResizeObserver(() => {
       fit.fit();
       state.draw();
-      // The on-screen keyboard of a phone must not hide the prompt.
+      // Scrolls after a resize, so that a phone's on-screen keyboard does not hide the prompt.
       terminal.scrollToBottom();
     });
     observer.observe(element);

@@ -48,7 +48,7 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
         {t(isAnswer ? 'Your name' : 'Name')}{' '}
         <input value={name} onInput={({ currentTarget }) => setName(currentTarget.value)} />
       </label>
-      {/* An answer contains the name of its exercise, which often gives the solution away. */}
+      {/* Hides an answer until it is solved: it names the exercise, which often gives the solution away. */}
       {(!isAnswer || verdict?.solved) && <pre>{text}</pre>}
       <p class="buttons">
         <a

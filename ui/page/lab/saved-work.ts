@@ -19,7 +19,7 @@ export interface EditorDraft {
   /** The terminal, and the line that opened the editor there. */
   readonly host: string;
   readonly line: string;
-  /** `m3:/etc/hosts`. Missing in work that older versions saved. */
+  /** The edited file, such as `m3:/etc/hosts`. Missing in drafts saved by older versions. */
   readonly file?: string;
   /** The contents of the file when it was opened. */
   readonly before: string;

@@ -202,7 +202,7 @@ export class LabSession {
     for (const [host, seat] of this.terminals) seat.ready(prompts[host]);
   }
 
-  /** Grading repeats the whole exercise in the second engine, so the user can go on typing. */
+  /** Grades the typed steps by replaying them in the background engine, so that the user can keep typing. */
   private async grade(): Promise<void> {
     const { workspace, place, request } = this.options;
     const earlier = this.typed.value;
@@ -220,7 +220,7 @@ export class LabSession {
   private showEarlierOutput({ screens }: RunChart): void {
     const first = this.steps.value.find(({ setup }) => !setup);
     if (!first) return;
-    // The output of replayed steps from an earlier visit is already there.
+    // Stops at the first step that the user typed, because the replay has already printed the output from there on.
     const untilMs =
       this.steps.value.find(({ byHand }) => byHand)?.startMs ?? Number.POSITIVE_INFINITY;
     const typed = screens.filter(({ timeMs }) => timeMs >= first.startMs && timeMs < untilMs);

@@ -50,7 +50,7 @@ export class TerminalState {
     };
   }
 
-  /** Output appears above the line that is being typed. */
+  /** Writes output above the line that is being typed. */
   write(text: string): void {
     this.output = (this.output + text).slice(-MAX_CHARACTERS);
     this.screen?.write(this.prompt === undefined ? text : eraseLine(this.row) + text);

@@ -16,7 +16,7 @@ import {
 import { EntryRow } from './entry-row.tsx';
 import { Problems } from './problems.tsx';
 
-/** With at most this many scenarios, their measures start expanded. */
+/** With at most this many scenarios, the measure distributions start expanded. */
 const MAX_EXPANDED_MEASURES = 4;
 /** With more entries than this, the groups start collapsed. */
 const MAX_EXPANDED_ENTRIES = 40;

@@ -7,7 +7,7 @@ import type { Store } from '../store.ts';
 export function useStore<T>(store: Store<T>): T {
   const [value, setValue] = useState<T>(() => store.value);
   useLayoutEffect(() => {
-    // Values can be functions, which `setValue` would call.
+    // Wraps the value in a function, because `setValue` would call a value that is itself a function.
     setValue(() => store.value);
     return store.subscribe((next) => setValue(() => next));
   }, [store]);
@@ -79,7 +79,7 @@ function useMedia(text: string): boolean {
   return matches;
 }
 
-/** The height of the window without the keyboard of a phone. */
+/** The height of the browser viewport, excluding a phone's on-screen keyboard. */
 export function useVisibleHeight(): number {
   const measure = () =>
     visualViewport ? visualViewport.height * visualViewport.scale : innerHeight;

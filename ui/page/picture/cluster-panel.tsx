@@ -1,4 +1,4 @@
-/** The main panel: tabs for the picture and the chart, and the playback controls of both. */
+/** The main panel: tabs for the cluster diagram and the timeline chart, with shared playback controls. */
 
 import { Chart, type ChartProps } from '../chart/chart.tsx';
 import { t } from '../language/language.ts';

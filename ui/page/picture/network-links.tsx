@@ -95,7 +95,7 @@ export function NetworkLinks({ hosts, width, height, links, flights }: NetworkLi
   );
 }
 
-/** A message that is lost stops half way. */
+/** How far along its link a message is drawn, from 0 to 1. A lost message stops halfway. */
 function reach(share: number, isLost: boolean): number {
   return isLost ? Math.min(0.5, share) : share;
 }

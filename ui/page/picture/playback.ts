@@ -57,7 +57,7 @@ export function basename(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Durations of playback at normal speed, in real milliseconds. */
+/** Playback durations at normal speed, in wall-clock milliseconds. */
 const FLIGHT_MS = 1_200;
 const MIN_GAP_MS = 120;
 const MAX_GAP_MS = 1_200;

@@ -111,7 +111,7 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
   );
 }
 
-/** With Alt or an input method, `key` is not `p` on some systems, so `code` is checked. */
+/** Whether the event is the play shortcut. Checks `code`, since Alt or an input method can change `key`. */
 function isPlayKey(event: KeyboardEvent): boolean {
   const { key, code, altKey, ctrlKey, metaKey, repeat, target } = event;
   if (ctrlKey || metaKey || repeat) return false;

@@ -1,4 +1,4 @@
-/** Computes the state of the cluster at one time for the picture: roles, locks, broken links and messages. */
+/** Computes what the cluster diagram shows at a given time: roles, locks, broken links and messages. */
 
 import { messageAt, type Text } from '../../../core/errors/message.ts';
 import type { Flight, Hold, RunChart, StateSpan } from '../../../core/scenario/chart.ts';
@@ -18,7 +18,7 @@ export interface RoleScene {
   /** Undefined if the role is not running. */
   readonly span: StateSpan | undefined;
   readonly locks: readonly Hold[];
-  /** A command or a workload, which is shown only while it holds a lock. */
+  /** True for a command or a workload, which the diagram shows only while it holds a lock. */
   readonly isTransient: boolean;
 }
 
@@ -94,7 +94,7 @@ export function brokenLinksAt(chart: RunChart, timeMs: number): BrokenLink[] {
 
 export function messagesAt(chart: RunChart, timeMs: number): MessageInTransit[] {
   const { flights = [] } = chart;
-  // All messages have the same duration, so they are also sorted by their end.
+  // Binary search works on end times too, because all messages have the same duration.
   const first = binarySearch(flights.length, (at) => flights[at]!.toMs > timeMs);
   const end = binarySearch(flights.length, (at) => flights[at]!.fromMs > timeMs);
   return flights.slice(first, end).map((flight) => ({

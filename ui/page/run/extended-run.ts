@@ -1,4 +1,4 @@
-/** Finds out whether a failed check would have passed later, by repeating the run with longer limits. */
+/** Finds out whether a failed check would have passed later, by repeating the run with longer time limits. */
 
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
@@ -15,7 +15,7 @@ export interface ExtendedRun {
 
 const EXTENSION_MS = 120_000;
 
-/** Only checks with a deadline can hold later. */
+/** Whether the run failed on a polling check with a deadline, the only kind that could pass with more time. */
 export function mayPassLater({ result }: Run): boolean {
   const { failure } = result;
   return (failure?.looks?.times ?? 0) > 1 && failure?.step !== undefined;

@@ -1,4 +1,4 @@
-/** Why a run failed: the message, the values, the place in the file and the causes. */
+/** Explains why a run failed: the message, the expected and actual values, the source location and the causes. */
 
 import type { CauseLink, Failure } from '../../../core/scenario/result.ts';
 import { type PageText, t, translate, translateField } from '../language/language.ts';

@@ -1,4 +1,4 @@
-/** The operations that show why a history is not linearizable. */
+/** Draws the operations that prove that a history is not linearizable. */
 
 import { h, type VNode } from 'preact';
 import { drawHistorySvg } from '../../../core/report/history-svg.ts';

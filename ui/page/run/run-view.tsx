@@ -41,7 +41,7 @@ export function RunView({ workspace, run }: RunViewProps) {
   const [chosen, setChosen] = useState<readonly CauseLink[]>();
   const [extended, setExtended] = useState<ExtendedRun>();
   const [isLater, setLater] = useState(false);
-  // The causes of a failure are drawn on the chart.
+  // A failed run opens on the chart tab, where the causes of the failure are drawn.
   const view = useState<number>(failure ? VIEWS.chart : VIEWS.picture);
   const [scrollTo, setScrollTo] = useState<Period>();
   const [problem, setProblem] = useState<string>();
@@ -171,7 +171,7 @@ function flagsOf(deadlineMs: number, { passedAtMs }: ExtendedRun): TimeMarker[] 
   return [deadline, { timeMs: passedAtMs, label, kind: 'good' }];
 }
 
-/** The period that the chart shows at first: the timeline, without most of the stage before it. */
+/** The period that the chart shows initially: the scenario's steps, skipping most of the cluster's setup. */
 function initialPeriod({ result, chart }: ChartedRun) {
   const first = result.steps.find(({ setup }) => !setup);
   if (!first || first.startMs === 0) return undefined;

@@ -19,7 +19,7 @@ export function Source({ file, files, step }: SourceProps) {
   useLayoutEffect(() => {
     const { current } = frame;
     const meant = current?.querySelector<HTMLElement>('[aria-current]');
-    // `scrollIntoView` would scroll the whole page in the narrow layout.
+    // Uses `scrollTo`, because `scrollIntoView` would scroll the whole page in the narrow layout.
     current?.scrollTo({ top: meant ? meant.offsetTop - current.clientHeight / 3 : 0 });
   }, [line, chosen]);
   const text = named[chosen];

@@ -19,7 +19,7 @@ interface StepListProps {
 export function StepList({ steps, momentMs, names = {}, onStep }: StepListProps) {
   const setup = steps.filter((step) => step.setup).toSorted(byPath);
   const own = steps.filter((step) => !step.setup).toSorted(byPath);
-  // One step ends when the next starts, so the time alone does not identify the clicked step.
+  // Remembers the clicked step, because the time is ambiguous: one step ends when the next starts.
   const [clicked, setClicked] = useState<StepResult>();
   const isClicked = clicked?.endMs === momentMs && steps.includes(clicked);
   const current = isClicked ? clicked : stepAt([...setup, ...own], momentMs);
@@ -135,7 +135,7 @@ function commandsOf({ commands }: StepResult): ShellLine[] {
 
 const numbers = new Intl.Collator('en', { numeric: true });
 
-/** Sorts `2` before `2.1`, and `2.9` before `2.10`. The result of a run lists a group after its steps instead. */
+/** Orders steps by path: `2`, `2.1`, `2.9`, `2.10`. Needed because a run's result lists a group after its steps. */
 function byPath(a: StepResult, b: StepResult): number {
   return numbers.compare(a.path, b.path);
 }

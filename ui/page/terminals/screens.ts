@@ -12,7 +12,7 @@ export interface RecordedTerminal {
   readonly screens: readonly TimedScreen[];
 }
 
-/** Older output is dropped, because megabytes of text make the page slow. */
+/** Only this many characters of recent output are shown, because megabytes of text make the page slow. */
 const MAX_CHARACTERS = 40_000;
 
 export function recordedTerminals(

@@ -70,7 +70,7 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
   );
 }
 
-/** Returns the page of the active master of the topmost system, which comes last in dependency order. */
+/** The URL to open first: that of the active master of the system that comes last in dependency order. */
 function firstAddress(sites: readonly WebSite[], chart: RunChart, timeMs: number): string {
   const hosts = hostsAt(chart, timeMs);
   const spanOf = (site: WebSite) =>

@@ -2,7 +2,7 @@
 
 import type { ErrorCode } from '../../../../core/errors/table.ts';
 
-/** Only the command line raises these. */
+/** Error codes that only the command line raises, and that therefore need no translation here. */
 type CommandLineOnly =
   | `exercise/${'unknown' | 'none' | 'none-in-course' | 'no-answers' | 'no-homework' | 'homework-is-a-site'}`
   | `shell/${'no-editor' | 'file-exists' | 'one-scenario' | 'no-step' | 'needs-terminal'}`;

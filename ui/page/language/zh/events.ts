@@ -1,8 +1,8 @@
-/** The trace events of the built-in plugins in Chinese, by type. The facts are the event's fields. */
+/** Chinese templates for the trace events of the built-in plugins, by type. Placeholders name event fields. */
 
 import type { Facts } from '../../../../core/errors/message.ts';
 
-/** The facts are the name of the fault and its options, as written in the step. */
+/** Builds the template for a fault's title from the fault's name and options, as written in the step. */
 function faultTitle({ fault: _, process, host, ...others }: Facts): string {
   const target = [host && '{host}', process && '{process}'].filter(Boolean).join(' 上的 ');
   const options = Object.keys(others).map((key) =>

@@ -408,7 +408,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'one-run': '{1}：{%2}',
   'some-failed': '{2} 次运行中有 {1} 次失败',
 
-  // What a check has seen
+  // Actual values that checks report
   'saw-and': '，且',
   'and-on': ' 和 ',
   'application-state': '{1} 为 {2}',

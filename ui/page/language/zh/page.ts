@@ -1,4 +1,4 @@
-/** The texts of the page in Chinese. A text that is not here is a type error where it is used. */
+/** Chinese translations of the UI strings. Using a string that is missing here is a type error. */
 
 export const PAGE = {
   // All screens
@@ -200,7 +200,7 @@ export const PAGE = {
   'Zoom out': '缩小',
   all: '全部',
 
-  // Looking into hosts
+  // The inspector
   Inspect: '查看内部',
   Host: '主机',
   Names: '名称',

@@ -1,8 +1,8 @@
-/** Names and fixed values of trace events in Chinese. Where one is missing, the page shows the name. */
+/** Chinese translations of names and fixed values in trace events. A term without an entry is shown in English. */
 
 export const TERMS: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    // States that the real software prints keep their name beside the Chinese, as logs have only that.
+    // These states keep the English name next to the Chinese, because the real software logs only the English.
     leader: '领导者 leader',
     follower: '跟随者 follower',
     observer: '观察者 observer',
@@ -183,7 +183,7 @@ export const TERMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** By the part after the dot. The page shows the whole name too, since scenarios have only that. */
+/** Chinese names of measures, keyed by the part after the last dot. The page also shows the full English name. */
 export const MEASURES: ReadonlyMap<string, string> = new Map(
   Object.entries({
     ops: '发起的操作',
