@@ -74,7 +74,7 @@ function remove(host: HostPlan, rollout: Rollout): void {
   rollout.update(ROLE);
 }
 
-/** Moves a server to another host. Checks it last: with a lower id, it can join only once its peers know its address. */
+/** Moves a server to another host, and checks it last: a lower id can join only once its peers know its address. */
 function move(from: HostPlan, to: HostPlan, rollout: Rollout): void {
   const peers = peersOf(from, rollout);
   if (isDynamic(from))

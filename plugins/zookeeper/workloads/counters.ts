@@ -131,7 +131,7 @@ class CountingClient {
         await zk.sync(path);
         const read = await zk.getData(path);
         if (!own.lacks(this.shareOf(read.text))) return read;
-        // Writes first, to be sure that the read is current. `sync` is not enough, as a deposed leader answers it alone.
+        // Writes first, so that the read is current. `sync` is not enough: a deposed leader answers it alone.
         await zk.setData(path.slice(0, path.lastIndexOf('/')), '');
         return zk.getData(path);
       });

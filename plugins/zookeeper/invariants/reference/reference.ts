@@ -163,7 +163,7 @@ export class ReferenceModel {
     fail(`${hex(zxid)} is ${is} where ${JSON.stringify(expected)} was due`);
   }
 
-  /** The changes that a request should make. In a multi, each operation sees the earlier ones, and all or none apply. */
+  /** The changes that a request should make. A multi is atomic, and each operation sees the earlier ones. */
   private expected(
     { asked, identities }: Request,
     contents: TracedTransaction,
