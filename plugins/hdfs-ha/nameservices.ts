@@ -1,4 +1,4 @@
-/** Reads nameservices and NameNode addresses from a `Configuration` or from a host's planned files. */
+/** Reads nameservices and NameNode addresses from a `Configuration` or from a host's planned configuration. */
 
 import { hadoopIllegalArgument, illegalArgument } from '../../core/java/index.ts';
 import { type HostPlan, isNamed, type System } from '../../core/plugin/index.ts';
@@ -11,12 +11,12 @@ import {
 } from '../hadoop-common/api.ts';
 import { hdfsKeys } from './keys/index.ts';
 
-/** The default port of an address without one. */
+/** The port used when a NameNode address does not specify a port. */
 export const NAMENODE_RPC_PORT = 8020;
 const NAMENODE_HTTP_PORT = 9870;
 const WILDCARD = '0.0.0.0';
 
-/** A `Configuration`, or the planned keys of a host. */
+/** A running process's `Configuration`, or a host's planned configuration. */
 export interface ConfigurationSource {
   get(name: string): string | undefined;
 }
@@ -27,7 +27,7 @@ export interface NameNodeIds {
   readonly nameNodeId: string | undefined;
 }
 
-/** `key.nameservice.namenode`, without the ids that are missing. */
+/** Builds the name `key.nameservice.namenode`, skipping undefined and empty ids. */
 function withSuffixes(key: HadoopKey<unknown>, ...ids: readonly (string | undefined)[]): string {
   return [key.name, ...ids.filter((id) => id !== undefined && id !== '')].join('.');
 }
@@ -40,12 +40,12 @@ function trimmedValue(conf: ConfigurationSource, name: string): string | undefin
   return conf.get(name)?.trim() || undefined;
 }
 
-/** All nameservices that the configuration knows. */
+/** All nameservices listed in `dfs.nameservices`. */
 export function nameserviceIds(conf: ConfigurationSource): readonly string[] {
   return listOf(conf, 'dfs.nameservices');
 }
 
-/** The nameservices of this cluster. Clients can also know others. */
+/** The nameservices that belong to this cluster: `dfs.internal.nameservices`, or all if that key is empty. */
 export function ownNameserviceIds(conf: ConfigurationSource): readonly string[] {
   const own = listOf(conf, 'dfs.internal.nameservices');
   return own.length === 0 ? nameserviceIds(conf) : own;
@@ -56,7 +56,7 @@ export function nameNodeIds(conf: ConfigurationSource, nameserviceId?: string): 
   return listOf(conf, withSuffixes(hdfsKeys['dfs.ha.namenodes'], nameserviceId));
 }
 
-/** Undefined unless there is exactly one nameservice. */
+/** Returns the nameservice id if exactly one is configured, otherwise undefined. */
 export function onlyNameserviceId(conf: ConfigurationSource): string | undefined {
   const ids = nameserviceIds(conf);
   return ids.length === 1 ? ids[0] : undefined;
@@ -83,7 +83,7 @@ export function nameNodeRpcAddresses(conf: ConfigurationSource, nameservice: str
   return ids.flatMap((id) => nameNodeRpcAddress(conf, nameservice, id) ?? []);
 }
 
-/** A single NameNode without an RPC address uses the address in `fs.defaultFS`. */
+/** Returns a NameNode's RPC address. For a non-HA NameNode, falls back to the address in `fs.defaultFS`. */
 export function nameNodeAddress(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,
@@ -102,7 +102,7 @@ export function fileSystemAddress(uri: string | undefined): NetAddress | undefin
   return match ? parseAddress(match[1]!, NAMENODE_RPC_PORT) : undefined;
 }
 
-/** The address for DataNodes, controllers and administrators. */
+/** The NameNode's service RPC address, used by DataNodes, failover controllers and administrators. */
 export function nameNodeServiceAddress(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,
@@ -113,7 +113,7 @@ export function nameNodeServiceAddress(
   return addressAt(conf, service) ?? nameNodeAddress(conf, own, nameNodeId);
 }
 
-/** The address for health checks, if it has one of its own. */
+/** The NameNode's lifeline RPC address, used for health checks. Undefined if not configured. */
 export function nameNodeLifelineAddress(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,
@@ -147,7 +147,7 @@ export function httpBindAddress(
   return parseAddress(text ?? `${WILDCARD}:${NAMENODE_HTTP_PORT}`);
 }
 
-/** An empty value is not treated as unset, because Hadoop rejects it. */
+/** Parses the address in key `name`. An empty value is parsed too, not treated as unset, as Hadoop rejects it. */
 function addressAt(conf: ConfigurationSource, name: string): NetAddress | undefined {
   const text = conf.get(name);
   return text === undefined ? undefined : parseAddress(text, NAMENODE_RPC_PORT);
@@ -168,12 +168,12 @@ export function nameserviceUris(conf: ConfigurationSource): string[] {
 /** Whether a configured host name is this host. */
 export type IsLocal = (host: string) => boolean;
 
-/** Matches a planned host by its names, its address or `localhost`. */
+/** Returns a predicate that matches the host's planned names and address, loopback, and the wildcard address. */
 export function isLocalToPlan(host: Omit<HostPlan, 'roles'>): IsLocal {
   return (name) => isNamed(host, name) || ['localhost', '127.0.0.1', WILDCARD].includes(name);
 }
 
-/** Matches the names that `/etc/hosts` of a running host has for its own addresses. */
+/** Returns a predicate that matches names that resolve to an address of the running host. */
 export function isLocalToHost(sys: System): IsLocal {
   return (name) => {
     const address = addressOf(sys, name) ?? '';
@@ -206,7 +206,7 @@ export function ownNameNodeId(
   return matchingNameNode(conf, { nameserviceId }, isLocal)?.nameNodeId;
 }
 
-/** The NameNode with the known ids whose RPC address is on this host. */
+/** Finds the NameNode that matches the `known` ids and has its RPC address on this host. */
 function matchingNameNode(
   conf: ConfigurationSource,
   known: Partial<NameNodeIds>,
@@ -261,7 +261,7 @@ export function hasOwnNameNode(
   );
 }
 
-/** Whether failover controllers choose the active NameNode, by the planned keys. */
+/** Whether automatic failover is enabled for the nameservice. */
 export function hasAutomaticFailover(
   conf: ConfigurationSource,
   nameserviceId: string | undefined,

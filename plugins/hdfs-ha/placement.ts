@@ -1,4 +1,4 @@
-/** The planned nameservices of a cluster and the hosts of their NameNodes. */
+/** Derives a cluster's nameservices and NameNode hosts from its planned configuration. */
 
 import type { ClusterPlan, HostPlan } from '../../core/plugin/index.ts';
 import { partsOf, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
@@ -17,7 +17,7 @@ function runsNameNode({ roles }: HostPlan): boolean {
   return roles.includes('NameNode');
 }
 
-/** The user that runs the NameNodes, to whom the root folder of HDFS belongs. */
+/** The HDFS superuser: the user that runs the NameNodes and owns the root directory. */
 export function superuserOf({ hosts }: ClusterPlan): string {
   const first = hosts.find(runsNameNode);
   const user = first && new Map(assignmentsOf(first)).get('HDFS_NAMENODE_USER');
@@ -42,7 +42,7 @@ export interface PlannedNameservice {
   readonly nameNodes: readonly { readonly id: string | undefined; readonly host: string }[];
 }
 
-/** Taken from the configuration of the first host with a NameNode. */
+/** Returns the cluster's nameservices, as configured on the first NameNode host. */
 export function plannedNameservices({ hosts }: ClusterPlan): readonly PlannedNameservice[] {
   const first = hosts.find(runsNameNode);
   if (!first) return [];

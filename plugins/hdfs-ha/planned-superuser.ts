@@ -3,7 +3,7 @@
 import type { ClusterPlan, HostPlan } from '../../core/plugin/index.ts';
 import { plannedKeys, principalOnHost } from '../hadoop-common/api.ts';
 
-/** Whether daemons and users must log in. */
+/** Whether the cluster uses Kerberos authentication. */
 export function isSecured({ hosts }: ClusterPlan): boolean {
   return (
     hosts.some(({ roles }) => roles.includes('krb5kdc')) &&
@@ -11,7 +11,7 @@ export function isSecured({ hosts }: ClusterPlan): boolean {
   );
 }
 
-/** Wraps commands in a login with the NameNodes' key table, which makes them the superuser's. */
+/** Wraps commands in a Kerberos login with the NameNode's keytab, so that they run as the HDFS superuser. */
 export function asSuperuser(host: HostPlan, commands: readonly string[]): string {
   const keys = plannedKeys(host);
   const principal = keys.get('dfs.namenode.kerberos.principal') ?? '';

@@ -1,4 +1,4 @@
-/** The server side of `dfsadmin -reconfig`: a running daemon applies some keys of its changed files. */
+/** The server side of `dfsadmin -reconfig`: a running daemon reloads its reconfigurable keys. */
 
 import { illegalArgument } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
@@ -44,7 +44,7 @@ interface ReconfigurableDaemon {
   readonly log: Logger;
   /** The configuration in effect. Applied changes are written to it. */
   conf(): Configuration;
-  /** In the order in which the real daemon lists them. */
+  /** The reconfigurable keys, in the order in which Hadoop lists them. */
   readonly keys: Readonly<Record<string, KeyHandler>>;
   /** @throws JavaException AccessControlException */
   checkSuperuser(call: RpcCall): void;
@@ -81,7 +81,7 @@ export function positiveKeyHandler(
   };
 }
 
-/** Other changed keys are only logged: the status does not show that they need a restart. */
+/** Applies changed reconfigurable keys. Changes to other keys are logged but left out of the reported status. */
 function applyChanges({ sys, log, conf, keys }: ReconfigurableDaemon): KeyChange[] {
   log.info(LOGGER, 'Starting reconfiguration task.');
   const [current, next] = [conf(), Configuration.load(sys, HDFS_SITE)];

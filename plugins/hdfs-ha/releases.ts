@@ -1,4 +1,4 @@
-/** How HDFS of other releases of Hadoop differs from the modelled one. */
+/** How HDFS in other Hadoop releases differs from the modelled release. */
 
 import type { ReleaseTable } from '../../core/plugin/internal.ts';
 import { bugDifferences, HADOOP } from '../hadoop-common/api.ts';

@@ -26,7 +26,7 @@ export const service: ServiceDefinition = {
     const nodes = Math.max(1, hostsOf(cluster, 'DataNode').length);
     const files =
       wanted < nodes ? Math.ceil(Math.log(MAX_MISS_PROBABILITY) / Math.log(1 - wanted / nodes)) : 1;
-    // HDFS stores a file with fewer DataNodes than replicas, but refuses to append to it.
+    // Caps replication at the DataNode count: HDFS can create an under-replicated file, but refuses to append to it.
     const replicas = wanted > nodes ? nodes : undefined;
     return { ...APPEND, files, replicas, every: `${2 * files}s` };
   },
@@ -39,9 +39,9 @@ function replicationOf(cluster: ClusterPlan): number {
 }
 
 /**
- * Makes a write time out twice. After a time-out on the lost DataNode, a writer asks for a spare one. The
- * NameNode offers none with over twice the average load, so the write fails if another writer hangs on
- * all spares. The retry gets the lost DataNode again. This works only with fewer spares than replicas.
+ * Builds a workload in which a write times out twice. After timing out on the lost DataNode, a writer asks for a
+ * replacement. The NameNode excludes nodes with over twice the average load, so the write fails if another writer
+ * is stuck on all spare nodes. The retry gets the lost DataNode again. Requires fewer spare nodes than replicas.
  */
 function worstCaseWorkload(lost: HostPlan, cluster: ClusterPlan) {
   const others = hostsOf(cluster, 'DataNode').filter((host) => host !== lost.name);
@@ -57,12 +57,12 @@ function worstCaseWorkload(lost: HostPlan, cluster: ClusterPlan) {
   return { ...APPEND, pipelines, every: '8s' };
 }
 
-/** Steps that move the active state to another host. Undefined if stopping the active NameNode does it. */
+/** Steps that fail over to another host. Undefined if stopping the active NameNode is enough. */
 function handOver(
   { role, from, to }: HandOver,
   cluster: ClusterPlan,
 ): readonly unknown[] | undefined {
-  // The active controller is always on the host of the active NameNode.
+  // A ZKFC needs no steps, because the active ZKFC follows the active NameNode.
   if (role !== 'NameNode') return [];
   const nameservice = plannedNameservices(cluster).find(({ nameNodes }) =>
     nameNodes.some(({ host }) => host === to.name),

@@ -10,7 +10,7 @@ import { service } from './service.ts';
 
 const EXCLUDED = '/root/hdfs.exclude';
 
-/** Needed because healing restarts a crashed NameNode. "Unable to finalize" is a disk error, not a bug. */
+/** Detects NameNode assertion failures, which a restart would hide. Ignores "Unable to finalize", a disk error. */
 const NO_BROKEN_ASSERTION = {
   name: 'no NameNode ends by a failed assertion',
   expect: {
@@ -55,7 +55,7 @@ export const storms: StormsDefinition = {
       kind: 'hdfs-decommission',
       masters,
       refresh: 'hdfs dfsadmin -refreshNodes',
-      // An existing exclude file may list hosts that must stay on it.
+      // Decommissions no hosts if the cluster has its own exclude file, whose entries must be preserved.
       workers: own || masters.length === 0 ? [] : hostsOf(cluster, 'DataNode'),
       path: EXCLUDED,
       conf: { 'hdfs-site.xml': { 'dfs.hosts.exclude': EXCLUDED } },

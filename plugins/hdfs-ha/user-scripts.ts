@@ -1,4 +1,4 @@
-/** The user's fencing and topology scripts, which site files refer to by path: import and advice. */
+/** Imports and checks the user's fencing and topology scripts, which site files refer to by path. */
 
 import type { Advice, AdviceDefinition, HostPlan, MissingConf } from '../../core/plugin/index.ts';
 import { plannedKeys } from '../hadoop-common/api.ts';
@@ -18,7 +18,7 @@ function fencingScripts(methods: string | undefined): readonly string[] {
   return [...(methods ?? '').matchAll(OWN_SCRIPT)].map(([, path = '']) => path);
 }
 
-/** Puts the scripts of the source at their paths. A missing fencing script is replaced by one that succeeds. */
+/** Installs imported scripts at their configured paths. A missing fencing script gets a stub that exits 0. */
 export function missingScripts(
   host: HostPlan,
   texts: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-/** Trace events of JournalNodes and their writers. Digests of adjacent ranges add up. */
+/** Trace events of JournalNodes and their writers. The digests of adjacent txid ranges can be summed. */
 
 import { type EventDefinition, t } from '../../core/plugin/index.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Deliberate bugs of the journal, enabled in tests by the hook `mutant:<name>` of a running
- * process. The invariants must detect each. Those named after an issue are former bugs of Hadoop.
+ * process. The invariants must detect each bug. Mutants named after a Jira issue reproduce past Hadoop bugs.
  */
 
 import type { System } from '../../core/plugin/index.ts';

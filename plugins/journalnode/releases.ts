@@ -1,4 +1,4 @@
-/** How the journal of other releases of Hadoop differs from the modelled one. */
+/** How the JournalNode in other Hadoop releases differs from the modelled release. */
 
 import type { ReleaseTable } from '../../core/plugin/internal.ts';
 import { HADOOP } from '../hadoop-common/api.ts';

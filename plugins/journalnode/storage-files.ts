@@ -8,7 +8,7 @@ export const STORAGE_LOGGER = 'common.Storage';
 
 export type Properties = Readonly<Record<string, string>>;
 
-/** `Storage.writeProperties`: writes and syncs the file. Pass the keys in the order of JDK 8. */
+/** `Storage.writeProperties`: writes and syncs the file. Pass the keys in the order in which JDK 8 writes them. */
 export function writeProperties(sys: System, path: string, properties: object): Promise<void> {
   const lines = Object.entries(properties).map(([name, value]) => `${name}=${value}\n`);
   sys.disk.write(path, `#${javaDate(sys.clock.wall())}\n${lines.join('')}`);

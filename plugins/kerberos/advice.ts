@@ -1,4 +1,4 @@
-/** Advice about a `krb5.conf` that leads to no KDC of the cluster. */
+/** Warns if a `krb5.conf` does not point to any KDC in the cluster. */
 
 import { type AdviceDefinition, isNamed } from '../../core/plugin/index.ts';
 import { namedKdcs } from './named-kdcs.ts';

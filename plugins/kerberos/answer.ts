@@ -39,7 +39,7 @@ export function answerTicketRequest(
   return { ticket, sealedWith: user?.key ?? '' };
 }
 
-/** The end of a ticket: the earliest of all limits. */
+/** Computes a ticket's expiry and renewal deadline, each capped by the strictest applicable limit. */
 function timesOf(
   { ticket: old, renews, lifetimeMs, renewableMs }: KdcRequest,
   principals: readonly (Principal | undefined)[],

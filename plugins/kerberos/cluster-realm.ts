@@ -16,10 +16,10 @@ import { DATABASE, formatDatabase, KDC_CONF, type Principal } from './database.t
 /** Used if no file names a realm. */
 const DEFAULT_REALM = 'LAB';
 const HOST_KEYTAB = '/etc/krb5.keytab';
-/** `ktadd` changes the key of a new principal once. */
+/** The initial key version number. It is 2 because `ktadd` rekeys a new principal once. */
 const KVNO = 2;
 
-/** The files of a host. Empty in a cluster without a KDC. */
+/** The Kerberos files to install on a host. Empty if the cluster has no KDC. */
 export function realmFiles(host: HostPlan, cluster: ClusterPlan): FileTree {
   const kdcs = cluster.hosts.filter(({ roles }) => roles.includes('krb5kdc'));
   if (kdcs.length === 0) return {};
@@ -103,7 +103,7 @@ function entryOf(principal: string): KeytabEntry {
   return { principal, kvno: KVNO, key: keyFromPassword(principal, ''), writtenMs: 0 };
 }
 
-/** Path -> principals. */
+/** Maps the path of each keytab on the host to its principals. */
 function keytabsOf(host: HostPlan, realm: string): Map<string, Set<string>> {
   const keytabs = new Map([[HOST_KEYTAB, new Set([`host/${host.name}@${realm}`])]]);
   for (const { path, principal } of namedKeytabs(host)) {
@@ -116,11 +116,11 @@ function keytabsOf(host: HostPlan, realm: string): Map<string, Set<string>> {
 
 interface NamedKeytab {
   readonly path: string;
-  /** As written: `nn/_HOST@LAB`. */
+  /** As configured, before `_HOST` is substituted: `nn/_HOST@LAB`. */
   readonly principal: string;
 }
 
-/** The key tables in the keys of Hadoop, as `dfs.namenode.keytab.file`, and in JAAS files. */
+/** The keytabs named by Hadoop keys such as `dfs.namenode.keytab.file`, and by JAAS files. */
 function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
   const files = Object.values(conf);
   const keys = new Map(files.flatMap((file) => Object.entries(file.keys)));
@@ -133,7 +133,7 @@ function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
       ([other]) => other.startsWith(owner) && /\bprincipal$/.test(other),
     );
     const file = expanded(path);
-    // Cloudera Manager starts daemons in the folder of their configuration.
+    // Resolves a relative path against the configuration directory, where Cloudera Manager starts daemons.
     const source = files.findLast(({ keys }) => Object.hasOwn(keys, key))!.path;
     const full = file.startsWith('/')
       ? file

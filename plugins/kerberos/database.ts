@@ -28,13 +28,13 @@ export function formatDatabase(principals: Iterable<Principal>): string {
   return [...principals].map((principal) => `${JSON.stringify(principal)}\n`).join('');
 }
 
-/** @throws SystemError if this host has none */
+/** @throws SystemError if this host has no KDC database */
 export function readDatabase({ disk }: System): Map<string, Principal> {
   const principals = parseJsonLines<Principal>(disk.readText(DATABASE));
   return new Map(principals.map((principal) => [principal.name, principal]));
 }
 
-/** For the KDC: reads the file again only after a change. */
+/** Returns a caching reader for the KDC, which rereads the database file only after it has changed. */
 export function databaseReader(sys: System): () => Database {
   let version = '';
   let database: Database = new Map();

@@ -52,7 +52,7 @@ export default definePlugin({
   running: started,
 });
 
-/** Formatting needs tickets, so the KDC starts first. */
+/** Steps that start the KDCs. They run first, because formatting needs Kerberos tickets. */
 function started({ hosts }: ClusterPlan) {
   const kdcs = hosts.filter(({ roles }) => roles.includes('krb5kdc')).map(({ name }) => name);
   return kdcs.length === 0 ? [] : [{ host: kdcs, run: 'pgrep krb5kdc || krb5kdc' }];

@@ -71,7 +71,7 @@ function log(sys: System, text: string): void {
   ignoringDiskErrors(undefined, () => sys.disk.append(LOG, line));
 }
 
-/** Returns `otherwise` after a disk error: a full disk or a missing file does not end the KDC. */
+/** Returns `otherwise` after a disk error, so that a full disk or a missing file does not crash the KDC. */
 function ignoringDiskErrors<T>(otherwise: T, use: () => T): T {
   try {
     return use();

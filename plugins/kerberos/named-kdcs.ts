@@ -4,7 +4,7 @@ import type { HostPlan, NamedHost } from '../../core/plugin/index.ts';
 
 interface NamedKdc {
   readonly name: string;
-  /** Its line in the file, starting at 1. */
+  /** The 1-based line number in `krb5.conf`. */
   readonly line: number;
 }
 
@@ -21,7 +21,7 @@ export function namedKdcs({ conf }: HostPlan): readonly NamedKdc[] {
   });
 }
 
-/** The KDC hosts for an import; none if Hadoop does not use Kerberos. */
+/** The KDC hosts to add to an imported cluster. Empty if Hadoop does not use Kerberos. */
 export function hostsOfKdcs(host: HostPlan): readonly NamedHost[] {
   const isUsed = Object.values(host.conf).some(({ keys }) => {
     return keys['hadoop.security.authentication']?.trim().toLowerCase() === 'kerberos';

@@ -7,7 +7,7 @@ import { isSecured } from '../planned-superuser.ts';
 
 const LOGIN = ['dfs.namenode.keytab.file', 'dfs.namenode.kerberos.principal'] as const;
 
-/** `line` has one or more calls of `hdfs`. */
+/** Rewrites a shell command line so that its `hdfs` commands run as the HDFS superuser. */
 export function asAdmin(line: string, host: HostPlan, cluster: ClusterPlan): string {
   if (isSecured(cluster)) return withTicket(host, LOGIN, line);
   const user = superuserOf(cluster);

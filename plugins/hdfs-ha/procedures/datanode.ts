@@ -44,7 +44,7 @@ export const dataNode: Procedure = {
   remove,
 };
 
-/** The NameNode lists a stopped DataNode as live for ten minutes, so the DataNode itself is asked. */
+/** Health checks that query the DataNode directly: the NameNode lists a stopped DataNode as live for ten minutes. */
 function checks(host: HostPlan, cluster: ClusterPlan) {
   const { name } = host;
   if (plannedKeys(host).get('dfs.http.policy')?.trim() === 'HTTPS_ONLY')
@@ -57,7 +57,7 @@ function checks(host: HostPlan, cluster: ClusterPlan) {
   ];
 }
 
-/** Its blocks are copied to other DataNodes before it stops. */
+/** Decommissions a DataNode, so that its blocks are re-replicated before it is stopped. */
 function remove(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
   rollout.edit(`Exclude ${name} from HDFS`, (other) => {

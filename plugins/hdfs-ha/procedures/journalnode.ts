@@ -39,7 +39,7 @@ const reads = readsOf(ROLE, 'hdfs_jaas.conf');
 
 export const journalNode: Procedure = {
   stoppedWith: 'hdfs --daemon stop journalnode',
-  // Only with Kerberos does it need the addresses of the NameNodes, to know their principals.
+  // A JournalNode reads the NameNode addresses only with Kerberos, to derive the NameNodes' principals.
   reads: (setting, host) =>
     reads(setting, host) &&
     (!isNameNodeList(setting) ||
@@ -55,7 +55,7 @@ export const journalNode: Procedure = {
   remove,
 };
 
-/** A JournalNode that was away gets no edits until the next segment begins. */
+/** Rolls the edit log and checks for the new segment, since a restarted JournalNode gets no edits until a roll. */
 function checks(host: HostPlan, cluster: ClusterPlan) {
   const [nameNode = host] = hostsWith('NameNode', cluster);
   const nameservices = ownNameserviceIds(plannedKeys(nameNode));
@@ -70,7 +70,10 @@ function checks(host: HostPlan, cluster: ClusterPlan) {
   });
 }
 
-/** Waits after the restart: a standby's first call on a closed connection fails, and in a failover it then aborts. */
+/**
+ * Restarts a JournalNode, then waits for idle RPC connections to time out. Otherwise the standby NameNode's
+ * next call would fail on its stale connection, which aborts the NameNode during a failover.
+ */
 function restart(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
   const idleMs =
@@ -83,7 +86,7 @@ function restart(host: HostPlan, rollout: Rollout): void {
   );
 }
 
-/** One JournalNode at a time, so that each old majority overlaps each new one. */
+/** Adds a single JournalNode, so that every majority of the old set overlaps every majority of the new set. */
 function add(host: HostPlan, rollout: Rollout): void {
   const wanted = journalsWith(host, rollout.target);
   const journals = journalsOf(rollout.cluster).flatMap((journal) => {
@@ -141,7 +144,7 @@ function listed(host: HostPlan, journals: readonly Journal[]): SettingEdit[] {
   );
 }
 
-/** The journals in the files of the NameNodes. */
+/** The journals configured on the NameNode hosts. */
 function journalsOf(cluster: ClusterPlan): Journal[] {
   const journals = hostsWith('NameNode', cluster).flatMap((host) =>
     settingsOf(host, (key) => key.startsWith(SHARED_EDITS)).flatMap((setting) => {

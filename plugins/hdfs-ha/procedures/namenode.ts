@@ -65,7 +65,7 @@ export const nameNode: Procedure = {
     const line = `${reconfig} start && sleep 5 && ${reconfig} status | grep -q SUCCESS`;
     return asAdmin(line, host, cluster);
   },
-  // A NameNode leaves safe mode when it has loaded its image and the DataNodes have reported.
+  // Waits for safe mode to end, which shows that the image is loaded and the DataNodes have reported.
   checks(host, cluster) {
     const line = `hdfs dfsadmin -fs hdfs://${identityOf(host).address} -safemode get | grep -q OFF`;
     const shows = `${ROLE} on ${host.name} has left safe mode`;
@@ -107,7 +107,7 @@ function restart(host: HostPlan, due: string, rollout: Rollout): void {
   );
 }
 
-/** The new controller starts last: its NameNode must not become active before everyone knows it. */
+/** Adds a NameNode. Its ZKFC starts last, so that it cannot become active before all hosts are reconfigured. */
 function add(host: HostPlan, rollout: Rollout): void {
   const { name } = host;
   const { id = '', nameservice } = identityOf(host);
@@ -154,7 +154,7 @@ function retire(host: HostPlan, rollout: Rollout): void {
   ]);
 }
 
-/** Makes another NameNode active, if there is one that can take over. */
+/** Commands that fail over from `host` to another NameNode; empty if no NameNode can take over. */
 function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   const { id, nameservice } = identityOf(host);
   const keys = plannedKeys(host);
@@ -165,10 +165,10 @@ function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   if (!peer) return [];
   const haadmin = `hdfs haadmin${ownNameserviceIds(keys).length > 1 ? ` -ns ${nameservice}` : ''}`;
   const peerId = identityOf(peer).id;
-  // `-failover` needs a fencing method, which a cluster without controllers may lack.
+  // Without ZKFCs, uses manual transitions: `-failover` needs a fencing method, which may not be configured.
   const manual = `if ${haadmin} -getServiceState ${id} | grep -q active; then ${haadmin} -transitionToStandby ${id} && ${haadmin} -transitionToActive ${peerId}; fi`;
   const line = hasControllers ? `${haadmin} -failover ${id} ${peerId}` : manual;
-  // A controller that has just started refuses until it has seen its NameNode healthy.
+  // Retried, because a newly started ZKFC refuses a failover until it has seen its NameNode healthy.
   return [{ host: host.name, run: asAdmin(line, host, cluster), isRepeated: hasControllers }];
 }
 
@@ -183,7 +183,7 @@ function idListOf(nameservice: string | undefined): IdList {
   return { key: `dfs.ha.namenodes.${nameservice}`, suffixOf: (id) => `.${nameservice}.${id}` };
 }
 
-/** The ids and the RPC address of the NameNode of a host, by its own files. */
+/** The ids and RPC address of the host's NameNode, according to that host's configuration. */
 function identityOf(host: HostPlan) {
   const keys = plannedKeys(host);
   const places = orUnsuffixed(ownNameserviceIds(keys)).flatMap((nameservice) =>

@@ -39,7 +39,7 @@ export function fullAclEntries({ mode, acl = [] }: ModeAndAcl): AclEntry[] {
   return [entry('user', mode >> 6), ...group, entry('other', mode), ...defaultEntries(acl)];
 }
 
-/** The opposite of {@link fullAclEntries}. @param mode for the sticky bit */
+/** The inverse of {@link fullAclEntries}. @param mode supplies the sticky bit */
 export function toModeAndAcl(entries: readonly AclEntry[], mode: number): ModeAndAcl {
   const access = accessEntries(entries);
   const bitsOf = (type: AclEntry['type']) =>

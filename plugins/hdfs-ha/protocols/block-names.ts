@@ -2,7 +2,7 @@
 
 import type { Block, DatanodeId, DatanodeInfo, ExtendedBlock } from './blocks.ts';
 
-/** Added to the ids of block groups, so that they are exact numbers. In Hadoop they start at -2^63. */
+/** Offset from Hadoop's block group ids, which start at -2^63, to ids that are safe JavaScript integers. */
 const GROUP_ID_SHIFT = 2n ** 63n - 2n ** 52n;
 export const FIRST_GROUP_ID = -(2 ** 52);
 
@@ -10,7 +10,7 @@ export function blockIdText(id: number): string {
   return id < 0 ? String(BigInt(id) - GROUP_ID_SHIFT) : String(id);
 }
 
-/** The opposite of {@link blockIdText}. */
+/** The inverse of {@link blockIdText}. */
 export function parseBlockId(text: string): number {
   return text.startsWith('-') ? Number(BigInt(text) + GROUP_ID_SHIFT) : Number(text);
 }

@@ -26,7 +26,7 @@ export interface DatanodeId {
 /** `DatanodeStorage` with its capacity and usage in bytes. */
 export interface StorageReport {
   readonly storageId: string;
-  /** Absent for a disk. */
+  /** Undefined means `DISK`. */
   readonly type?: StorageType;
   readonly capacity: number;
   readonly dfsUsed: number;
@@ -50,9 +50,9 @@ export interface DatanodeInfo extends DatanodeId {
   readonly adminState: 'Normal' | 'Decommission in progress' | 'Decommissioned';
   /** `DatanodeInfoWithStorage`: in the location of a block, the storage with the replica comes first. */
   readonly storageIds: readonly string[];
-  /** Of the first storage. Absent for a disk. */
+  /** The type of the first storage in `storageIds`. Undefined means `DISK`. */
   readonly storageType?: StorageType;
-  /** Absent in `/default-rack`. */
+  /** Undefined if the DataNode is in `/default-rack`. */
   readonly rack?: string;
 }
 

@@ -10,7 +10,7 @@ import type { XAttr, XAttrSetFlag } from './xattr.ts';
 
 /** `HdfsFileStatus` */
 export interface FileStatus {
-  /** Without the path; empty for the requested path itself. */
+  /** The last path component; empty when the status describes the requested path itself. */
   readonly name: string;
   readonly isDirectory: boolean;
   readonly length: number;
@@ -27,9 +27,9 @@ export interface FileStatus {
   readonly group: string;
   readonly fileId: number;
   readonly childrenNum: number;
-  /** The id of the policy of the file or of a directory above. Absent without one. */
+  /** The id of the storage policy, possibly inherited from an ancestor. Undefined if no policy is set. */
   readonly storagePolicy?: number;
-  /** The id of the erasure coding policy. Absent without one. */
+  /** The id of the erasure coding policy. Undefined if the path is not erasure-coded. */
   readonly ecPolicy?: number;
 }
 
@@ -60,7 +60,7 @@ export interface FsStats {
   readonly missingReplicationOneBlocks: number;
   readonly highestPriorityLowRedundancyBlocks: number;
   readonly pendingDeletionBlocks: number;
-  /** Absent without erasure-coded files. */
+  /** Undefined if there are no erasure-coded files. */
   readonly groups?: GroupStats;
 }
 
@@ -122,7 +122,7 @@ export interface ClientProtocol {
     readonly fileBufferSize: number;
   };
   getFileInfo(params: Src): FileStatus | null;
-  /** One page of a directory, starting after a name. */
+  /** Returns one page of a directory listing: the entries after `startAfter`. */
   getListing(params: Src & { startAfter: string }): {
     readonly entries: readonly FileStatus[];
     readonly remaining: number;
@@ -139,7 +139,7 @@ export interface ClientProtocol {
         blockSize: number;
       },
   ): FileStatus;
-  /** @param newBlock leave the last block as it is */
+  /** @param newBlock append to a new block instead of reopening the last block */
   append(params: LeasedSrc & { readonly newBlock?: boolean }): {
     readonly lastBlock: LocatedBlock | null;
     readonly status: FileStatus;
@@ -179,14 +179,14 @@ export interface ClientProtocol {
   setPermission(params: Src & { permission: number }): null;
   setOwner(params: Src & { owner: string | null; group: string | null }): null;
   setTimes(params: Src & { modificationTime: number; accessTime: number }): null;
-  /** -1 removes a limit, null keeps it. */
+  /** For each quota, -1 clears it and null leaves it unchanged. */
   setQuota(params: Src & { names: number | null; space: number | null }): null;
   rename(params: Src & { dst: string }): boolean;
   truncate(params: LeasedSrc & { newLength: number }): boolean;
   delete(params: Src & { recursive: boolean }): boolean;
   mkdirs(params: Src & CreateModes & { createParent: boolean }): boolean;
 
-  /** Without the entries that are in the permission bits. */
+  /** The returned ACL omits entries that the permission bits already represent. */
   getAclStatus(params: Src): ModeAndAcl & Pick<FileStatus, 'owner' | 'group'>;
   modifyAclEntries(params: AclSpec): null;
   removeAclEntries(params: AclSpec): null;
@@ -203,7 +203,7 @@ export interface ClientProtocol {
   getErasureCodingPolicies(
     params: Record<string, never>,
   ): readonly (ErasureCodingPolicy & { readonly isEnabled: boolean })[];
-  /** Of a file, or for the new files of a directory. Null for replication. */
+  /** Returns the policy of a file, or the policy for new files in a directory. Null means plain replication. */
   getErasureCodingPolicy(params: Src): ErasureCodingPolicy | null;
   /** A null policy selects the default policy. */
   setErasureCodingPolicy(params: Src & { policy: string | null }): null;
@@ -220,16 +220,16 @@ export interface ClientProtocol {
 
   allowSnapshot(params: Src): null;
   disallowSnapshot(params: Src): null;
-  /** Returns the path of the snapshot. An empty name is replaced by one with the date. */
+  /** Returns the path of the snapshot. An empty `name` selects a default name based on the current time. */
   createSnapshot(params: Src & { name: string }): string;
   deleteSnapshot(params: Src & { name: string }): null;
   renameSnapshot(params: Src & { oldName: string; newName: string }): null;
   /** Lists the caller's own directories; a superuser sees all. */
   getSnapshottableDirListing(params: Record<string, never>): readonly SnapshottableDirectory[];
-  /** An empty name is the current state. */
+  /** An empty `from` or `to` refers to the directory's current state. */
   getSnapshotDiffReport(params: Src & { from: string; to: string }): readonly SnapshotDiffEntry[];
 
-  /** Null without Kerberos. */
+  /** Returns null if Kerberos is disabled. */
   getDelegationToken(params: { renewer: string }): TokenIdentifier | null;
   /** Returns the new expiry time. */
   renewDelegationToken(params: { identifier: TokenIdentifier }): number;
@@ -242,7 +242,7 @@ export interface ClientProtocol {
     readonly datanode: DatanodeInfo;
     readonly storages: readonly StorageReport[];
   }[];
-  /** In bytes per second, for all DataNodes; 0 changes nothing. */
+  /** Sets the balancer bandwidth of all DataNodes. A value of 0 is ignored. */
   setBalancerBandwidth(params: { bytesPerSecond: number }): null;
   setSafeMode(params: { action: SafeModeAction; isChecked: boolean }): boolean;
   saveNamespace(params: { timeWindow: number; txGap: number }): boolean;

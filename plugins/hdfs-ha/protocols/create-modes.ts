@@ -1,4 +1,4 @@
-/** `FsCreateModes`: where a directory has a default ACL, that ACL takes the place of the umask. */
+/** `FsCreateModes`: a new file's mode with and without the umask. A default ACL on the parent overrides the umask. */
 
 export interface CreateModes {
   readonly permission: number;

@@ -33,14 +33,14 @@ export interface WriteBlock {
   /** The downstream DataNodes. */
   readonly targets: readonly DatanodeInfo[];
   readonly stage: BlockConstructionStage;
-  /** Allowed length of a replica in a pipeline recovery. */
+  /** The range of replica lengths accepted during pipeline recovery. */
   readonly minBytesRcvd: number;
   readonly maxBytesRcvd: number;
   /** `latestGenerationStamp`: the new stamp of the replica. */
   readonly newStamp: number;
-  /** For a new replica. Absent for a disk. */
+  /** The storage type of a new replica. Undefined means `DISK`. */
   readonly storageType?: StorageType | undefined;
-  /** The DataNode that copies its replica. Absent for a client. */
+  /** The DataNode that is sending its replica. Undefined if the sender is a client. */
   readonly source?: DatanodeId;
 }
 
@@ -72,7 +72,7 @@ export interface TransferBlock {
 /** `OpReplaceBlockProto`: the balancer asks a DataNode to copy a replica from another. */
 export interface ReplaceBlock {
   readonly op: 'REPLACE_BLOCK';
-  /** Absent for a disk. */
+  /** Undefined means `DISK`. */
   readonly storageType?: StorageType;
   readonly block: ExtendedBlock;
   /** The uuid of the DataNode whose replica is no longer needed. */
@@ -80,7 +80,7 @@ export interface ReplaceBlock {
   readonly proxySource: DatanodeInfo;
 }
 
-/** `OpCopyBlockProto`: sends a whole replica at the speed of the balancer. */
+/** `OpCopyBlockProto`: requests a whole replica, throttled to the balancer bandwidth. */
 export interface CopyBlock {
   readonly op: 'COPY_BLOCK';
   readonly block: ExtendedBlock;

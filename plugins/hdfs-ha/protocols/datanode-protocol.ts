@@ -49,12 +49,12 @@ export type DatanodeCommand =
   /** `DNA_SHUTDOWN` */
   | { readonly action: 'shutdown' };
 
-/** `BlockECReconstructionInfo`: the DataNode makes an internal block from others. */
+/** `BlockECReconstructionInfo`: asks a DataNode to rebuild an internal block from the rest of its block group. */
 export interface ReconstructionTask {
   readonly block: ExtendedBlock;
-  /** The group, with its length. */
+  /** The block group that `block` belongs to, including the group's length. */
   readonly group: LocatedBlock;
-  /** Absent for a disk. */
+  /** Undefined means `DISK`. */
   readonly storageType?: StorageType;
 }
 

@@ -14,12 +14,12 @@ export interface BlockWithLocations {
   readonly block: Block;
   /** Uuids of the DataNodes that have a replica. */
   readonly datanodes: readonly string[];
-  /** The types of their storages. Absent if all are disks. */
+  /** The storage type of each replica. Undefined if all are `DISK`. */
   readonly types?: readonly StorageType[];
 }
 
 export interface NamenodeProtocol {
-  /** Blocks of a DataNode, with about `size` bytes in all. */
+  /** Returns blocks stored on a DataNode, totalling about `size` bytes. */
   getBlocks(params: {
     readonly datanode: DatanodeInfo;
     readonly size: number;

@@ -1,6 +1,6 @@
 /** `BlockStoragePolicy`: on which types of storage the replicas of a file belong. */
 
-/** Fast ones first, as `StorageType` lists them. A replica goes to the first type that fits. */
+/** Ordered fastest first, as in Hadoop's `StorageType`. A replica goes to the first type that fits. */
 export const STORAGE_TYPES = ['RAM_DISK', 'SSD', 'DISK', 'ARCHIVE', 'PROVIDED'] as const;
 export type StorageType = (typeof STORAGE_TYPES)[number];
 
@@ -9,7 +9,7 @@ export interface StoragePolicy {
   readonly name: string;
   /** The type for each replica. The last type also applies to all further replicas. */
   readonly types: readonly StorageType[];
-  /** Replacements for a type that is full: when a block is created, and when it is re-replicated. */
+  /** Storage types to use when the preferred type is full: at block creation, and at re-replication. */
   readonly creationFallbacks: readonly StorageType[];
   readonly replicationFallbacks: readonly StorageType[];
 }

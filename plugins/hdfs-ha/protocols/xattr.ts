@@ -1,4 +1,4 @@
-/** `XAttr`: an extended attribute of a file or directory, and how the shell writes its value. */
+/** `XAttr`: extended attributes of files and directories, and the text encodings of their values. */
 
 import { hadoopIllegalArgument, ioError } from '../../../core/java/index.ts';
 import { hex, type JavaException } from '../../hadoop-common/api.ts';
@@ -6,7 +6,7 @@ import { hex, type JavaException } from '../../hadoop-common/api.ts';
 export interface XAttr {
   /** With its namespace: `user.owner`. */
   readonly name: string;
-  /** In hexadecimal form, two digits a byte. */
+  /** Hex-encoded bytes. */
   readonly value: string;
 }
 

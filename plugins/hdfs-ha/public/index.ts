@@ -8,13 +8,13 @@ import { nameOf } from '../commands/fs/path.ts';
 import { HDFS_SITE } from '../keys/index.ts';
 import type { FileStatus } from '../protocols/client-protocol.ts';
 
-/** Relative paths begin in `/user/NAME`. All calls throw `JavaException`. */
+/** An HDFS client. Relative paths resolve against `/user/NAME`. Failed calls throw `JavaException`. */
 export interface Hdfs {
   /** Reads a file, or `length` bytes of it from `offset`. */
   read(path: string, offset?: number, length?: number): Promise<Uint8Array>;
   /** Reads a file as UTF-8. */
   readText(path: string): Promise<string>;
-  /** Creates a file, writes it and closes it. After a failure, a part of it may exist. */
+  /** Creates a file, writes it and closes it. A failure may leave a partial file. */
   write(
     path: string,
     content: Uint8Array | string,
@@ -22,58 +22,58 @@ export interface Hdfs {
   ): Promise<void>;
   /** Creates a file and its directories. This client holds its lease until the writer is closed. */
   create(path: string, options?: { overwrite?: boolean }): Promise<HdfsWriter>;
-  /** Opens an existing file at its end. New blocks go to the DataNodes on `favoredNodes`, if they can. */
+  /** Opens an existing file for appending. New blocks are placed on `favoredNodes` if possible. */
   append(
     path: string,
     options?: { favoredNodes?: readonly string[] | undefined },
   ): Promise<HdfsWriter>;
   /** Undefined if there is no such path. */
   status(path: string): Promise<HdfsStatus | undefined>;
-  /** The entries of a directory, by name. */
+  /** The entries of a directory, sorted by name. */
   list(path: string): Promise<HdfsStatus[]>;
-  /** Creates a directory and those above it. */
+  /** Creates a directory and any missing parents. */
   mkdirs(path: string): Promise<void>;
   /** Atomic. False if `from` is missing or the file `to` exists. */
   rename(from: string, to: string): Promise<boolean>;
   /** False if there is no such path. */
   delete(path: string, options?: { recursive?: boolean }): Promise<boolean>;
-  /** False if it is no file. */
+  /** Returns false if `path` is not a file. */
   setReplication(path: string, replicas: number): Promise<boolean>;
-  /** Takes the lease from the writer of a file, which fences it. Repeat it until it is true: the file is closed. */
+  /** Starts lease recovery, which fences the file's writer. Returns true once the file is closed; poll until then. */
   recoverLease(path: string): Promise<boolean>;
-  /** The last client of a process closes the connections to the NameNodes. Close or abort the writers first. */
+  /** Closes this client; close or abort its writers first. A process's last client closes the NameNode connections. */
   close(): void;
 }
 
 export interface HdfsWriter {
-  /** Buffers the content; a text as UTF-8. */
+  /** Buffers the content. A string is encoded as UTF-8. */
   write(content: Uint8Array | string): Promise<void>;
   /** Waits until new readers see all that was written. */
   hflush(): Promise<void>;
-  /** Waits until it is on the disks of the DataNodes. */
+  /** Waits until all written data is synced to the DataNodes' disks. */
   hsync(): Promise<void>;
   /** Waits until the NameNode has completed the file. */
   close(): Promise<void>;
-  /** Gives up the file. It stays open until its lease is recovered. */
+  /** Abandons the file without closing it. The file stays open until its lease is recovered. */
   abort(): void;
 }
 
 export interface HdfsStatus {
-  /** Without the directory. */
+  /** The last path component. */
   readonly name: string;
   /** False for a file. */
   readonly isDirectory: boolean;
-  /** In bytes. Of an open file, only its finished blocks may count. */
+  /** In bytes. For a file that is open for writing, may exclude the unfinished last block. */
   readonly length: number;
   /** The number of replicas that a file should have. */
   readonly replication: number;
   /** Milliseconds since 1970. */
   readonly modificationTime: number;
-  /** The name of its user. */
+  /** The owner's user name. */
   readonly owner: string;
-  /** The name of its group. */
+  /** The group name. */
   readonly group: string;
-  /** As `0o644`. */
+  /** Mode bits, such as `0o644`. */
   readonly permission: number;
 }
 

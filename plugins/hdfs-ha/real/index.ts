@@ -1,4 +1,4 @@
-/** What the logs of the real daemons of HDFS say about them. */
+/** Log patterns that identify the state of real HDFS daemons. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 
@@ -12,7 +12,7 @@ export default {
       states: {
         standby: /Starting services required for standby state/,
         observer: /Starting services required for observer state/,
-        // The last line of becoming active.
+        // The last line logged during the transition to active.
         active: /Starting CacheReplicationMonitor/,
       },
       rank: /Successfully started new epoch (\d+)/,
@@ -59,7 +59,7 @@ export default {
         registered: /successfully registered with NN/,
         serving: /Acknowledging ACTIVE Namenode|updating state of namenode \S+ to active/,
       },
-      // It registers with each NameNode, and may serve the active one before it reaches the standby.
+      // A DataNode registers with each NameNode in turn, and may serve the active before it reaches the standby.
       early: 'registered',
     },
     SecondaryNameNode: { up: /Checkpoint Period/, states: { checkpointing: /Checkpoint Period/ } },

@@ -51,7 +51,7 @@ class DfsScript extends StartScript {
     await this.onHosts('secondarynamenode', hosts);
   }
 
-  /** The stop script parses the URI itself. */
+  /** Lists the JournalNode hosts. `start-dfs.sh` asks `getconf`; `stop-dfs.sh` parses the shared edits URI itself. */
   private async journalNodes(): Promise<string> {
     if (this.mode === 'start') return this.getconf('-journalNodes');
     const uri = await this.getconf('-confKey', 'dfs.namenode.shared.edits.dir');

@@ -60,7 +60,7 @@ export class Checkpointer {
     this.core = createNameNodeParts(process, this.node, { reads: 'local' }).core;
   }
 
-  /** @throws JavaException if another process has the storage */
+  /** @throws JavaException if another process has locked the storage directory */
   async open(): Promise<void> {
     const { log, conf } = this.process;
     await this.core.image.storage.openForCheckpoints();
@@ -98,7 +98,7 @@ export class Checkpointer {
     return now >= this.lastCheckpointMs + conf.read(hdfsKeys['dfs.namenode.checkpoint.period']);
   }
 
-  /** Rolls the NameNode's log, builds an image up to there, and uploads it. @throws JavaException */
+  /** Rolls the NameNode's edit log, merges the edits into a new image, and uploads it. @throws JavaException */
   private async checkpoint(): Promise<void> {
     const { sys, log } = this.process;
     const signature = await this.namenode.rollEditLog({});
@@ -140,7 +140,7 @@ export class Checkpointer {
     await image.saveImage(namesystem, txid);
   }
 
-  /** Downloads the NameNode's image unless it is the last one made here. Returns whether it did. */
+  /** Downloads the NameNode's image unless it equals the last local checkpoint. Returns true if downloaded. */
   private async takeImage(signature: CheckpointSignature): Promise<boolean> {
     const { sys, log } = this.process;
     const { mostRecentCheckpointTxId: txid } = signature;
@@ -181,7 +181,7 @@ export class Checkpointer {
   }
 }
 
-/** A new layout or cTime of the same cluster is accepted. @throws JavaException for another cluster */
+/** Compares the cluster's ids, ignoring the layout version and cTime. @throws JavaException if they differ */
 function checkSameCluster(theirs: NamespaceInfo, own: NamespaceInfo): void {
   const ids = ['namespaceId', 'clusterId', 'blockPoolId'] as const;
   if (ids.every((id) => theirs[id] === own[id])) return;

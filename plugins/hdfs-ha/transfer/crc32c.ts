@@ -19,7 +19,7 @@ function next(crc: number): number {
 }
 
 const RUN_BYTES = 4_096;
-/** A CRC is linear, so the effect of a run of zeros can be precomputed for each of its 32 bits. */
+/** The precomputed effect of a run of zeros on each of the 32 CRC bits. This works because a CRC is linear. */
 let afterRun: Int32Array | undefined;
 
 function afterZeros(crc: number): number {
@@ -71,7 +71,7 @@ export function encodeChecksums(data: Uint8Array): Uint8Array {
 
 const SUM_OF_ZEROS = crc32c(new Uint8Array(BYTES_PER_CHECKSUM));
 
-/** Returns the checksum of a chunk of `data` by its index. */
+/** Returns a function that computes the checksum of the chunk of `data` at a given index. */
 function chunkSums(data: Uint8Array): (chunk: number) => number {
   const zeroChunks = isZeros(data) ? Math.floor(data.length / BYTES_PER_CHECKSUM) : 0;
   return (at) =>

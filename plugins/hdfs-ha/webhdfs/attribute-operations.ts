@@ -80,7 +80,7 @@ function oneOf<T extends string>(all: readonly T[], name: string, text: string):
   throw invalid(name, `${text} is not one of ${all.join(', ')}.`);
 }
 
-/** `BlockStoragePolicy` in alphabetical order. */
+/** The JSON form of a `BlockStoragePolicy`, with its fields in alphabetical order. */
 function storagePolicy(policy: StoragePolicy): object {
   return {
     // A policy with `RAM_DISK` can be set only when a file is created.

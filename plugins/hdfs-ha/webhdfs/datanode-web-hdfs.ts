@@ -1,4 +1,4 @@
-/** `WebHdfsHandler`: a DataNode reads and writes files for clients that a NameNode sent to it. */
+/** `WebHdfsHandler`: a DataNode reads and writes files for clients that a NameNode has redirected to it. */
 
 import { illegalArgument, json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
@@ -26,7 +26,7 @@ import { remoteException, statusOfError } from './remote-exception.ts';
 import { tokenOf } from './web-login.ts';
 
 const FILE_PERMISSION = 0o644;
-/** Hadoop prints the whole buffer of a checksum, with its unused bytes. */
+/** The padded length of a checksum: Hadoop prints the whole buffer, including unused bytes. */
 const CHECKSUM_HEX_DIGITS = 64;
 const ANY_ORIGIN = { 'Access-Control-Allow-Origin': '*' } as const;
 const JSON_TYPE = { 'Content-Type': 'application/json; charset=utf-8' } as const;
@@ -88,7 +88,7 @@ export async function serveWebHdfsData(
     return response;
   } catch (error) {
     const thrown = ioException(error);
-    // The log has this status for all errors.
+    // The request log records 500 for every error, whatever status is sent.
     log(500);
     return { status: statusOfError(thrown), headers: JSON_TYPE, body: remoteException(thrown) };
   }
@@ -115,7 +115,7 @@ async function answer(
   }
 }
 
-/** Undefined without Kerberos. @throws JavaException if the request has no delegation token */
+/** The user of the request's delegation token; undefined without Kerberos. @throws JavaException if it has none */
 function tokenHolder(sys: System, conf: Configuration, parameters: WebHdfsParameters) {
   const self = kerberosUserOf(sys, conf);
   if (!self) return undefined;

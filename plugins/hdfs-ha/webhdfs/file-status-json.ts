@@ -86,7 +86,7 @@ export function quotaUsage(summary: ContentSummary) {
   };
 }
 
-/** `BlockLocation`, in the order of a `HashMap`. */
+/** The JSON form of each `BlockLocation`, with its fields in Java's `HashMap` iteration order. */
 export function blockLocations({ blocks }: LocatedBlocks) {
   return blocks.map(({ block, offset, locations }) => {
     const names = locations.map(({ address, xferPort }) => `${address}:${xferPort}`);

@@ -169,7 +169,7 @@ export const OPERATIONS: Readonly<
   },
 };
 
-/** Known to Hadoop, but not modelled. */
+/** WebHDFS operations that Hadoop supports but Quorate does not model. */
 export const ABSENT: Readonly<Record<HttpRequest['method'], readonly string[]>> = {
   GET: [
     'CHECKACCESS',
@@ -204,7 +204,7 @@ async function pageOf({ namenode, src, call }: OperationRequest, startAfter: str
   throw fileNotFound(`File ${src} does not exist.`);
 }
 
-/** The root can have snapshots from the start. */
+/** Adds `snapshotEnabled` to the root directory's status, since the root is snapshottable by default. */
 function withSnapshots({ storagePolicy, type, ...status }: ReturnType<typeof fileStatus>) {
   return { ...status, snapshotEnabled: true, storagePolicy, type };
 }

@@ -17,6 +17,6 @@ export interface OperationRequest {
   readonly service: string;
 }
 
-/** An object for JSON, a text that is JSON already, or nothing. */
+/** The response body: an object to serialize, a string that is already JSON, or nothing. */
 type Answer = object | string | null | void;
 export type Operation = (asked: OperationRequest) => Answer | Promise<Answer>;

@@ -11,11 +11,11 @@ const USER = /^[A-Za-z_][A-Za-z0-9._-]*[$]?$/;
 
 const ACL_ENTRY = '(default:)?(user|group|mask|other):[[A-Za-z_][A-Za-z0-9._-]]*:([rwx-]{3})?';
 const ACL_DOMAIN = `^${ACL_ENTRY}(,${ACL_ENTRY})*$`;
-/** Java reads nested character classes as their union. */
+/** Hadoop's pattern with its nested character class flattened, since Java treats nesting as a union. */
 const ACL_SPEC = new RegExp(ACL_DOMAIN.replaceAll('[[A-Za-z_][A-Za-z0-9._-]]', '[A-Za-z0-9._-]'));
 
 export class WebHdfsParameters {
-  /** By name in lower case, as `ParamFilter` passes them on. */
+  /** Keyed by lower-cased parameter name, like Hadoop's `ParamFilter`. */
   private readonly values: ReadonlyMap<string, string>;
   private readonly target: string;
   /** Percent-decoded; `/` for the root. */
@@ -33,17 +33,17 @@ export class WebHdfsParameters {
     }
   }
 
-  /** Without a slash at the end. */
+  /** The path without trailing slashes. */
   get src(): string {
     return this.path.replace(/(?<=.)\/+$/, '');
   }
 
-  /** An empty value counts as none. */
+  /** Returns a parameter's value, or undefined if it is missing or empty. */
   text(name: string): string | undefined {
     return this.values.get(name) || undefined;
   }
 
-  /** All values of a parameter that can stand there several times. */
+  /** Returns all non-empty values of a repeatable parameter. */
   texts(name: string): string[] {
     const all = new URLSearchParams(this.target.replace(/^[^?]*/, ''));
     return [...all].flatMap(([key, value]) => (key.toLowerCase() === name && value ? value : []));

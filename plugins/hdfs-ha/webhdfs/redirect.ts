@@ -1,6 +1,6 @@
 /**
- * WebHDFS redirects: data goes through a DataNode, which the NameNode chooses. The
- * address has the parameters in alphabetical order, with some defaults.
+ * WebHDFS redirects: the NameNode sends reads and writes to a DataNode of its choice. The
+ * redirect URL lists the parameters in alphabetical order, and fills in some defaults.
  */
 
 import { ioError } from '../../../core/java/index.ts';
@@ -17,7 +17,7 @@ import { fileNotFound } from './remote-exception.ts';
 interface Redirected {
   /** Parameters that the DataNode gets, and their defaults. */
   readonly passes: Readonly<Record<string, string | undefined>>;
-  /** The DataNode should have a replica. */
+  /** Whether the operation reads data, so that a DataNode with a replica is preferred. */
   readonly reads: boolean;
 }
 
@@ -42,7 +42,7 @@ const REDIRECTED: Readonly<Record<string, Redirected>> = {
 export interface Redirects {
   readonly sys: System;
   readonly datanodes: DatanodeManager;
-  /** The nameservice, or the address of a lone NameNode. */
+  /** The nameservice, or the address of a non-HA NameNode. */
   readonly authority: string;
 }
 
@@ -71,7 +71,7 @@ export async function redirection(
   return `http://${hostName}:${infoPort}${path}?${query.join('&')}`;
 }
 
-/** With Kerberos, the client gets a delegation token, because a DataNode accepts no ticket. */
+/** The credentials for the redirect URL. With Kerberos, a delegation token, since DataNodes accept no tickets. */
 async function credentials(
   asked: OperationRequest,
   sys: System,

@@ -1,4 +1,4 @@
-/** `ExceptionHandler`: errors as status and JSON. */
+/** `ExceptionHandler`: converts an exception to an HTTP status and a JSON body. */
 
 import { json } from '../../../core/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
@@ -21,7 +21,7 @@ export function statusOfError({ javaClass }: JavaException): number {
 }
 
 export function remoteException({ javaClass, message }: JavaException): string {
-  // `getSimpleName`, also of nested classes.
+  // Like Java's `getSimpleName`: strips the package and any enclosing class.
   const [exception] = javaClass.split(/[.$]/).slice(-1);
   return json({ RemoteException: { exception, javaClassName: javaClass, message } });
 }

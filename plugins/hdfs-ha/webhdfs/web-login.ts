@@ -127,7 +127,7 @@ function unknownUser(why: string): JavaException {
   return new JavaException('java.lang.SecurityException', message);
 }
 
-/** The filter of the web server reads its key table at the start. @throws JavaException */
+/** Checks the web server's keytab, which Hadoop's authentication filter reads at startup. @throws JavaException */
 export function checkWebKeytab({ sys, node, log }: NameNodeParts['core']): void {
   const { conf } = node;
   if (!kerberosUserOf(sys, conf)) return;

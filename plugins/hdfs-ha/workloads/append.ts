@@ -16,7 +16,7 @@ import { connectHdfs, type Hdfs, type HdfsWriter } from '../public/index.ts';
 import { retryUntilSuccess } from './persistence.ts';
 import { logInWorkload } from './workload-login.ts';
 
-/** Separates the block reports of two files, because their order decides the order of the next pipeline. */
+/** Delay between files, so that their block reports, whose order decides the next pipeline, do not interleave. */
 const STAGGER_MS = 200;
 
 export const append = defineWorkload({
@@ -128,7 +128,7 @@ class Appender {
     return true;
   }
 
-  /** If opening fails, nothing has been written. */
+  /** Opens the file for appending. Returns undefined on failure, in which case nothing has been written. */
   private async open(operation: Operation): Promise<HdfsWriter | undefined> {
     const { fs, path, pipeline } = this;
     try {
@@ -144,7 +144,7 @@ class Appender {
     }
   }
 
-  /** Uses a new client, so that the NameNode ends the lease of the old one. */
+  /** Recovers the file with a new client, so that the NameNode revokes the old client's lease. */
   private async recover(): Promise<void> {
     this.fs = connectHdfs(this.sys);
     await retryUntilSuccess(this.sys, async () => {

@@ -29,7 +29,7 @@ export async function retryUntilSuccess<T>(
   }
 }
 
-/** The superuser owns the root folder. Returns whether this is another user than before. */
+/** Switches to the owner of the root directory, who is the superuser. Returns whether the user changed. */
 async function becomeSuperuser(sys: System): Promise<boolean> {
   const before = userOf(sys);
   const { client } = DistributedFileSystem.of(sys);

@@ -13,7 +13,7 @@ import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 
 const PAUSE_MS = 1_000;
 
-/** Waits for the KDC. */
+/** Logs the workload in to Kerberos if needed, waiting until the KDC is available. */
 export async function logInWorkload(sys: System): Promise<void> {
   if (!hasKdc(sys.disk) || kerberosUserOf(sys)?.hasTicket) return;
   const conf = Configuration.load(sys, HDFS_SITE);

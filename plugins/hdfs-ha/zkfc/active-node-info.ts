@@ -1,4 +1,4 @@
-/** `ActiveNodeInfo` of `HAZKInfo.proto`: contents of the lock and the breadcrumb. */
+/** `ActiveNodeInfo` of `HAZKInfo.proto`: the data in the election's lock and breadcrumb znodes. */
 
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
@@ -10,7 +10,7 @@ export interface ActiveNodeInfo {
   readonly zkfcPort: number;
 }
 
-/** In the order of their field numbers, from 1. The first three are strings. */
+/** The protobuf fields in field-number order, starting at 1. The first three are strings. */
 const FIELDS = ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] as const;
 const wireTypeOf = (number: number) => (number <= 3 ? WireType.LengthDelimited : WireType.Varint);
 

@@ -1,4 +1,4 @@
-/** The NameNode of this host, as the service of a failover controller. */
+/** Adapts the local NameNode to the HA service interface that a failover controller manages. */
 
 import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import {
@@ -77,7 +77,7 @@ export function localNameNode(context: HAContext): ControlledService {
   };
 }
 
-/** The stored address must match the configuration, or the wrong node could be fenced. */
+/** Decodes a NameNode from znode data. Its address must match the configuration, to avoid fencing the wrong node. */
 function nameNodeNamed(context: HAContext, name: Uint8Array): HAServiceTarget {
   const info = decodeActiveNodeInfo(name);
   if (!info) throw runtimeException(`Invalid data in ZK: ${hex(name)}`);
@@ -91,7 +91,7 @@ function nameNodeNamed(context: HAContext, name: Uint8Array): HAServiceTarget {
   );
 }
 
-/** A NameNode that hangs delays its failover by the time-out of this request. */
+/** Logs the NameNode's thread dump. If the NameNode hangs, this request delays the failover until it times out. */
 async function logThreads({ conf, log, sys }: HAContext, target: NNHAServiceTarget): Promise<void> {
   const ids = [target.nameserviceId, target.nameNodeId] as const;
   const key = hdfsKeys['dfs.ha.zkfc.nn.http.timeout.ms'];

@@ -1,8 +1,8 @@
 /**
  * A NameNode's connection to one JournalNode.
  *
- * The calls of a writer are sent one at a time, so a slow JournalNode builds up a backlog and delays
- * no other. Edits beyond the limit of the backlog are dropped. After a failed write the JournalNode
+ * A writer's calls are sent one at a time per link, so a slow JournalNode builds up a backlog without
+ * delaying other JournalNodes. Edits beyond the backlog limit are dropped. After a failed write the JournalNode
  * is out of sync until the next segment starts: it gets no edits, only a heartbeat each second.
  */
 
@@ -54,7 +54,7 @@ export class JournalLink {
   backlogBytes = 0;
   /** Set after a failed write, until the next segment starts. */
   outOfSync: { nextHeartbeatMs: number } | undefined;
-  /** Known from replies. */
+  /** The JournalNode's HTTP port. Undefined until a reply has reported it. */
   httpPort: number | undefined;
   private readonly name: string;
   private backlog: Promise<unknown> = Promise.resolve();
@@ -73,7 +73,7 @@ export class JournalLink {
     return this.name;
   }
 
-  /** Runs a call after all earlier ones have ended. */
+  /** Runs a call after all earlier calls on this link have settled. */
   inOrder<T>(call: (node: Remote<QJournalProtocol>) => Promise<T>): Promise<T> {
     const result = this.backlog.then(() => {
       if (!this.writer.isClosed) return call(this.node);
@@ -96,7 +96,7 @@ export class JournalLink {
     return answer;
   }
 
-  /** @throws JavaException before a reply has named the web port */
+  /** @throws JavaException if the JournalNode's HTTP port is not known yet */
   segmentUrl(segmentTxId: number): string {
     const { ref, nsInfo } = this.writer;
     if (!this.httpPort) throw illegalState('No HTTP/HTTPS endpoint');

@@ -1,6 +1,6 @@
 /**
- * A journal on several JournalNodes, for a NameNode. It becomes the only writer by making a majority
- * promise it a new epoch. Edits are durable when a majority has them. Formatting needs all.
+ * A NameNode's client for a journal replicated on JournalNodes. It becomes the only writer once a majority
+ * has promised it a new epoch. Edits are durable when a majority has them. Formatting needs all JournalNodes.
  */
 
 import { illegalState } from '../../../core/java/index.ts';
@@ -41,7 +41,7 @@ export interface QuorumJournalOptions {
   readonly log?: Logger;
 }
 
-/** For calls that need all JournalNodes: the text of a time-out, and the text of a refusal. */
+/** Error messages for calls that need all JournalNodes: the first for a timeout, the second for a failure. */
 const UNANIMOUS = {
   format: ['format() response', 'Could not format one or more JournalNodes'],
   hasSomeData: ['response from loggers', 'Unable to check if JNs are ready for formatting'],
@@ -142,7 +142,7 @@ export class QuorumJournalManager implements JournalManager {
     return selectInputStreams(this.quorum, selection);
   }
 
-  /** Does not wait for the result, because the next purge catches up. */
+  /** Does not wait for replies, because the next purge also deletes whatever this purge missed. */
   async purgeLogsOlderThan(minTxIdToKeep: number): Promise<void> {
     this.writer.log.info(QJM_LOGGER, `Purging remote journals older than txid ${minTxIdToKeep}`);
     for (const link of this.links) {

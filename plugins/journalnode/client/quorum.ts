@@ -11,11 +11,11 @@ import { type JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link
 
 const REMINDER_MS = 1_000;
 
-/** In the order of arrival. */
+/** Each JournalNode's reply, in order of arrival. */
 export type Replies<R> = readonly (readonly [JournalLink, R])[];
 
 interface QuorumCall<R> {
-  /** Its name in the log. */
+  /** The call's name in log messages. */
   readonly name: string;
   readonly limit: HadoopKey<number>;
   ask(link: JournalLink): Promise<R>;
@@ -36,7 +36,7 @@ export class Quorum {
     this.majority = Math.floor(links.length / 2) + 1;
   }
 
-  /** @throws JavaException with fewer good replies than needed */
+  /** @throws JavaException if fewer than `needed` JournalNodes succeed */
   async ofMajority<R>(question: QuorumCall<R>, needed = this.majority): Promise<Replies<R>> {
     const { majority, links, writer } = this;
     const tally = await this.poll(question, needed, majority);
@@ -49,7 +49,7 @@ export class Quorum {
     throw quorumException(`Got too many exceptions to achieve quorum size ${size}`, tally);
   }
 
-  /** @throws JavaException at the first bad reply */
+  /** @throws JavaException as soon as any JournalNode fails */
   async ofAll<R>(question: QuorumCall<R>, late: string, failed: string): Promise<Replies<R>> {
     const tally = await this.poll(question, this.links.length, 0);
     if (!tally) throw ioError(late);
@@ -57,7 +57,7 @@ export class Quorum {
     return tally.good;
   }
 
-  /** Undefined after the time limit. */
+  /** Sends the call to all JournalNodes and collects the replies. Returns undefined on timeout. */
   private async poll<R>(
     { name, limit, ask }: QuorumCall<R>,
     enoughGood: number,

@@ -1,8 +1,8 @@
 /**
  * How a new writer recovers the last segment of the old writer: a round of Paxos.
  *
- * A majority describes its copies. The best of them has every acknowledged edit: a finalized copy,
- * else one of the newest epoch, else the longest. A majority then takes that copy and finalizes it.
+ * A majority of JournalNodes report their copies. The best copy has every acknowledged edit: prefer a finalized
+ * copy, then the newest epoch, then the longest. A majority then accepts that copy and finalizes it.
  */
 
 import { journalKeys } from '../keys.ts';
@@ -76,7 +76,7 @@ export async function finalizeSegment(quorum: Quorum, first: number, last: numbe
   });
 }
 
-/** Of equally good copies, returns the first; undefined if no JournalNode has the segment. @throws JavaException */
+/** Returns the best copy (the first on a tie), or undefined if no JournalNode has one. @throws JavaException */
 export function chooseRecoverySource(
   replies: readonly Copy[],
   isLengthFirst = false,

@@ -1,15 +1,15 @@
-/** How far a JournalNode is behind its writer, in the words of `IPCLoggerChannel.appendReport`. */
+/** Tracks how far a JournalNode lags behind its writer, and formats that like `IPCLoggerChannel.appendReport`. */
 
 export class WriteProgress {
   private committed = { txid: -1, atMs: 0 };
   private acknowledged: { readonly txid: number; readonly atMs: number } | undefined;
 
-  /** A majority has the transaction. */
+  /** Records that a majority of JournalNodes have acknowledged `txid`. */
   commit(txid: number, atMs: number): void {
     this.committed = { txid, atMs };
   }
 
-  /** This JournalNode has the transaction. */
+  /** Records that this JournalNode has acknowledged `txid`. */
   acknowledge(txid: number, atMs: number): void {
     this.acknowledged = { txid, atMs };
   }

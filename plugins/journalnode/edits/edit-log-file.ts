@@ -37,7 +37,7 @@ export function scanEditLog(sys: System, file: EditLogFile): SegmentScan {
   return scanSegment(sys.disk.read(file.path));
 }
 
-/** Lists the segments that contain `sinceTxId` or later edits. An open one ends at `lastReadableTxId` at most. */
+/** Lists the segments with edits from `sinceTxId` on. An in-progress segment is capped at `lastReadableTxId`. */
 export function remoteEditLogs(
   sys: System,
   dir: string,

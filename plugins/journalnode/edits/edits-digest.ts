@@ -1,6 +1,6 @@
 /**
- * A digest of transactions: the sum of their checksums, which include the txid. Digests of adjacent
- * ranges add up, however they are batched.
+ * A digest of transactions: the sum of their checksums, which cover the txid. The digest of a range
+ * is therefore the sum of the digests of its parts, regardless of batching.
  */
 
 import { encodeRecords } from './edit-record-codec.ts';

@@ -10,7 +10,7 @@ export interface EditRecord {
 
 /** An open segment. */
 export interface EditLogOutputStream {
-  /** For logs. */
+  /** The stream's name in log messages. */
   readonly name: string;
   /** A description for web pages. Default: `name`. */
   report?(): string;
@@ -21,7 +21,7 @@ export interface EditLogOutputStream {
 }
 
 export interface EditLogInputStream {
-  /** For logs: a path, or URLs of JournalNodes. */
+  /** The stream's name in log messages: a path, or URLs of JournalNodes. */
   readonly name: string;
   readonly firstTxId: number;
   /** -1 (`INVALID_TXID`) while in progress. */

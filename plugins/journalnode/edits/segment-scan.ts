@@ -15,7 +15,7 @@ export interface SegmentScan {
   readonly hasCorruptHeader: boolean;
   /** End offset of the last complete record. */
   readonly validLength: number;
-  /** Whether invalid data follows. */
+  /** Whether invalid data follows the last complete record. */
   readonly torn: boolean;
 }
 

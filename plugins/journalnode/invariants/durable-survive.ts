@@ -12,7 +12,7 @@ interface Batch {
 }
 
 interface Segment {
-  /** The last transaction of the gapless durable part, and its digest. */
+  /** The txid up to which all edits are durable. `digest` covers those edits. */
   durable: number;
   digest: number;
   /** The batches that were sent after the durable part, by their first transaction. */
@@ -31,7 +31,7 @@ function segmentOf(state: State, event: TraceEvent, first: number): Segment {
   return known;
 }
 
-/** Whether `end` is the durable part followed by batches that a writer sent; power loss may cut the last. */
+/** Whether `end` equals the durable prefix plus batches that a writer sent. Power loss may truncate the last batch. */
 function extendsDurablePart({ batches, digest, durable }: Segment, end: Batch): boolean {
   const candidates = [{ next: durable + 1, digest }];
   for (let candidate = candidates.pop(); candidate; candidate = candidates.pop()) {
@@ -47,7 +47,7 @@ function extendsDurablePart({ batches, digest, durable }: Segment, end: Batch): 
 
 function checkFinalized(segment: Segment, first: number, fail: Fail): void {
   const { durable, finalized } = segment;
-  // Segments from before the trace are unknown.
+  // Skips segments written before the trace began, since their durable edits are unknown.
   if (!finalized || durable < first) return;
   const { host, last } = finalized;
   if (durable > last)

@@ -1,4 +1,4 @@
-/** Epochs grow: they never decrease, and the writer's epoch never exceeds the promised one. */
+/** Invariant: epochs never decrease, and the writer's epoch never exceeds the promised epoch. */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

@@ -1,4 +1,4 @@
-/** Finalized segments agree: those with the same first txid are equal, and none overlap. */
+/** Invariant: finalized segments with the same first txid are equal, and different segments do not overlap. */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

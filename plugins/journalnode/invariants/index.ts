@@ -1,4 +1,4 @@
-/** To add an invariant, create its file and list it here. A reformatted journal starts anew. */
+/** The journal invariants; list a new invariant here. Reformatting a journal resets their state. */
 
 import type { InvariantDefinition } from '../../../core/plugin/index.ts';
 import { durableSurvive } from './durable-survive.ts';

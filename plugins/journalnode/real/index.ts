@@ -10,7 +10,7 @@ export default {
       up: LISTENS,
       states: {
         idle: LISTENS,
-        // Only the first segment of a writer leaves a line.
+        // Logged only when a writer starts its first segment.
         writing: /Updating lastWriterEpoch from/,
       },
       rank: /Updating lastPromisedEpoch from \d+ to (\d+)/,

@@ -130,7 +130,7 @@ export class JNStorage {
   }
 }
 
-/** Undefined if a line is missing after a torn write. */
+/** Parses a `VERSION` file. Returns undefined if a property is missing, as after a torn write. */
 function identityOf(version: string): JournalIdentity | undefined {
   const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(version)?.[1];
   const namespaceId = value('namespaceID');

@@ -1,4 +1,4 @@
-/** Shared context of the parts of a journal, and the services of its process. */
+/** The context that a journal's components share, and what they need from the JournalNode process. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { Logger } from '../../hadoop-common/api.ts';
@@ -7,9 +7,9 @@ import type { JNStorage } from './jn-storage.ts';
 export interface JournalHost {
   readonly sys: System;
   readonly log: Logger;
-  /** `dfs.journalnode.edit-cache-size.bytes`; undefined if edits in progress are not read. */
+  /** `dfs.journalnode.edit-cache-size.bytes`; undefined if in-progress tailing is disabled. */
   readonly cacheBytes: number | undefined;
-  /** `StorageErrorReporter`: ends the process after the current call. */
+  /** `StorageErrorReporter`: makes the JournalNode exit after the current call. */
   reportErrorOnFile(path: string): void;
   /** Fetches a segment from another JournalNode, and syncs it. @throws JavaException */
   download(url: string, path: string): Promise<unknown>;

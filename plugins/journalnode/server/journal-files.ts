@@ -79,7 +79,7 @@ export function checkDownload(
   );
 }
 
-/** Syncs the file. On failure no part of it remains. @throws JavaException, SystemError */
+/** Downloads a segment and syncs it to disk. Leaves no partial file on failure. @throws JavaException, SystemError */
 export async function downloadSegment(
   sys: System,
   url: string,

@@ -179,7 +179,7 @@ class JournalNode implements JournalHost {
     return journal;
   }
 
-  /** A journal found on disk has no nameservice, so its peers may be unknown until a call names one. */
+  /** Starts syncing the journal with its peers. The peers may be unknown until an RPC supplies the nameservice id. */
   private ensureSync(journal: Journal, nameServiceId: string | null): void {
     const { conf, log, rpc, sys } = this.process;
     const { hasPeers } = journal;

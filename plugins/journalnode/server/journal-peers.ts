@@ -9,7 +9,7 @@ const NO_URI = 'Could not construct Shared Edits Uri';
 
 export interface JournalPeers {
   readonly peers: readonly NetAddress[];
-  /** Why there are none, as lines for the log. */
+  /** Log messages that explain why no peers were found. */
   readonly errors: readonly string[];
 }
 
@@ -37,7 +37,7 @@ export function journalPeers(
   }
 }
 
-/** The distinct values at the most general level that has one: cluster, nameservice, NameNodes. */
+/** The distinct shared edits URIs at the most general key level that is set: cluster, nameservice, then NameNode. */
 function configuredUris(conf: Configuration, nameserviceId: string | null) {
   const levels = [[KEY]];
   if (nameserviceId !== null) {

@@ -31,8 +31,8 @@ export function readManifest(
 }
 
 /**
- * `getJournaledEdits`. Fails beyond the next txid, because the reader has already seen edits that
- * are missing here (HDFS-16771).
+ * `getJournaledEdits`. Fails if `sinceTxId` is beyond this journal's next txid, because the reader has
+ * then seen edits that this JournalNode lacks (HDFS-16771).
  */
 export function readJournaledEdits(
   journal: Journal,
@@ -65,7 +65,7 @@ export function readJournaledEdits(
   });
 }
 
-/** `discardSegments`: moves all segments from `startTxId` on aside. */
+/** `discardSegments`: renames all segments from `startTxId` on, so that they are ignored. */
 export function discardSegments(journal: Journal, startTxId: number): Promise<void> {
   const { host, storage } = journal;
   return journal.exclusive(async () => {

@@ -1,7 +1,7 @@
 /**
  * A JournalNode's part in the recovery of a segment: the acceptor of Paxos.
  *
- * To accept a copy means to store a vote (`paxos/<txid>`) and to have the copy. A download gets its
+ * Accepting a copy of the segment stores a vote (`paxos/<txid>`) and, if needed, downloads it. A download gets its
  * final name only after the vote is on disk; after a crash between the two, the next `prepareRecovery`
  * renames it. A vote takes precedence over the file until the segment is finalized.
  * Finalized or committed edits are never replaced.
@@ -88,7 +88,7 @@ export async function acceptRecovery(journal: Journal, vote: Vote, url: string):
   sys.observe('recovery-accepted', { journal: id, epoch, first, last, digest });
 }
 
-/** @throws JavaException for a copy without edits, or after a vote of a later epoch */
+/** @throws JavaException if the proposed segment is empty, or a vote from a later epoch is already stored */
 function checkVote(journal: Journal, vote: Vote): void {
   const { startTxId: first, endTxId: last } = vote.segmentState;
   if (last < Math.max(first, 1)) {
@@ -102,7 +102,7 @@ function checkVote(journal: Journal, vote: Vote): void {
   );
 }
 
-/** Checks that the own copy may be replaced, and updates the highest txid. @throws JavaException */
+/** Checks that the local copy may be replaced, and updates the highest txid. @throws JavaException */
 function prepareReplacement(
   journal: Journal,
   own: SegmentState | undefined,
@@ -129,7 +129,7 @@ function prepareReplacement(
   if (isTheEnd) journal.highestWrittenTxId = chosen.endTxId;
 }
 
-/** @throws JavaException for a damaged file */
+/** Reads the stored recovery vote for the segment starting at `first`. @throws JavaException if it is corrupt */
 function voteOn({ host, storage, suffix }: Journal, first: number): Vote | undefined {
   const path = storage.paxosPath(first);
   if (!host.sys.disk.exists(path)) return undefined;

@@ -16,7 +16,7 @@ export interface OpenSegment {
   readonly file: SegmentWriter;
   readonly layoutVersion: number;
   readonly first: number;
-  /** One before `first` while it is empty. */
+  /** The last txid written; `first - 1` while the segment is empty. */
   last: number;
   digest: number;
 }
@@ -24,11 +24,11 @@ export interface OpenSegment {
 export class Journal implements JournalContext {
   cache: JournaledEditsCache | undefined;
   highestWrittenTxId = 0;
-  /** Since the start of the JournalNode. */
+  /** Metrics counters, since the JournalNode started. */
   readonly counts = { batches: 0, laggingBatches: 0, bytes: 0, txns: 0, synced: 0 };
   /** Wall-clock time of the last write; 0 before any. */
   lastWriteMs = 0;
-  /** For each nameservice that a call has named: whether its keys list peers to sync with. */
+  /** For each nameservice id seen in an RPC: whether its configuration lists peers to sync with. */
   readonly hasPeers = new Map<string | null, boolean>();
   readonly epochs: WriterEpochs;
   readonly segments: SegmentFiles;
@@ -92,7 +92,7 @@ export class Journal implements JournalContext {
     );
   }
 
-  /** Replaces the open segment. The file of the previous one is left unchanged. */
+  /** Replaces the open segment, without touching the previous segment's file. */
   setOpen(segment: OpenSegment | undefined): void {
     if (segment === this.open) return;
     this.open = segment;

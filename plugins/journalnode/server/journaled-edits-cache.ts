@@ -51,7 +51,7 @@ export class JournaledEditsCache {
     );
   }
 
-  /** Starts with a file header, as in a segment. @throws JavaException */
+  /** Returns up to `maxTxns` edits, prefixed with a segment file header. @throws JavaException on a cache miss */
   retrieve(from: number, maxTxns: number): { txnCount: number; records: Uint8Array } {
     const { run } = this;
     if (!run || from < run.batches[0]!.first) throw new JavaException(CACHE_MISS, this.miss(from));

@@ -1,6 +1,6 @@
 /**
- * The segment that a writer fills. Only the writer that started it may append, and only without a gap.
- * A batch for another segment means that this JournalNode missed a roll, so it closes the open one.
+ * The in-progress segment. Only the writer that started it may append, and txids must be contiguous.
+ * A batch for another segment means that this JournalNode missed a roll, so it closes the in-progress segment.
  * Edits are synced before the reply, unless they are already committed.
  */
 
@@ -84,7 +84,7 @@ function misfit(open: OpenSegment | undefined, batch: Params<'journal'>): string
     : `Writer out of sync: it thinks it is writing segment ${batch.segmentTxId} but current segment is ${open.first}`;
 }
 
-/** Finalizes a segment, which after a recovery is not open. The call may be repeated with the same end. */
+/** Finalizes a segment, which need not be open (as after a recovery). Idempotent for the same last txid. */
 export async function endSegment(
   journal: Journal,
   { startTxId: first, endTxId: last }: Params<'finalizeLogSegment'>,

@@ -65,7 +65,7 @@ export function formatSegmentState({ startTxId, endTxId, isInProgress }: Segment
   return `startTxId: ${startTxId} endTxId: ${endTxId} isInProgress: ${isInProgress}`;
 }
 
-/** A record, or a reply to `prepareRecovery`, in the one-line text of protocol buffers. */
+/** Formats a Paxos record or a `prepareRecovery` reply in protobuf's single-line text format. */
 export function formatRecoveryState({
   segmentState,
   ...numbers

@@ -32,7 +32,7 @@ export class PersistentLongFile {
     return ioError(`java.lang.NumberFormatException: ${why}`);
   }
 
-  /** Writes and syncs the value. @throws SystemError, and the old value is kept */
+  /** Writes and syncs the value. On failure the old value is kept. @throws SystemError */
   async set(value: number): Promise<void> {
     if (value === this.value && this.sys.disk.exists(this.path)) return;
     await writeAtomically(this.sys, this.path, `${value}\n`);
@@ -68,7 +68,7 @@ export class BestEffortLongFile {
   /** @throws SystemError */
   set(value: number): void {
     this.view.setBigInt64(0, BigInt(value));
-    // Hadoop keeps the file open, and so does not notice if its directory is deleted.
+    // Skips the write if the directory was deleted. Hadoop keeps the file open, so it gets no error either.
     if (this.sys.disk.exists(this.folder)) this.sys.disk.write(this.path, this.bytes);
     this.value = value;
   }

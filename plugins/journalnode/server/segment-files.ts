@@ -22,7 +22,7 @@ import { formatSegmentState } from './paxos-record.ts';
 export class SegmentFiles {
   constructor(private readonly journal: JournalContext) {}
 
-  /** The last segment that has edits. Empty ones after it are moved aside. @throws SystemError */
+  /** Returns the last segment that has edits, and moves any later empty segments aside. @throws SystemError */
   async newest(): Promise<EditLogFile | undefined> {
     const { host, storage } = this.journal;
     if (!host.sys.disk.exists(storage.current)) return undefined;
@@ -39,7 +39,7 @@ export class SegmentFiles {
     return undefined;
   }
 
-  /** Undefined if there is none. An empty one is moved aside. @throws SystemError */
+  /** Returns the segment's state, or undefined if it is missing. Moves an empty segment aside. @throws SystemError */
   async describe(startTxId: number): Promise<SegmentState | undefined> {
     const found = this.find(startTxId);
     if (!found) return undefined;
@@ -52,7 +52,7 @@ export class SegmentFiles {
     return state;
   }
 
-  /** A new segment may replace only an open segment that has just its first edit. @throws JavaException */
+  /** @throws JavaException if a segment starts at `txid`, unless it is in progress and has only its first edit */
   checkVacant(txid: number): void {
     const found = this.find(txid);
     if (!found || (found.file.inProgress && found.lastTxId === txid)) return;
@@ -68,7 +68,7 @@ export class SegmentFiles {
     return file && this.measure(file);
   }
 
-  /** The name of a finalized file says where it ends. */
+  /** Finds a segment's last txid: by scanning an in-progress file, or from the name of a finalized file. */
   private measure(file: EditLogFile) {
     const scan = file.inProgress ? scanEditLog(this.journal.host.sys, file) : undefined;
     return { file, lastTxId: (scan ?? file).lastTxId, text: describeEditLog(file, scan) };

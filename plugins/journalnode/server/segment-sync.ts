@@ -38,7 +38,7 @@ export interface SyncContext {
   readonly log: Logger;
   readonly rpc: RpcClient;
   readonly rpcPort: number;
-  /** Null until a call names it. */
+  /** Null until an RPC supplies the nameservice id. */
   readonly nameServiceId: string | null;
 }
 
@@ -54,7 +54,7 @@ export function startSegmentSync(context: SyncContext): boolean {
   }
   log.info(LOGGER.syncer, `Starting SyncJournal daemon for journal ${journal.id}`);
   const intervalMs = conf.read(journalKeys['dfs.journalnode.sync.interval']);
-  // A proxy remembers the new address of its peer, so it outlives the rounds.
+  // Creates the proxies once for all rounds, because a proxy caches its peer's re-resolved address.
   const proxies = peers.map((peer) =>
     context.rpc.proxy<InterQJournalProtocol>(INTER_QJOURNAL_PROTOCOL, peer),
   );
@@ -63,7 +63,7 @@ export function startSegmentSync(context: SyncContext): boolean {
       if (!journal.storage.isFormatted) continue;
       if (round === 0) makeDownloadDirectory(context);
       const at = round++ % peers.length;
-      // A peer that does not answer is asked again in its next turn.
+      // Ignores errors: a peer that does not answer is retried on its next turn.
       await exceptionOf(() => syncRound(context, peers[at]!, proxies[at]!));
     }
   });

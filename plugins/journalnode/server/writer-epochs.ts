@@ -1,4 +1,4 @@
-/** The writer that a journal accepts: its epochs, last call number and committed txid. */
+/** A journal's fencing state: promised and writer epochs, last IPC serial number, and committed txid. */
 
 import { illegalArgument, ioError } from '../../../core/java/index.ts';
 import type { JavaException } from '../../hadoop-common/api.ts';
@@ -30,7 +30,7 @@ export class WriterEpochs {
     return this.promisedFile.get();
   }
 
-  /** A JournalNode that cannot read its promise accepts no new writer. */
+  /** The error if the promised epoch file is corrupt, in which case the JournalNode accepts no new writer. */
   get damage(): JavaException | undefined {
     return this.promisedFile.damage;
   }
@@ -72,7 +72,7 @@ export class WriterEpochs {
   /**
    * Accepts a writer with the promised epoch, or with a newer one, which it then promises. Within an
    * epoch, the serial number of the call must grow, and the committed txid must not fall.
-   * @param isLax a deliberate error: an old epoch is accepted too. @throws JavaException
+   * @param isLax enables a deliberate bug for tests: stale epochs are accepted too. @throws JavaException
    */
   async admit(request: RequestInfo, from: string, isLax = false): Promise<void> {
     const { host, id, suffix } = this.journal;

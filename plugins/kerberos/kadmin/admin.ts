@@ -8,7 +8,7 @@ export interface Kadmin {
   readonly sys: System;
   readonly realm: string;
   readonly database: Map<string, Principal>;
-  /** Prints no confirmations: the request was on the command line. */
+  /** Suppresses confirmation messages. Set when the request is given on the command line. */
   readonly isQuiet: boolean;
 }
 
@@ -17,7 +17,7 @@ export const CIPHER = 'aes256-cts-hmac-sha1-96';
 
 const KEY_BYTES = 32;
 
-/** Ends a request with this message. The exit code stays 0. */
+/** Aborts a kadmin request with an error message. The exit code stays 0. */
 export class RequestError extends Error {}
 
 export function fullName(name: string, { realm }: Kadmin): string {

@@ -5,7 +5,7 @@ import type { Principal } from '../database.ts';
 import { fullName, type Kadmin, RequestError } from './admin.ts';
 
 export interface Attributes {
-  /** With its realm. */
+  /** The principal's name, including its realm. */
   readonly name: string;
   readonly isRandom: boolean;
   readonly password: string | undefined;
@@ -24,7 +24,7 @@ const USAGE: Readonly<Record<string, string>> = {
 \t\t[-expire expdate] [-maxlife maxtixlife] [-maxrenewlife maxrenewlife] [{+|-}allow_tix]`,
 };
 
-/** Options that have no effect here, with a value and without. */
+/** Options that are accepted but ignored: `IGNORED` options take a value, `FLAGS` do not. */
 const IGNORED = /^-(policy|e|x|pwexpire|kvno)$/;
 const FLAGS = /^([+-]((allow|requires|ok)_\w+|needchange)|-(clearpolicy|randkey|nokey|keepold))$/;
 
@@ -72,7 +72,7 @@ function dateOf(text: string, nowMs: number): number | undefined {
   if (text === 'now') return nowMs;
   const after = parseLifetimeMs(text);
   if (after !== undefined) return nowMs + after;
-  // Without a zone, JavaScript would take that of the machine.
+  // Defaults to UTC, because `Date.parse` would otherwise use the machine's time zone.
   const date = Date.parse(/Z$|UTC|GMT/.test(text) ? text : `${text} UTC`);
   return Number.isNaN(date) ? undefined : date;
 }

@@ -1,4 +1,4 @@
-/** Requests of `kadmin.local` for key tables. */
+/** Requests of `kadmin.local` for keytabs. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { formatKeytab, type KeytabEntry, readKeytab } from '../../../core/plugin/kerberos.ts';
@@ -18,7 +18,7 @@ import {
 const KTADD_USAGE =
   'Usage: ktadd [-k[eytab] keytab] [-q] [-e keysaltlist] [-norandkey] [principal | -glob princ-exp] [...]';
 
-/** The path after `-k`, and the other words without `-q`. */
+/** Splits the arguments into the keytab path (after `-k`) and the remaining arguments, dropping `-q`. */
 function keytabIn(args: readonly string[]) {
   const at = args.findIndex((arg) => arg === '-k' || arg === '-keytab');
   const path = at < 0 ? '/etc/krb5.keytab' : args[at + 1];
@@ -37,7 +37,7 @@ export async function addToKeytab(admin: Kadmin, args: readonly string[]): Promi
     throw new RequestError(KTADD_USAGE);
   }
   const found = rest.includes('-glob') ? names.flatMap((glob) => matching(glob, admin)) : names;
-  /** By the names as typed. */
+  /** Keyed by principal name as the user typed it. */
   const added = new Map<string, Principal>();
   const changedMs = sys.clock.wall();
   for (const typed of found) {

@@ -28,7 +28,7 @@ export const REQUESTS: readonly Request[] = [
   { names: ['list_requests', 'lr', '?'], run: listRequests },
 ];
 
-/** The other requests of the real program, with their aliases. */
+/** Requests that MIT's `kadmin.local` supports but Quorate does not model, with their aliases. */
 export const ABSENT_REQUESTS = `rename_principal, renprinc, add_policy, addpol, modify_policy, modpol
   delete_policy, delpol, get_policy, getpol, list_policies, listpols, get_policies, getpols, get_privs
   getprivs, lock, unlock, purgekeys, get_strings, getstrs, set_string, setstr, del_string, delstr`;

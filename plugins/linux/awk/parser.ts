@@ -16,7 +16,7 @@ export function parseAwk(source: string): Rule[] {
 
 class Parser {
   private at = 0;
-  /** In `print a > "x"`, `>` is not a comparison. */
+  /** Set while parsing the arguments of `print`, where `>` is a redirection, not a comparison. */
   private isPrinting = false;
 
   constructor(private readonly tokens: readonly Token[]) {}
@@ -109,7 +109,7 @@ class Parser {
     if (this.isEnd) return [];
     this.isPrinting = true;
     const before = this.at;
-    // `print (a, b)`, but also `print (a) b`.
+    // Tries `print (a, b)` first, and backtracks if the parentheses only group an operand, as in `print (a) b`.
     let args = this.take('(') ? this.list(')') : [];
     if (args.length === 0 || !this.isEnd) {
       this.at = before;

@@ -1,4 +1,4 @@
-/** bash: runs a text (-c), a file, its input or a terminal, and subshells (see shell/fork.ts). */
+/** bash: runs a command string (-c), a script, stdin, an interactive session, or a subshell (shell/fork.ts). */
 
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
@@ -73,7 +73,7 @@ async function start(sys: System, name: string, args: readonly string[]): Promis
   });
 }
 
-/** Debian's bash reads ~/.bashrc when sshd runs a command with it. */
+/** Whether sshd started this shell, in which case Debian's bash reads ~/.bashrc. */
 function isRunBySsh({ variables }: Shell): boolean {
   return variables.get('SSH_CLIENT') !== undefined && variables.get('SHLVL') === '1';
 }
@@ -89,7 +89,7 @@ async function runFile(shell: Shell, file: string): Promise<number> {
     if (reason === ERRNO_TEXT.EISDIR) return sys.fail(126, `${file}: ${file}: ${reason}`);
     return sys.fail(127, `${shell.name}: ${file}: ${reason}`);
   }
-  // `bash bin/zkServer.sh start`: a script of the real software runs as a program here.
+  // Scripts such as `bin/zkServer.sh` are stubs that name a simulated program. Runs that program instead.
   const program = /^#!quorate (\S+)/.exec(text)?.[1];
   if (program !== undefined) {
     const argv = [path, ...shell.positional];

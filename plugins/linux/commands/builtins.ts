@@ -41,7 +41,7 @@ function tester(name: string, usage: string, isClosed: boolean): Command {
 export const test = tester('test', 'test EXPRESSION', false);
 export const bracket = tester('[', '[ EXPRESSION ]', true);
 
-/** `shell(/bin/true)` fencing runs it by its path. */
+/** `/bin/true`, which the fencing method `shell(/bin/true)` runs by its full path. */
 export const succeed = rawCommand({
   name: 'true',
   summary: 'Succeeds',

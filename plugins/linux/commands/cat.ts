@@ -1,4 +1,4 @@
-/** cat, tac, less and more: print files. The pagers print all at once, as terminals have no height. */
+/** cat, tac, less and more: print files. The pagers print everything, since simulated terminals have no height. */
 
 import { type Command, command, rawCommand } from '../lib/command.ts';
 import { strerror } from '../lib/errors.ts';

@@ -44,7 +44,7 @@ export const comm = command({
   },
 });
 
-/** Each row has the smallest of the files' next lines, and its position in each file that has it. */
+/** Merges sorted files. Each row holds the next smallest line and its index in each file that contains it. */
 function merged(files: readonly string[][]) {
   const rows: { line: string; taken: { file: number; at: number }[] }[] = [];
   const next = files.map(() => 0);

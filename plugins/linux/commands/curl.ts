@@ -1,4 +1,4 @@
-/** curl: one HTTP request to a host of the cluster, with the messages and exit codes of 7.88. */
+/** curl: one HTTP request to a host of the cluster, with the messages and exit codes of curl 7.88. */
 
 import {
   exchange,
@@ -115,7 +115,7 @@ function targetOf(url: string): HttpTarget {
 
 const MAX_REDIRECTS = 50;
 
-/** Sends the request, and with `-L` follows redirects. Other servers do not get the credentials. */
+/** Sends the request, and with `-L` follows redirects. Credentials are not forwarded to another server. */
 async function follow(
   sys: System,
   options: Options,

@@ -1,4 +1,4 @@
-/** date: the wall clock of this host in UTC, including its offset and rate. */
+/** date: prints this host's wall-clock time in UTC, including simulated clock skew and drift. */
 
 import { formatTime } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';

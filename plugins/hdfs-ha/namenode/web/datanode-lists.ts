@@ -68,7 +68,7 @@ export function decommissioningNodes({ namesystem }: NameNodeParts): string {
   });
 }
 
-/** How full the DataNodes in service are. */
+/** The `NodeUsage` attribute: statistics of the disk usage of live, in-service DataNodes. */
 export function nodeUsage({ namesystem }: NameNodeParts): string {
   const nodes = namesystem.blocks.datanodes.live.filter(({ inService }) => inService);
   const shares = nodes.map((node) => (100 * node.info().dfsUsed) / node.capacity);

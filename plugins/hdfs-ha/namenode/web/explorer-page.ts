@@ -5,7 +5,7 @@ import { FRAMES, type HttpResponse, htmlDocument, webPage } from '../../../hadoo
 
 export const EXPLORER = '/explorer.html';
 
-/** The directory is in the address: `explorer.html#/user/root`. */
+/** The page's script. It reads the directory from the URL fragment: `explorer.html#/user/root`. */
 const SCRIPT = `
 const add = (parent, tag, text, more = {}) =>
   parent.appendChild(Object.assign(document.createElement(tag), { textContent: text }, more));

@@ -1,4 +1,4 @@
-/** `dfshealth.html`: the state of a NameNode and of its DataNodes, in the words of the real page. */
+/** `dfshealth.html`: the state of a NameNode and of its DataNodes, with the same labels as Hadoop's page. */
 
 import { javaDate } from '../../../../core/java/index.ts';
 import { htmlTable, tableRows } from '../../../hadoop-common/api.ts';

@@ -78,7 +78,7 @@ export function namesystemMetrics(parts: NameNodeParts) {
   };
 }
 
-/** How long each journal has taken for the current segment, in milliseconds. */
+/** Each journal's total sync time for the current segment, in milliseconds. */
 function syncTimes({ core }: NameNodeParts): string {
   const open = core.image.editLog.journals.flatMap(({ segment }) => segment ?? []);
   return open.map(({ syncMs }) => `${Math.floor(syncMs)} `).join('');

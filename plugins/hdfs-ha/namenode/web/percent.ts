@@ -2,7 +2,7 @@
 
 import { javaFloat } from '../../../../core/java/index.ts';
 
-/** @param otherwise the result without any capacity */
+/** @param otherwise the value to return if `capacity` is not positive */
 export function percentOf(part: number, capacity: number, otherwise: number): unknown {
   if (capacity <= 0) return javaFloat(otherwise);
   return javaFloat(Math.fround(part * 100) / Math.fround(capacity));

@@ -67,7 +67,7 @@ export function serveXAttrs(ns: Namesystem) {
   } satisfies ClientMethods;
 }
 
-/** @throws AccessControlException if a superuser reads a file that is marked as unreadable for them */
+/** @throws AccessControlException if the caller is a superuser and the file is marked unreadable by superusers */
 export function checkReadable(ns: Namesystem, call: RpcCall, { xattrs = [] }: INode): void {
   if (!xattrs.some(({ name }) => name === UNREADABLE) || !isSuperuser(ns, call)) return;
   const why = 'since the superuser is not allowed to perform this operation.';
@@ -99,7 +99,7 @@ async function change(
   });
 }
 
-/** Returns the attributes of the inode with this one set. @throws IOException */
+/** Returns the inode's extended attributes after setting the given attribute. @throws IOException */
 function withXAttr(
   ns: Namesystem,
   inode: INode,
