@@ -1,4 +1,4 @@
-/** The events of the machine, for reports and checks. */
+/** Trace events of the operating system, for reports and checks. */
 
 import { type EventDefinition, t } from '../../core/plugin/index.ts';
 

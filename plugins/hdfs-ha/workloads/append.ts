@@ -132,8 +132,8 @@ class Appender {
   private async open(operation: Operation): Promise<HdfsWriter | undefined> {
     const { fs, path, pipeline } = this;
     try {
-      // The last DataNode reports its replica first, so each append reverses the pipeline of the next.
-      // An empty append in between keeps the order the same for all operations.
+      // The last DataNode reports its replica first, so the pipeline order flips with every append.
+      // Does an extra, empty append first, so that every operation uses the same order.
       if (pipeline) await (await fs.append(path)).close();
       return await fs.append(path, { favoredNodes: pipeline?.toReversed() });
     } catch (error) {

@@ -53,10 +53,10 @@ const RELATIVE = new RegExp(
   `(?:([+-] *\\d+|(?<![\\d:.-])\\d+) *|\\b(last|next) +|\\b)(${UNITS})s?\\b( +ago\\b)?`,
   'g',
 );
-/** GNU date reads the `+1` of `10:00 +1 hour` as a time zone. */
+/** Matches an ambiguous date such as `10:00 +1 hour`, in which GNU date reads `+1` as a time zone. */
 const ZONE_AFTER_TIME = /:\d\d *[+-] *\d+ *[a-z]/;
 
-/** Milliseconds since 1970. @throws NotModelled */
+/** Parses a date string to epoch milliseconds. Returns `nowMs` if `text` is undefined. @throws NotModelled */
 function readDate(text: string | undefined, nowMs: number): number {
   if (text === undefined) return nowMs;
   if (/^@\d+$/.test(text)) return Number(text.slice(1)) * 1_000;
@@ -81,7 +81,7 @@ function readDate(text: string | undefined, nowMs: number): number {
   return timeMs;
 }
 
-/** The day defaults to today, and the time to midnight. Returns NaN for an unknown form. */
+/** Parses an absolute date; the day defaults to today and the time to midnight. Returns NaN if unrecognized. */
 function readAbsolute(plain: string, nowMs: number): number {
   const found = FORMS.map((form) => form.exec(plain)?.groups).find(Boolean);
   const { year, month, name = '', day, hours = 0, minutes = 0, seconds = 0 } = found ?? {};

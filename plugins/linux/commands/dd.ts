@@ -72,7 +72,7 @@ function sizeOf(text: string): number {
   return size;
 }
 
-/** @param block the number of bytes after which to wait for the disk; 0: never */
+/** @param block the number of bytes between fsyncs; 0 disables syncing */
 async function write(sys: System, to: string | undefined, bytes: Uint8Array, block: number) {
   if (to === undefined) return sys.stdout.write(bytes);
   const path = resolvePath(sys.cwd, to);

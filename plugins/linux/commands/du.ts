@@ -22,7 +22,7 @@ export const du = command({
       const plain = options.has('m') ? Math.ceil(kilobytes / 1_024) : kilobytes;
       sys.print(`${isHuman ? humanSize(kilobytes * 1_024) : plain}\t${name}`);
     };
-    /** A file counts once, even if one operand contains another. */
+    /** Paths already counted, so that a file counts only once even if the operands overlap. */
     const counted = new Set<string>();
     const measure = (name: string, depth: number): number => {
       const path = resolvePath(sys.cwd, name);

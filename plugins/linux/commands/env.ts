@@ -1,4 +1,4 @@
-/** env and printenv: print the environment. env also runs a command in a changed one. */
+/** env and printenv: print the environment. env also runs a command in a modified environment. */
 
 import { command } from '../lib/command.ts';
 import { relay } from '../lib/relay.ts';

@@ -1,4 +1,4 @@
-/** expr: evaluates an expression whose numbers, texts and operators are arguments. */
+/** expr: evaluates an expression given as separate arguments. */
 
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, UsageError } from '../lib/errors.ts';
@@ -82,7 +82,7 @@ function apply(left: string, operator: string, right: string): string {
   return String(operator === '/' ? a / b : a % b);
 }
 
-/** The text of the first group, or the number of characters that match from the start. */
+/** `expr TEXT : PATTERN`: returns the first capture group, or the match length if the pattern has no group. */
 function match(text: string, pattern: string): string {
   const found = new RegExp(`^(?:${translateRegex(pattern, 'basic')})`, 'u').exec(text);
   const hasGroup = pattern.includes('\\(');

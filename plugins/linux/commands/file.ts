@@ -1,4 +1,4 @@
-/** file: the kind of files, by their first bytes. */
+/** file: identifies a file's type from its first bytes. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { parseArchiveStub } from '../lib/archives.ts';
@@ -56,7 +56,7 @@ function contentKind(bytes: Uint8Array): string {
   } catch {
     return 'ISO-8859 text';
   }
-  // Simulated programs and archives are text files, but are reported like the real ones.
+  // Simulated programs and archives are text stubs. Reports them as the binary files that they stand for.
   if (text.startsWith('#!quorate ')) return 'ELF 64-bit LSB pie executable, x86-64';
   if (parseArchiveStub(text) !== undefined) return 'gzip compressed data';
   const script = SCRIPTS.find(([pattern]) => pattern.test(text))?.[1];

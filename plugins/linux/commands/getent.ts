@@ -1,4 +1,4 @@
-/** getent: looks up hosts, users and groups, as programs do. */
+/** getent: looks up hosts, users and groups in the name service databases. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
@@ -57,7 +57,7 @@ function hostEntries(sys: System): Entry[] {
   });
 }
 
-/** Users and groups are found by name and by number. */
+/** The entries of `/etc/passwd` or `/etc/group`, each searchable by name and by numeric id. */
 function accountEntries(sys: System, database: string): Entry[] {
   return recordsOf(sys, `/etc/${database}`).map((text) => {
     const [name, , id] = text.split(':');

@@ -84,7 +84,7 @@ class Search {
   showsNames = false;
   found = false;
   failed = false;
-  /** Whether lines were printed, so that `--` comes before the next group. */
+  /** Whether a group of lines has been printed, in which case the next group is preceded by `--`. */
   private hasGroup = false;
 
   constructor(
@@ -121,7 +121,7 @@ class Search {
     } while (stdin.endless && !this.isDone);
   }
 
-  /** All files below a directory, sorted by name. */
+  /** Searches all files below a directory, in name order. */
   async tree(path: string, shown: string): Promise<void> {
     const absolute = resolvePath(this.sys.cwd, path);
     for (const name of this.sys.disk.list(absolute)) {

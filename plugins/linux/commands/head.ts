@@ -49,7 +49,7 @@ function parsePartOptions(args: readonly string[]): Options {
   });
 }
 
-/** Prints the part of each file that `choose` selects by the count of `-n` or `-c` and its sign. */
+/** Prints part of each file. `choose` selects the part, given the count from `-n` or `-c` and its sign. */
 async function showParts(
   sys: System,
   name: 'head' | 'tail',
@@ -61,7 +61,7 @@ async function showParts(
   const sign = /^[+-]/.exec(count)?.[0];
   const amount = readSize(sign ? count.slice(1) : count);
   if (amount === undefined) throw new CommandError(`invalid number of ${unit}: ‘${count}’`);
-  // Only `head -c N` stops reading an endless device.
+  // Limits reads from an endless device such as /dev/zero. Only `head -c N` has such a limit.
   const deviceBytes = name === 'head' && unit === 'bytes' && sign !== '-' ? amount : Infinity;
   const paths = orStdin(options.operands);
   const hasHeaders = options.has('v') || (paths.length > 1 && !options.has('q'));

@@ -47,7 +47,7 @@ Operating System: Debian GNU/Linux 12 (bookworm)
   },
 });
 
-/** The first name on the line of `/etc/hosts` that has this name. */
+/** Returns the canonical host name: the first name on the matching line of `/etc/hosts`. */
 function fullName(sys: System, name: string): string {
   const address = sys.net.resolve(name);
   const lines = sys.disk.readText('/etc/hosts').split('\n');

@@ -126,5 +126,5 @@ export const COMMANDS: readonly Command[] = [
   ...[ssh, succeed, tail, tar, tee, touch, truncate, wc, wget, which, whoami],
 ];
 
-/** The only daemon. It is a role and runs from boot. */
+/** The plugin's only daemon. It is registered as a role and starts at boot. */
 export const SSHD: Command = sshd;

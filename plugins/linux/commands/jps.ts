@@ -1,4 +1,4 @@
-/** jps: lists the Java processes of this host, itself included, by pid. The real order varies. */
+/** jps: lists this host's Java processes, including itself. Sorts by pid, whereas the JDK's order is arbitrary. */
 
 import type { ProcessInfo } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
@@ -31,7 +31,7 @@ export const jps = command({
   },
 });
 
-/** The main class of scripts whose JVM runs in the script's own process here. */
+/** The main class to show for scripts that, in the simulation, do not start a separate JVM process. */
 const CLASS_OF_SCRIPT: Readonly<Record<string, string>> = {
   'zkCli.sh': 'org.apache.zookeeper.ZooKeeperMain',
 };

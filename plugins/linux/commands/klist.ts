@@ -1,4 +1,4 @@
-/** klist: prints the Kerberos tickets of the user, or the entries of a key table. */
+/** klist: prints the user's Kerberos tickets, or the entries of a keytab. */
 
 import {
   formatTime,

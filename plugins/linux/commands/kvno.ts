@@ -1,4 +1,4 @@
-/** kvno: gets the ticket for a service, which shows whether clients can reach it with Kerberos. */
+/** kvno: requests a service ticket, which tests whether clients can authenticate to that service. */
 
 import { KerberosError, Krb5Conf, mitTicketCache } from '../../../core/plugin/kerberos.ts';
 import { serviceTicket } from '../kerberos/service-ticket.ts';

@@ -113,7 +113,7 @@ function dateOf(sys: System, { modifiedMs }: LinkStat): string {
   return formatTime(modifiedMs, isRecent ? '%b %e %H:%M' : '%b %e  %Y');
 }
 
-/** A directory has a link from its parent, from itself and from each subdirectory. */
+/** The hard link count. For a directory: its entry in its parent, its own `.`, and each subdirectory's `..`. */
 function linksOf(sys: System, { path, stat }: ListedFile): number {
   if (stat.kind !== 'directory') return 1;
   const inside = sys.disk.list(path).map((name) => entryAt(sys, joinPath(path, name)));

@@ -15,7 +15,7 @@ export const lsof = rawCommand({
   summary: 'Lists the processes that use TCP ports',
   usage: 'lsof [-tnP] -i [[TCP]:PORT] [-sTCP:LISTEN|ESTABLISHED]',
   main(sys, args) {
-    // The value of -i is optional.
+    // The argument of -i is optional, so a bare `-i` is rewritten as `-i 4`.
     const words = args.flatMap((word, at) => {
       const isBare = /^-[tnP]*i$/.test(word) && (args[at + 1] ?? '-').startsWith('-');
       return isBare ? [word, '4'] : [word];

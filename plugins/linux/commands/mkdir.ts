@@ -28,7 +28,7 @@ function make(sys: System, path: string): string | undefined {
   return reason && `‘${path}’: ${reason}`;
 }
 
-/** Creates the directories from the top. The error names the first one that fails. */
+/** `mkdir -p`: creates each directory along the path. Returns an error message for the first failure. */
 function makeParents(sys: System, path: string): string | undefined {
   const names = path.split('/');
   for (let count = 1; count <= names.length; count += 1) {

@@ -65,7 +65,7 @@ function exchangeData(
   };
   connection.onOpen = () => {
     restartIdleTimer();
-    // With -q 0, an immediate reply is still read.
+    // Waits at least 10 ms, so that an immediate reply is still read with -q 0.
     void send(sys, connection).then(() => quitMs >= 0 && sys.timer(Math.max(quitMs, 10), close));
   };
   connection.onData = (bytes) => {
@@ -75,7 +75,7 @@ function exchangeData(
   connection.onEnd = close;
 }
 
-/** The end of standard input does not close the connection: a reply may still follow. */
+/** Sends standard input. Leaves the connection open at EOF, since a reply may still follow. */
 async function send(sys: System, connection: Connection): Promise<void> {
   if (!sys.stdin.interactive) {
     const bytes = await sys.stdin.readAll();

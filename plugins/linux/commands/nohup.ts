@@ -1,4 +1,4 @@
-/** nohup: runs a command that survives its terminal. Output never goes to a terminal here. */
+/** nohup: runs a command that outlives its terminal. In the simulation its output never goes to a terminal. */
 
 import { rawCommand } from '../lib/command.ts';
 import { NotModelled, UsageError } from '../lib/errors.ts';

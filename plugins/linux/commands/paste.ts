@@ -25,7 +25,7 @@ export const paste = command({
       sys.print(text.join(''));
     };
     const paths = orStdin(options.operands);
-    /** `paste - -` takes the lines of standard input in turn. */
+    /** The unread lines by path. Repeated operands share an entry, so `paste - -` alternates lines of stdin. */
     const files = new Map<string, string[]>();
     let code = 0;
     for (const path of paths) {

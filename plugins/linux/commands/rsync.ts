@@ -1,6 +1,6 @@
 /**
- * rsync: copies the files that differ, within a host or to or from another one. It compares whole files
- * over the channel of scp, so it prints no figures about bytes on the wire.
+ * rsync: copies the files that differ, locally or to or from another host. It compares whole files
+ * over scp's channel instead of using the delta protocol, so it prints no transfer statistics.
  */
 
 import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
@@ -114,7 +114,7 @@ class Copy {
     if (this.options.isVerbose) this.sys.print(line);
   }
 
-  /** A source with a trailing `/` means its contents. Only a single file can be renamed. */
+  /** Copies all sources. A trailing `/` copies a directory's contents. Only a single file can be renamed. */
   async all(sources: readonly string[], target: string): Promise<number> {
     for (const source of sources) {
       const stat = await this.from.stat(source);
@@ -179,7 +179,7 @@ class Copy {
     }
   }
 
-  /** Deletes the entries that are neither in `kept` nor excluded. Returns false if an excluded one remains. */
+  /** Deletes the entries that are neither in `kept` nor excluded. Returns false if an excluded entry remains. */
   private async prune(target: string, name: string, kept: readonly string[]): Promise<boolean> {
     let isEmpty = true;
     for (const child of (await this.to.list(target)).filter((entry) => !kept.includes(entry))) {
@@ -235,7 +235,7 @@ class Copy {
 
 const below = (name: string, child: string) => (name === '' ? child : `${name}/${child}`);
 
-/** This host's disk, behind the interface of a remote one. */
+/** Wraps the local disk in the same interface as a remote host's files. */
 function localFiles(sys: System): Files {
   const { disk } = sys;
   const at = (path: string) => resolvePath(sys.cwd, path);

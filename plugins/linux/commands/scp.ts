@@ -49,7 +49,7 @@ export const scp = command({
   },
 });
 
-/** A colon before any slash separates host and path. An empty path is the home directory. */
+/** Parses `[[user@]host:]path`; the colon must precede any slash. An empty remote path means the home directory. */
 export function parsePlace(text: string): Place {
   const colon = text.indexOf(':');
   const slash = text.indexOf('/');

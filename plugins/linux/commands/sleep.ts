@@ -42,7 +42,7 @@ export const sleep = rawCommand({
 const TIMED_OUT = 124;
 const CANNOT_RUN = 125;
 
-/** Ends the command and its descendants when the time is over. */
+/** Signals the command and its descendants when the timeout expires. */
 export const timeout = command({
   name: 'timeout',
   summary: 'Runs a command, and ends it after a time',
@@ -68,7 +68,7 @@ export const timeout = command({
     const limitMs = parseDurationMs(duration, CANNOT_RUN);
     const graceMs = parseDurationMs(options.value('k') ?? '0', CANNOT_RUN);
     const first = signalOf(options.value('s') ?? 'TERM');
-    // A background command stops when it reads the terminal. A pipe without a writer has that effect.
+    // A background command is suspended if it reads the terminal. Emulates this with a pipe that never gets data.
     const stops = sys.stdin.interactive && !options.has('f');
     const streams = stops ? { stdin: { pipe: sys.pipe() } } : {};
     const child = launch(sys, 'timeout', argv, { env: sys.env, ...streams }, (word, reason) => {
@@ -92,7 +92,7 @@ export const timeout = command({
     forwardSignals(sys, child);
     const { code, signal } = await child.exited;
     later?.cancel();
-    // timeout belongs to the process group that it kills.
+    // timeout kills itself too, because it belongs to the process group that it signals.
     if (isKilled && !options.has('f')) sys.kill(sys.pid, 'KILL');
     const preservesStatus = options.has('p') || signal === 'KILL';
     return isOver && !preservesStatus ? TIMED_OUT : code;

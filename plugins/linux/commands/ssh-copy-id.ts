@@ -1,6 +1,6 @@
 /**
- * ssh-copy-id: adds a public key to `authorized_keys` on another host. It needs one login that works.
- * The password counts as typed, so that a scenario can repair logins in one step.
+ * ssh-copy-id: adds a public key to `authorized_keys` on another host, which requires a working login method.
+ * It does not prompt for the password but assumes it was entered, so that a scenario can fix logins in one step.
  */
 
 import { command } from '../lib/command.ts';

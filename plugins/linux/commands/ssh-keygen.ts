@@ -1,4 +1,4 @@
-/** ssh-keygen: makes a pair of keys, changes the passphrase and format of one, or prints its public half. */
+/** ssh-keygen: generates a key pair, changes a key's passphrase or format, or prints its public key. */
 
 import { createHash } from 'node:crypto';
 import type { System } from '../../../core/plugin/index.ts';
@@ -111,7 +111,7 @@ async function useKey(sys: System, options: Options): Promise<number> {
   return 0;
 }
 
-/** Ed25519 has no PEM form. */
+/** The private key format that `-m` selects. Ed25519 keys always use the OpenSSH format. */
 function formatOf(type: string, options: Options): SshKey['format'] {
   return options.value('m')?.toUpperCase() === 'PEM' && type !== 'ssh-ed25519' ? 'PEM' : 'OpenSSH';
 }

@@ -1,4 +1,4 @@
-/** su: runs a shell as another user. Only root needs no password, and no user has one. */
+/** su: runs a shell as another user. Works only for root: other users would need a password, and none is set. */
 
 import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { rawCommand } from '../lib/command.ts';

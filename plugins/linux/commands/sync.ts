@@ -13,7 +13,7 @@ export const sync = command({
   async main(sys, { operands }) {
     if (operands.length === 0) {
       if (sys.user !== 'root') throw new NotModelled('all files at once, except as root');
-      // Like the system call, it reports no errors.
+      // Ignores errors, like sync(2).
       await Promise.allSettled(pathsBelow(sys, '/').map((path) => sys.disk.fsync(path)));
       return 0;
     }

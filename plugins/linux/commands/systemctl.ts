@@ -13,7 +13,7 @@ import {
 } from '../lib/service-unit.ts';
 
 const SSHD = /^(ssh|sshd)(\.service)?$/;
-/** The second action that `--now` adds. */
+/** Maps an action to the follow-up action that `--now` adds. */
 const NOW = new Map([
   ['enable', 'start'],
   ['disable', 'stop'],
@@ -40,7 +40,7 @@ export const systemctl = rawCommand({
       const second = first === 0 && next ? await control(sys, next, unit) : 0;
       codes.push(Math.max(first, second));
     }
-    // A query succeeds if it holds for any of the units.
+    // `is-*` queries succeed if any unit matches; other actions must succeed for all units.
     return action.startsWith('is-') ? Math.min(...codes) : Math.max(...codes);
   },
 });
@@ -57,7 +57,7 @@ export const service: Command = rawCommand({
   },
 });
 
-/** A reload takes this long. On a host that has just booted, sshd sets its signal handler meanwhile. */
+/** The duration of a reload. It gives sshd on a freshly booted host time to install its SIGHUP handler. */
 const RELOAD_MS = 50;
 const DAEMON_OPTIONS: SpawnOptions = {
   cwd: '/',
@@ -101,7 +101,7 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
     case 'reload':
       if (!isSshd) return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
       if (sys.user !== 'root') return sys.fail(1, `Failed to ${action} ${unit}: Access denied`);
-      // Sessions outlive a restart, so it has the effect of a reload.
+      // Treats a restart of a running sshd as a reload, since existing sessions survive both.
       if (!running) sys.spawnProgram('sshd', ['sshd'], DAEMON_OPTIONS);
       await sys.sleep(RELOAD_MS);
       if (running && action !== 'start') sys.kill(running.pid, 'HUP');

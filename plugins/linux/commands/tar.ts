@@ -1,4 +1,4 @@
-/** tar: creates, lists and extracts archives: its own, and those of the catalogue (lib/archives.ts). */
+/** tar: creates, lists and extracts archives. Reads its own format and the stub archives of lib/archives.ts. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { ARCHIVE_ROOT, parseArchiveStub } from '../lib/archives.ts';
@@ -127,7 +127,7 @@ function restore({ disk }: System, { name, mode, target, content }: TarMember, i
   disk.chmod(path, mode);
 }
 
-/** Runs `write`, and ends tar if that fails with a system error. */
+/** Runs `write`, and turns a system error into a fatal tar error. */
 function openOrFail(name: string, write: () => void): void {
   const reason = failureOf(write);
   if (reason !== undefined) throw fatal(`${name}: Cannot open: ${reason}`);
@@ -140,7 +140,7 @@ function list(sys: System, path: string, show: (path: string, isFolder: boolean)
   for (const name of sys.disk.list(path)) list(sys, joinPath(path, name), show);
 }
 
-/** The first word may contain options without a dash. Their arguments follow in order. */
+/** Rewrites old-style options without a dash, as in `tar xf FILE`, to the usual dashed form. */
 function modernStyle(args: readonly string[]): string[] {
   const [first = '', ...rest] = args;
   if (first === '' || first.startsWith('-')) return [...args];
@@ -157,7 +157,7 @@ function modernStyle(args: readonly string[]): string[] {
   return [...words, ...rest];
 }
 
-/** Returns the members, or the name in the catalogue. */
+/** Returns the archive's members or, for a stub archive, its name in the archive catalogue. */
 function openArchive(sys: System, file: string, isCompressed: boolean): TarMember[] | string {
   let bytes: Uint8Array;
   try {

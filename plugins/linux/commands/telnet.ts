@@ -5,9 +5,9 @@ import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { tryResolve } from '../lib/network.ts';
 
-/** Virtual time stops while a user types, so wait this long for a reply before reading the next line. */
+/** How long to wait for a reply before reading the next line, since virtual time stops while the user types. */
 const ANSWER_MS = 200;
-/** Ctrl-], or how tutorials print it. */
+/** The escape character Ctrl-], and its printed form `^]`, which tutorials use. */
 const ESCAPES = ['\x1d', '^]'];
 
 export const telnet = command({
@@ -51,13 +51,13 @@ export const telnet = command({
   },
 });
 
-/** Turns the greeting of the simulated sshd, which is a binary frame, into the real line of text. */
+/** Converts the simulated sshd's binary greeting frame to the text banner that OpenSSH sends. */
 function shown(bytes: Uint8Array): Uint8Array | string {
   const greeting = /^h.{4}(SSH-2\.0-\S+)/s.exec(new TextDecoder().decode(bytes))?.[1];
   return greeting === undefined ? bytes : `${greeting}\r\n`;
 }
 
-/** Unlike `nc`, telnet ends with its input: `echo ruok | telnet …` shows no answer. */
+/** Sends input lines. Unlike `nc`, telnet exits at EOF, so `echo ruok | telnet …` shows no reply. */
 async function typeLines(sys: System, connection: Connection) {
   const read = async () => {
     if (sys.stdin.interactive) await sys.sleep(ANSWER_MS);

@@ -59,7 +59,7 @@ export const truncate = command({
       }
       const { size } = sys.disk.stat(absolute);
       const newSize = RESIZE[sign]!(size, bytes);
-      // On a real disk the added part is a hole, which takes no space.
+      // Growing a file would create a hole that uses no disk space, and sparse files are not modelled.
       if (newSize > size) throw new NotModelled('sparse files; `dd if=/dev/zero` writes zeros');
       sys.disk.truncate(absolute, newSize);
     }

@@ -1,4 +1,4 @@
-/** uniq: joins equal lines that follow each other. */
+/** uniq: collapses adjacent duplicate lines. */
 
 import { command } from '../lib/command.ts';
 import { CommandError, strerror } from '../lib/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * wget: downloads from hosts of the cluster, and archives of the plugins' catalogue, by the file name
- * at the end of the URL. Any other external URL gets a 404.
+ * wget: downloads from hosts in the cluster. An external URL works only if its file name matches an archive
+ * that a plugin provides; any other external URL gets a 404.
  */
 
 import type { System } from '../../../core/plugin/index.ts';
@@ -12,7 +12,7 @@ import { tryResolve } from '../lib/network.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
-/** An unused address, reserved for documentation (RFC 5737). */
+/** The address shown for external hosts, from a range reserved for documentation (RFC 5737). */
 const OUTSIDE = '198.51.100.1';
 
 export const wget = rawCommand({

@@ -8,7 +8,7 @@ import { type Options, parseOptions } from '../lib/options.ts';
 import { launch } from '../lib/relay.ts';
 import { expandEscapes } from '../shell/ansi-string.ts';
 
-/** The size limit of one command line. GNU's xargs stays below the limit of Linux. */
+/** The maximum size of a command line: the default of GNU xargs, which is below Linux's own limit. */
 const MAX_BYTES = 131_072;
 
 export const xargs = rawCommand({
@@ -63,7 +63,7 @@ export const xargs = rawCommand({
   },
 });
 
-/** How the warning about a conflict names each option: as the earlier one, and as the later one. */
+/** Each option's two spellings in the warning about conflicting options: when given first, and when given last. */
 const GROUPINGS: Readonly<Record<string, readonly [string, string]>> = {
   I: ['--replace', '--replace/-I/-i'],
   L: ['--max-lines', '-L'],
@@ -124,7 +124,7 @@ function splitInput(options: Options, grouping: string | undefined, input: strin
 
 const TOKEN = /'([^'\n]*)'|"([^"\n]*)"|\\([\s\S])|([^ \t\n'"\\]+)|([ \t]+)|(\n)|(['"])/g;
 
-/** Splits the input into words with quotes and backslashes. @param isWhole blanks do not end a word */
+/** Splits the input into arguments, honouring quotes and backslashes. @param isWhole do not split at blanks */
 function splitWords(input: string, isWhole: boolean): string[][] {
   const lines: string[][] = [[]];
   let item: string | undefined;

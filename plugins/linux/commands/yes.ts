@@ -1,8 +1,8 @@
-/** yes: repeats a line, to answer the questions of the program after a pipe. */
+/** yes: repeats a line, typically to answer the prompts of the next program in a pipeline. */
 
 import { rawCommand } from '../lib/command.ts';
 
-/** The capacity of a Linux pipe. `yes` stops after it, because there is no SIGPIPE here. */
+/** The capacity of a Linux pipe. `yes` exits after writing this much, because SIGPIPE is not modelled. */
 const PIPE_BYTES = 65_536;
 
 export const yes = rawCommand({

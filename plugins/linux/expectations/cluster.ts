@@ -68,7 +68,7 @@ function unreadyDaemons(world: CheckWorld): Defect[] {
   );
 }
 
-/** Finds roles with two leaders: a replaced leader takes a while to step down. */
+/** Finds roles with more than one leader, which happens while a deposed leader has not yet stepped down. */
 function duplicateLeaders(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
     const leaders = processesOf(world, role).filter(

@@ -33,7 +33,7 @@ export const count = defineExpectation({
       get messages() {
         return saw().messages;
       },
-      /** The last changes of all counted processes if one of them changed last; otherwise the role's last change. */
+      /** Each counted process's last state change, if the role's latest change is among them; else only that change. */
       get evidence() {
         const leads = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
         if (leads && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();

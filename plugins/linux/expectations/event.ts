@@ -13,7 +13,7 @@ import { concat, matcherToMessage, msg, render, type Text } from '../../../core/
 interface EventFilter {
   readonly host: Selector | undefined;
   readonly since: string | undefined;
-  /** Matchers for the event's own data, which the scenario gives beside the options. */
+  /** Matchers for the event's data fields, which a scenario writes next to the check's options. */
   readonly fields?: Readonly<Record<string, Matcher>>;
 }
 
@@ -43,7 +43,7 @@ export const event = defineExpectation({
     const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
     const never = narrowed !== undefined && world.events(kind).length === 0;
     const holds = world.test(times, found.length);
-    // Under `never`, a check that holds is reported, and needs no expected value.
+    // Omits the expected count if the check holds. Such a result is reported only under `never`.
     const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
     return render({
       evidence: found.slice(-2),

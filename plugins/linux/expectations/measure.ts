@@ -36,7 +36,7 @@ export const measure = defineExpectation({
       holds,
       ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherToMessage(is)})` }),
       violations: violations(value),
-      // Lazy, because it reads all operations, and a waiting step needs it only at its end.
+      // Computed lazily, because it scans all operations and a wait step needs it only once, when the wait ends.
       get evidence() {
         return found.evidence?.() ?? [];
       },

@@ -46,7 +46,7 @@ export const role = defineExpectation({
   },
 });
 
-/** Checks the state of a program on each of the hosts. Where it does not run, its state is `gone`. */
+/** Checks a program's state on each given host. The state is `gone` on a host where the program is not running. */
 function checkStates(
   world: CheckWorld,
   program: string,

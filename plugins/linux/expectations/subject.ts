@@ -8,7 +8,7 @@ import {
   type Selector,
 } from '../../../core/plugin/index.ts';
 
-/** The selector's role, otherwise the selector as text. */
+/** The role that the selector names or, for other kinds of selector, a description of the selector. */
 export function roleOf(selector: Selector): string {
   return selector.kind === 'role' ? selector.role : describeSelector(selector);
 }
@@ -17,7 +17,7 @@ export function processesOf(world: CheckWorld, role: string): ProcessView[] {
   return world.processes().filter(({ program }) => program === role);
 }
 
-/** The last change of a process that could become the role's leader; otherwise the role's last change. */
+/** The latest state change among the role's leader candidates, or among all its processes if there is none. */
 export function lastChangeOfCandidate(program: string, world: CheckWorld): EventPlace | undefined {
   const able = processesOf(world, program).filter(
     (view) => !view.stopped && !isCutOff(world, view.host),

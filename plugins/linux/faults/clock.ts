@@ -1,5 +1,5 @@
 /**
- * Wrong clocks. An offset changes only dates; a rate (in parts per million) also changes timers.
+ * Clock skew and drift. An offset shifts only wall-clock time; a rate (in parts per million) also affects timers.
  * Healing resets the rate and removes the offset.
  */
 

@@ -1,6 +1,6 @@
 /**
- * A disk that is full, slow, hung or failing. A hung fsync does not return until healed. A failed
- * one loses its dirty pages for good, so a program must not retry it.
+ * A disk that is full, slow, hung or failing. A hung fsync does not return until the fault is healed. A failed
+ * fsync permanently loses its dirty pages, so a program must not retry it.
  */
 
 import { type DiskFault, defineFault, t } from '../../../core/plugin/index.ts';

@@ -23,7 +23,7 @@ const LINK_OPTIONS = {
 
 type LinkValues = Values<typeof LINK_OPTIONS>;
 
-/** Draws one side and some or all other hosts, one or both directions, and one or all ports. */
+/** Picks random links for a fault: the hosts on each side, one or both directions, and one or all ports. */
 function drawLinks(random: Dice): Readonly<Record<string, unknown>> {
   const side = random.host();
   const some = random.hosts.filter((host) => ![side].flat().includes(host) && random.int(0, 2) > 0);
@@ -96,7 +96,7 @@ export const partition = defineFault({
   end: endLinks,
 });
 
-/** A link never becomes faster, because the kernel's look-ahead depends on the minimum latency. */
+/** Only ever adds latency, because the simulation kernel's look-ahead window relies on the minimum latency. */
 export const delay = defineFault({
   summary: 'Adds latency to links',
   options: {

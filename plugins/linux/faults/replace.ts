@@ -43,7 +43,7 @@ export const replace = defineFault({
   },
   end(world, { host, ip }) {
     for (const name of world.hosts(host)) {
-      // Another replacement may have taken the address meanwhile.
+      // Falls back to an automatic address if another replaced host has taken the requested address in the meantime.
       world.setAddress(name, ip === undefined || ownerOf(world, ip) ? undefined : ip);
       world.setResolvable(name, true);
       world.power(name, true);

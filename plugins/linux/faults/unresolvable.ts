@@ -1,4 +1,4 @@
-/** The names of a host are missing from DNS. It stays reachable by address, and open connections go on. */
+/** Removes a host's names from DNS. The host stays reachable by address, and open connections are unaffected. */
 
 import { defineFault, t } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';

@@ -1,6 +1,6 @@
 /**
- * The ticket that `kinit` writes. In a cluster without a KDC, every principal exists, with any password,
- * and key tables need not exist.
+ * Obtains the ticket that `kinit` stores. In a cluster without a KDC, any principal and password are
+ * accepted, and keytabs need not exist.
  */
 
 import { type System, SystemError, type Ticket } from '../../../core/plugin/index.ts';
@@ -74,7 +74,7 @@ function principalOf(
   throw new CommandError(`${what} when parsing name ${typed}`);
 }
 
-/** The password is asked for after the KDC has replied, and only decrypts the reply. */
+/** Requests a ticket-granting ticket. Prompts for the password only afterwards, to decrypt the KDC's reply. */
 async function requestInitialTicket(
   sys: System,
   conf: Krb5Conf,

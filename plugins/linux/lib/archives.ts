@@ -1,6 +1,6 @@
 /**
- * Simulated archives. Their contents are below {@link ARCHIVE_ROOT} on every host from boot. An
- * archive file is a single line that names its tree, which `tar` reads.
+ * Simulated archives. Their contents are preinstalled under {@link ARCHIVE_ROOT} on every host. The
+ * archive file itself is a one-line stub that tells `tar` which of those trees to extract.
  */
 
 import type { System } from '../../../core/plugin/index.ts';

@@ -28,7 +28,7 @@ export function command(definition: Definition<Options> & { options?: OptionSpec
   return rawCommand({ ...rest, main: (sys, args) => main(sys, parseOptions(args, options)) });
 }
 
-/** Declares a command that parses its arguments itself. They exclude `argv[0]`. */
+/** Declares a command that parses its own arguments. `main` receives the arguments without `argv[0]`. */
 export function rawCommand(definition: Definition<readonly string[]>): Command {
   const { name } = definition;
   return {

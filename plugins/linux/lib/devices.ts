@@ -26,7 +26,7 @@ export function readSize(text: string, more: typeof UNITS = {}): number | undefi
   return digits && Object.hasOwn(units, unit) ? Number(digits) * units[unit]! : undefined;
 }
 
-/** @returns undefined if the path is no such device. @throws NotModelled for too many bytes */
+/** Reads /dev/zero or a random device; undefined for any other path. @throws NotModelled for too many bytes */
 export function readDevice(sys: System, path: string, length: number): Uint8Array | undefined {
   const isRandom = path === '/dev/urandom' || path === '/dev/random';
   if (path !== '/dev/zero' && !isRandom) return undefined;

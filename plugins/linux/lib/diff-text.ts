@@ -2,7 +2,7 @@
 
 import { diffArrays } from 'diff/lib/diff/array.js';
 
-/** The search takes quadratic time. Beyond this many edits, the texts count as one change. */
+/** Limits the quadratic diff search. Files that need more edits are reported as a single hunk. */
 const MAX_EDITS = 4_096;
 
 interface Hunk {
@@ -32,7 +32,7 @@ export function computeHunks(before: string[], after: string[]): Hunk[] {
   return hunks;
 }
 
-/** The diff library reads the real clock even without a time limit, which simulated code may not do. */
+/** Runs `compute` with `Date.now` stubbed: the diff library always calls it, which simulated code must not do. */
 function withoutClock<T>(compute: () => T): T {
   const { now } = Date;
   Date.now = () => 0;
@@ -103,7 +103,7 @@ function marked(mark: string, lines: readonly string[]): string[] {
   });
 }
 
-/** `3,5`, or the line before an empty range. */
+/** Formats a range for a normal diff: `3,5`. An empty range is shown as the preceding line number. */
 function lineRange([start, end]: readonly [number, number]): string {
   return end - start > 1 ? `${start + 1},${end}` : String(end);
 }

@@ -9,7 +9,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import { recordRefusal, splitList, type Text } from '../../../core/plugin/internal.ts';
 
-/** Ends a command with this exit code. The message goes to stderr, after the command's name. */
+/** Makes a command exit with the given code. The message goes to stderr, prefixed with the command's name. */
 export class CommandError extends Error {
   constructor(
     message: string,
@@ -40,7 +40,7 @@ export function failureOf(action: () => void): string | undefined {
 
 /** An unsupported construct or option of the real software. The exit code is 2. */
 export class NotModelled extends Error {
-  /** The line of the script that uses the construct, if the parser found it. */
+  /** The number of the script line that uses the construct. Set only when the parser detected it. */
   line?: number;
 
   constructor(readonly construct: string) {
@@ -48,7 +48,7 @@ export class NotModelled extends Error {
     this.name = 'NotModelled';
   }
 
-  /** Records the refusal for the run's result. @returns the message, without the name of the tool */
+  /** Records the unsupported construct in the run's result. @returns the error message, without the tool's name */
   record(sys: System, tool: string): string {
     recordRefusal(sys, tool, this.construct);
     return this.message;
@@ -61,7 +61,7 @@ export function checkSizeLimit(limit: SizeLimit, count: number): void {
   if (past !== undefined) throw new NotModelled(past);
 }
 
-/** Reports a caveat for each given option that is accepted but has no effect. @param lacks by letter */
+/** Reports a caveat for each given option that has no effect. @param lacks what is missing, by option letter */
 export function reportIgnoredOptions(
   sys: System,
   command: string,
@@ -74,7 +74,7 @@ export function reportIgnoredOptions(
   }
 }
 
-/** Programs of a typical server that are not modelled. "command not found" would mislead. */
+/** Common programs that are not modelled. They are reported as such, since "command not found" would mislead. */
 export const ABSENT_PROGRAMS = `chattr, chronyc, cksum, cmp, column, dmesg, ethtool, expand, fallocate
   flock, fold, groupmod, hexdump, install, iostat, jcmd, jmap, join, jq, jstack, jstat, kadmin, kdb5_util
   kpasswd, ktutil, link, logger, lsblk, mkfifo, mkfs, mount, nano, nft, nice, nl, ntpdate, od, perl

@@ -1,4 +1,4 @@
-/** Converts shell patterns (`*`, `?`, `[…]`) to regular expressions. Quoted ones are literal. */
+/** Converts shell patterns (`*`, `?`, `[…]`) to regular expressions. Quoted wildcards match literally. */
 
 export interface PatternChar {
   readonly char: string;
@@ -29,7 +29,7 @@ export function hasWildcard(pattern: readonly PatternChar[]): boolean {
   });
 }
 
-/** The expression matches only whole texts. */
+/** Compiles a shell pattern to a regular expression that is anchored at both ends. */
 export function compilePattern(pattern: readonly PatternChar[]): RegExp {
   let source = '';
   for (let index = 0; index < pattern.length; index += 1) {

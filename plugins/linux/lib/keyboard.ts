@@ -1,4 +1,4 @@
-/** For programs that run until Ctrl-C, such as `tail -f`. */
+/** Discards terminal input for programs that run until Ctrl-C, such as `tail -f`. */
 
 import type { System } from '../../../core/plugin/index.ts';
 

@@ -1,4 +1,4 @@
-/** Finds folders such as `/opt/hadoop`, and accounts, in the scripts of a cluster without running them. */
+/** Statically scans a cluster's shell scripts for directories such as `/opt/hadoop` and for user names. */
 
 import type { FileTree, HostPlan } from '../../../core/plugin/index.ts';
 
@@ -31,9 +31,9 @@ export function isPlainPath(value: string): boolean {
 }
 
 /**
- * Returns aliases from the folders that the host's scripts assign to these variables to the folders
+ * Maps each directory that the host's scripts assign to a variable in `places` to the directory
  * in which the simulated software is installed.
- * @param places variable -> folder, as `{ HADOOP_HOME: '/root/hadoop-3.3.6' }`
+ * @param places the install directory for each variable, such as `{ HADOOP_HOME: '/root/hadoop-3.3.6' }`
  */
 export function homeFolderAliases(
   host: HostPlan,

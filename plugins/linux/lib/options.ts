@@ -7,7 +7,7 @@ export interface OptionSpec {
   readonly flags?: string;
   /** Letters of options with an argument. */
   readonly values?: string;
-  /** Letters that represent long options with an argument, but are not accepted as short options. */
+  /** Letters that only serve as keys for long options with an argument, and are not accepted as short options. */
   readonly longValues?: string;
   /** Long names and their letters. */
   readonly long?: Readonly<Record<string, string>>;

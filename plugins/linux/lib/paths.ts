@@ -1,4 +1,4 @@
-/** Path functions that treat slashes like the kernel and coreutils. They know no symbolic links. */
+/** Path functions that treat slashes like the kernel and coreutils. They do not resolve symbolic links. */
 
 /** An empty name, `.` or `..` in an absolute path. */
 const TO_RESOLVE = /\/(\.{0,2}\/|\.{0,2}$)/;

@@ -1,6 +1,6 @@
 /**
- * Translates POSIX regular expressions (basic and extended, with GNU's additions). Of several
- * alternatives, POSIX takes the longest, JavaScript the first, which shows only in `grep -o`.
+ * Translates POSIX regular expressions (basic and extended, with GNU extensions) to JavaScript. One difference,
+ * visible only in `grep -o`: POSIX picks the longest matching alternative, JavaScript picks the first.
  */
 
 import { CommandError } from './errors.ts';

@@ -22,7 +22,7 @@ export function echoText(args: readonly string[]): string {
 
 export interface PrintfOutput {
   readonly text: string;
-  /** Messages without a prefix. */
+  /** Error messages, without the command-name prefix. */
   readonly errors: readonly string[];
 }
 

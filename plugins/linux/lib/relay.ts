@@ -1,4 +1,4 @@
-/** Runs the commands that other commands get as arguments, such as `env` and `xargs`. */
+/** Runs a command on behalf of a wrapper command such as `env` or `xargs`. */
 
 import {
   type Child,
@@ -12,7 +12,7 @@ import { refuseAbsentProgram } from './errors.ts';
 
 type RelayOptions = SpawnOptions & { readonly env: ReadonlyMap<string, string> };
 
-/** Starts a command as execvp(3) does. @returns 126 or 127 after GNU's message if it cannot run */
+/** Starts a command like execvp(3). If it cannot run, prints GNU's error message and returns 126 or 127. */
 export function launch(
   sys: System,
   name: string,
@@ -40,7 +40,7 @@ export function launch(
 }
 
 /**
- * Runs a command in place of the current one. There is no exec: it forwards signals to the command.
+ * Emulates exec, which the simulator lacks: runs the command as a child and forwards signals to it.
  * @returns the command's exit code, or the code from {@link launch} if it cannot run
  */
 export async function relay(

@@ -190,7 +190,7 @@ class Reader {
   }
 }
 
-/** `&`, `\1` and escapes in the replacement of `s`. */
+/** Expands `&`, `\1` and escapes in the replacement string of an `s` command. */
 function fill(replacement: string, groups: readonly unknown[]): string {
   return replacement.replace(/\\([\s\S])|&/g, (whole, escaped?: string) => {
     if (whole === '&') return String(groups[0]);

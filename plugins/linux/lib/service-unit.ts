@@ -68,7 +68,7 @@ export function findProcessOfProgram(sys: System, program: string): ProcessInfo 
 /** Returns whether the start command succeeded. The daemon may still fail afterwards. */
 export async function startUnit(sys: System, unit: ServiceUnit): Promise<boolean> {
   if (findProcessOfProgram(sys, unit.program)) return true;
-  // Its output goes to the journal.
+  // Discards the output, which systemd would send to its journal.
   const argv = ['bash', '-c', `(${unit.start}) > /dev/null 2>&1`];
   return (await sys.spawnProgram('bash', argv, { cwd: '/' }).exited).code === 0;
 }
@@ -77,7 +77,7 @@ export async function stopUnit(sys: System, unit: ServiceUnit): Promise<void> {
   const running = findProcessOfProgram(sys, unit.program);
   if (!running) return;
   sys.kill(running.pid, 'TERM');
-  // So that a paused process ends, too.
+  // Also sends SIGCONT, so that a paused process can handle the signal and exit.
   sys.kill(running.pid, 'CONT');
   const deadlineMs = sys.clock.monotonic() + STOP_TIMEOUT_MS;
   while (sys.processes().some(({ pid }) => pid === running.pid)) {

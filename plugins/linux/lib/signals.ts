@@ -1,4 +1,4 @@
-/** Signal names and numbers of Linux for `kill`. Only some signals can be sent here. */
+/** Linux signal names and numbers for `kill`. Only some of these signals are modelled. */
 
 import { type Signal, type System, SystemError } from '../../../core/plugin/index.ts';
 

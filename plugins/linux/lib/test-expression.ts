@@ -1,4 +1,4 @@
-/** The conditions of `test` and `[`: by number of arguments as in POSIX, otherwise by a grammar. */
+/** Evaluates `test` and `[`. Short expressions follow POSIX's argument-count rules; longer expressions are parsed. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { groupNamesOf, hasPermission } from './accounts.ts';

@@ -1,4 +1,4 @@
-/** Real hosts run this machine's own commands, and a real sshd. */
+/** Linux support for runs against real software: hosts use this machine's commands and a real sshd. */
 
 import type { RealDefinition } from '../../../core/plugin/real.ts';
 
@@ -16,10 +16,10 @@ export default {
     fuser: 'psmisc',
     killall: 'psmisc',
   },
-  // They need other users, raw sockets, a keyboard, an init system, or the archives that only a simulated `wget` finds.
+  // These commands need other users, raw sockets, a terminal, an init system, or simulated archives.
   refuses: ['su', 'sudo', 'useradd', 'chown', 'systemctl', 'wget', 'ping', 'less', 'watch'],
   faults: ['kill', 'stop', 'pause', 'power-off', 'partition', 'replace', 'unresolvable'],
   expectations: ['role', 'process', 'count', 'cluster', 'file', 'log', 'event', 'measure'],
-  // bash announces background jobs only on a terminal, which the shell of a real host lacks.
+  // Masks background job notices: bash prints them only on a terminal, which shells in real runs do not have.
   masks: [[/^\[\d+\] \d+$/, '']],
 } satisfies RealDefinition;

@@ -18,7 +18,7 @@ export function expandAlias(shell: Shell, command: SimpleCommand): ExpandedAlias
   return { name, script: parseShell(`${text}${command.text.slice(name.length)}`).script };
 }
 
-/** Runs an expanded alias. It is disabled meanwhile, so that `alias ls='ls -l'` does not recurse. */
+/** Runs an alias's expansion with the alias disabled, so that `alias ls='ls -l'` does not recurse. */
 export async function runExpandedAlias(
   shell: Shell,
   { name, script }: ExpandedAlias,

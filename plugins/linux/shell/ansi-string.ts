@@ -27,7 +27,7 @@ export interface ExpandedEscapes {
 
 type Style = 'quote' | 'echo' | 'printf';
 
-/** Reads `$'…'` from after its opening quote. @returns undefined if it is not closed */
+/** Decodes `$'…'`, with `start` just past the opening quote. @returns undefined if the quote is not closed */
 export function readAnsiString(source: string, start: number): Decoded | undefined {
   const { text, end } = decodeUntil("'", source, start, 'quote');
   return end < source.length ? { text, end: end + 1 } : undefined;
@@ -54,7 +54,7 @@ function decodeUntil(stop: string, source: string, start: number, style: Style):
   return { text, end };
 }
 
-/** Reads one escape from after its backslash. */
+/** Decodes one escape sequence, with `position` just past the backslash. */
 export function readEscape(source: string, position: number, style: Style): Decoded {
   const char = source[position];
   if (char === undefined) return { text: '\\', end: position };
@@ -79,7 +79,7 @@ export function readEscape(source: string, position: number, style: Style): Deco
   return { text: `\\${char}`, end: position + 1 };
 }
 
-/** Beyond Unicode, bash writes invalid UTF-8, which becomes U+FFFD here, and from 2^31 nothing. */
+/** Code points above U+10FFFF become U+FFFD (bash writes invalid UTF-8), or an empty string from 2^31 on. */
 function toCharacter(code: number): string {
   if (code <= 0x10ffff) return String.fromCodePoint(code);
   return code < 2 ** 31 ? '\ufffd' : '';

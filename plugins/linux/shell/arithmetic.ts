@@ -108,7 +108,7 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
   return at < tokens.length ? fail() : BigInt.asIntN(64, value);
 }
 
-/** Evaluates for `((`, `[[` or `let`, whose name starts an error message. @throws ArithmeticError */
+/** Evaluates an expression for `((`, `[[` or `let`. Errors are prefixed with `name`. @throws ArithmeticError */
 export function evaluateForCommand(name: string, text: string, variables: Variables): bigint {
   try {
     return evaluateArithmetic(text, variables);
@@ -125,7 +125,7 @@ function tokenize(text: string): string[] {
     const found = TOKEN.exec(text);
     if (!found) throw new ArithmeticError(`${text}: syntax error: invalid arithmetic operator`);
     const token = found[1] as string;
-    // A leading zero makes a number octal, as in the `09` of `date +%m`.
+    // A leading zero means octal, so a number such as `09` (from `date +%m`) is an error.
     if (/^0\d*[89]/.test(token)) {
       const start = text.slice(0, TOKEN.lastIndex).trimStart();
       throw new ArithmeticError(`${start}: value too great for base (error token is "${token}")`);

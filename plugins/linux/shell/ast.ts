@@ -3,7 +3,7 @@
  * fork.ts). It follows the grammar of the POSIX standard, "Shell Command Language".
  */
 
-/** A command text, with one entry per line, because bash reads and runs line by line. */
+/** Parsed shell source, with one entry per line, because bash reads and runs line by line. */
 export interface Script {
   readonly lines: readonly List[];
 }
@@ -197,7 +197,7 @@ export const PARAMETER_OPERATORS = [
 /** `length` is `${#name}`, and `keys` is `${!name[@]}`. */
 export type ParameterOperator = (typeof PARAMETER_OPERATORS)[number] | 'length' | 'keys';
 
-/** The text of a word without quotes and expansions, which may be a keyword. */
+/** Returns a word's text if it has no quotes or expansions, and so could be a keyword; otherwise undefined. */
 export function plainText(word: Word): string | undefined {
   if (word.parts.length === 0) return '';
   const [part] = word.parts;

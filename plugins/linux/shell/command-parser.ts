@@ -1,6 +1,6 @@
 /**
- * Parses one command of a pipeline, and rejects unsupported ones by name. A word such as `case` is
- * a keyword only where a command begins.
+ * Parses one command of a pipeline. Unsupported constructs get an error that names them. A word such as
+ * `case` is a keyword only in command position.
  */
 
 import { NotModelled } from '../lib/errors.ts';

@@ -9,10 +9,10 @@ import { LoopJump } from './jumps.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
-/** Duration of a loop iteration in ms. Without it, an endless loop would stop virtual time. */
+/** Virtual time charged per loop iteration, so that an infinite loop cannot freeze the simulation. */
 const ITERATION_MS = 0.01;
 
-/** Runs a compound command with open redirections. @returns the exit code */
+/** Runs a compound command whose redirections are already open. @returns the exit code */
 export async function runCompound(
   shell: Shell,
   command: Exclude<Command, { kind: 'simple' }>,

@@ -7,7 +7,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { EXAMINER_TERMINAL, parseProgramHeader } from '../../../core/plugin/internal.ts';
 
-/** In the environment, so that subshells and `timeout` inherit it. */
+/** Marks the examiner's shell. An environment variable, so that subshells and `timeout` inherit it. */
 const MARK = 'QUORATE_EXAMINER';
 
 export function isExaminersTerminal({ terminal }: System): boolean {

@@ -33,8 +33,8 @@ export function launch(
     return isMissing ? 127 : 126;
   }
   const isNohup = word === 'nohup' && lookUpCommand(sys, args[0] ?? '', search).found === 'file';
-  // The real nohup replaces itself by its command, so `$!` must be the daemon's pid, or it could
-  // not be killed. HUP is never sent automatically here.
+  // Launches nohup's command directly, so that `$!` is the daemon's pid, as after the real nohup's exec.
+  // nohup has nothing else to do, because the simulation never sends SIGHUP on its own.
   if (isNohup) return launch(shell, args, environment, search, streams, line);
   const options = { env: environment, cwd: sys.cwd, ...childStreams(sys, streams) };
   try {

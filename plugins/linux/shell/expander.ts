@@ -25,13 +25,13 @@ export interface ExpansionContext {
   special(name: string): string | undefined;
   /** The home directory of a user: `~hdfs`. */
   homeOf(user: string): string | undefined;
-  /** The output of `$(…)`, unchanged. */
+  /** Runs `$(…)` and returns its raw output. */
   substitute(body: Script): Promise<string>;
   /** The path of a file with the output of `<(…)`. */
   outputFile(body: Script): Promise<string>;
 }
 
-/** `${X:?…}`, or an assignment to something that is not assignable. It ends the command text. */
+/** An expansion error, such as `${X:?…}` or an invalid assignment. It aborts the remaining commands. */
 export class ExpansionFailure extends Error {
   /** @param code the exit code of a shell that is not interactive */
   constructor(
@@ -42,7 +42,7 @@ export class ExpansionFailure extends Error {
   }
 }
 
-/** Whether results are split and globbed (command words) or stay one text (assignments). */
+/** `fields` splits and globs the result (command words); `text` keeps a single string (assignments). */
 type Mode = 'fields' | 'text';
 
 export class Expander {
@@ -79,7 +79,7 @@ export class Expander {
     return text;
   }
 
-  /** A pattern, in which quoted characters are ordinary. */
+  /** Expands a word to a glob pattern in which quoted characters match literally. */
   async pattern(word: Word): Promise<PatternChar[]> {
     const separator = this.separator();
     return (await this.pieces(word.parts, 'text')).flatMap((piece) =>
@@ -220,7 +220,7 @@ export class Expander {
     return elements.find(([index]) => index === wanted)?.[1];
   }
 
-  /** `${@:FROM:COUNT}` counts from `$0`, or from the end if it is negative. */
+  /** Expands `${@:FROM:COUNT}`. FROM counts from `$0`, or from the end if negative. */
   private async slice({ operand = { parts: [] }, second }: Parameter): Promise<string[]> {
     const all = [this.lookUp('0') ?? '', ...this.context.positional];
     const from = Number(await this.number(operand));

@@ -9,7 +9,7 @@ export type Piece =
 
 export type Field = readonly PatternChar[];
 
-/** The fast path for most words: returns their text if it needs no splitting and has no wildcard. */
+/** Fast path: returns the word's text if it needs no splitting or globbing, otherwise undefined. */
 export function singleField(pieces: readonly Piece[], ifs = ' \t\n'): string | undefined {
   let text = '';
   let hasField = false;
@@ -51,7 +51,7 @@ export function splitFields(pieces: readonly Piece[], ifs = ' \t\n'): Field[] {
             afterDelimiter = true;
           }
         } else {
-          // A non-blank delimiter also ends an empty field, but includes the blanks before it.
+          // A non-blank delimiter can terminate an empty field, unless it follows blanks that already ended a field.
           if (!current && !afterDelimiter) current = [];
           finish();
           afterDelimiter = false;

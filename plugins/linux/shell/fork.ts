@@ -18,7 +18,7 @@ export interface ForkedState extends Pick<Shell, PlainField | 'tellsLines' | 'ex
   readonly variables: VariableSnapshot;
   readonly functions: readonly (readonly [string, Command])[];
   readonly options: readonly ShellOption[];
-  /** Empty except for `history | …`, because it can be long. */
+  /** Empty unless the subshell runs `history | …`, to avoid copying a long history on every fork. */
   readonly history: readonly string[];
   readonly body: Script | Command;
 }
@@ -53,7 +53,7 @@ export function fork(
   });
 }
 
-/** A child that only exits with `code`, and holds the streams of a failed command until then. */
+/** Forks a placeholder for a command that failed to start. It takes over the streams and exits with `code`. */
 export function forkFailure(shell: Shell, code: number, streams: Streams): Child {
   return fork(shell, literalCommand(['exit', String(code)], 0, ''), streams);
 }

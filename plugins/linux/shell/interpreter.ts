@@ -89,12 +89,12 @@ class Interpreter implements Runner {
   }
 
   signalled(name: 'HUP' | 'INT' | 'TERM'): void {
-    // After `trap - TERM` it ends the shell again.
+    // If the trap has been reset (`trap - TERM`), the signal terminates the shell.
     if (!this.shell.traps.has(name)) this.shell.sys.exit(128 + Number(translateSignal(name)));
     this.pending.push(name);
   }
 
-  /** Runs the text of a trap. `$?` is the same before and after it. */
+  /** Runs a trap's commands, preserving `$?`. */
   async runTrap(name: TrapName, streams: Streams): Promise<void> {
     const text = this.shell.traps.get(name);
     if (text === undefined || this.isInTrap) return;
@@ -204,7 +204,7 @@ class Interpreter implements Runner {
     else shell.complain(streams, text, command.line);
   }
 
-  /** Ctrl-C: sends INT to the foreground processes and skips the rest of the text. */
+  /** Ctrl-C: sends SIGINT to the foreground processes and skips the remaining commands. */
   interrupt(): void {
     this.isInterrupted = true;
     this.stopWaiting();

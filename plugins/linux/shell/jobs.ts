@@ -9,7 +9,7 @@ export interface Job {
   readonly text: string;
   readonly ended: Promise<number>;
   status: ExitStatus | undefined;
-  /** Whether its end was reported or waited for. */
+  /** Whether the job's exit has been reported or collected by `wait`. */
   settled: boolean;
 }
 
@@ -45,7 +45,7 @@ export class Jobs {
     return open.find((job) => `%${job.id}` === spec);
   }
 
-  /** Jobs that are running, or ended but not reported. */
+  /** Jobs that are still running, or whose exit has not been reported yet. */
   open(): Job[] {
     return this.all.filter((job) => !job.settled);
   }
@@ -70,7 +70,7 @@ function stateOf({ status }: Job, isStopped: boolean): string {
   return status.code === 0 ? 'Done' : `Exit ${status.code}`;
 }
 
-/** bash's message for a command that a signal has ended. */
+/** bash's message for a command killed by each signal. */
 export const SIGNAL_NOTICES: Readonly<Partial<Record<Signal, string>>> = {
   KILL: 'Killed',
   TERM: 'Terminated',

@@ -1,16 +1,16 @@
-/** Jumps out of a command text. They unwind the interpreter and are not errors. */
+/** Exceptions for control flow, such as `exit` and `break`. They unwind the interpreter and are not errors. */
 
 export abstract class Jump extends Error {
-  /** @param code the exit code of a command text that ends with this jump */
+  /** @param code the exit code to use if this jump ends the script */
   constructor(readonly code = 0) {
     super();
   }
 }
 
-/** `exit`: the shell ends. */
+/** Thrown by `exit`. */
 export class ExitShell extends Jump {}
 
-/** Ctrl-C, or a failed expansion in an interactive shell: skips the rest of the text. */
+/** Ctrl-C, or a failed expansion in an interactive shell: skips the remaining commands. */
 export class Interrupted extends Jump {}
 
 /** `return` in a function or a sourced file. */

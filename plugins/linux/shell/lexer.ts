@@ -1,6 +1,6 @@
 /**
- * Splits a command text into words and operators. The parser handles keywords, because `if` is one
- * only where a command may begin.
+ * Splits shell source into words and operators. Keywords are left to the parser, because `if` is a
+ * keyword only in command position.
  */
 
 import { NotModelled } from '../lib/errors.ts';
@@ -71,7 +71,7 @@ export function isOperator(token: Token, ...operators: Operator[]): boolean {
   return token.kind === 'operator' && operators.includes(token.operator);
 }
 
-/** The text of a word that can be a keyword, because it has no quotes and expansions. */
+/** Returns the token's text if it could be a keyword, that is, a word without quotes or expansions. */
 export function keywordOf(token: Token): string | undefined {
   return token.kind === 'word' ? plainText(token.word) : undefined;
 }
@@ -137,7 +137,7 @@ export class Lexer {
     return this.reader(text, 0, this.line).readHereDocument();
   }
 
-  /** Reads the body of a here-document after the next newline. */
+  /** Registers a here-document, whose body is read after the next newline and passed to `filled`. */
   expectHereDocument(delimiter: Word, stripTabs: boolean, filled: (text: Redirect) => void): void {
     const text = literalText(delimiter);
     if (text === undefined) throw new NotModelled('expansion in a here-document delimiter');
@@ -227,7 +227,7 @@ export class Lexer {
       if (line === document.delimiter) return text;
       text += `${line}\n`;
     }
-    // bash only warns and uses the text so far, but this is most likely a mistake.
+    // Treats an unterminated here-document as an error. bash only warns, but it is almost always a mistake.
     const message = `here-document delimited by end-of-file (wanted \`${document.delimiter}')`;
     throw new ShellSyntaxError(message, this.line);
   }

@@ -54,7 +54,7 @@ function parseSubstitution(lexer: Lexer): Script {
 class Parser implements CommandParser {
   constructor(readonly lexer: Lexer) {}
 
-  /** Parses lines up to the end of the text or of the construct, whose token is not consumed. */
+  /** Parses lines until the end of input or a token for which `isEnd` is true. That token is not consumed. */
   parseScript(isEnd: (token: Token) => boolean): Script {
     const lines: List[] = [];
     for (;;) {
@@ -133,7 +133,7 @@ class Parser implements CommandParser {
     return token.kind === 'word' ? token.word : this.unexpected(token);
   }
 
-  /** The line that bash reports for the end of the text. */
+  /** The line number that bash reports for an unexpected end of input. */
   lineOfEnd({ line }: Token): number {
     return line + (this.lexer.source.endsWith('\n') ? 0 : 1);
   }

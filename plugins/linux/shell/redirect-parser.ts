@@ -1,10 +1,10 @@
-/** Parses redirections, and rejects the unsupported ones by name. */
+/** Parses redirections. Unsupported redirections get an error that names them. */
 
 import { NotModelled } from '../lib/errors.ts';
 import { literalText, type Redirect, type Word } from './ast.ts';
 import type { CommandParser } from './parsing.ts';
 
-/** Adds a redirection to the list. @returns false if there is none here */
+/** Parses a redirection into `redirects`. @returns false if the next token does not start a redirection */
 export function parseRedirect(parser: CommandParser, redirects: Redirect[]): boolean {
   const { lexer } = parser;
   const first = lexer.peek();

@@ -85,7 +85,7 @@ function openSource(shell: Shell, target: string, stdin: Source): Source {
   if (path === '/dev/null') return { from: 'null' };
   if (path === '/dev/stdin') return stdin;
   try {
-    // In the real system, a directory can be opened, and reading it fails.
+    // Fails at once for a directory, whereas Linux would open it and fail on the first read.
     return { from: 'text', text: new TextInput(shell.sys.disk.read(path)) };
   } catch (error) {
     throw new RedirectFailure(`${target}: ${strerror(error)}`);

@@ -1,6 +1,6 @@
 /**
- * A shell that keeps directory, variables, jobs and `$?` between texts, one per terminal. It
- * behaves like an interactive bash (job notices, no line numbers, Ctrl-C), without a prompt.
+ * The shell of one terminal. It keeps its directory, variables, jobs and `$?` between calls to `run`, and
+ * behaves like an interactive bash (job notices, no line numbers, Ctrl-C), but prints no prompt.
  */
 
 import type { System, TypedLine } from '../../../core/plugin/index.ts';
@@ -12,7 +12,7 @@ import type { Shell } from './shell.ts';
 import { readStartFiles, setUpVariables } from './start.ts';
 import { OWN_STREAMS, type Streams, TextInput, writeTo } from './streams.ts';
 
-/** With `stdin`, each command reads all of that text. `env` and `dir` apply only while the text runs. */
+/** Every command gets the whole of `stdin` as its input. `env` and `dir` apply to this call only. */
 export interface RunOptions extends Partial<Pick<TypedLine, 'stdin' | 'env' | 'dir'>> {
   readonly stopOnError?: boolean;
   /** Called with each line before it runs, and with its prompt. */

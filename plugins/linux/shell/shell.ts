@@ -14,14 +14,14 @@ export type TrapName = 'EXIT' | 'ERR' | 'HUP' | 'INT' | 'TERM';
 
 /** The interpreter, as the commands that it runs see it. An interface avoids an import cycle. */
 export interface Runner {
-  /** Whether a command that fails now ends this shell. */
+  /** Whether a failing command would make the shell exit at this point (`set -e`). */
   readonly endsOnFailure: boolean;
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
   runList(list: List, streams: Streams): Promise<number>;
   runCommand(command: Command, streams: Streams): Promise<number>;
 
-  /** Runs a condition: its failure does not end a shell with `set -e`. */
+  /** Runs a condition, whose failure does not trigger `set -e`. */
   runCondition(run: () => Promise<number>): Promise<number>;
 
   /** Waits for the foreground children of `command`. @returns the exit code of the last one */
@@ -36,7 +36,7 @@ export interface Runner {
   /** Sends a signal to the foreground processes. */
   passOn(signal: 'TERM' | 'INT' | 'HUP'): void;
 
-  /** @param variables a copy, if a subshell would expand the words */
+  /** @param variables pass a copy when bash would expand in a subshell, so that assignments do not leak */
   expander(variables?: Variables): Expander;
 
   runTrap(name: TrapName, streams: Streams): Promise<void>;
@@ -61,15 +61,15 @@ export class Shell {
   readonly aliases = new Map<string, string>();
   /** For each running function, innermost last: the values that `local` hides. */
   readonly calls: Map<string, SavedVariable>[] = [];
-  /** Whether errors name the line. False in an interactive shell. */
+  /** Whether error messages include the line number. False in an interactive shell. */
   tellsLines = true;
-  /** Reports jobs and continues after an interrupt. */
+  /** An interactive shell prints job notices and survives Ctrl-C. */
   interactive = false;
   /** Files being sourced, innermost last. */
   sources: string[] = [];
   /** Number of loops around the current command. */
   loopDepth = 0;
-  /** `set -e`. It ignores conditions and all but the last command of `&&` and `||`. */
+  /** `set -e`. Does not apply to conditions, or to any but the last command of an `&&` or `||` list. */
   exitsOnError = false;
   /** Further options that `set` has turned on. */
   options = new Set<ShellOption>();

@@ -1,6 +1,6 @@
 /**
- * Runs a simple command: expands words, opens files, then runs a builtin here or a program in its
- * own process. In a pipeline or background it uses a copy of the state, as bash forks first.
+ * Runs a simple command: expands words, opens redirections, then runs a builtin in-process or spawns a program.
+ * A command in a pipeline or in the background gets a copy of the shell's state, because bash forks first.
  */
 
 import type { Child } from '../../../core/plugin/index.ts';
@@ -57,7 +57,7 @@ export async function runSimple(
   return shell.runner.waitFor([child], prepared.streams, command);
 }
 
-/** `set -x`: assignments have a line of their own if no command follows. */
+/** Prints the `set -x` trace of a command and its assignments. */
 function trace(shell: Shell, { argv, assignments }: Prepared): void {
   const set = assignments.map(([name, value]) => `${name}=${quoted(value)}`);
   const lines = argv.length === 0 ? set : [...set, argv.map(quoted).join(' ')];
@@ -101,7 +101,7 @@ export async function startSimple(
   try {
     child = launchPrepared(shell, prepared, command, variables);
   } catch (error) {
-    // `nosuch 2>&1 | less`: the error message goes into the pipe.
+    // Forks if the shell's own output must go into a pipe, as the error does in `nosuch 2>&1 | less`.
     if (error instanceof NeedsFork) return inFork();
     if (!(error instanceof NotModelled)) throw error;
     shell.complain(streams, error.record(shell.sys, 'bash'), command.line);

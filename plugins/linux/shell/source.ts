@@ -14,7 +14,7 @@ import type { Variables } from './variables.ts';
 
 const SILENT: Streams = { ...OWN_STREAMS, stdout: { to: 'null' }, stderr: { to: 'null' } };
 
-/** Returns the first construct of a script that is not modelled, with its line. */
+/** Returns the first construct of a script that is not modelled, with its line number. */
 export function findUnmodelledConstruct(
   text: string,
 ): { line: number; construct: string } | undefined {
@@ -28,9 +28,9 @@ export function findUnmodelledConstruct(
 }
 
 /**
- * Runs the file with the variables of the calling script, which keeps its changes.
+ * Sources the file with the calling script's variables. Changes to the variables persist in the caller.
  * @param functions shell text with functions that the file may call
- * @returns the exit code if the file ends the script
+ * @returns the exit code if the sourced file makes the script exit
  */
 export async function sourceFile(
   sys: System,

@@ -7,7 +7,7 @@ const FORMATS = {
   posix: 'real %2R\nuser %2U\nsys %2S',
 };
 
-/** Starts to measure. @returns a function that formats the elapsed time */
+/** Starts a stopwatch. @returns a function that formats the elapsed time */
 export function stopwatch({ sys, variables }: Shell, kind: keyof typeof FORMATS): () => string {
   const startedMs = sys.clock.monotonic();
   return () => {

@@ -39,7 +39,7 @@ export const OWN_STREAMS: Streams = {
   stderr: { to: 'stderr' },
 };
 
-/** Data with a read position. Children read a copy of the rest and do not move the position. */
+/** An input buffer with a read position. Child processes get a copy of the unread data and do not advance it. */
 export class TextInput {
   remaining: Uint8Array;
 

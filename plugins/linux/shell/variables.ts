@@ -4,9 +4,9 @@ export type SavedVariable = string | Map<number, string> | undefined;
 
 export class Variables {
   private readonly values = new Map<string, string>();
-  /** By index. An array is never exported. */
+  /** Each array's elements, keyed by index. Arrays are never exported. */
   private readonly arrays = new Map<string, Map<number, string>>();
-  /** `export NAME` also marks a name without a value. */
+  /** The exported names. A name can be exported before it has a value. */
   private readonly exported = new Set<string>();
   /** `set -a`: every assignment exports. */
   exportsAll = false;
@@ -16,7 +16,7 @@ export class Variables {
     return this.values.get(name) ?? this.arrays.get(name)?.get(0);
   }
 
-  /** The elements of an array by index, in order. A plain variable has one. */
+  /** Returns an array's elements in index order. A scalar variable is treated as a one-element array. */
   elements(name: string): readonly (readonly [index: number, value: string])[] {
     const value = this.values.get(name);
     if (value !== undefined) return [[0, value]];
@@ -47,7 +47,7 @@ export class Variables {
     if (this.exportsAll) this.exported.add(name);
   }
 
-  /** The value or the elements, to {@link putBack} them when a function ends. */
+  /** Returns a variable's value or elements, for {@link putBack} to restore when a function returns. */
   save(name: string): SavedVariable {
     return this.values.get(name) ?? this.arrays.get(name);
   }

@@ -7,7 +7,7 @@ import { ShellSyntaxError } from './syntax-error.ts';
 export const DYNAMIC =
   /^(_|SRANDOM|EPOCH\w+|PIPESTATUS|FUNCNAME|DIRSTACK|BASH(?!_(SOURCE|VERSION)$)\w*)$/;
 
-/** The position after `))`; undefined if the parentheses close apart from each other. */
+/** The position after the closing `))`; undefined if the two closing parentheses are not adjacent. */
 export function endOfArithmetic(source: string, start: number, line: number): number | undefined {
   let depth = 2;
   let end = start;

@@ -199,7 +199,7 @@ export class WordReader {
         this.position += 1;
       } else text += char;
     }
-    // The nested parser ends at a parenthesis. The newline ends a comment before it.
+    // Appends the `)` that the nested parser expects, after a newline so that a trailing comment cannot hide it.
     const { body } = this.readCommand(`${text}\n)`, 0, line);
     return { kind: 'command', body };
   }

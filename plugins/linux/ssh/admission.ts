@@ -50,7 +50,7 @@ export class LoginPolicy {
     }
   }
 
-  /** The version of sshd, followed by the methods that it does not offer. */
+  /** The greeting: sshd's version, followed by the authentication methods that are disabled. */
   get greeting(): string {
     const [algorithms = ''] =
       this.settings.get('pubkeyacceptedalgorithms') ??

@@ -47,7 +47,7 @@ export function loginWith(user: string, keys: readonly { readonly id: string }[]
 
 export class SshChannel {
   private readonly frames: Frame[] = [];
-  /** Set by a refused login: whether the user exists, so that a password may help. */
+  /** After a refused login: whether the user exists, in which case a password may still work. */
   mayRetry = false;
   private greeting: readonly string[] = [];
   private failure: SshFailure | undefined;

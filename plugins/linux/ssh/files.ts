@@ -103,7 +103,7 @@ export class Transfer {
     const content = this.sys.disk.read(path);
     const failed = await this.remote.write(target, content, this.sys.disk.stat(path));
     if (failed === undefined) return true;
-    // The protocol has few error codes. All other errors are "Failure".
+    // SFTP has few error codes, so every error not listed here is reported as "Failure".
     const known = ['No such file or directory', 'Permission denied'];
     return this.fail(`dest open "${target}": ${known.includes(failed) ? failed : 'Failure'}`);
   }

@@ -20,7 +20,7 @@ export interface Frame {
   readonly payload: Uint8Array;
 }
 
-/** The first request of a connection names the user. It is repeated after a refusal. */
+/** Credentials, sent with a connection's first request. The client resends the request if the login is refused. */
 export interface Login {
   readonly user: string;
   /** The ids of the keys that the client can sign with. Default: only the installed key. */

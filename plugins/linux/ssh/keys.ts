@@ -10,11 +10,11 @@ import { readTextIfExists } from '../lib/files.ts';
 export interface SshKey {
   /** `ssh-rsa` */
   readonly type: string;
-  /** The base64 word of the public key, which identifies the pair. */
+  /** The base64 field of the public key, which identifies the key pair. */
   readonly id: string;
-  /** The armour of the private file. Libraries before 2018 read only `PEM`. */
+  /** The private key file's format. Libraries from before 2018 read only `PEM`. */
   readonly format: 'OpenSSH' | 'PEM';
-  /** Empty if there is none. */
+  /** Empty if the key has no passphrase. */
   readonly passphrase: string;
   readonly comment: string;
 }
@@ -48,7 +48,7 @@ export function publicKeysIn(text: string): { readonly type: string; readonly id
 }
 
 /**
- * Returns undefined if the file is not a private key. A real key is identified by its `.pub` file.
+ * Returns undefined if the file is not a private key. A key generated outside Quorate is identified by its `.pub` file.
  * @throws SystemError
  */
 export function readPrivateKey(sys: System, path: string): SshKey | undefined {

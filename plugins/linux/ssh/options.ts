@@ -3,7 +3,7 @@
 import { CommandError, NotModelled } from '../lib/errors.ts';
 import type { Options } from '../lib/options.ts';
 
-/** Accepted keywords of ssh_config. Host keys are not checked here, so their keywords have no effect. */
+/** Accepted ssh_config keywords. Host keys are not modelled, so the host key options have no effect. */
 const KEYWORDS = [
   ...['batchmode', 'connecttimeout', 'stricthostkeychecking', 'userknownhostsfile', 'loglevel'],
   ...['passwordauthentication', 'preferredauthentications', 'identityfile', 'identitiesonly'],

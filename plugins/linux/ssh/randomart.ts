@@ -1,6 +1,6 @@
 /**
- * The picture of a fingerprint that ssh-keygen draws. A bishop starts in the middle and moves by
- * each pair of bits, lowest first; it slides along walls. A square shows how often it was visited.
+ * ssh-keygen's randomart image ("drunken bishop"). The bishop starts in the centre and makes one move per bit
+ * pair of the fingerprint, lowest first, sliding along walls. Each square shows how often it was visited.
  */
 
 const WIDTH = 17;

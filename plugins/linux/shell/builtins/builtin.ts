@@ -14,11 +14,11 @@ export interface BuiltinCall {
   print(text: string): void;
   /** Prints an error with bash's prefix for builtins, and returns `code`. */
   fail(code: number, message: string): number;
-  /** Prints the usage, which bash does without the prefix. */
+  /** Prints a usage message, without the error prefix, as bash does. */
   usage(text: string): void;
 }
 
-/** Returns the exit code. A NotModelled error ends it with exit code 2. */
+/** A builtin returns its exit code. Throwing `NotModelled` results in exit code 2. */
 export type Builtin = (call: BuiltinCall) => number | Promise<number>;
 
 export const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/;

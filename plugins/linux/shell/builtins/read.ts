@@ -72,7 +72,7 @@ function assign(variables: Variables, names: readonly string[], line: string, if
   variables.set(names.at(-1)!, lastField(rest, ifs));
 }
 
-/** Removes a delimiter at the end, if it is the only one. */
+/** Strips a trailing non-blank delimiter from the last field, unless the field contains another such delimiter. */
 function lastField(rest: string, ifs: string): string {
   const end = [...rest].findIndex((char) => ifs.includes(char) && !' \t\n'.includes(char));
   return end === rest.length - 1 && end >= 0 ? rest.slice(0, -1) : rest;
