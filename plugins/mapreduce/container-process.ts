@@ -25,7 +25,7 @@ const JAR = /^hadoop-mapreduce-client-app.*\.jar$/;
 const MAX_DEPTH = 5;
 const ERROR = 'Error: Could not find or load main class';
 
-/** Whether the class path has MapReduce. If not, prints Java's error for a missing main class. */
+/** Whether the MapReduce jar is on the class path. If not, prints Java's error for a missing main class. */
 export function findsMainClass(sys: System): boolean {
   const classPath = expanded(sys, sys.env.get('CLASSPATH') ?? '');
   if (classPath.split(':').some((entry) => hasJar(sys, entry))) return true;

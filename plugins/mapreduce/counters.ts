@@ -72,7 +72,7 @@ export function sumCounters(all: Iterable<Counters>): Counters {
   return sum;
 }
 
-/** The groups and counters that have a value. `name` is the Java name, and `title` the printed one. */
+/** Groups the counters that have a value. `name` is the Java name, and `title` the display name. */
 export function groupCounters(values: Counters) {
   return Object.entries(GROUPS).flatMap(([javaClass, group]) => {
     const counters = Object.entries<string>(group.counters).flatMap(([name, title]) => {

@@ -8,7 +8,7 @@ export type TaskType = 'm' | 'r';
 export interface TaskId {
   readonly jobId: string;
   readonly type: TaskType;
-  /** From 0. */
+  /** The zero-based task number. */
   readonly number: number;
 }
 

@@ -38,7 +38,7 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
   ];
 }
 
-/** Ignores false matches: the timeline server or Spark's history server, and hosts of another cluster. */
+/** Finds the JobHistoryServer's host, ignoring YARN's timeline server, Spark's history server and other clusters. */
 function historyServer(cluster: DraftCluster): Placement {
   const [manager] = hostsRunning(cluster, 'ResourceManager');
   const hosts = hostsRunning(cluster, 'JobHistoryServer').filter((host) => {
@@ -52,8 +52,8 @@ function historyServer(cluster: DraftCluster): Placement {
 }
 
 /**
- * Points the class path of jobs to the simulated installation, since the real one is elsewhere. If the
- * files of a Hadoop 3 cluster have no such key, nothing is added: its jobs fail here as they really do.
+ * Points the jobs' class path at the simulated installation instead of the imported cluster's. If a Hadoop 3
+ * cluster does not set the class path, nothing is added, so that its jobs fail as they would in production.
  */
 function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const keys = plannedKeys(host);

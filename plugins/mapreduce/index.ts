@@ -41,7 +41,7 @@ export default definePlugin({
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES) },
   running: historyServerStartSteps,
-  // Only provides the jobs that `assess` uses as the clients of YARN.
+  // Not assessed itself: this definition only supplies the jobs that `assess` runs as YARN's client workload.
   service: { name: 'YARN', masters: {}, workload: () => undefined },
   failureModes,
   procedures,

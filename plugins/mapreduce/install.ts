@@ -27,7 +27,7 @@ export function historyServerStartSteps(cluster: ClusterPlan): Steps {
   return [...historyFolders(cluster), ...runOnEach(hosts, 'mapred --daemon start historyserver')];
 }
 
-/** The server runs as root. If another user owns HDFS, that user must create the server's folders. */
+/** Steps that create the history directories as the HDFS superuser, needed if that is not root, the server's user. */
 function historyFolders(cluster: ClusterPlan): Steps {
   const server = cluster.hosts.find(({ roles }) => roles.includes('JobHistoryServer'));
   const superuser = superuserOf(cluster);

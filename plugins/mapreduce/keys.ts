@@ -1,4 +1,4 @@
-/** Keys of MapReduce jobs. */
+/** Configuration keys of MapReduce (`mapred-site.xml`). */
 
 import {
   bool,

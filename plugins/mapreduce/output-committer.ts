@@ -31,7 +31,7 @@ export class OutputCommitter {
     await this.fs.mkdirs(`${this.folder}/_temporary/${this.applicationAttempt}`);
   }
 
-  /** Can be repeated if it was interrupted. */
+  /** Commits the job's output. Idempotent, so an interrupted commit can be repeated. */
   async commitJob(): Promise<void> {
     await this.fs.delete(`${this.folder}/_temporary`, true);
     await (await this.fs.create(`${this.folder}/_SUCCESS`, { overwrite: true })).close();

@@ -6,7 +6,7 @@
 import { defineInvariant, type TraceEvent } from '../../core/plugin/index.ts';
 
 interface ExclusiveState {
-  /** The processes that may act, because no other process has acted since they entered the state. */
+  /** The processes allowed to act as leader: no other process has acted since they entered the leading state. */
   readonly entitled: Set<string>;
   last?: TraceEvent;
 }

@@ -17,7 +17,7 @@ export function processesOf(world: CheckWorld, role: string): ProcessView[] {
   return world.processes().filter(({ program }) => program === role);
 }
 
-/** The latest state change among the role's leader candidates, or among all its processes if there is none. */
+/** A state change of a leader candidate (not paused or partitioned off), preferring the role's latest change. */
 export function lastChangeOfCandidate(program: string, world: CheckWorld): EventPlace | undefined {
   const able = processesOf(world, program).filter(
     (view) => !view.stopped && !isCutOff(world, view.host),

@@ -142,7 +142,7 @@ export class SshServerSession {
     }
   }
 
-  /** Runs `make`, and gives the file to the logged-in user if it is new. */
+  /** Runs `make`. If that creates the file, makes the logged-in user its owner. */
   private create(path: string, make: () => void, mode?: number): void {
     const { disk } = this.sys;
     const isNew = !disk.exists(path);

@@ -1,4 +1,4 @@
-/** The jars of the distribution with MapReduce programs, and the usage of their drivers. */
+/** The Hadoop jars that contain MapReduce programs, and the usage texts of their drivers. */
 
 import type { FileTree } from '../../../core/plugin/index.ts';
 import { jarFile } from '../../hadoop-common/api.ts';
@@ -22,7 +22,7 @@ export const DRIVERS: Readonly<Record<string, readonly string[]>> = {
     testtextinputformat threadedmapbench timelineperformance`),
 };
 
-/** A simulated jar contains only this line of its manifest, so that a copy of the jar works too. */
+/** A simulated jar holds only this manifest line. Identifying a jar by content lets copies of it work too. */
 const MAIN_CLASS = 'Main-Class: ';
 
 const jarWith = (mainClass: string): string => `${MAIN_CLASS}${mainClass}\n`;

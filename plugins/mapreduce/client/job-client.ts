@@ -1,4 +1,4 @@
-/** The client process of a jar's program: holds its configuration and file system, and runs its jobs. */
+/** The client process that runs a program from a jar: holds its configuration and file system, and submits jobs. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { msg, refuse } from '../../../core/plugin/internal.ts';
@@ -48,7 +48,7 @@ export class JobClient extends HadoopProcess implements JobTool {
     return this.conf.read(mapredKeys['mapreduce.framework.name']);
   }
 
-  /** Ends the command if jobs do not run on YARN. */
+  /** Exits with an error unless `mapreduce.framework.name` is `yarn`. */
   requireYarn(): void {
     if (this.framework !== 'yarn') {
       const hint = 'set mapreduce.framework.name to yarn in mapred-site.xml';
@@ -56,7 +56,7 @@ export class JobClient extends HadoopProcess implements JobTool {
     }
   }
 
-  /** @throws JavaException if the default is not HDFS */
+  /** @throws JavaException if the default file system is not HDFS */
   get fs(): DistributedFileSystem {
     this.openedFs ??= DistributedFileSystem.of(this.sys, this.conf);
     return this.openedFs;

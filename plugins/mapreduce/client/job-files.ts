@@ -1,4 +1,4 @@
-/** The files of a job, such as those of `-files`: copied to HDFS, and from there to each container. */
+/** The distributed cache (`-files`): a job's files are copied to HDFS, and from there to each container. */
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import { type Configuration, JAVA, JavaException } from '../../hadoop-common/api.ts';

@@ -23,7 +23,7 @@ import { masterSubmission } from './master-submission.ts';
 const LOG = 'mapreduce.JobSubmitter';
 const ONLY_OWNER = 0o700;
 
-/** @param number of the job in this client, from 1. @throws JavaException */
+/** @param number the job's 1-based sequence number in this client. @throws JavaException */
 export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, number = 1) {
   const { sys, conf, log, fs } = tool;
   await configureJob(tool, type, spec);

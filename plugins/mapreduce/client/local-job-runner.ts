@@ -19,7 +19,7 @@ const JOB = 'mapreduce.Job';
 const SUBMITTER = 'mapreduce.JobSubmitter';
 const LARGEST_INT = 2 ** 31 - 1;
 
-/** @param number of the job in this client, from 1. @throws JavaException if the job cannot start */
+/** @param number the job's 1-based sequence number in this client. @throws JavaException if the job cannot start */
 export async function runLocalJob(
   tool: JobTool,
   type: AnyJobType,

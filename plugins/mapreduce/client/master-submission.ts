@@ -41,7 +41,7 @@ export async function masterSubmission(
   };
 }
 
-/** A file of the staging folder for a container. */
+/** Describes a file in the staging directory as a YARN local resource. */
 export async function localResource(
   fs: DistributedFileSystem,
   folder: string,
@@ -54,7 +54,7 @@ export async function localResource(
   return file === 'job.jar' ? { ...resource, pattern: '(?:classes/|lib/).*' } : resource;
 }
 
-/** The command of a container. Its log is `syslog`. */
+/** Builds a container's `java` command line, which logs to the file `syslog`. */
 export function javaCommand(options: string, javaClass: string, ...args: string[]): string {
   const properties = [
     'java.io.tmpdir=$PWD/tmp',
@@ -69,7 +69,7 @@ export function javaCommand(options: string, javaClass: string, ...args: string[
   return `${words.join(' ')} 1><LOG_DIR>/stdout 2><LOG_DIR>/stderr `;
 }
 
-/** @param own variables of this container: `A=b,C=d` */
+/** @param own extra environment variables for this container: `A=b,C=d` */
 export function containerEnvironment(conf: Configuration, own: string): Record<string, string> {
   const classPath = [
     '$PWD',

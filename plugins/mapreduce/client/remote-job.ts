@@ -1,7 +1,7 @@
 /**
  * The client's proxy for a job. Calls go to the ApplicationMaster while the application runs, and to the
- * JobHistoryServer if it has finished or is unknown. In other states, the application's report answers.
- * A failed call is retried after a new look-up: without limit for an ApplicationMaster, else three times.
+ * JobHistoryServer if it has finished or is unknown. Otherwise they are answered from the application report.
+ * After a failure, the server is looked up again: without limit for an ApplicationMaster, else up to three times.
  */
 
 import {
@@ -36,7 +36,7 @@ type JobProxy = Remote<MRClientProtocol>;
 export class RemoteJob {
   /** The calls throw IOException when all attempts have failed. */
   readonly ask: JobProxy = remoteOf((method, params) => this.call(method, params, MAX_FAILURES));
-  /** The last report of the ResourceManager; undefined if it does not know the job. */
+  /** The latest application report; undefined if the ResourceManager does not know the application. */
   application: ApplicationReport | undefined;
   private source: JobProxy | undefined;
 

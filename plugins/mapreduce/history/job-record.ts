@@ -10,7 +10,7 @@ export interface JobIndex {
   readonly user: string;
   readonly name: string;
   readonly finishedAt: number;
-  /** Tasks that succeeded; 0 for a job that did not. */
+  /** The number of successful map tasks; 0 if the job did not succeed. */
   readonly maps: number;
   readonly reduces: number;
   readonly state: JobState;
@@ -38,7 +38,7 @@ const encoded = (text: string): string =>
 
 const decoded = (text: string): string => decodeURIComponent(text.replaceAll('+', '%20'));
 
-/** The name of a finished job's history file, which holds its summary. */
+/** The name of a finished job's history file. The name encodes the job's summary. */
 export function historyFileName(job: JobIndex): string {
   const parts = [
     job.jobId,
@@ -55,7 +55,7 @@ export function historyFileName(job: JobIndex): string {
   return `${parts.join('-')}${EXTENSION}`;
 }
 
-/** @returns undefined for other files */
+/** Parses the name of a history file. @returns undefined if the name is not of that form */
 export function parseFileName(file: string): JobIndex | undefined {
   const parts = file.endsWith(EXTENSION) ? file.slice(0, -EXTENSION.length).split('-') : [];
   const [jobId, submitted, user, name, finished, maps, reduces, state, queue, started] = parts;

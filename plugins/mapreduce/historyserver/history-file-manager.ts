@@ -17,7 +17,7 @@ import { readFile } from '../io/files.ts';
 
 const LOG = 'hs.HistoryFileManager';
 const RETRY_MS = 10_000;
-/** Year, month, day and serial number. */
+/** Directory levels below `done`: year, month, day and serial number. */
 const DEPTH = 4;
 
 export interface FinishedJob extends JobIndex {
@@ -35,7 +35,7 @@ export class HistoryFileManager {
     readonly fs: DistributedFileSystem,
   ) {}
 
-  /** Waits for HDFS. @throws JavaException if it refuses the folders */
+  /** Waits until HDFS is available. @throws JavaException if the history directories cannot be created */
   async start(): Promise<void> {
     const { conf, log, sys } = this.process;
     while (!(await this.createFolders())) {

@@ -14,7 +14,7 @@ export const splitKeys = hadoopKeys('mapred-site.xml', {
   ),
 });
 
-/** The old API aims at this number of splits. */
+/** The target number of splits in the old `mapred` API. */
 const MAPS = 2;
 const INVALID_INPUT = 'org.apache.hadoop.mapreduce.lib.input.InvalidInputException';
 
@@ -74,7 +74,7 @@ export function hdfsOnlyResolver(fs: DistributedFileSystem) {
   };
 }
 
-/** Returns a function from an offset in the file to the hosts of the block there. */
+/** Returns a function that maps a file offset to the hosts storing the block at that offset. */
 async function locate(fs: DistributedFileSystem, src: string, length: number) {
   const located =
     length === 0 ? null : await fs.client.namenode.getBlockLocations({ src, offset: 0, length });
@@ -84,7 +84,7 @@ async function locate(fs: DistributedFileSystem, src: string, length: number) {
   };
 }
 
-/** Skips files that begin with `_` or `.`. A nested folder is included, and fails in its map task. */
+/** Lists input files, skipping names that start with `_` or `.`. A subdirectory is listed too, and fails its map. */
 async function filesOf(fs: DistributedFileSystem, pattern: string): Promise<InputFile[]> {
   const found = await PathData.glob(hdfsOnlyResolver(fs), pattern);
   if (found.length === 0) {

@@ -7,7 +7,7 @@ import { serializeWritable, TEXT } from './writable.ts';
 const MAGIC = [...new TextEncoder().encode('SEQ'), 6];
 export const SYNC_BYTES = 16;
 
-/** @param sync the random mark of the file, 16 bytes */
+/** @param sync the file's random 16-byte sync marker */
 export function sequenceFile<K, V>(
   { key, value }: PairType<K, V>,
   pairs: readonly Pair<K, V>[],

@@ -1,4 +1,4 @@
-/** `InputSplit`: the part of the input that one map task reads, and the files that list them. */
+/** `InputSplit`: the part of the input that one map task reads, and the files that store a job's splits. */
 
 import { JuteReader, JuteWriter } from '../../../core/plugin/zookeeper.ts';
 import { readVInt, TEXT, writeVInt } from './writable.ts';

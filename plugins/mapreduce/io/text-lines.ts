@@ -15,7 +15,7 @@ const FURTHER_BYTES = 65_536;
 const NEWLINE = 10;
 const RETURN = 13;
 
-/** The records of a split are its lines. */
+/** Reads a split's lines as its input records. */
 export async function readTextSplit(
   { fs }: TaskContext,
   range: FileRange | undefined,
@@ -37,7 +37,7 @@ export async function readLines(file: TextFile, range: FileRange) {
     bytes = joinBytes([bytes, await file.read(start + bytes.length, FURTHER_BYTES)]);
     end = endOfLine(bytes, length);
   }
-  // Java replaces invalid bytes, too, and ignores a byte order mark at the start of a file.
+  // Like Hadoop, replaces invalid UTF-8 and strips a byte order mark only at the start of the file.
   const decoder = new TextDecoder('utf-8', { ignoreBOM: start > 0 });
   const text = decoder.decode(bytes.subarray(0, end ?? bytes.length));
   const lines = text.split(/\r\n|\n|\r/);

@@ -1,4 +1,4 @@
-/** `org.apache.hadoop.io.Writable`: how keys and values are stored, compared and distributed. */
+/** `org.apache.hadoop.io.Writable`: how keys and values are serialized, compared and partitioned. */
 
 import { JuteReader, JuteWriter } from '../../../core/plugin/zookeeper.ts';
 
@@ -9,7 +9,7 @@ export interface Writable<T> {
   write(output: JuteWriter, value: T): void;
   read(bytes: Uint8Array): T;
   compare(a: T, b: T): number;
-  /** The hash that Java gives the value, which selects the reduce task. */
+  /** The value's Java `hashCode`, which selects the reduce partition. */
   hash(value: T): number;
 }
 
@@ -76,7 +76,7 @@ export function serializeWritable<T>(type: Writable<T>, value: T): Uint8Array {
   return output.finish();
 }
 
-/** The order of UTF-8 bytes, in which surrogates come after all other characters. */
+/** Compares strings in UTF-8 byte order, in which surrogate pairs sort after all other characters. */
 function compareCodePoints(left: string, right: string): number {
   const length = Math.min(left.length, right.length);
   for (let at = 0; at < length; at++) {

@@ -1,4 +1,4 @@
-/** `grep`: counts the matches of a regular expression, and then sorts them by their number. */
+/** `grep`: counts the matches of a regular expression, and then sorts the matches by frequency. */
 
 import type { System } from '../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
@@ -59,7 +59,7 @@ export const grep: JobType<string, string, number> = {
   }),
 };
 
-/** The most frequent matches come first. */
+/** The second job of `grep`, which sorts the matches by descending frequency. */
 export const grepSort: JobType<readonly [string, number], number, string> = {
   mapClass: `${LIBRARY}.InverseMapper`,
   program: 'grep',

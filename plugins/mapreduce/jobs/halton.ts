@@ -1,6 +1,6 @@
 /**
- * The points of `pi`, which cover a square evenly. A coordinate of point n is n in base 2 or 3, with its
- * digits mirrored at the decimal point (Halton, 1960).
+ * The Halton sequence (Halton, 1960), with which `pi` samples a square evenly. The coordinates of point n are
+ * n in base 2 and in base 3, with the digits mirrored at the radix point.
  */
 
 /** How many of the points from `after + 1` to `after + count` are inside the circle. */
@@ -19,7 +19,7 @@ function mirrored(n: number, base: number): number {
   return n === 0 ? 0 : ((n % base) + mirrored(Math.floor(n / base), base)) / base;
 }
 
-/** The coordinates of `count` points. A table of the last `digits` digits avoids most of the work. */
+/** One coordinate of `count` consecutive points. Uses a lookup table for the lowest `digits` digits, for speed. */
 function coordinates(base: number, digits: number, first: number, count: number): Float64Array {
   const size = base ** digits;
   const ends = Float64Array.from({ length: size }, (_, n) => mirrored(n, base));

@@ -16,7 +16,7 @@ export interface TaskContext {
   run(argv: readonly string[], input: string): Promise<{ code: number; output: string }>;
 }
 
-/** The environment of a program's command. */
+/** The client-side context in which a MapReduce program's command runs. */
 export interface JobTool extends HadoopProcess {
   readonly fs: DistributedFileSystem;
   /** Submits a job, and waits for its end. @throws JavaException */
@@ -41,14 +41,14 @@ export interface JobResult {
 export interface JobType<I, K, V> {
   /** `mapreduce.job.map.class`, by which tasks find this declaration. */
   readonly mapClass: string;
-  /** Its name in the usage of its jar. */
+  /** The program's name on the command line, such as `wordcount`. */
   readonly program: string;
   /**
-   * The command: reads its arguments, then submits jobs. Left out by jobs that another type submits.
+   * The client-side command: parses its arguments, then submits jobs. Omitted if another job type submits this job.
    * @returns the exit code
    */
   run?(tool: JobTool, args: readonly string[]): Promise<number>;
-  /** Uses the package `mapred`: it asks for two splits, and writes `part-00000`. */
+  /** Whether the job uses the old `mapred` API, which aims for two splits and names its output `part-00000`. */
   readonly isOldApi?: boolean;
   /** Types of the output of maps. */
   readonly output: PairType<K, V>;
@@ -59,7 +59,7 @@ export interface JobType<I, K, V> {
   mapAll?(context: TaskContext, records: readonly I[]): MaybePromise<readonly Pair<K, V>[]>;
   /** Reduces the output of each map before it is written. */
   readonly combine?: (key: K, values: readonly V[]) => V;
-  /** Called once for each reduce task, which may keep a state. */
+  /** Creates the reducer for one reduce task. The reducer may keep state between keys. */
   reducer(context: TaskContext): Reducer<K, V>;
 }
 
@@ -71,7 +71,7 @@ export type Emit<K, V> = (key: K, value: V) => void;
 
 export interface InputRead<I> {
   readonly records: readonly I[];
-  /** Read from HDFS. */
+  /** The number of bytes read from HDFS. */
   readonly bytes: number;
 }
 
@@ -80,7 +80,7 @@ export interface Reducer<K, V> {
   reduce?(key: K, values: readonly V[]): V | undefined | Promise<V | undefined>;
   /** In place of `reduce`: returns all pairs to write. */
   reduceAll?(groups: readonly Group<K, V>[]): MaybePromise<readonly Pair<K, V>[]>;
-  /** Called after the last key. @returns bytes of further files that it wrote */
+  /** Called after the last key. @returns the number of bytes written to additional files */
   cleanup?(): Promise<number>;
   /** Encodes `part-r-00000`. Jobs without it write no files. */
   encode?(pairs: readonly Pair<K, V>[]): Uint8Array;

@@ -1,9 +1,9 @@
-/** Limits of jobs, so that a run ends in seconds. */
+/** Size limits on jobs, which keep a simulation's wall-clock time to seconds. */
 
 import { pastLimit, type SizeLimit, type System } from '../../../core/plugin/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
 
-/** Ends the command if a job is too large. */
+/** Exits with a "not modelled" error if `count` exceeds the limit. */
 export function checkJobLimit(sys: System, what: SizeLimit, count: number): void {
   const past = pastLimit(what, count);
   if (past) sys.exit(refuse(sys, 'yarn jar', past));

@@ -1,4 +1,4 @@
-/** `pi`: estimates π by the part of a square's points that are inside its circle. */
+/** `pi`: estimates π from the fraction of sample points in a square that fall inside its inscribed circle. */
 
 import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
 import { GENERIC_USAGE, JAVA, JavaException } from '../../hadoop-common/api.ts';

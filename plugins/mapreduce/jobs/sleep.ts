@@ -54,7 +54,7 @@ export const sleep: JobType<SleepRecord, number, null> = {
   async read({ conf }) {
     const count = readCount(conf, 'map');
     const keys = readCount(conf, 'reduce') * Number(conf.get('mapreduce.job.reduces') ?? 1);
-    // The keys are dealt evenly; the first records get the remainder.
+    // Spreads the keys evenly over the records; the first records get one extra key each for the remainder.
     const keysBefore = (at: number) => at * Math.floor(keys / count) + Math.min(at, keys % count);
     const records = Array.from({ length: count }, (_, at) => ({
       firstKey: keysBefore(at),

@@ -47,7 +47,7 @@ Options:
   dumptb <glob-pattern>   not modelled
   loadtb <path>           not modelled
   [streamjob] <args>      run a job; -help lists the arguments`;
-/** Classes that would change the result. */
+/** Options that name a Java class and would change the job's result, so they cannot be ignored. */
 const CLASSES = ['inputformat', 'inputreader', 'io', 'outputformat', 'partitioner'];
 const MODELLED_CLASS = /^(?:org\.apache\.hadoop\.mapred\.)?Text(?:In|Out)putFormat$|^text$/;
 
@@ -60,7 +60,7 @@ export interface StreamingOptions {
   readonly files: readonly string[];
 }
 
-/** Returns the exit code if the command must end. */
+/** Parses the options. Returns an exit code instead if the command must exit, as after a usage error. */
 export function readStreamingOptions(
   tool: JobTool,
   args: readonly string[],

@@ -80,13 +80,13 @@ async function pipe(context: TaskContext, side: Side, lines: readonly string[]) 
   throw new JavaException('java.lang.RuntimeException', why);
 }
 
-/** `PipeMapRed.splitArgs`: quotes keep blanks, and no shell reads the rest. */
+/** `PipeMapRed.splitArgs`: splits a command at unquoted whitespace. No other shell syntax is interpreted. */
 function wordsOf(command: string): readonly string[] {
   const words = command.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? [];
   return words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
 }
 
-/** The key of a line ends at the first tab, or as `stream.num.map.output.key.fields` says. */
+/** Splits each line into key and value: at the first tab, or after `stream.num.<side>.output.key.fields` fields. */
 function pairsIn({ conf }: TaskContext, side: Side, text: string): Pair<string, string>[] {
   const separator = conf.get(`stream.${side}.output.field.separator`) ?? '\t';
   const fields = Number(conf.get(`stream.num.${side}.output.key.fields`) ?? 1);

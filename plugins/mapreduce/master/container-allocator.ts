@@ -22,7 +22,7 @@ const COMMUNICATOR = 'rm.RMCommunicator';
 const HEARTBEAT_MS = 1_000;
 /** `yarn.app.mapreduce.am.job.committer.commit-window` */
 const COMMIT_WINDOW_MS = 10_000;
-/** The rest of the progress belongs to the commit. */
+/** The shares of setup and tasks in the job's progress. The commit accounts for the remainder. */
 const PROGRESS = { setup: 0.05, tasks: 0.9 } as const;
 /** A lower number is more urgent. */
 const PRIORITY = { urgentMap: 5, reduce: 10, map: 20 } as const;
@@ -30,7 +30,7 @@ const PRIORITY = { urgentMap: 5, reduce: 10, map: 20 } as const;
 export class ContainerAllocator {
   readonly client: MasterClient<TaskAttempt>;
   private readonly loop: DaemonLoop;
-  /** Reduce tasks before the slow start. */
+  /** Reduce attempts held back until the slow-start threshold is reached. */
   private pendingReduces: TaskAttempt[] = [];
   private lastContactMs = 0;
 
@@ -57,7 +57,7 @@ export class ContainerAllocator {
     this.loop = new DaemonLoop(process.sys);
   }
 
-  /** Whether the ResourceManager has replied recently. Output may be committed only then. */
+  /** Whether the ResourceManager has replied within the commit window, a precondition for committing output. */
   get isInTouch(): boolean {
     return this.process.sys.clock.monotonic() - this.lastContactMs <= COMMIT_WINDOW_MS;
   }
@@ -91,7 +91,7 @@ export class ContainerAllocator {
     this.loop.stop();
   }
 
-  /** Returns when the end of the application is stored. @throws JavaException */
+  /** Unregisters, and returns once the ResourceManager has stored the final state. @throws JavaException */
   unregister(finalStatus: FinalStatus, diagnostics: string, historyUrl: string): Promise<void> {
     const { log } = this.process;
     log.info(COMMUNICATOR, `Setting job diagnostics to ${diagnostics}`);
@@ -128,7 +128,7 @@ export class ContainerAllocator {
     this.lastContactMs = this.process.sys.clock.monotonic();
   }
 
-  /** `scheduleReduces`: reduce tasks wait for the first maps, and let all maps go first. */
+  /** `scheduleReduces`: requests reduce containers once enough maps have finished, giving maps precedence. */
   private startReduces({ maps, completedMaps }: Job): void {
     if (this.pendingReduces.length === 0) return;
     const { conf, log } = this.process;
@@ -143,7 +143,7 @@ export class ContainerAllocator {
     this.pendingReduces = [];
   }
 
-  /** `preemptReducesIfNeeded`: kills a reduce task that occupies the room which a waiting map needs. */
+  /** `preemptReducesIfNeeded`: kills a reduce task to free resources for a waiting map task. */
   private preemptReduce(job: Job, headroom: Resource): void {
     const isWaiting = this.client.waitingTasks.some(({ task }) => task.isMap);
     const running = this.client.assignedTasks.filter(({ isOver }) => !isOver);
@@ -155,7 +155,7 @@ export class ContainerAllocator {
     void job.abandon(reduce, 'KILLED', 'Reducer preempted to make room for pending map attempts');
   }
 
-  /** Ends a job whose tasks are larger than any container. */
+  /** Kills the job if its tasks need more than the maximum container size. Returns whether it did. */
   private killIfTooLarge(job: Job): boolean {
     for (const kind of ['map', 'reduce'] as const) {
       const tasks = kind === 'map' ? job.maps : job.reduces;

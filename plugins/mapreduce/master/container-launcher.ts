@@ -14,12 +14,12 @@ export class ContainerLauncher {
   constructor(
     private readonly process: HadoopProcess,
     private readonly client: MasterClient<TaskAttempt>,
-    /** Where tasks reach the ApplicationMaster. */
+    /** The ApplicationMaster's port for calls from tasks. */
     private readonly port: number,
     private readonly localResources: readonly LocalResource[],
   ) {}
 
-  /** @throws JavaException if the node does not take the container */
+  /** @throws JavaException if the NodeManager does not start the container */
   async launch(attempt: TaskAttempt): Promise<void> {
     const { container } = attempt;
     if (!container) return;
@@ -27,7 +27,7 @@ export class ContainerLauncher {
     await this.client.startContainer(container, this.launchOf(attempt));
   }
 
-  /** Only logs a failure, because the process or its node may be gone already. */
+  /** Stops the attempt's container. Errors are only logged, because the process or its node may already be gone. */
   async stop({ id, container, diagnostics }: TaskAttempt): Promise<void> {
     if (!container) return;
     this.process.log.info(LOG, `KILLING ${id}`);

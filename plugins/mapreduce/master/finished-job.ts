@@ -18,8 +18,8 @@ const OVER = ['SUCCEEDED', 'FAILED', 'KILLED'];
 const ADDRESS = 'mapreduce.jobhistory.address';
 
 /**
- * Whether a JobHistoryServer can be there: its address is configured, or it runs on this host. The
- * real ApplicationMaster always writes the files.
+ * Whether a JobHistoryServer may exist: its address is configured, or it runs on this host. History files
+ * are written only in that case, whereas Hadoop always writes them.
  */
 export function hasHistoryServer({ conf, sys }: HadoopProcess): boolean {
   const isConfigured = [...conf.written()].some(([name]) => name === ADDRESS);

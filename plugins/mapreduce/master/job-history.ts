@@ -1,6 +1,6 @@
 /**
  * `JobHistoryEventHandler`: writes finished tasks to `…_1.jhist` in the staging folder. If the
- * ApplicationMaster fails, the next one reads them and does not repeat their work.
+ * ApplicationMaster fails, its successor reads the file and does not rerun those tasks.
  */
 
 import { JavaException } from '../../hadoop-common/api.ts';
@@ -35,7 +35,7 @@ export class JobHistory {
     this.written = this.written.then(() => this.append(bytes));
   }
 
-  /** Gives up after an error: the next ApplicationMaster then repeats the unrecorded tasks. */
+  /** Appends to the history file, and stops recording after an error. A later ApplicationMaster reruns the rest. */
   private async append(bytes: Uint8Array): Promise<void> {
     try {
       await this.file?.write(bytes);

@@ -33,7 +33,7 @@ export function taskReportOf(task: Task): TaskReport {
   };
 }
 
-/** Maps and reduce tasks have the same weight. */
+/** The job's progress, weighting the map phase and the reduce phase equally. */
 export function progressOf({ maps, reduces }: Job): number {
   return (averageOf(maps) + averageOf(reduces)) / (reduces.length > 0 ? 2 : 1);
 }
@@ -43,7 +43,7 @@ function averageOf(tasks: readonly Task[]): number {
   return tasks.reduce((sum, { progress }) => sum + progress, 0) / tasks.length;
 }
 
-/** Until the first attempt ends, only the launched maps are counted. */
+/** Collects the job's counters. Until an attempt has ended, returns only the number of launched maps. */
 export function collectJobCounters(job: Job, conf: Configuration): Counters {
   const { maps, reduces, tasks, attempts, end } = job;
   if (!end && !attempts.some(({ isOver }) => isOver)) return launched('map', startedOf(maps));

@@ -18,7 +18,7 @@ interface Workers {
   request(attempt: TaskAttempt, isUrgent: boolean): void;
   /** Ends a container that is not needed any more. */
   stop(attempt: TaskAttempt): Promise<void>;
-  /** A task has succeeded. */
+  /** Called when a task has succeeded. */
   completed(attempt: TaskAttempt): void;
 }
 
@@ -81,7 +81,7 @@ export class Job {
     this.finishIfComplete();
   }
 
-  /** A task that succeeded under an earlier ApplicationMaster. */
+  /** Restores a task that succeeded under an earlier ApplicationMaster. */
   recover({ id, container, startedAt, endedAt, counters }: FinishedTask): void {
     const { type, number, attempt } = parseTaskAttemptId(id);
     const recovered = (type === 'm' ? this.maps : this.reduces)[number]?.addAttempt(attempt);
@@ -126,7 +126,7 @@ export class Job {
     } else this.fail(task);
   }
 
-  /** A reduce task cannot fetch the output of a map. */
+  /** Handles a reduce task's report that it could not fetch a map's output. */
   fetchFailed(mapAttemptId: string, reduce: TaskAttempt): void {
     const map = this.attempt(mapAttemptId);
     if (map?.state !== 'SUCCEEDED') return;
@@ -181,7 +181,7 @@ export class Job {
     this.conclude('FAILED', `Task failed ${task.text}\nJob failed as tasks failed. ${counts}\n`);
   }
 
-  /** Fails a job whose tasks have succeeded, but whose commit has not. */
+  /** Marks the job as failed when its tasks succeeded but the output commit failed. */
   revoke(diagnostics: string): void {
     this.end = 'FAILED';
     this.diagnostics = diagnostics;

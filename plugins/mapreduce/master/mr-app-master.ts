@@ -41,16 +41,16 @@ import { Task, type TaskAttempt } from './task.ts';
 import { TaskListener } from './task-listener.ts';
 
 const LOG = 'app.MRAppMaster';
-/** Clients can still ask for the result for this long. */
+/** How long the ApplicationMaster stays up after the job ends, so that clients can fetch the result. */
 const LINGER_MS = 5_000;
 const SECOND_MS = 1_000;
 const SILENCE_CHECK_MS = 30_000;
-/** A second ApplicationMaster numbers attempts of tasks from 1000. */
+/** Task attempt numbers reserved per ApplicationMaster: the second ApplicationMaster starts at 1000. */
 const ATTEMPTS_OF_A_MASTER = 1_000;
-/** Empty files in the staging folder. */
+/** Empty marker files in the staging directory that record the progress of the commit. */
 const COMMIT = { started: 'COMMIT_STARTED', ended: 'COMMIT_SUCCESS' } as const;
 
-/** Only a job that writes files can repeat an interrupted commit. Any other job fails with this message. */
+/** The failure message after an interrupted commit. Only jobs that write files can repeat the commit instead. */
 const INTERRUPTED =
   'Job commit from a prior MRAppMaster attempt is potentially in progress. Preventing multiple commit executions';
 
@@ -70,8 +70,8 @@ export const mrAppMaster: RoleDefinition = {
 };
 
 /**
- * The master's web server needs the web address of every id in `yarn.resourcemanager.ha.rm-ids`; a host
- * name is not enough. If one is missing, logs Hadoop's errors and returns false.
+ * Checks that every id in `yarn.resourcemanager.ha.rm-ids` has an explicit web address, which the
+ * ApplicationMaster's web server needs. If an address is missing, logs Hadoop's errors and returns false.
  */
 function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
   const isHttps = conf.get('yarn.http.policy') === 'HTTPS_ONLY';
@@ -92,7 +92,7 @@ function hasWebAddresses({ conf, log }: HadoopProcess): boolean {
 }
 
 class MRAppMaster {
-  /** From 1. */
+  /** The 1-based application attempt number. */
   private readonly attempt: number;
   private readonly jobId: string;
   private readonly fs: DistributedFileSystem;
@@ -221,7 +221,7 @@ class MRAppMaster {
     await this.job.tasksEnded;
   }
 
-  /** The ResourceManager does not know this attempt any more, or cannot be reached. */
+  /** Exits because the ResourceManager no longer knows this application attempt, or is unreachable. */
   private exitAfterAllocatorError(error: unknown): never {
     const why = ioException(error);
     this.process.log.error('rm.RMCommunicator', 'ERROR IN CONTACTING RM. ', why);
@@ -277,7 +277,7 @@ class MRAppMaster {
     await this.fs.delete(this.folder, true);
   }
 
-  /** A failure to write the history does not change the result of the job. */
+  /** Writes the job's history files. A failure here does not change the job's result. */
   private async leaveHistory(): Promise<void> {
     if (!hasHistoryServer(this.process)) return;
     try {

@@ -1,4 +1,4 @@
-/** `TaskAttemptListenerImpl`: serves the tasks of a job. */
+/** `TaskAttemptListenerImpl`: the ApplicationMaster's server for calls from its tasks. */
 
 import type { HadoopProcess, Served } from '../../hadoop-common/api.ts';
 import { mapredKeys } from '../keys.ts';
@@ -69,7 +69,7 @@ export class TaskListener implements Protocol {
     return null;
   };
 
-  /** `TaskHeartbeatHandler`: ends attempts that have been silent for too long. */
+  /** `TaskHeartbeatHandler`: fails attempts that have not reported within `mapreduce.task.timeout`. */
   endSilent(): void {
     const { conf, sys } = this.process;
     const limitMs = conf.read(mapredKeys['mapreduce.task.timeout']);

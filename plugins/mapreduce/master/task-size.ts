@@ -1,4 +1,4 @@
-/** The memory of a task and the heap of its JVM. Each follows from the other if only one is set. */
+/** A task's container memory and JVM heap size. If only one is configured, the other is derived from it. */
 
 import type { Configuration } from '../../hadoop-common/api.ts';
 import { parseMaxHeapMb } from '../../yarn-ha/api.ts';

@@ -11,14 +11,14 @@ export type AttemptState = TaskAttemptReport['state'];
 export class TaskAttempt {
   readonly id: string;
   state: AttemptState = 'UNASSIGNED';
-  /** Given up: the attempt ends when its node has stopped the container. */
+  /** Set when the job gives up on this attempt, which ends once the NodeManager has stopped its container. */
   isAbandoned = false;
   container: Container | undefined;
   /** From 0 to 1. */
   progress = 0;
   startedAt = 0;
   endedAt = 0;
-  /** The last sign of life, by the monotonic clock. */
+  /** Monotonic time of the attempt's last heartbeat. */
   heardAt = 0;
   counters: Counters = {};
   readonly diagnostics: string[] = [];
@@ -46,7 +46,7 @@ export class TaskAttempt {
 
 export class Task {
   readonly attempts: TaskAttempt[] = [];
-  /** The only attempt that may write its output. */
+  /** The only attempt that is allowed to commit the task's output. */
   committer: TaskAttempt | undefined;
 
   /** @param firstAttempt a later ApplicationMaster numbers attempts from 1000, 2000, … */

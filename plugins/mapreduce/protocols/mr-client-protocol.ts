@@ -12,7 +12,7 @@ export interface JobReport {
   readonly mapProgress: number;
   readonly reduceProgress: number;
   readonly diagnostics: string;
-  /** Set only by the JobHistoryServer. For a running job, the client derives the first two itself. */
+  /** These three fields come only from the JobHistoryServer. Clients derive the first two for a running job. */
   readonly jobFile?: string;
   readonly trackingUrl?: string;
   readonly historyFile?: string;
@@ -24,7 +24,7 @@ export interface TaskReport {
   /** `task_1797606950000_0002_m_000000` */
   readonly taskId: string;
   readonly state: TaskState;
-  /** When the first attempt started and the last one ended; 0 before. */
+  /** When the first attempt started and the last attempt ended; 0 if that has not happened yet. */
   readonly startedAt: number;
   readonly endedAt: number;
   /** Hosts that have the input of a map. */

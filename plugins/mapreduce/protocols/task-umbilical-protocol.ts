@@ -7,7 +7,7 @@ export interface TaskSpec {
   /** For a map task: the position of its split in `job.split`. */
   readonly split: { readonly offset: number; readonly size: number } | null;
   readonly maps: number;
-  /** Attempt of the application, which owns a folder of temporary output. */
+  /** The application attempt number, which selects the directory for temporary output. */
   readonly applicationAttempt: number;
 }
 
@@ -16,7 +16,7 @@ interface FromAttempt {
 }
 
 export interface TaskUmbilicalProtocol {
-  /** Null if the attempt must end at once. */
+  /** Returns null if the task's process must exit immediately. */
   getTask(params: FromAttempt): TaskSpec | null;
   /** Returns whether the attempt may go on. */
   statusUpdate(params: FromAttempt & { progress: number }): boolean;

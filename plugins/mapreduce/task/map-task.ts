@@ -9,7 +9,7 @@ import { serializeWritable } from '../io/writable.ts';
 import type { AnyJobType, TaskContext } from '../jobs/job-type.ts';
 import type { TaskProcess } from './task-process.ts';
 
-/** Part of the progress that belongs to the map function, if its output is sorted afterwards. */
+/** The map function's share of a map task's progress. Sorting the output accounts for the remainder. */
 const MAP_PHASE = 0.667;
 
 type Value = unknown;
@@ -72,7 +72,7 @@ export async function mapSplit(
   return { output, counters };
 }
 
-/** Without reduce tasks, the output of a map is the result. */
+/** Writes a map's output directly as the job's result, for a job without reduce tasks. */
 async function writeUnsorted(task: TaskProcess, output: Pair<Value, Value>[]): Promise<Counters> {
   const bytes = task.type.reducer(task.context).encode?.(output);
   if (bytes) await task.writeOutput(bytes);

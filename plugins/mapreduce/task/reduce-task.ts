@@ -6,7 +6,7 @@ import type { TaskWork } from './map-task.ts';
 import { COPY_PHASE, fetchMapOutputs } from './shuffle.ts';
 import type { TaskProcess } from './task-process.ts';
 
-/** Part of the progress before the first key is reduced. */
+/** A reduce task's progress after the copy and sort phases, before it reduces the first key. */
 const BEFORE_REDUCE = 2 * COPY_PHASE;
 
 type Value = unknown;

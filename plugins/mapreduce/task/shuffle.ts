@@ -10,24 +10,24 @@ const EVENTS_AT_ONCE = 10_000;
 const POLL_MS = 1_000;
 /** `mapreduce.reduce.shuffle.connect.timeout` and `mapreduce.reduce.shuffle.read.timeout` */
 const TIMEOUT_MS = 180_000;
-/** The pause after a failure grows by this factor. */
+/** Exponential backoff after a failed fetch. */
 const PENALTY = { firstMs: 10_000, growth: 1.3, mostMs: 60_000 } as const;
 
 interface Source {
   readonly event: CompletionEvent;
   failures: number;
-  /** Monotonic time. */
+  /** The earliest monotonic time for the next fetch. */
   notBefore: number;
 }
 
-/** Part of the progress of a reduce task. */
+/** The copy phase's share of a reduce task's progress. */
 export const COPY_PHASE = 1 / 3;
 
 /** Returns the parts in the order of the maps. */
 export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8Array[]> {
   const { sys } = task.process;
   const { maps } = task.spec;
-  /** Maps with output that was not fetched yet, by their attempt. */
+  /** Map outputs still to be fetched, keyed by map attempt id. */
   const sources = new Map<string, Source>();
   const fetched = new Map<number, Uint8Array>();
   for (let from = 0; fetched.size < maps; ) {
@@ -53,7 +53,7 @@ export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8
   return Array.from({ length: maps }, (_, map) => fetched.get(map) as Uint8Array);
 }
 
-/** After a failure, reports it to the ApplicationMaster and returns undefined. */
+/** Fetches one map's output. On failure, notifies the ApplicationMaster and returns undefined. */
 async function fetchFrom(task: TaskProcess, source: Source): Promise<Uint8Array | undefined> {
   const { process, attemptId, id } = task;
   const { attemptId: map, shuffleAddress } = source.event;

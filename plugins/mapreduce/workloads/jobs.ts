@@ -120,7 +120,7 @@ class JobRunner {
 
   async verify(operations: Operations): Promise<void> {
     const found = { lost: 0, forgotten: 0, 'ended-twice': 0 };
-    // One client for all results, since each new one may first wait for a NameNode that is gone.
+    // Shares one client for all results, since each new client may first time out on a dead NameNode.
     const fs = connectHdfs(this.sys);
     for (const job of this.accepted) {
       const { applicationId, operation } = job;
@@ -142,7 +142,7 @@ class JobRunner {
     operations.verified(found.lost);
   }
 
-  /** Waits for the end of an application. Returns undefined if it is unknown. */
+  /** Waits for an application to finish. Returns undefined if the ResourceManager does not know it. */
   private async endOf(applicationId: string): Promise<ApplicationReport | undefined> {
     for (;;) {
       const all = await retryUntilSuccess(this.sys, () => this.client.list());

@@ -27,7 +27,7 @@ export function createConsole(runtime: Runtime): object {
   });
 }
 
-/** Synchronous, as Node's output to files and pipes is. */
+/** Creates stdout or stderr. Writes are synchronous, like Node's writes to files and pipes. */
 export function createOutputStream(
   { loop, launch }: Runtime,
   target: OutputStream,

@@ -1,4 +1,4 @@
-/** `node:crypto`: real hashes and ciphers, with random bytes from the seed of the run. */
+/** `node:crypto`: Node's own hashes and ciphers, with random bytes derived from the run's seed. */
 
 import crypto from 'node:crypto';
 import { errorWithCode } from '../runtime/errors.ts';
@@ -11,7 +11,7 @@ const PURE = `Hash Hmac KeyObject X509Certificate constants createCipheriv creat
   createHash createHmac createPrivateKey createPublicKey createSecretKey createSign createVerify
   getCiphers getHashes hash hkdfSync pbkdf2Sync privateDecrypt scryptSync timingSafeEqual`;
 
-/** Refused, because they use the real random source. */
+/** Unsupported functions: they use the operating system's random source, which would break determinism. */
 const RANDOM = `createDiffieHellman createECDH generateKey generateKeyPair generateKeyPairSync
   generateKeySync generatePrime generatePrimeSync publicEncrypt`;
 

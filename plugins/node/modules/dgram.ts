@@ -15,7 +15,7 @@ import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
 
 const MAX_DATAGRAM_BYTES = 65_507;
-/** Methods without effect on a network that has no routers. */
+/** Socket methods that are no-ops in the simulated network, which has no routers. */
 const IGNORED = 'setMulticastInterface setMulticastTTL setRecvBufferSize setSendBufferSize setTTL';
 
 interface SocketOptions {
@@ -93,7 +93,7 @@ export function createDgram(runtime: Runtime): object {
       if (values.some(Boolean)) this.#checkNotConnected();
       const [port = this.#remote?.port, host = this.#remote?.address] = values;
       this.#resolve(port, host, (lookupFailure, to) => {
-        // A failed lookup is the only error that the socket emits without a callback.
+        // Without a callback, a failed lookup is emitted as `error`. Other send errors are dropped.
         if (!to) return void (done ? done(lookupFailure) : this.emit('error', lookupFailure));
         const isTooLong = bytes.length > MAX_DATAGRAM_BYTES;
         if (isTooLong || (isBroadcast(to.address) && !this.#mayBroadcast)) {

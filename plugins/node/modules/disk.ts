@@ -1,6 +1,6 @@
 /**
- * The disk as a Node program sees it: the host's disk, laid over the files of the project. A project
- * file is copied to the host when it is changed, so the real file never changes.
+ * The disk as a Node program sees it: the simulated host's disk overlaid on the project's files. Project
+ * files are copy-on-write, so the originals are never modified.
  */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -48,7 +48,7 @@ export class ProgramDisk {
     return [...new Set([...own, ...withoutTraps(() => readdirSync(folder.real))])].sort();
   }
 
-  /** Returns the host's disk after copying these paths to it. Pending output is sent first. */
+  /** Prepares `paths` for writing: flushes pending output, copies project files to the host's disk, and returns it. */
   change(...paths: string[]): Disk {
     const { guest, loop } = this.runtime;
     loop.flush();
@@ -76,11 +76,11 @@ export class ProgramDisk {
       disk.append(path, new Uint8Array(bytes.subarray(inside.length)));
   }
 
-  /** Without `done`, the data is durable at once, and the process is then blocked for the time of the sync. */
+  /** Without `done` (`fsyncSync`), makes the data durable immediately, then blocks the process for the sync time. */
   fsync(path: string, done?: Done): void {
     const disk = this.change(path);
     const { guest } = this.runtime;
-    // The names in a directory are always durable.
+    // Only files need syncing, because directory entries are always durable.
     const isFile = disk.stat(path).kind === 'file';
     if (!done) this.blocking(() => isFile && guest.fsyncNow(path));
     else if (isFile) disk.fsync(path, done);

@@ -9,7 +9,7 @@ import type { Callback, Runtime } from '../runtime/runtime.ts';
 const QUERIES = `Resolver lookupService resolve resolve4 resolve6 resolveCname resolveMx resolveNs
   resolveSrv resolveTxt reverse setServers`;
 
-/** Hosts have only IPv4, so IPv6's wildcard and loopback addresses are mapped to it. */
+/** Resolves a name. Hosts have only IPv4, so `::` and `::1` map to their IPv4 equivalents. */
 export function addressOf(sys: System, name: string): string | undefined {
   if (name === '::') return '0.0.0.0';
   if (name === '::1') return '127.0.0.1';

@@ -1,4 +1,4 @@
-/** `fetch` over the simulated `http`, with the headers, time limits and errors of Node's own. */
+/** `fetch` over the simulated `http`, with the same headers, timeouts and errors as Node's built-in `fetch`. */
 
 import type http from 'node:http';
 import type { Readable } from 'node:stream';

@@ -8,7 +8,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { type Done, fail, ProgramDisk } from './disk.ts';
 import { Dir, Dirent, FILE_TYPES, idOf, Stats, USER_ID } from './stats.ts';
 
-/** The values on Linux. */
+/** `fs.constants`, with the values that they have on Linux. */
 export const CONSTANTS = {
   F_OK: 0,
   X_OK: 1,
@@ -37,7 +37,7 @@ type Path = string | Buffer | URL;
 type Data = string | NodeJS.ArrayBufferView;
 type Flags = string | number;
 type Mode = string | number;
-/** A number is in seconds. */
+/** A timestamp argument. Numbers are seconds since the epoch. */
 type Time = Date | number | string;
 
 interface Options {
@@ -412,7 +412,7 @@ export function fileCalls(runtime: Runtime, slow: DiskWait) {
     },
     futimes: (fd: number, accessed: Time, modified: Time): void =>
       withPath(fd, (path) => calls.utimes(path, accessed, modified)),
-    // A symbolic link has no owner and no times of its own here.
+    // Ignores symbolic links, which have no owner or timestamps in the simulation.
     lchown: (path: Path, uid: number, gid: number): void =>
       void (isLink(path) || calls.chown(path, uid, gid)),
     lutimes: (path: Path, accessed: Time, modified: Time): void =>
@@ -454,7 +454,7 @@ const SYSTEM_CALLS: Readonly<Record<string, string>> = {
   lutimes: 'lutime',
 };
 
-/** Gives a failure of the disk the text and the fields that it has in Node. */
+/** Converts a simulated disk error to an error with the message and fields that Node would give it. */
 export function asNodeError(error: unknown, call: string, [first, second]: unknown[]): unknown {
   if (!(error instanceof SystemError)) return error;
   const { code } = error;

@@ -16,7 +16,7 @@ interface Options {
   readonly signal?: AbortSignal;
 }
 
-/** `fs`: the module, for its synchronous calls. */
+/** @param fs the simulated `fs` module, whose synchronous functions are used for polling */
 export function watchCalls(
   { sys, guest, loop }: Runtime,
   fs: Readonly<Record<string, Callback>>,
@@ -58,7 +58,7 @@ export function watchCalls(
     }
   }
 
-  /** Name -> its inode, and a version that differs after each change. */
+  /** Maps each watched file name to its inode and a version that changes on every modification. */
   const snapshotOf = (path: string, recursive = false) => {
     const isFolder = statOf(path)?.isDirectory();
     const folder = isFolder ? path : posix.dirname(path);

@@ -1,8 +1,8 @@
-/** Encodes `FormData` with a boundary from the seed. Node would draw a real random one. */
+/** Encodes `FormData` with a boundary derived from the seed, since Node's random boundary is not deterministic. */
 
 import type { Runtime } from '../runtime/runtime.ts';
 
-/** Any other body stays as it is. */
+/** Encodes a `FormData` body as a multipart blob. Returns any other body unchanged. */
 export function encodedBody<T>({ sys }: Runtime, body: T): T | Blob {
   if (!(body instanceof FormData)) return body;
   const number = Buffer.from(sys.random('boundary').bytes(6)).toString('hex');

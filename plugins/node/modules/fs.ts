@@ -11,7 +11,7 @@ import { asNodeError, CONSTANTS, fileCalls } from './file-calls.ts';
 import { watchCalls } from './file-watch.ts';
 import { Dir, Dirent, Stats } from './stats.ts';
 
-/** Calls whose callbacks also get the buffer, and the name of the count in their promises. */
+/** For calls that return a byte count and a buffer: the count's property name in the promise's result. */
 const COUNTS = {
   read: 'bytesRead',
   readv: 'bytesRead',
@@ -25,7 +25,7 @@ type Calls = Record<string, Callback>;
 
 export function createFs(runtime: Runtime): object {
   const { loop } = runtime;
-  /** Set during an asynchronous call, to take over the step that waits for the disk. */
+  /** Set while an asynchronous call runs, to defer its disk wait instead of blocking the process. */
   let defer: ((start: (done: Done) => void) => void) | undefined;
   const calls = fileCalls(runtime, (start) => (defer ? defer(start) : start())) as unknown as Calls;
 
@@ -102,7 +102,7 @@ export function createFs(runtime: Runtime): object {
   });
 }
 
-/** `read` can get its buffer among its options, or none. */
+/** Normalizes the arguments of `read`, whose buffer may be passed in an options object or omitted. */
 function withBuffer(name: string, values: unknown[]): unknown[] {
   const [fd, options] = values;
   if (name !== 'read' || ArrayBuffer.isView(options)) return values;
@@ -110,7 +110,7 @@ function withBuffer(name: string, values: unknown[]): unknown[] {
   return [fd, buffer, options];
 }
 
-/** Node's own streams, which take the functions that they call as an option. */
+/** Reuses Node's file stream classes, passing them the simulated functions through their `fs` option. */
 function streamsOf(module: Calls) {
   const over = <T extends object>(Real: abstract new (...values: never[]) => T) =>
     callableSubclass(Real, {}, (stream, [path, given]) => {

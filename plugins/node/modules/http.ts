@@ -10,7 +10,7 @@ import type { Socket } from './socket.ts';
 const PURE = `METHODS STATUS_CODES OutgoingMessage maxHeaderSize validateHeaderName
   validateHeaderValue`;
 
-/** Since Node 22, a corked message joins its chunks. The socket joins the writes anyway. */
+/** Disables corking, whose chunking changed in Node 22. The simulated socket coalesces writes anyway. */
 const UNCORKED = {
   cork() {},
   uncork(this: http.OutgoingMessage) {
@@ -46,7 +46,7 @@ export function createHttp(runtime: Runtime): object {
   return module;
 }
 
-/** Many clients create an HTTPS agent even if they never use it. */
+/** A stub `node:https` whose agents can be created but not used, since many clients create an agent regardless. */
 export function createHttps(runtime: Runtime): object {
   const createConnection = () => {
     throw refusal(runtime, 'https.Agent');
@@ -80,12 +80,12 @@ function serverOf(runtime: Runtime, classes: object) {
   });
   return callableSubclass(http.Server, members, (server, values) => {
     (http.Server as unknown as Callback).apply(server, withOptions(values, classes));
-    // Node's listener would start a real timer for `headersTimeout` and `requestTimeout`.
+    // Removes Node's listener, which would start a wall-clock timer for `headersTimeout` and `requestTimeout`.
     server.removeAllListeners('listening');
   });
 }
 
-/** An upgraded socket has no parser, and one that is being answered has a message. */
+/** Whether a socket is an idle HTTP connection: not upgraded (it has a parser), and with no response in progress. */
 function isIdle(socket: Socket): boolean {
   const response: http.ServerResponse | null = Reflect.get(socket, '_httpMessage');
   return Boolean(socket.parser) && (!response || response.writableEnded);

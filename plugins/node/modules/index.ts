@@ -19,7 +19,7 @@ import { createZlib } from './zlib.ts';
 
 type Make = (runtime: Runtime) => unknown;
 
-/** Modules that neither wait nor inspect the machine. All processes share them. */
+/** Modules without I/O, timers or access to the machine, which all simulated processes can therefore share. */
 const PURE = `assert assert/strict buffer constants events punycode querystring readline
   readline/promises stream stream/consumers stream/promises stream/web string_decoder
   util/types`.split(/\s+/);

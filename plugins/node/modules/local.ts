@@ -1,4 +1,4 @@
-/** Modules of the real Node, with small changes where they would inspect the real process. */
+/** Node's own modules, patched where they would expose the simulator's process instead of the simulated process. */
 
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
 import { posix, win32 } from 'node:path';
@@ -39,7 +39,7 @@ export function createUtil(runtime: Runtime): object {
 }
 
 export function createAsyncHooks(runtime: Runtime): object {
-  // Each instance slows down all promises of the thread until it is disabled.
+  // Subclassed so that instances can be disabled later: an enabled instance slows down every promise in the thread.
   class Storage<T> extends AsyncLocalStorage<T> {
     constructor() {
       super();
@@ -54,7 +54,7 @@ export function createAsyncHooks(runtime: Runtime): object {
   return { ...others, AsyncLocalStorage: Storage, AsyncResource };
 }
 
-/** The names of channels are private to a process. */
+/** `node:diagnostics_channel`, with a separate channel namespace for each simulated process. */
 export function createChannels(): object {
   const channels = real<typeof import('node:diagnostics_channel')>('node:diagnostics_channel');
   type Channel = ReturnType<typeof channels.channel>;

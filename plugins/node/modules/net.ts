@@ -14,7 +14,7 @@ export function createNet(runtime: Runtime): object {
       super(runtime, options);
     }
   }
-  // The build minifies class names, but some packages check this one.
+  // Restores the class name, which the build minifies, because some packages check for `Socket`.
   Object.defineProperty(Socket, 'name', { value: 'Socket' });
   const connect = (...values: unknown[]) => {
     const options = endpointOf(runtime, values);

@@ -10,7 +10,7 @@ import { refusal, refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { createInputStream, createOutputStream } from './console.ts';
 
-/** The oldest Node that Quorate runs on, so that packages choose the same code on every machine. */
+/** The reported Node version. Fixed at the oldest supported release, so packages behave the same on every machine. */
 const VERSION = '20.19.0';
 const CAUGHT = ['SIGHUP', 'SIGINT', 'SIGTERM'];
 const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15, SIGCONT: 18, SIGSTOP: 19 };
@@ -23,7 +23,7 @@ const MEMORY = {
   arrayBuffers: 0,
 };
 
-/** The method of `process` that receives the promise of a main script that is an ES module. */
+/** Key of the `process` method that receives the main script's promise if the script is an ES module. */
 export const AWAIT_MAIN = Symbol('await main');
 
 export type NodeProcess = ReturnType<typeof createProcess>;
@@ -133,7 +133,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
   loop.onEvent = (event, value, detail) => {
     if (event === 'uncaughtException') uncaught(value, detail);
     if (event === 'unhandledRejection' && !own.emit(event, value, detail)) uncaught(value, event);
-    // Other warnings depend on the version of Node, and are emitted only once per thread.
+    // Forwards only listener leak warnings. Other warnings vary by Node version and fire only once per thread.
     const isLeak = event === 'warning' && (value as Error).name === 'MaxListenersExceededWarning';
     if (isLeak) own.emit(event, value);
   };
@@ -155,7 +155,7 @@ function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
 
 function describe(error: unknown): string {
   if (!types.isNativeError(error)) return `Uncaught ${inspect(error)}`;
-  // `inspect` puts brackets around an error without stack frames, such as a syntax error.
+  // Strips the brackets that `inspect` puts around an error without stack frames, such as a syntax error.
   return inspect(error).replace(/^\[(.*)\]( \{.*\})?$/s, '$1$2');
 }
 

@@ -39,7 +39,7 @@ class Port {
     if (address === undefined) return lookupError(host!);
     this.address = !host || host === '::' ? '::' : address;
     const accept = (connection: Connection) => {
-      // Nothing may arrive before the socket has its handlers.
+      // Pauses the connection so that no data arrives before the socket's handlers are attached.
       connection.pause();
       loop.run(() => this.accept(connection));
     };
@@ -81,7 +81,7 @@ class Port {
   }
 }
 
-/** `beforeClose`: gets the open sockets of a server that stops listening. */
+/** @param beforeClose called with the open sockets when the server stops listening */
 export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]) => void) {
   const ports = new WeakMap<object, Port>();
   const portOf = (server: object) => {

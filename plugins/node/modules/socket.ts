@@ -9,7 +9,7 @@ import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { addressOf } from './dns.ts';
 
 const SEND_BUFFER_BYTES = 256 * 1024;
-/** The time in which a gigabit link sends a full buffer. */
+/** The time that a gigabit link takes to drain a full send buffer. */
 const SEND_BUFFER_MS = 2;
 /** The most that Node reads at once. */
 const CHUNK_BYTES = 64 * 1024;
@@ -41,7 +41,7 @@ export function endpointOf(runtime: Runtime, values: readonly unknown[]): Endpoi
   throw errorWithCode('ERR_SOCKET_BAD_PORT', message, RangeError);
 }
 
-/** Gives a socket the connection that a server has accepted. */
+/** Key of the `Socket` method that attaches a simulated connection, such as one that a server has accepted. */
 export const ATTACH = Symbol('attach');
 
 export class Socket extends Duplex {
@@ -66,7 +66,7 @@ export class Socket extends Duplex {
   #resets = false;
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
-  /** The write that waits for room in the buffer. */
+  /** The callback of a write that is waiting for room in the send buffer. */
   #blocked: Done | undefined;
   #idleTimer: Timer | undefined;
   #forget: (() => void) | undefined;
@@ -124,7 +124,7 @@ export class Socket extends Duplex {
     const incoming: Uint8Array[] = [];
     this.#connection = connection;
     this.#isPaused = this.#hasEnded = this.#isBroken = this.#resets = false;
-    // Node frees a parser only when its socket closes, and the parser holds the whole process.
+    // Closes the parser when the process exits. Otherwise it would keep the whole simulated process in memory.
     this.#forget = guest.onEnd(() => this.parser?.close());
     connection.onOpen = () => handle(() => this.#opened(connection, address));
     connection.onData = (bytes) => {
@@ -227,7 +227,7 @@ export class Socket extends Duplex {
   }
 
   #opened({ local, remote }: Connection, address: string | undefined): void {
-    // A server cannot know which address a client on its own host has used.
+    // The server side does not know the dialled address, so it assumes that a client on the same host used loopback.
     const isLoopback = address?.startsWith('127.') ?? remote.address === local.address;
     this.remoteAddress = address ?? (isLoopback ? LOOPBACK : remote.address);
     this.remotePort = remote.port;
@@ -306,7 +306,7 @@ export class Socket extends Duplex {
     return done;
   }
 
-  /** Joins the writes of a task, so that packets do not depend on how Node's `http` splits its output. */
+  /** Coalesces the writes of one event loop task, so that packets do not depend on how `http` splits its output. */
   #queue(connection: Connection, bytes: Buffer): void {
     const outgoing = this.#outgoing;
     if (bytes.length === 0) return;

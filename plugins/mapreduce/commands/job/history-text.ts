@@ -80,7 +80,7 @@ function counterLines({ counters }: JobRecord): string[] {
   return ['Counters: ', '', `${head}|`, '-'.repeat(87), ...rows];
 }
 
-/** Counts attempts that ran. */
+/** Formats a row of the task summary, counting only attempts that started. */
 function summaryLine(kind: string, tasks: readonly TaskReport[]): string {
   const ran = tasks.flatMap(({ attempts }) => attempts).filter(({ startedAt }) => startedAt > 0);
   const count = (state: Attempt['state']) => ran.filter((report) => report.state === state).length;
@@ -90,7 +90,7 @@ function summaryLine(kind: string, tasks: readonly TaskReport[]): string {
   return `${kind}\t${ran.length}\t${count('SUCCEEDED')}\t\t${count('FAILED')}\t${count('KILLED')}\t${times}`;
 }
 
-/** Covers only the maps, because the time at which a reduce task has its input is not recorded. */
+/** The analysis section. Covers only map tasks, because the shuffle finish time of reduce tasks is not recorded. */
 function analysisLines({ state, tasks, startedAt }: JobRecord): string[] {
   if (state !== 'SUCCEEDED') return ['No Analysis available as job did not finish'];
   const maps = tasks.filter(isMap).flatMap(({ taskId, attempts }) => {

@@ -110,7 +110,7 @@ const TOO_LATE: Readonly<Partial<Record<JobReport['state'], string>>> = {
   KILLED: 'already been killed',
 };
 
-/** Asks a running job to end. If it does not end in time, or is not running, the ResourceManager kills it. */
+/** Kills a job through its ApplicationMaster. Falls back to the ResourceManager on timeout or if it is not running. */
 export async function killJob(client: JobClient, [text = '']: readonly string[]): Promise<number> {
   const { sys } = client;
   const job = await findJob(client, text);

@@ -8,9 +8,9 @@ const TASKS = '. <task-type>: MAP REDUCE. <task-state>: pending running complete
 
 interface OptionUsage {
   readonly args: string;
-  /** Follows the arguments. */
+  /** Extra usage text, printed after the arguments. */
   readonly more?: string;
-  /** Follows the arguments only in the usage of this single option. */
+  /** Extra text printed after the arguments, but only when the usage of just this option is shown. */
   readonly alone?: string;
 }
 
@@ -32,7 +32,7 @@ const OPTIONS: Readonly<Record<string, OptionUsage>> = {
   config: { args: ' <job-id> <file>' },
 };
 
-/** @param option without its hyphen. Any other word shows the usage of all options. */
+/** @param option the option's name without its hyphen. An unknown name prints the usage of all options. */
 export function printJobUsage(sys: System, option: string): void {
   const usage = Object.hasOwn(OPTIONS, option) ? OPTIONS[option] : undefined;
   if (usage) {
@@ -41,7 +41,7 @@ export function printJobUsage(sys: System, option: string): void {
     return;
   }
   const lines = Object.entries(OPTIONS).map(([name, { args, more = '' }]) => {
-    // The real text lacks the last bracket.
+    // Hadoop's usage omits the closing bracket for `-config`.
     return `\t[-${name}${args}${name === 'config' ? '' : ']'}${more}\n`;
   });
   sys.stderr.write(`Usage: job <command> <args>\n${lines.join('')}\n`);
