@@ -39,7 +39,7 @@ export function createUtil(runtime: Runtime): object {
 }
 
 export function createAsyncHooks(runtime: Runtime): object {
-  // Subclassed so that instances can be disabled later: an enabled instance slows down every promise in the thread.
+  // Disables each instance when the process exits, because an enabled instance slows every promise in the thread.
   class Storage<T> extends AsyncLocalStorage<T> {
     constructor() {
       super();
