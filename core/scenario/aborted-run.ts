@@ -1,4 +1,4 @@
-/** Builds the result of a run whose thread crashed or was terminated. It has no trace or hash. */
+/** Builds the result of a run whose thread crashed or was terminated. Such a result has no trace or trace hash. */
 
 import { messageAt, render } from '../errors/message.ts';
 import { QuorateError } from '../errors/quorate-error.ts';

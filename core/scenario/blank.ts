@@ -5,7 +5,7 @@ import type { ScenarioModel } from './model.ts';
 import type { Failure, ScenarioResult } from './result.ts';
 import type { StepBase } from './step-parts.ts';
 
-/** Returns a passed result without steps, as a base for real results. */
+/** Returns a passed result without steps, for callers to fill in. */
 export function blankResult(
   scenario: ScenarioModel,
   { seed, executor }: Pick<ScenarioResult, 'seed' | 'executor'>,
@@ -38,7 +38,7 @@ export function blankResult(
   };
 }
 
-/** The result of a scenario with `skip`. It counts as passed. */
+/** Returns the result of a scenario that has `skip`. A skipped scenario counts as passed. */
 export function skippedResult(
   scenario: ScenarioModel,
   options: Pick<ScenarioResult, 'seed' | 'executor'>,
@@ -46,7 +46,7 @@ export function skippedResult(
   return { ...blankResult(scenario, options), skipped: scenario.skip };
 }
 
-/** The common fields of a step that Quorate generates itself. */
+/** Returns the fields common to all steps, for a step that is generated instead of read from a file. */
 export function blankStep(at: Span, title: string): StepBase {
   return {
     at,

@@ -1,6 +1,6 @@
 /**
  * The data for the chart of a run over virtual time: the state of each role on each host, the faults,
- * and the terminal output. The page, reports and pictures render it.
+ * and the terminal output. The web UI, reports and images render this data.
  */
 
 import type { Translatable } from '../errors/message.ts';
@@ -17,7 +17,7 @@ export interface RunChart {
   readonly faults: readonly FaultBar[];
   /** The terminal output, in order of time. */
   readonly screens: readonly TimedScreen[];
-  /** The messages that programs reported with `sys.show`, by send time. Older reports lack them. */
+  /** The network messages that programs reported with `sys.show`, sorted by send time. Missing in older reports. */
   readonly flights?: readonly Flight[];
   readonly holds?: readonly Hold[];
   /** The longest outage of each workload, if it lasted a second or more. */
@@ -47,7 +47,7 @@ export interface Hold extends Period {
 
 export interface HostChart {
   readonly name: string;
-  /** Periods without power. */
+  /** The periods in which the host was powered off. */
   readonly dark: readonly Period[];
   readonly bands: readonly Band[];
 }
@@ -57,7 +57,7 @@ export interface Period {
   readonly toMs: number;
 }
 
-/** The row of the chart for one role on one host. Between its spans, no process runs. */
+/** The chart row for one role on one host. A gap between spans means that no process was running. */
 export interface Band {
   readonly role: string;
   readonly spans: readonly StateSpan[];
@@ -82,7 +82,7 @@ export interface FaultBar extends Period, Translatable {
   readonly links?: readonly LinkChange[];
 }
 
-/** A change to the packets in one direction. Without `ports`, it applies to all ports. */
+/** A fault's effect on packets in one direction. Applies to all ports if `ports` is unset. */
 export interface LinkChange extends Pick<LinkRule, 'from' | 'to' | 'ports'> {
   /** True if all packets are dropped. Otherwise they are delayed, or some are lost. */
   readonly isCut: boolean;
@@ -98,10 +98,10 @@ export interface TimedScreen {
 
 /** A query for the events of one host in the period that a chart shows. */
 export interface EventQuery extends Period {
-  /** Empty for the timeline. */
+  /** The host name, or empty to query the events of the scenario's timeline. */
   readonly host: string;
   readonly role?: string;
-  /** The maximum number of events. State changes have priority; the rest is sampled evenly. */
+  /** The maximum number of events to return. State changes are kept first; other events are sampled evenly. */
   readonly most: number;
 }
 
@@ -113,7 +113,7 @@ export interface ChartEvent extends Translatable {
   readonly sentence: string;
 }
 
-/** A link in a chain of causes. `event` locates it on the chart. */
+/** One entry in a causal chain. `event` gives the entry's position on the chart. */
 export interface ChainLink extends CauseLink {
   readonly event: EventRef;
 }

@@ -11,7 +11,7 @@ import { substituteParams } from './expand/substitute.ts';
 import { toSourceNode } from './load/plain.ts';
 import { checkStepsFileKeys } from './load/steps-files.ts';
 
-/** Codes of problems that depend on the caller's cluster, plugins or names. */
+/** Matches the codes of problems that depend on the including scenario's cluster, plugins or bound names. */
 const CALLER_DEPENDENT_CODES =
   /^(language\/(unknown-(host|role|state|handle|fault|expectation|event|option)|unbound-name|bad-field|bad-selector|wrong-handle|missing-option|name-taken)|cluster\/|plugin\/)/;
 
@@ -38,7 +38,7 @@ export async function checkStepsFile(
   return [...problems, ...own.filter(({ code }) => !CALLER_DEPENDENT_CODES.test(code))];
 }
 
-/** Returns any valid value of the type. Problems that depend on a guessed value are suppressed. */
+/** Returns an arbitrary valid value for a parameter. Problems caused by this stand-in value are suppressed. */
 function sampleValue(param: Param): SourceNode {
   const texts = { text: 'x', int: '1', duration: '1s', bytes: '1MB', percent: '1%', bool: 'true' };
   const text = param.type === 'selector' ? 'm1' : (param.choices?.[0] ?? texts[param.type]);

@@ -34,13 +34,13 @@ export interface LoadedCluster {
   readonly registry: Registry;
   readonly stages: Stages;
   readonly origins: ConfOrigins;
-  /** Locations of roles under `roles:`: `m1 QuorumPeerMain` -> location. */
+  /** The source location of each role listed under `roles:`, keyed by host and role: `m1 QuorumPeerMain`. */
   readonly claims: ReadonlyMap<string, Span>;
   readonly warnings: readonly Problem[];
   /** The warnings that the cluster disables. */
   readonly without: ReadonlySet<string>;
   readonly written: StepSources;
-  /** For an imported cluster: maps a location to the user's files. Undefined for an assumed value. */
+  /** For an imported cluster: maps a location back to the imported files. Returns undefined if the import guessed. */
   readonly placeInSource?: (at: Span) => Span | undefined;
 }
 
@@ -64,7 +64,7 @@ export interface LoadContext {
   readonly plugins: PluginSource;
   readonly use: ScopeContext['use'];
   readonly known: ClusterCache;
-  /** The releases of the command line, which override those of the cluster. */
+  /** The product versions from `--software`, which override the cluster's `software:`. */
   readonly software: Versions;
   /** Parameter name -> its value on the command line. */
   readonly params: ReadonlyMap<string, string>;
@@ -189,7 +189,7 @@ export class ClusterLoader {
       const plugin = await source.load(resolved);
       if (plugins.includes(plugin)) return;
       for (const needed of requiredBuiltIns(plugin)) await add(needed, from);
-      // A sub-plugin requires its parent, and loading the parent above has then loaded the sub-plugin too.
+      // Skip a plugin that is already loaded. This happens to a sub-plugin whose parent was just loaded above.
       if (names.includes(resolved)) return;
       names.push(resolved);
       plugins.push(plugin);
@@ -225,7 +225,7 @@ function folderOf(resolved: string): string {
   return dirname(resolved.startsWith('file:') ? fileURLToPath(resolved) : resolved);
 }
 
-/** `clusters/zk-ensemble/cluster.yaml` gives `zk-ensemble`; other files give their own name. */
+/** Derives a cluster name: the folder name for a `cluster.yaml`, otherwise the file name without its extension. */
 function nameFrom(file: string): string {
   const [own = '', folder] = file.split('/').reverse();
   const name = own.replace(/\.ya?ml$/, '');

@@ -1,4 +1,4 @@
-/** Compiles the JSON Schemas of configuration files. ajv is loaded only if there are any. */
+/** Compiles the JSON Schemas of configuration files. Imports ajv lazily, only if some file has a schema. */
 
 import type { ErrorObject, ValidateFunction } from 'ajv';
 import { QuorateError } from '../errors/quorate-error.ts';

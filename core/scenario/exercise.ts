@@ -1,6 +1,6 @@
 /**
  * A scenario as an exercise: a learner takes over the cluster at the step `as: fix`, and is done when
- * `eventually` holds. With a `message`, it is also an entry in the list of known troubles.
+ * `eventually` holds. An exercise with a `message` is also listed among the known errors ("troubles").
  */
 
 import { createMessage, type Message } from '../errors/message.ts';
@@ -13,10 +13,10 @@ export function bilingual(en: string, zh: string): Message {
 export interface ExerciseTexts {
   /** The goal of the exercise, in one sentence. */
   readonly task: string;
-  /** Shown one by one. */
+  /** Hints, which are revealed to the learner one at a time. */
   readonly hints: readonly string[];
   readonly reason: string | undefined;
-  /** The value of `fix`: what to do, in words. */
+  /** The exercise's `fix` key: a prose description of the solution. */
   readonly cure: string | undefined;
 }
 
@@ -28,20 +28,20 @@ export interface Exercise extends ExerciseTexts {
 }
 
 export interface Trouble {
-  /** For the command line: `troubles/safe-mode`. */
+  /** The name used on the command line, such as `troubles/safe-mode`. */
   readonly name: string;
   readonly file: string;
   readonly title: string;
   readonly message: string;
   /** A regular expression that finds the message in logs, if parts of the message vary. */
   readonly pattern?: string;
-  /** For a message with several causes: a regular expression for the logger, a port or a nearby line. */
+  /** Tells apart several causes of one message: a regular expression for the logger, a port or a nearby log line. */
   readonly context?: string;
-  /** `context` in words: `the port is 8485`. */
+  /** A human-readable form of `context`, such as `the port is 8485`. */
   readonly when?: string;
-  /** The message is generic. It is explained only if no more specific trouble matches. */
+  /** True for a generic message, which is explained only if no more specific trouble matches. */
   readonly general?: boolean;
-  /** False if the trouble comes from the table of log lines. `file` is then the path of that table. */
+  /** False if the entry comes from a table of log patterns, not an exercise. `file` is then the table's path. */
   readonly hasExercise?: boolean;
   /** The id of the trouble's failure mode. */
   readonly mode?: string;
@@ -51,14 +51,14 @@ export interface Trouble {
 }
 
 /**
- * Given the handles of a timeline, returns the index of the first step that the learner has to find, or -1.
- * The former handle `cure` wins, because a file that has it may use `fix` for another step.
+ * Given the `as` names of a timeline's steps, returns the index of the first step of the solution, or -1.
+ * The legacy name `cure` takes precedence over `fix`, because an old file may use `fix` for another step.
  */
 export function findFixStep(handles: readonly unknown[]): number {
   return handles.indexOf(handles.includes('cure') ? 'cure' : 'fix');
 }
 
-/** The handle of the step whose commands a learner sees at the beginning. */
+/** The `as` name of the step whose commands show the learner the problem when an exercise starts. */
 export const SYMPTOM_HANDLE = 'symptom';
 
 /** The `note` of the step that replaces the solution on a homework site. */

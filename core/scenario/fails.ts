@@ -1,4 +1,4 @@
-/** The parsed `fails` of a scenario: the failure that it must have. */
+/** The parsed `fails` key of a scenario: the failure that the scenario is expected to end with. */
 
 import type { Span } from '../plugin/source.ts';
 
@@ -13,5 +13,5 @@ export interface ExpectedFailure {
   readonly at: Span;
 }
 
-/** `Failure.by` of a command that failed because it is not modelled. `fails` never accepts it. */
+/** The value of `Failure.by` when a command failed because it is not modelled. Never matches a scenario's `fails`. */
 export const NOT_MODELLED_FAILURE = 'not-modelled';

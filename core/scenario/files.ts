@@ -1,6 +1,6 @@
 /**
- * Finds the files of a command line: files, folders and globs; default: the current folder. Files
- * given by name must be scenarios or clusters; in folders, other YAML files are ignored.
+ * Expands command-line paths (files, folders and globs; default: the current folder) to files. A file named
+ * explicitly must be a scenario or cluster; unrelated YAML files found in folders are ignored.
  */
 
 import { readdirSync } from 'node:fs';
@@ -15,7 +15,7 @@ import type { Sources } from './load/sources.ts';
 
 export interface FoundFile {
   readonly name: string;
-  /** Given by name, not found in a folder or by a glob. */
+  /** True if the file was named explicitly, not found in a folder or by a glob. */
   readonly named: boolean;
 }
 
@@ -68,7 +68,7 @@ function missingFileProblem(path: string, sources: Sources): Problem {
   }
   const file = path.slice(path.lastIndexOf('/') + 1);
   const folder = path.slice(0, path.length - file.length);
-  // A broken link exists but is not a useful suggestion.
+  // Exclude the path itself from the suggestions: a broken symlink still appears in the folder listing.
   const others = siblings.map((name) => `${folder}${name}`).filter((name) => name !== path);
   const hint = didYouMean(path, others);
   return problem('input/no-such-file', { path }, syntheticSpan(path), hint);

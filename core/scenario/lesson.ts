@@ -1,6 +1,6 @@
 /**
  * A scenario as a lesson: a step with `lesson` begins a section, which lasts up to the next such step.
- * A student types the commands of the sections in place of the timeline.
+ * A student types each section's commands by hand, instead of the timeline running them.
  */
 
 import type { Step } from './model.ts';

@@ -1,4 +1,4 @@
-/** Loads found files, follows `cluster:` and `extends:`, and returns all problems together. */
+/** Loads scenario and cluster files, follows `cluster:` and `extends:`, and returns all problems together. */
 
 import { msg } from '../errors/message.ts';
 import { unique } from '../plugin/lists.ts';
@@ -43,7 +43,7 @@ export interface LoadFilesOptions {
   readonly params?: Readonly<Record<string, string>>;
   /** Releases from `--software`. Each applies to the clusters that run the product. */
   readonly software?: Versions | undefined;
-  /** Clusters that earlier calls have checked, and that have not changed since. */
+  /** A cache of clusters that earlier calls have validated, and whose files have not changed since. */
   readonly known?: ClusterCache;
   readonly checkSteps?: boolean;
   /** Called before each file. If it returns true, the remaining files are not read. */
@@ -65,10 +65,10 @@ export interface LoadedFiles {
   /** Scenarios and clusters with their details, for `explain`. */
   readonly loaded: readonly (LoadedScenario | LoadedCluster)[];
   readonly params: readonly DeclaredParam[];
-  /** Without duplicates, sorted by file, line and column. */
+  /** The errors of all files, deduplicated and sorted by file, line and column. */
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
-  /** The text of every file read, by its name in spans. */
+  /** The content of every file read, keyed by the file name that source locations use. */
   readonly sources: ReadonlyMap<string, string>;
   readonly registries: ReadonlyMap<ClusterModel, Registry>;
 }
@@ -205,10 +205,10 @@ async function loadFile(
   return { params: [], scenarios: [], cluster, problems };
 }
 
-/** A YAML problem hides all other problems on its line. These codes hide only the problems at the same column. */
+/** YAML errors that suppress other problems only at the same column. Other YAML errors suppress their whole line. */
 const SINGLE_PLACE_CODES = new Set(['yaml/empty', 'yaml/duplicate-key', 'yaml/tag', 'yaml/alias']);
 
-/** Sorts problems by location, and removes duplicates and those that follow from others. */
+/** Sorts problems by location, and removes duplicates and cascading errors. */
 function sortProblems(problems: readonly Problem[]): Problem[] {
   const lines = new Set<string>();
   const places = new Set<string>();

@@ -12,7 +12,7 @@ export type { DeclaredParam, LoadedFiles } from './load-files.ts';
 export interface LoadOptions extends Partial<LoadFilesOptions> {
   /** Paths are read and displayed relative to this folder; default: the current folder. */
   readonly cwd?: string;
-  /** Texts used instead of files, by file name relative to `cwd`. */
+  /** In-memory contents that override files on disk, keyed by path relative to `cwd`. */
   readonly texts?: ReadonlyMap<string, string> | undefined;
 }
 

@@ -19,7 +19,7 @@ const SHELL_WORDS = new Set(
   ),
 );
 
-/** Warns about near misses of known commands. Other unknown names may be scripts that a step creates. */
+/** Warns about names that resemble a known command. Ignores other unknown names, which may be the user's scripts. */
 export function misspeltCommands({ model, cluster }: LoadedScenario): Problem[] {
   if (cluster.without.has(CODE)) return [];
   const commands = allSteps(model.timeline).filter((step) => step.verb === 'run');

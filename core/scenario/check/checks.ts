@@ -1,6 +1,6 @@
 /**
  * Parses checks: `{ role: QuorumPeerMain, host: m2, is: leader }`. The first key is the subject and
- * names the expectation; the others are its options. `not`, `any` and `all` combine checks.
+ * names the expectation; the remaining keys are its options. `not`, `any` and `all` combine checks.
  */
 
 import { msg, type Text } from '../../errors/message.ts';
@@ -86,14 +86,14 @@ function combine(
     scope.report('language/unknown-key', { key, where: `\`${kind}\`` }, keyAt, hint);
   }
   const read = () => readChecks(subject.value, scope);
-  // Only `all` guarantees that every check held, so only it can capture values.
+  // Allow captures only under `all`: the other combinators do not guarantee that every nested check held.
   const checks = kind === 'all' ? read() : scope.withoutCaptures(read);
   if (checks.length === 0 || others.length > 0) return undefined;
   const title = `${kind}: ${formatOneLine(subject.value)}`;
   return { kind, checks, title, at: subject.keyAt };
 }
 
-/** The states of any process before it reports one, and after it exits. */
+/** States that every role has: `starting` until the process reports a state, and `gone` after it exits. */
 const IMPLICIT_STATES = ['starting', 'gone'];
 
 /** Reports a state that the role does not declare: `{ role: QuorumPeerMain, is: leeder }`. */

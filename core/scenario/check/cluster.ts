@@ -1,6 +1,6 @@
 /**
  * Builds a cluster after `extends` is resolved. The configuration determines the roles of a host, and
- * `roles:` must agree with it. Without configuration, the plugins generate one from `roles:`.
+ * `roles:` must agree. If there is no configuration, the plugins generate it from `roles:`.
  */
 
 import { msg } from '../../errors/message.ts';
@@ -39,9 +39,9 @@ export interface ClusterSource extends ConfContext {
   readonly fallbackName: string;
   readonly root: MapNode;
   readonly origins: ConfOrigins;
-  /** Locations of roles under `roles:`: `m1 QuorumPeerMain` -> location. */
+  /** The source location of each role listed under `roles:`, keyed by host and role: `m1 QuorumPeerMain`. */
   readonly claims: Map<string, Span>;
-  /** Resolved specifiers. */
+  /** The resolved module specifiers of the cluster's plugins. */
   readonly plugins: readonly string[];
   readonly programs: readonly ProgramPlan[];
 }
@@ -111,7 +111,7 @@ function readStartup(key: string, root: MapNode, context: ReadContext): ClusterM
 
 const DEFAULT_EPOCH_MS = Date.UTC(2025, 0, 1);
 
-/** `clock: 2025-01-01T00:00:00Z`; UTC if there is no zone. Returns milliseconds since 1970. */
+/** Parses `clock: 2025-01-01T00:00:00Z` to epoch milliseconds. A time without a zone is UTC. */
 function readClock(root: MapNode, readContext: ReadContext): number {
   const entry = entryOf(root, 'clock');
   const text = entry && t.text().read(entry.value, readContext);
@@ -184,7 +184,7 @@ function planEach(
       report(reporter, 'cluster/claim-denied', { role, host: name }, node.at, hint);
     }
     const planned = { ...bare, roles };
-    // Evaluate each role's ports and id now: errors at load time have a source location, those in a run do not.
+    // Evaluate each role's ports and id now, so that an invalid value is reported with its source location.
     for (const role of roles) {
       const { definition } = registry.roles.get(role)!;
       locateConfErrors([planned], ([plan]) => {
@@ -195,7 +195,7 @@ function planEach(
   });
 }
 
-/** The default contents of files that are declared by their keys, computed from the roles. */
+/** Computes default contents from the hosts' roles, for configuration files that plugins declare key by key. */
 function derivedFiles(
   hosts: readonly HostPlan[],
   { registry, root, fallbackName }: ClusterSource,
@@ -209,7 +209,7 @@ function derivedFiles(
   return new Map(files);
 }
 
-/** Selects the files that a host needs: those of its roles' plugins, and of plugins with commands or workloads. */
+/** Selects a host's configuration files: those of plugins that have a role on it, or offer commands or workloads. */
 function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry): LayeredFiles {
   const anywhere = [...registry.commands.values(), ...registry.workloads.values()];
   const needed = [...files].filter(([name]) => {
@@ -220,7 +220,7 @@ function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry):
   return new Map(needed);
 }
 
-/** Caches `planFiles`, so that hosts with the same layers share their files and each is checked only once. */
+/** Memoizes `planFiles`, so that hosts with the same configuration layers share files that are validated once. */
 function memoizePlans(source: ClusterSource) {
   const ids = new Map<Layer, number>();
   const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;

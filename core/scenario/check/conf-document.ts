@@ -1,6 +1,6 @@
 /**
- * Builds a configuration file in JSON or YAML from its layers, and checks it with its JSON Schema. A
- * map in the cluster file overrides single values of the text in the layer below.
+ * Builds a JSON or YAML configuration file from its layers, and validates it against its JSON Schema.
+ * A map in the cluster file overrides individual values of the document in the layer below.
  */
 
 import type { ErrorObject } from 'ajv';

@@ -1,6 +1,6 @@
 /**
- * Parses `conf:` into layers per file. A string is a folder; under a file name, it is a path or the
- * file's text. In a list, each layer overrides the previous ones.
+ * Parses `conf:` into a list of layers per configuration file. A string directly under `conf:` is a folder;
+ * a string under a file name is a path or the file's content. In a list, later layers override earlier ones.
  */
 
 import { distance } from 'fastest-levenshtein';
@@ -27,13 +27,13 @@ import type { DocumentChecker } from '../document-schemas.ts';
 import type { Sources } from '../load/sources.ts';
 import { asList } from './shape.ts';
 
-/** A layer of a file: its whole text, or keys that override lower layers. */
+/** One layer of a configuration file: either the complete content, or keys that override lower layers. */
 export type Layer = { readonly host?: string | undefined } & (TextLayer | KeyLayer);
 
 export interface TextLayer {
   readonly text: string;
   readonly at: Span;
-  /** Returns a location in the text; without a column, the whole line. */
+  /** Maps a position in `text` to its source location. Covers the whole line if `column` is omitted. */
   readonly placeAt: (line: number, column?: number, length?: number) => Span;
 }
 
@@ -108,7 +108,7 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
   const folder = sources.resolveFrom(node.at.file, node.text);
   const found = sources.filesIn(folder);
   const names = [...registry.configurationFiles.keys()];
-  // A folder often has several copies of one file, one per product. The copies must be equal.
+  // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
   const firsts = new Map<string, { path: string; text: string }>();
   for (const path of found ?? []) {
     const name = path.slice(path.lastIndexOf('/') + 1);
@@ -157,7 +157,7 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
   return { keys, map: node };
 }
 
-/** `origin`: the position of the text's first character in `file`, if it is known. */
+/** Creates a layer from a file's content. `origin` is the position of its first character in `file`, if known. */
 function textLayer(text: string, at: Span, origin: ScalarNode['origin'], file = at.file): Layer {
   const lines = text.split('\n');
   const restOfLine = (line: number, column: number) =>
@@ -187,7 +187,7 @@ function readPath(
   return textLayer(read.text, node.at, { line: 1, column: 1 }, file);
 }
 
-/** Returns the last complete text, and the keys that override it. Without a text, `base` is used. */
+/** Returns the topmost text layer and the keys that override it. Starts from `base` if there is no text layer. */
 export function flattenLayers(layers: readonly Layer[], base: ConfigurationFile['base'] = {}) {
   const start = layers.findLastIndex((layer) => 'text' in layer);
   const text = (layers[start] as TextLayer | undefined)?.text;

@@ -1,4 +1,4 @@
-/** Builds a file in Hadoop's XML format. Probable mistakes that Hadoop accepts are warnings. */
+/** Builds a configuration file in Hadoop's XML format. Warns about likely mistakes that Hadoop itself accepts. */
 
 import {
   addToHadoopXml,
@@ -42,7 +42,7 @@ export function buildXmlFile(
   return { name, path: declared.path, text, keys, ...(hasIncludes && { includes }) };
 }
 
-/** Resolves includes relative to the user's file, and adds each to `placed` under its path on the host. */
+/** Returns an XInclude reader that resolves paths relative to `from`, and records contents in `placed` by host path. */
 function includesBeside(
   sources: Sources,
   from: string,
@@ -60,7 +60,7 @@ function includesBeside(
   };
 }
 
-/** Adds the declared keys of the files in `readWith`. */
+/** Returns `file`, extended by the keys declared for the files that are loaded together with it (`readWith`). */
 function withSiblingKeys(file: ConfigurationFile, registry: Registry): ConfigurationFile {
   const names = file.readWith ?? [];
   const others = names.flatMap((name) => registry.configurationFiles.get(name)?.definition ?? []);
@@ -97,7 +97,7 @@ function propertiesIn(
   const read = readHadoopXml(layer.text, include);
   if ('failure' in read) {
     const { line, column, missing } = read.failure;
-    // Drops the entity name from the message: an unescaped `&` is usually part of a password.
+    // Drop the XML entity name from the message, since the text after an unescaped `&` is often part of a password.
     const why = read.failure.why.replace(/: &(?![a-z]{2,6};).*/, '');
     const at = layer.placeAt(line, column);
     if (missing === undefined) report(reporter, 'cluster/bad-xml', { name, why }, at);
@@ -127,7 +127,7 @@ function effectiveKeys(
   return Object.fromEntries(keys);
 }
 
-/** Checks each value by the type of its key. Warns about keys that are deprecated, final or unknown. */
+/** Validates each value against its key's declared type. Warns about deprecated, final and unknown keys. */
 export function checkXmlKeys(
   name: string,
   declared: ConfigurationFile,
@@ -161,7 +161,7 @@ export function checkXmlKeys(
   }
 }
 
-/** The warning for a key that the real software reads, but the simulation ignores. */
+/** Returns the warning for a key that the real product reads but the simulation ignores. */
 export function notModelledWarning(file: ConfigurationFile, key: string, at: Span): Problem {
   if (!file.bearsOnRecovery?.(key)) return warning('conf/not-modelled', { key }, at);
   const hint = 'A real cluster may recover in another way or time than the simulated one.';

@@ -1,4 +1,4 @@
-/** Builds a host's configuration files. A text or path replaces lower layers; a map overrides keys. */
+/** Builds a host's configuration files. Inline content or a path replaces lower layers; a map overrides single keys. */
 
 import { msg } from '../../errors/message.ts';
 import { lastOfEach, propertyLine, readProperties } from '../../formats/properties.ts';
@@ -43,7 +43,7 @@ export function buildConfFile(
 /** Builds a properties file: the user's text, or else the base keys, followed by the overriding keys. */
 function propertiesText(file: ConfigurationFile, layers: readonly Layer[]): string {
   const { text: own, keys } = flattenLayers(layers, file.base);
-  // Java uses the last of two equal keys, so overriding keys follow the text.
+  // Append overriding keys after the file's text, because Java uses the last occurrence of a duplicate key.
   const lines =
     file.closed && own === undefined ? commentedLines(file, keys) : [...keys].map(propertyLine);
   const text = own ?? '';
@@ -51,7 +51,7 @@ function propertiesText(file: ConfigurationFile, layers: readonly Layer[]): stri
   return `${text}${gap}${lines.join('')}`;
 }
 
-/** Formats the file like a distribution's default: each key with its help, defaults as comments. */
+/** Formats the file like a shipped sample: each key has its description, and default values are commented out. */
 function commentedLines(file: ConfigurationFile, keys: ReadonlyMap<string, string>): string[] {
   const others = [...keys].filter(([key]) => !Object.hasOwn(file.keys, key)).map(propertyLine);
   const declared = Object.entries(file.keys).map(([key, { about, default: fallback = '' }]) => {
@@ -84,7 +84,7 @@ function checkValues(
   }
 }
 
-/** Checks the keys of a `configure` step like those of the cluster. A removed key has no value. */
+/** Validates the keys that a `configure` step changes, as for a cluster file. `value` is unset for a removed key. */
 export function checkChangedKeys(
   name: string,
   changes: readonly { readonly key: ScalarNode; readonly value?: ScalarNode }[],

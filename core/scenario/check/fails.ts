@@ -1,6 +1,6 @@
 /**
  * Parses `fails: { by: zookeeper/agreement, at: cut, when: { hit: pause } }`: the failure that a
- * scenario must have. Names are checked, so that a misspelt invariant does not pass.
+ * scenario is expected to end with. Names are validated, so that a misspelt invariant is reported.
  */
 
 import { msg } from '../../errors/message.ts';

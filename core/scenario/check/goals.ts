@@ -24,7 +24,7 @@ const POINTS = t.int({ min: 1 });
 
 export const goalsType: ValueType<readonly Goal[]> = {
   kind: 'checks, commands or goals',
-  // Goals may be reached in any order, so one cannot capture a value for another.
+  // Forbid captures: goals may be reached in any order, so a goal cannot rely on another goal's value.
   read: (node, scope) =>
     scope.withoutCaptures(() => itemsOf(node).map((item) => readGoal(item, scope))),
   schema() {
@@ -60,11 +60,11 @@ function oneOrMore(item: JsonSchema): JsonSchema {
   return ifThenElse({ type: 'array' }, { minItems: 1, items: item }, single);
 }
 
-/** Like {@link asList}, but returns an empty list as its own item, so that the item's reader reports it. */
+/** Like {@link asList}, but wraps an empty list as a single item, so that the item parser reports it as invalid. */
 const itemsOf = (node: SourceNode): readonly SourceNode[] =>
   asList(node).length === 0 ? [node] : asList(node);
 
-/** Whether the node is a map with one of these keys. Excludes checks, since they may have an option of that name. */
+/** Whether the node is a map with one of `keys`. False for a check, whose options may have the same names. */
 function isMapWith(node: SourceNode, keys: readonly string[], scope: Scope): node is MapNode {
   if (node.kind !== 'map' || scope.registry.expectations.has(node.entries[0]?.key ?? '')) {
     return false;

@@ -14,11 +14,11 @@ export interface HostSource {
   readonly name: string;
   readonly address: string;
   readonly aliases: readonly string[];
-  /** Starts at 1, in file order. */
+  /** The host's 1-based position in the cluster file. */
   readonly index: number;
   readonly conf: MapEntry | undefined;
   readonly claims: readonly { readonly role: string; readonly node: ScalarNode }[];
-  /** The roles come from `daemons:`, so the configuration cannot add or remove any. */
+  /** True if the roles were listed under `daemons:`, in which case the configuration cannot add or remove roles. */
   readonly isExact: boolean;
 }
 
@@ -75,7 +75,7 @@ function checkHostKey(name: string, at: Span, reporter: ProblemSink): boolean {
   return reportNameTaken(reporter, name, msg`[every-host-itself] every host itself`, at);
 }
 
-/** RFC 1123 allows a digit at the start. Some tools allow `_`, which Java then rejects. */
+/** Accepts a leading digit (RFC 1123), and also `_`, which some tools allow although Java rejects it. */
 export const HOST_NAME_PATTERN = /^(?=.*[A-Za-z_-])[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/;
 
 function checkHostName(name: string, at: Span, reporter: ProblemSink): boolean {
@@ -85,7 +85,7 @@ function checkHostName(name: string, at: Span, reporter: ProblemSink): boolean {
   return false;
 }
 
-/** Explicit addresses are assigned first. Other hosts get the lowest free ones, in file order. */
+/** Assigns explicit IP addresses first, then gives each remaining host the lowest free address, in file order. */
 function assignAddresses(
   entries: readonly MapEntry[],
   bodies: readonly MapNode[],

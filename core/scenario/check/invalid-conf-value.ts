@@ -15,7 +15,7 @@ export class InvalidConfValue extends Error {
   }
 }
 
-/** Calls `call(hosts)`. @throws {@link InvalidConfValue} for the last key that `call` read, if `call` throws */
+/** Runs `call(hosts)`. @throws {@link InvalidConfValue} if `call` throws, blaming the last configuration key it read */
 export function locateConfErrors<H extends Host, T>(
   hosts: readonly H[],
   call: (hosts: readonly H[]) => T,

@@ -56,7 +56,7 @@ function isPattern(name: string): boolean {
   return name.includes('*');
 }
 
-/** Returns the two keys under which a name is indexed: its prefix and its suffix. A typo rarely affects both. */
+/** Returns a name's two index keys, its prefix and suffix. A typo rarely changes both, so one still matches. */
 function endsOf(name: string): string[] {
   const letters = name.toLowerCase().replace(/[^a-z\d]/g, '');
   return [`${letters.slice(0, 6)}<`, `>${letters.slice(-4)}`];

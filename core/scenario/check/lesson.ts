@@ -1,4 +1,4 @@
-/** Reads `lesson` of a step: a text, or `{ text, done, zh }`. */
+/** Parses a step's `lesson` key: a string, or `{ text, done, zh }`. */
 
 import { msg } from '../../errors/message.ts';
 import { ifThenElse, TEXT_SCHEMA } from '../../plugin/json-schema.ts';

@@ -1,6 +1,6 @@
 /**
- * `extends`: merges clusters as source nodes, which keep their location. Hosts and sections are
- * merged by key, configuration files become layers, plugins are added, and the rest is replaced.
+ * Implements `extends` by merging YAML nodes, which keep their source locations. Hosts and sections merge
+ * by key, configuration files become layers, plugin lists are concatenated, and other values are replaced.
  */
 
 import type { ListNode, MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
@@ -45,7 +45,7 @@ const mergePrograms: Combine = (key, below, above) => {
   return mergeInner(below, above, hasLines ? replace : mergePrograms);
 };
 
-/** Merges file by file. A folder is a layer for all files in it. */
+/** Merges two `conf:` values file by file. A folder counts as one layer of every file that it contains. */
 function mergeConf(below: SourceNode, above: SourceNode): SourceNode {
   if (below.kind !== 'map' || above.kind !== 'map') return concatLists(below, above);
   return mergeMaps(below, above, (_file, lower, upper) => concatLists(lower, upper));

@@ -11,12 +11,12 @@ export type KeyOrigin =
   | { readonly kind: 'base' }
   /** Computed by the plugin from the roles, because the cluster does not set the key. */
   | { readonly kind: 'computed' }
-  /** A YAML key, or a line of a text or file. Applies to one host if `host` is set. */
+  /** Written by the user, as a YAML key or a line of a configuration file. Host-specific if `host` is set. */
   | {
       readonly kind: 'written';
       readonly at: Span;
       readonly host: string | undefined;
-      /** Maps a line and column of the configuration file to its source location. Set only for the key ''. */
+      /** Maps a position in the configuration file to its source location. Set only on the whole-file entry (key ''). */
       readonly placeAt?: TextLayer['placeAt'];
     };
 
@@ -34,7 +34,7 @@ export function traceKeyOrigins(
   for (const key of Object.keys(definition?.base ?? {})) origins.set(key, { kind: 'base' });
   for (const layer of layers) {
     if ('text' in layer) {
-      // A text replaces all lower layers.
+      // A layer with the file's complete content replaces all lower layers.
       origins.clear();
       const { at, host, placeAt } = layer;
       origins.set('', { kind: 'written', at, host, placeAt });
@@ -53,7 +53,7 @@ export function traceKeyOrigins(
   return origins;
 }
 
-/** The keys of a text by their current names, with locations. */
+/** Returns the keys of a text layer with their locations. Deprecated keys get their current names. */
 function keysIn(
   layer: TextLayer,
   definition: ConfigurationFile | undefined,

@@ -1,4 +1,4 @@
-/** Finds ports that two listeners of one host would bind. The later one fails with EADDRINUSE. */
+/** Finds ports that two listeners on one host would both bind, so that the second would fail with EADDRINUSE. */
 
 import type { Advice } from '../../plugin/advice.ts';
 import type { HostPlan } from '../../plugin/define.ts';

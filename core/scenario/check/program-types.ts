@@ -8,7 +8,7 @@ import { declares, type Options, type Values } from '../../plugin/type.ts';
 import { optionsSchema } from '../schema/words.ts';
 import { asList, expectMap } from './shape.ts';
 
-/** Output patterns. A plain string matches anywhere in a line, since most lines begin with a time. */
+/** Patterns for output lines. A plain string matches as a substring, since most lines begin with a timestamp. */
 export const linePatterns = declares<readonly Matcher[]>({
   kind: 'matcher',
   schema: () => listOrOne(schemaRef('matcher')),

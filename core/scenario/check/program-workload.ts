@@ -1,4 +1,4 @@
-/** Reads `workload:` of a program: how the operations of a model are sent, and what the answers mean. */
+/** Parses a program's `workload:`: the request for each operation of the data model, and how to interpret responses. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { msg } from '../../errors/message.ts';
@@ -36,7 +36,7 @@ const codeAndText = createMapType(msg`[answer] an answer`, {
   text: linePatterns({ about: 'a part of the body, or of the output', optional: true }),
 })();
 
-/** `503`, `500..599`, or `{ code: 500, text: not the leader }`. */
+/** A response pattern: `503`, `500..599`, or `{ code: 500, text: not the leader }`. */
 const answer = declares<AnswerPattern>({
   kind: 'matcher',
   schema: () => ({ anyOf: [code.schema(), codeAndText.schema()] }),

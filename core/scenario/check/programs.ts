@@ -119,7 +119,7 @@ function findScript(node: SourceNode, context: Context): string | undefined {
   return report(context, 'cluster/no-script', { path: node.text }, node.at);
 }
 
-/** Names of roles and states must be usable in selectors. */
+/** Reports a role or state name that could not be used in a selector. */
 function checkSelectorName({ key: name, keyAt }: MapEntry, reporter: ProblemSink): void {
   checkName(name, keyAt, reporter);
   if (SELECTOR_WORDS.includes(name.toLowerCase())) {

@@ -1,4 +1,4 @@
-/** Parses the expected result of a command: `expect: active`, or a map by stream. */
+/** Parses the expected result of a command: `expect: active`, or a map keyed by output stream. */
 
 import { msg } from '../../errors/message.ts';
 import { MATCHER_KEYS } from '../../plugin/matcher.ts';
@@ -16,7 +16,7 @@ const RESULTS = Object.keys(RESULT_WORDS);
 /** The stream that a text or matcher without a stream name refers to. */
 export type DefaultStream = 'stdout' | 'output';
 
-/** A text or matcher applies to the main stream. A map has streams, `exit` and `took`. */
+/** Parses an expected result: a string or matcher for the `main` stream, or a map of streams, `exit` and `took`. */
 export function readResult(
   node: SourceNode,
   main: DefaultStream,

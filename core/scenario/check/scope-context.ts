@@ -1,4 +1,4 @@
-/** The context of a scope: enclosing loops and files, and the remaining number of steps. */
+/** The context of a name scope: the enclosing loops and included files, and the remaining step budget. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { type ProblemSink, report } from '../../plugin/problem.ts';
@@ -7,12 +7,12 @@ import type { MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
 import type { StepBase } from '../step-parts.ts';
 
-/** A named terminal. It has no host if its first step was invalid. */
+/** A named terminal. `host` is undefined if the step that opened the terminal was invalid. */
 export interface OpenTerminal {
   readonly host: Selector | undefined;
 }
 
-/** The source of each parsed step, with all values filled in. */
+/** The YAML node of each parsed step, after placeholder substitution. */
 export type StepSources = Map<StepBase, MapNode>;
 
 export interface StepsFile {
@@ -21,7 +21,7 @@ export interface StepsFile {
 }
 
 export interface ScopeContext {
-  /** Reads the file of `use`. Returns undefined after reporting a problem. */
+  /** Loads the file that a `use` step includes. Returns undefined after reporting a problem. */
   readonly use: (
     path: ScalarNode,
     chain: readonly string[],

@@ -29,7 +29,7 @@ export class Scope implements ReadContext {
   private readonly context: ScopeContext;
   readonly #names: Map<string, BoundKind>;
   #captured = new Map<string, string>();
-  /** Captures of the current step, which are bound when it ends. */
+  /** The names that the current step captures. They are bound only after that step. */
   readonly #pending = new Map<string, { readonly wildcard: string; readonly at: Span }>();
   readonly #boundHere = new Map<string, Span>();
   readonly #usedTerminals = new Map<string, Span>();
@@ -85,7 +85,7 @@ export class Scope implements ReadContext {
     return this.#inner(this.#names);
   }
 
-  /** Creates a scope for a loop round. It inherits existing names and the loop values; new names stay local. */
+  /** Creates a scope for a loop iteration. It inherits existing names and the loop values; new names stay local. */
   inLoop(values: ReadonlyMap<string, SourceNode>): Scope {
     return this.#inner(this.#names, { loops: new Map([...this.context.loops, ...values]) });
   }
@@ -170,7 +170,7 @@ export class Scope implements ReadContext {
     return this.context.terminals.get(name);
   }
 
-  /** Opens a terminal at its first step. Returns false after reporting an invalid name. */
+  /** Registers a named terminal on first use. Returns false after reporting an invalid name. */
   openTerminal(name: string, host: Selector | undefined, at: Span): boolean {
     if (name === MAIN_TERMINAL) {
       const what = msg`[terminal-every-host] the terminal that every host has`;
@@ -209,7 +209,7 @@ export class Scope implements ReadContext {
     this.#pending.clear();
   }
 
-  /** Calls `read` with captures forbidden, for checks that may hold many times or never. */
+  /** Calls `read` with captures forbidden. Used for checks that may match many times or never, so have no one value. */
   withoutCaptures<T>(read: () => T): T {
     const before = this.#capturing;
     this.#capturing = false;
@@ -218,7 +218,7 @@ export class Scope implements ReadContext {
     return value;
   }
 
-  /** Binds a name. `let` may rebind a name from an earlier `let`; `as` never rebinds. */
+  /** Binds a name. `let` may redefine a name from an earlier `let`; `as` cannot redefine any name. */
   bind(name: string, kind: BoundKind, at: Span): boolean {
     const isBinding = kind === 'selector' || kind === 'text';
     if (!this.#isFree(name, isBinding && !this.#captured.has(name), at)) return false;
@@ -253,7 +253,7 @@ export class Scope implements ReadContext {
       : msg`[earlier-step] an earlier step`;
   }
 
-  /** Returns the scalar, or undefined after reporting the expected kind. */
+  /** Returns `node` if it is a scalar. Otherwise reports that `wanted` was expected, and returns undefined. */
   scalar(node: SourceNode, what: string, wanted = msg`[string] a string`): ScalarNode | undefined {
     return node.kind === 'scalar' ? node : reportShape(this, node, what, wanted);
   }
@@ -268,7 +268,7 @@ export class Scope implements ReadContext {
     return this.scalarAt(map, key, msg`[text] a text`)?.text.trim();
   }
 
-  /** Returns the definition with this name, or reports `code`. `things`: the noun for a list of all names. */
+  /** Looks up a definition by name, or reports `code`. `things` is the plural noun used when listing valid names. */
   lookUp<D>(entries: Entries<D>, { text, at }: ScalarNode, code: ErrorCode, things: string) {
     const found = entries.get(text);
     if (found) return found.definition;

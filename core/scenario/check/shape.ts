@@ -1,4 +1,4 @@
-/** Helpers for reading source nodes, shared by the checker. */
+/** Helpers for reading YAML nodes, shared by the validators of scenarios and clusters. */
 
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
@@ -18,7 +18,7 @@ export function expectMap(
   return node.kind === 'map' ? node : reportShape(reporter, node, what, wanted);
 }
 
-/** Returns the map under `key`. Undefined if the key is missing, or after reporting another kind of value. */
+/** Returns the map under `key`, or undefined if the key is missing. Reports a value that is not a map. */
 export function mapAt(map: MapNode, key: string, to: ProblemSink, wanted?: Text) {
   const node = entryOf(map, key)?.value;
   return node && expectMap(node, `\`${key}\``, to, wanted);

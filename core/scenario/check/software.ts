@@ -1,4 +1,4 @@
-/** Reads `software:` of a cluster, and warns about releases that are not covered. */
+/** Parses a cluster's `software:`, and warns about releases that the simulation does not cover. */
 
 import { msg } from '../../errors/message.ts';
 import type { HostPlan } from '../../plugin/cluster-plan.ts';
@@ -63,7 +63,7 @@ export function readProductVersions(
   return Object.keys(versions).length > 0 ? versions : undefined;
 }
 
-/** Warns about keys that have no effect, because they were added in a later release. */
+/** Warns about configuration keys that have no effect because the host's release predates them. */
 export function warnOfMissingKeys(
   { name: host, conf, release }: HostPlan,
   origins: ConfOrigins,

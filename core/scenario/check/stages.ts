@@ -1,6 +1,6 @@
 /**
  * Stages at which a timeline can begin: `bare` is a fresh machine, `configured` adds the plugins'
- * images, and steps lead to `formatted` and `running`. Clusters can add or redefine stages.
+ * disk images, and setup steps lead to `formatted` and `running`. Clusters can add or redefine stages.
  */
 
 import { msg } from '../../errors/message.ts';
@@ -21,7 +21,7 @@ import { readSteps } from './steps.ts';
 
 export interface Stage {
   readonly name: string;
-  /** Undefined for `bare`, and for a `configured` that comes from the plugins' images. */
+  /** The preceding stage. Undefined for `bare`, and for the built-in `configured`, which starts from disk images. */
   readonly from: string | undefined;
   readonly steps: readonly Step[];
   /** The location in the cluster file; undefined for stages of plugins. */
@@ -88,7 +88,7 @@ function pluginSteps(
   });
 }
 
-/** The location of the steps that a plugin contributes to a stage. */
+/** Returns a synthetic source location for the steps that a plugin contributes to a stage. */
 export function pluginSpan(name: string): Span {
   return syntheticSpan(`(plugin ${name})`);
 }

@@ -1,4 +1,4 @@
-/** Checks a step that is not in a file: typed by a user or sent to a served cluster. */
+/** Validates a step that is not in a file: one typed interactively, or sent to a cluster run by `quorate serve`. */
 
 import type { Registry } from '../../plugin/registry.ts';
 import type { Problem, SourceNode } from '../../plugin/source.ts';

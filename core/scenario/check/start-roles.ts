@@ -3,7 +3,7 @@
 import type { PluginDefinition, RoleDefinition } from '../../plugin/define.ts';
 import type { ClusterModel } from '../model.ts';
 
-/** Keeps the loading order, but moves each plugin after those that it requires. */
+/** Sorts plugins topologically, dependencies first, and otherwise keeps the load order. */
 export function sortByDependencies(
   plugins: readonly PluginDefinition[],
 ): readonly PluginDefinition[] {
@@ -56,7 +56,7 @@ function hostsWith(role: string, times: number, { hosts }: ClusterModel): readon
     .map(({ name }) => name);
 }
 
-/** Returns a check that the role's processes have left the `seeks` states, or are running if it has no states. */
+/** Returns a readiness check: no process of the role is still seeking a leader. A stateless role need only run. */
 export function readyCheck(
   name: string,
   { states, standing = {} }: RoleDefinition,
@@ -71,7 +71,7 @@ export function readyCheck(
   const settled = states.filter((state) => standing[state] !== 'seeks');
   if (settled.length === 0 || settled.length === states.length) return allAre(states);
   if (settled.some((state) => standing[state] !== 'leads')) return allAre(settled);
-  // The processes compete for a lock, and the losers stay in a `seeks` state. So one leader is enough.
+  // Require only one settled process: the processes compete for a lock, and the losers stay in a `seeks` state.
   const any = settled.map((state) => ({ count: `${state} ${name}`, is: 'at least 1' }));
   return [allAre(states), { any }];
 }

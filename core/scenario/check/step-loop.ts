@@ -1,4 +1,4 @@
-/** Parses `repeat` and `each`. Each round is parsed separately and has its own names. */
+/** Parses `repeat` and `each`. Each iteration is parsed separately, in its own name scope. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { msg } from '../../errors/message.ts';
@@ -29,7 +29,7 @@ export function isLoop(map: MapNode): boolean {
 
 export type RawStep = Pick<StepSource, 'verb' | 'map' | 'base'>;
 
-/** Returns a group that contains one group per round. `readRound` parses a round. */
+/** Unrolls a loop into a group with one nested group per iteration. `readRound` parses one iteration. */
 export function readLoop(
   { verb, map, base }: RawStep,
   scope: Scope,

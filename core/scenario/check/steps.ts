@@ -22,7 +22,7 @@ import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
 import { isLoop, type RawStep, readLoop } from './step-loop.ts';
 
-/** Each step sees the names bound by earlier ones. Invalid steps are reported and omitted. */
+/** Parses a list of steps. Each can use the names bound by earlier steps. Invalid steps are reported and omitted. */
 export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'): Step[] {
   if (node.kind !== 'list') {
     const hint =
@@ -74,7 +74,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
     ? readLoop({ verb, map, base }, scope, readVerb)
     : readVerb({ verb, map, base }, scope);
   scope.bindCaptures();
-  // Bind the handle only now, so that a step cannot refer to itself.
+  // Bind the `as` name only after parsing the step, so that a step cannot refer to itself.
   const handle = entryOf(map, 'as')?.value;
   if (base.as !== undefined) scope.bind(base.as, definition.handle ?? 'step', handle!.at);
   // Read `lesson` last, since its checks can use the names that the step binds.
@@ -123,7 +123,7 @@ function faultOptions({ key, value }: MapEntry, scope: Scope): readonly string[]
   return fault && Object.keys(fault.definition.options);
 }
 
-/** Reports the unknown keys of a step without a verb or, if there are none, the missing verb. */
+/** Handles a step without a verb: reports its unknown keys if it has any, otherwise the missing verb. */
 function reportMissingVerb(map: MapNode, scope: Scope): undefined {
   const unknown = map.entries.filter(({ key }) => !isStepKey(key));
   for (const { key, keyAt } of unknown) {

@@ -16,7 +16,7 @@ import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
 export class Warnings implements ConfReporter {
   /** The warnings that the cluster disables. */
   readonly without: ReadonlySet<string>;
-  /** Keyed by location and text to drop duplicates, since hosts share files. */
+  /** The collected warnings, keyed by location and text so that a file shared by several hosts warns only once. */
   readonly #found = new Map<string, Problem>();
 
   constructor(

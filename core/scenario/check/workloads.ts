@@ -1,6 +1,6 @@
 /**
  * Parses `workloads: { writer: { workload: zookeeper/counters, host: c1, every: 100ms } }`.
- * Selectors (`host: writer`, `process: writer`), measures (`writer.p99`) and `wait` use the name.
+ * Selectors (`host: writer`), measures (`writer.p99`) and `wait` refer to a workload by its name.
  */
 
 import { msg, type Text } from '../../errors/message.ts';

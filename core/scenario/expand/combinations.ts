@@ -1,4 +1,4 @@
-/** Combinations of several lists of values, for the cells of a matrix and the rounds of a loop. */
+/** The Cartesian product of lists of values, for the cells of a matrix and the iterations of a loop. */
 
 import { type ProblemSink, report } from '../../plugin/problem.ts';
 import type { MapEntry, SourceNode, Span } from '../../plugin/source.ts';
@@ -14,7 +14,7 @@ export interface AxisValue extends MapEntry {
   readonly text: string;
 }
 
-/** The last axis varies fastest. Reports an error above `max` combinations; `what` and `things` fill in its message. */
+/** Returns the Cartesian product, last axis varying fastest. Above `max`, reports an error using `what` and `things`. */
 export function combinations(
   axes: readonly Axis[],
   { what, things, max }: { readonly what: string; readonly things: string; readonly max: number },

@@ -1,4 +1,4 @@
-/** `matrix`: one scenario per combination of values. Titles contain their text or `name`. */
+/** Expands `matrix` into one scenario per combination of values. Each title shows the values' text or `name`. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
 import {
@@ -20,11 +20,11 @@ import { type Axis, combinations } from './combinations.ts';
 /** One combination of matrix values. A scenario without a matrix has one empty cell. */
 export interface MatrixCell {
   readonly values: MapNode;
-  /** Name -> its value on one line. */
+  /** Matrix variable -> its value, formatted on one line. */
   readonly texts: Readonly<Record<string, string>>;
 }
 
-/** Returns all cells. The last name varies fastest. */
+/** Returns all combinations of matrix values. The last variable varies fastest. */
 export function readMatrix(
   entry: MapEntry | undefined,
   root: MapNode,
@@ -42,7 +42,7 @@ export function readMatrix(
       texts: Object.fromEntries(entries.map(({ key, text }) => [key, text])),
     }));
   }
-  // The first combination is enough to check the scenario despite an invalid matrix.
+  // The matrix is invalid. Return only its first combination, so that the rest of the scenario is still validated.
   const entries = axes.map(({ name, at, values }) => ({ key: name, keyAt: at, value: values[0]! }));
   return [{ values: { kind: 'map', entries, at: root.at }, texts: {} }];
 }
@@ -72,7 +72,7 @@ export function readAxis(
   return { name: key, at: keyAt, values: value.items };
 }
 
-/** Merges the problems of all cells. If only some cells have a problem, its message names them. */
+/** Merges the problems of all matrix cells. A problem that affects only some cells names those in its message. */
 export function mergeProblems(
   cells: readonly { readonly cell: MatrixCell; readonly problems: readonly Problem[] }[],
 ): Problem[] {
@@ -102,7 +102,7 @@ function describeCells(cells: readonly MatrixCell[]): Text {
   return joinTexts(shown, concat` ${term('and')} `);
 }
 
-/** Returns `[hit: pause, n: 3]` without the names `mentioned` in the title. */
+/** Returns a title suffix such as `[hit: pause, n: 3]`, omitting the variables already `mentioned` in the title. */
 export function cellTitle({ texts }: MatrixCell, mentioned: readonly string[]): string {
   const rest = Object.entries(texts).filter(([name]) => !mentioned.includes(name));
   if (rest.length === 0) return '';

@@ -1,6 +1,6 @@
 /**
- * `params`: values that a user sets with `--param`, or a `use` step with `with`. A plain value is a
- * text with a default; a map declares type, choices and description.
+ * Parses `params`: values set by `--param`, or by the `with` key of a `use` step. A scalar declares a
+ * string parameter with that default; a map declares the type, choices and description.
  */
 
 import { msg } from '../../errors/message.ts';
@@ -19,7 +19,7 @@ const TYPES = {
   bytes: t.bytes(),
   percent: t.percent(),
   bool: t.bool(),
-  /** Validated later, once the hosts are known: wherever the parameter is used, and by `readScenario`. */
+  /** Selectors are validated later, once the hosts are known: at each use, and by `readScenario`. */
   selector: undefined,
 } as const satisfies Record<string, Type<unknown> | undefined>;
 
@@ -101,7 +101,7 @@ export function checkParamValue(
   return reader === undefined || reader.read(value, context) !== undefined;
 }
 
-/** Returns the values of all parameters, given ones or defaults. Missing values are reported. */
+/** Returns each parameter's given value, or else its default. Reports parameters that have neither. */
 export function paramValues(
   params: readonly Param[],
   given: (param: Param) => SourceNode | undefined,

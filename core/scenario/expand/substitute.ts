@@ -1,6 +1,6 @@
 /**
- * Fills in `${{ params.x }}`, `${{ matrix.x }}` and `${{ n }}` of a loop before checking, so they
- * can be used for any value, even a whole step. Filled-in values keep the location of their use.
+ * Substitutes `${{ params.x }}`, `${{ matrix.x }}` and loop variables before validation, so a placeholder
+ * can stand for any value, even a whole step. A substituted scalar gets its placeholder's source location.
  */
 
 import { msg, type Text } from '../../errors/message.ts';
@@ -16,12 +16,12 @@ import {
 import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 import { formatOneLine } from '../check/shape.ts';
 
-/** First word of a placeholder -> its values. Other placeholders are left unchanged. */
+/** Values by the first segment of a placeholder, such as `params`. Placeholders not listed are left unchanged. */
 export type Substitutions = ReadonlyMap<string, SourceNode>;
 
 const PLACEHOLDER = /\$\{\{\s*([\w-]+)((?:\.[\w-]+)*)\s*\}\}/g;
 
-/** Returns the same node if there is nothing to fill in. */
+/** Substitutes placeholders recursively. Returns the same node object if it has none to substitute. */
 export function substitute(
   node: SourceNode,
   values: Substitutions,

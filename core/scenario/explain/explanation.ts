@@ -19,7 +19,7 @@ export interface Explanation {
   readonly software?: Readonly<Record<string, string>> | undefined;
   readonly network: string;
   readonly hosts: readonly ExplainedHost[];
-  /** For a scenario: the stages up to its start. For a cluster: all stages. */
+  /** For a scenario, the stages that lead to its `start` stage. For a cluster, all stages. */
   readonly stages: readonly ExplainedStage[];
   readonly bindings: readonly { readonly name: string; readonly value: string }[];
   readonly timeline: readonly ExplainedStep[];
@@ -75,7 +75,7 @@ export interface ExplainedStep {
   readonly path: string;
   readonly file: string;
   readonly line: number;
-  /** The title of a loop round or used file; undefined for a step. */
+  /** The title of a loop iteration or an included file; undefined for an ordinary step. */
   readonly heading: string | undefined;
   /** Lines of YAML, without nested steps. */
   readonly yaml: readonly string[];

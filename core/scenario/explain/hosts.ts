@@ -83,7 +83,7 @@ function decidingKeys(
   const runsWith = (other: Partial<ConfPlan>) =>
     runsOn({ ...host, conf: { ...host.conf, [file.name]: { ...file, ...other } } });
   const names = Object.keys(file.keys);
-  // A host list such as `workers` has no keys, so its text is replaced instead.
+  // A host list such as `workers` has no keys to omit, so test with a dummy content instead.
   if (names.length === 0) return runsWith({ text: '-' }) ? [] : [file.name];
   return names.filter((key) => {
     const { [key]: _, ...keys } = file.keys;

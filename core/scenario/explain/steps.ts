@@ -1,4 +1,4 @@
-/** Expands steps: groups, loop rounds and used files, each step as YAML. */
+/** Renders each step as YAML for `explain`, expanding groups, loop iterations and included files. */
 
 import type { MapEntry, MapNode } from '../../plugin/source.ts';
 import type { StepSources } from '../check/scope-context.ts';
@@ -51,7 +51,7 @@ function groupYaml(step: Step<'steps'> | Step<'parallel'>, map: MapNode | undefi
   return isBare ? [] : [...head, `${step.verb}:`];
 }
 
-/** Builds the source of a generated step, such as one for `eventually`. */
+/** Builds a YAML node from the title of a generated step, such as the step for `eventually`. */
 function sourceFromTitle({ at, title, verb }: Step): MapNode {
   return toSourceNode({ [verb]: title.replace(`${verb}: `, '') }, at) as MapNode;
 }

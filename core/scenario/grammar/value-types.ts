@@ -20,7 +20,7 @@ export const textList: ValueType<readonly string[]> = {
   schema: () => TEXT_LIST_SCHEMA,
 };
 
-/** The reason why something is disabled. `true` is not accepted. */
+/** The reason why something is disabled. A bare `true` is rejected, so that the user has to give a reason. */
 export const skipReason: ValueType<string> = {
   ...plainText,
   read(node, scope, what) {
@@ -38,7 +38,7 @@ export const skipReason: ValueType<string> = {
   },
 };
 
-/** Checks that may hold many times or never, so they cannot capture values. */
+/** The type of continuously evaluated checks. These may match many times or never, so captures are forbidden. */
 export const continuousChecks: ValueType<readonly Check[]> = {
   kind: 'checks',
   read: (node, scope) => scope.withoutCaptures(() => readChecks(node, scope)),

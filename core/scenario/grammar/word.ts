@@ -1,4 +1,4 @@
-/** Defines a keyword, for the checker, the JSON Schema, the reference and editor tooltips. */
+/** The definition of a YAML keyword, shared by the validator, the JSON Schema, the reference and editor tooltips. */
 
 import type { JsonSchema } from '../../plugin/json-schema.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
@@ -46,7 +46,7 @@ export type ValueShape =
 export interface ValueType<T> {
   /** The name of the type in docs. */
   readonly kind: string;
-  /** Returns undefined after reporting a problem. `what`: the keyword, for messages. */
+  /** Parses the value, or returns undefined after reporting a problem. `what` names the keyword in messages. */
   read(node: SourceNode, scope: Scope, what: string): T | undefined;
   schema(): JsonSchema;
 }
@@ -57,7 +57,7 @@ export interface Keyword {
   readonly takes: ValueShape | ValueType<unknown>;
   /** A YAML example that includes the keyword. */
   readonly example: string;
-  /** The default, as it would be written. */
+  /** The default value, in YAML syntax. */
   readonly default?: string;
 }
 

@@ -45,7 +45,7 @@ export function encodeLikeOriginal(
   const isNamed = named !== undefined && !UTF_8.test(named);
   if (!isNamed && decode('utf-8', bytes) !== undefined)
     return new TextEncoder().encode(head.startsWith('ï»¿') ? `\uFEFF${text}` : text);
-  // TextEncoder supports only UTF-8, so the bytes of each character are taken from the original.
+  // TextEncoder supports only UTF-8, so build a character-to-bytes table from the original file.
   const decoder = new TextDecoder(isNamed ? named : 'latin1');
   const codes = new Map<string, number[]>();
   let pending: number[] = [];
@@ -71,7 +71,7 @@ function decode(encoding: string, bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Rewrites the XML declaration, because simulated disks store UTF-8. */
+/** Changes the encoding in the XML declaration to UTF-8, because simulated disks store text as UTF-8. */
 function asUtf8(text: string): string {
   return text.replace(XML_ENCODING, '$1$2UTF-8$2');
 }

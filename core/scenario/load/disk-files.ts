@@ -1,4 +1,4 @@
-/** The loader's `Files` on the real file system. */
+/** Implements the loader's `Files` interface with the local file system. */
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';

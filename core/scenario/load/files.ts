@@ -1,6 +1,6 @@
 /** The file system from which the loader reads: the disk, or memory. */
 
-/** Paths are absolute. */
+/** A read-only file system. All paths are absolute. */
 export interface Files {
   /** Undefined if nothing exists at the path, including for cyclic links. */
   kindOf(path: string): 'file' | 'folder' | undefined;

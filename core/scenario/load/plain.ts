@@ -2,7 +2,7 @@
 
 import type { SourceNode, Span } from '../../plugin/source.ts';
 
-/** All nodes get the location `at`: the plugin's name, or the request. */
+/** Converts a value recursively. Every node gets the location `at`, which names the plugin or request it came from. */
 export function toSourceNode(value: unknown, at: Span): SourceNode {
   if (Array.isArray(value)) {
     return { kind: 'list', items: value.map((item) => toSourceNode(item, at)), at };

@@ -28,7 +28,7 @@ import { syntaxProblems } from './syntax-problems.ts';
 import { findTruncatedText } from './truncated-text.ts';
 
 export interface ParsedYaml {
-  /** Undefined if the file is empty or its structure is unreliable. */
+  /** Undefined if the file is empty, or too malformed for the parsed tree to be trusted. */
   readonly root: SourceNode | undefined;
   readonly problems: readonly Problem[];
 }
@@ -208,7 +208,7 @@ class NodeConverter {
   }
 }
 
-/** `hosts: { m1: , m2: }`: the only place where an empty value is allowed. */
+/** Whether `path` is a host entry, as in `hosts: { m1: , m2: }`. Only host entries may have an empty value. */
 function mayBeEmpty(path: Path): boolean {
   return path.at(-2) === 'hosts' && (path.length === 2 || path.at(-3) === 'cluster');
 }

@@ -1,4 +1,4 @@
-/** The files read so far, by display name. Paths in a file are relative to its folder. */
+/** Reads and caches source files by display name. A path inside a file is resolved against that file's folder. */
 
 import { dirname, resolve } from 'node:path';
 import { msg } from '../../errors/message.ts';
@@ -10,7 +10,7 @@ export class Sources {
   /** Display name -> text, for all files read so far. */
   readonly texts: Map<string, string>;
 
-  /** `given`: texts used instead of files, by name. */
+  /** `given` holds in-memory contents that override files on disk, keyed by display name. */
   constructor(
     readonly files: Files,
     readonly cwd: string,
@@ -19,7 +19,7 @@ export class Sources {
     this.texts = new Map([...given].map(([name, text]) => [this.nameOf(name), text]));
   }
 
-  /** Returns the display name: relative to the current folder, with `/`; absolute if outside it. */
+  /** Returns a path's display name: relative to `cwd` with forward slashes, or absolute if it is outside `cwd`. */
   nameOf(path: string): string {
     const name = displayPath(this.cwd, path);
     return name === '.' ? toPosixPath(resolve(this.cwd)) : name;

@@ -23,13 +23,13 @@ export class SpanFinder {
     };
   }
 
-  /** For a map or list, returns its first line. */
+  /** Returns the span of a node. For a map or list, the span covers only the first line. */
   ofNode(node: Node): Span {
     const [start, end] = node.range ?? [0, 0];
     return this.span(start, this.text.slice(start, end).trimEnd().length);
   }
 
-  /** Locates a scalar. `origin` is its first character, if the file contains the text unchanged. */
+  /** Locates a scalar. `origin` is the position of its first character, set only if the value appears verbatim. */
   ofScalar(node: Scalar): { at: Span; origin: { line: number; column: number } | undefined } {
     const [start, end] = node.range ?? [0, 0];
     const written = this.text.slice(start, end);

@@ -19,7 +19,7 @@ export function isStepsFile(root: MapNode): boolean {
 
 const KEYS = Object.keys(STEPS_FILE_WORDS);
 
-/** Whether a file uses Quorate's keywords. Other tools have files with `steps:` too. */
+/** Whether a file with `steps:` uses Quorate's keywords, as opposed to belonging to another tool. */
 export function isQuorateStepsFile(root: MapNode): boolean {
   const steps = entryOf(root, 'steps')?.value;
   const first = steps?.kind === 'list' ? steps.items[0] : undefined;

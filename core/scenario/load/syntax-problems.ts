@@ -13,7 +13,7 @@ import type { SpanFinder } from './span-finder.ts';
 export interface SyntaxProblems {
   readonly problems: Problem[];
   readonly trustworthy: boolean;
-  /** The text with known errors neutralized. All offsets are unchanged. */
+  /** The source with recognized errors patched so that it can be parsed again. All offsets are unchanged. */
   readonly repaired: string;
   readonly repairedLines: readonly number[];
 }
@@ -21,7 +21,7 @@ export interface SyntaxProblems {
 interface Diagnosis {
   readonly problem: Problem;
   readonly harmless: boolean;
-  /** The range to replace with a quoted text of the same length. */
+  /** The source range to overwrite with a quoted string of the same length, so that it parses. */
   readonly repair?: { readonly from: number; readonly to: number };
 }
 
@@ -43,7 +43,7 @@ export function syntaxProblems(
     seen.add(line);
     problems.push(diagnosis.problem);
     if (!diagnosis.harmless) trustworthy = false;
-    // After an unclosed quote or bracket, further errors are unreliable.
+    // Stop after an unclosed quote or bracket, since later errors probably cascade from it.
     if (diagnosis.problem.message.endsWith('is never closed')) break;
     if (!diagnosis.repair) continue;
     const { from, to } = diagnosis.repair;

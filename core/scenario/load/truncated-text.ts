@@ -1,4 +1,4 @@
-/** Detects texts that a YAML comment truncates: in `run: echo 'a # b'`, ` # b'` is a comment. */
+/** Detects values that a YAML comment cuts short: in `run: echo 'a # b'`, YAML treats ` # b'` as a comment. */
 
 import type { Scalar } from 'yaml';
 import { msg, type Text } from '../../errors/message.ts';

@@ -1,8 +1,8 @@
-/** Formats source nodes as YAML that parses to the same texts. */
+/** Formats source nodes as YAML, such that every scalar round-trips unchanged. */
 
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 
-/** Returns the lines of a map as a list item. The first starts with `- `. */
+/** Formats a map as the lines of a YAML list item. The first line starts with `- `. */
 export function formatListItem(map: MapNode, width: number): string[] {
   const flow = formatFlow(map);
   if (flow !== undefined && flow.length + 2 <= width) return [`- ${flow}`];
@@ -57,7 +57,7 @@ function indent(line: string): string {
   return line === '' ? '' : `  ${line}`;
 }
 
-/** Returns a plain or quoted scalar; undefined if it must be a block. */
+/** Formats a string as a plain or quoted scalar. Returns undefined if it needs a block scalar. */
 function inline(text: string, isFlow: boolean): string | undefined {
   if (isBlock(text)) return undefined;
   if (/\p{Cc}/u.test(text)) return JSON.stringify(text);
