@@ -38,7 +38,7 @@ export function hintForNotFound(output = '', registry: Registry): Text | undefin
   return meant ? msg`[failure-write] Write \`${meant}\`.` : undefined;
 }
 
-/** Translates `systemctl start hadoop-hdfs-namenode` to the command that starts that role here. */
+/** For a failed `systemctl start hadoop-hdfs-namenode`, returns the command that starts the role in the simulation. */
 function commandOfService(output: string, registry: Registry): string | undefined {
   const found = /Failed to (start|stop|restart) (\S+): Unit/.exec(output);
   if (!found) return undefined;

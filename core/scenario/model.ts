@@ -1,4 +1,4 @@
-/** A scenario after loading and checking, as plain data. Texts still contain their `${{ … }}`. */
+/** A loaded and validated scenario, as plain data. Strings may still contain `${{ … }}` placeholders. */
 
 import type { Selector } from '../plugin/selector.ts';
 import type { Span } from '../plugin/source.ts';
@@ -12,7 +12,7 @@ import type { VERBS, Verb } from './verbs/index.ts';
 
 export type { ClusterModel } from './cluster-model.ts';
 
-/** A step of any verb, or of one: `Step<'run'>`. Its fields are the parsed options of the verb. */
+/** A parsed step, optionally narrowed to one verb: `Step<'run'>`. Its fields are the verb's parsed options. */
 export type Step<V extends RunnableVerb = RunnableVerb> = {
   readonly [K in V]: StepBase & { readonly verb: K } & WithSteps<ReadBy<K>>;
 }[V];
@@ -32,7 +32,7 @@ export interface ScenarioModel {
   readonly at: Span;
   readonly note: string | undefined;
   readonly tags: readonly string[];
-  /** Matrix name -> its value in this scenario, on one line; empty without `matrix`. */
+  /** Matrix variable -> its value in this scenario, formatted on one line. Empty without `matrix`. */
   readonly cell: Readonly<Record<string, string>>;
   /** Parameters from `--param`, as given. */
   readonly params: Readonly<Record<string, string>>;
@@ -56,7 +56,7 @@ export interface ScenarioModel {
   readonly always: readonly Check[];
   readonly never: readonly Check[];
   readonly eventually: readonly Goal[];
-  /** Must hold at least once, in any run of a sweep. */
+  /** Checks that must each hold at least once, in at least one run of a seed sweep. */
   readonly sometimes: readonly Check[];
   readonly seedLimits: readonly SeedLimit[];
   readonly without: readonly { readonly invariant: string; readonly because: string }[];
@@ -67,10 +67,10 @@ export interface ScenarioModel {
 
 /** An item of `eventually`. */
 export interface Goal {
-  /** The title for learners. Undefined for a bare check or command, whose text may reveal the answer. */
+  /** The title shown to learners. Undefined for an unnamed check or command, whose text could reveal the answer. */
   readonly name: string | undefined;
   readonly zh: string | undefined;
-  /** 0 for a `keep` goal. An answer that violates a `keep` goal gets no points at all. */
+  /** The goal's score. 0 for a `keep` goal, which is a constraint: a solution that violates it scores 0 overall. */
   readonly points: number;
   /** Checks and commands, which must all pass. */
   readonly steps: readonly Step[];
@@ -81,12 +81,12 @@ export interface WorkloadModel {
   /** For example `zookeeper/counters`. */
   readonly workload: string;
   readonly hosts: Selector;
-  /** Plain data for the program. Durations are in milliseconds. */
+  /** The options passed to the workload's program, as plain data. Durations are in milliseconds. */
   readonly options: Readonly<Record<string, unknown>>;
   readonly at: Span;
 }
 
-/** These steps and all steps nested in them, in order, including groups and skipped steps. */
+/** Flattens steps recursively, in pre-order. Includes the groups themselves and skipped steps. */
 export function allSteps(steps: readonly Step[]): Step[] {
   return steps.flatMap((step) => ('steps' in step ? [step, ...allSteps(step.steps)] : step));
 }

@@ -1,4 +1,4 @@
-/** `nemesis:` of a scenario: the rules for the storms of `quorate explore`. Other commands ignore it. */
+/** A scenario's `nemesis:` section: the rules for random faults in `quorate explore`. Other commands ignore it. */
 
 import type { Selector } from '../plugin/selector.ts';
 import { t, type Values } from '../plugin/types.ts';
@@ -43,7 +43,7 @@ export interface Nemesis extends Partial<Values<typeof NEMESIS_OPTIONS>> {
   readonly faults: number;
   /** Microseconds. */
   readonly within: number;
-  /** Known causes whose findings do not fail the exploration. */
+  /** Known causes of failure. A finding with one of these causes does not make `quorate explore` fail. */
   readonly accept: readonly { readonly cause: string; readonly because: string }[];
 }
 
@@ -53,7 +53,7 @@ export const DEFAULT_NEMESIS: Nemesis = {
   accept: [],
 };
 
-/** Whether a selector is independent of states, as `targets` and `spare` require. */
+/** Whether a selector's result does not depend on process states. `targets` and `spare` accept only such selectors. */
 export function isStaticSelector(selector: Selector): boolean {
   return selector.kind === 'host' || (selector.kind === 'role' && selector.state === undefined);
 }

@@ -11,7 +11,7 @@ import { mapValues } from '../plugin/records.ts';
 import type { Span } from '../plugin/source.ts';
 import type { MeasureResult, ScenarioResult } from './result.ts';
 
-/** The name in `over-seeds` -> its quantile. */
+/** Maps each statistic that `over-seeds` accepts to its quantile. */
 export const STATISTICS = { least: 0, median: 0.5, p99: 0.99, most: 1 } as const;
 export type Statistic = keyof typeof STATISTICS;
 

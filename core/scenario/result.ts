@@ -17,35 +17,35 @@ export interface ScenarioResult {
   readonly params: Readonly<Record<string, string>>;
   readonly seed: number;
   readonly executor: 'threads' | 'inline' | 'real';
-  /** For a run on the real software: product -> version, and the slack added to time limits. */
+  /** Set for a run against real daemons: the version of each product, and the slack added to time limits. */
   readonly real?: { readonly versions: Readonly<Record<string, string>>; readonly slackMs: number };
   readonly passed: boolean;
   /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
   readonly skipped: string | undefined;
-  /** The run was stopped from outside. */
+  /** True if the run was cancelled before it finished. */
   readonly interrupted: boolean;
   readonly steps: readonly StepResult[];
   readonly failure: Failure | undefined;
-  /** The failure that `fails` requires, if it occurred as specified. */
+  /** The failure that the scenario's `fails` key expects, if it occurred as specified. */
   readonly expectedFailure?: Failure | undefined;
-  /** @deprecated Use `expectedFailure`, which has the same value. Older reports have only this. */
+  /** @deprecated Use `expectedFailure`, which has the same value. Older reports have only this field. */
   readonly brokeAsTold: Failure | undefined;
   /** Invariants that the scenario disables, with the reason. */
   readonly without: readonly { readonly invariant: string; readonly because: string }[];
-  /** Checks that must hold once (`sometimes`), and whether they did in this run. */
+  /** The scenario's `sometimes` checks, and whether each held in this run. */
   readonly sightings: readonly Sighting[];
-  /** Checks that held only because their subject never existed. */
+  /** Checks that held vacuously, because the process or event that they refer to never existed. */
   readonly vacuous: readonly VacuousCheck[];
   /** Points at which the real software may behave differently, earliest first. Absent if none. */
   readonly caveats?: readonly CaveatResult[];
   /** For a failed run of `assess` or `explore`: the last warnings and errors of all logs. */
   readonly warnings?: readonly string[];
   readonly workloads: readonly WorkloadResult[];
-  /** Measures of plugins: `zookeeper.without-leader`. */
+  /** Measures that plugins define, such as `zookeeper.without-leader`. */
   readonly measures: Readonly<Record<string, MeasureResult>>;
-  /** Takeovers of roles between hosts in this run. */
+  /** The failovers in this run: each time that a role moved from one host to another. */
   readonly takeovers?: readonly TakeoverResult[];
-  /** With `-u`: the lines to update. */
+  /** With `-u`: the updates to write to the expected output in the scenario file. */
   readonly rewrites?: readonly Rewrite[] | undefined;
   readonly traceHash: string;
   readonly traceEvents: number;
@@ -53,24 +53,24 @@ export interface ScenarioResult {
   readonly wallTimeMs: number;
 }
 
-/** The run reached a known bug of the real software, or something that is not modelled. */
+/** A note that the run hit a known bug of the real software, or a feature that is not modelled. */
 export interface CaveatResult extends Translatable {
   readonly kind: 'known-bug' | 'not-modelled';
-  /** `HDFS-16689`, or the key or option. Unique within a result. */
+  /** The bug id (`HDFS-16689`), or the unmodelled configuration key or option. Unique within a result. */
   readonly name: string;
-  /** `Hadoop 3.3.6 would fail here (HDFS-16689): …`. For the first host, like `program` and `atMs`. */
+  /** `Hadoop 3.3.6 would fail here (HDFS-16689): …`. Like `program` and `atMs`, describes the first affected host. */
   readonly text: string;
-  /** For a bug: the real release is certain to fail here. */
+  /** For a known bug: true if the real release would certainly fail at this point, not just possibly. */
   readonly isCertain?: boolean;
   readonly program: string;
   readonly atMs: number;
   readonly hosts: readonly string[];
 }
 
-/** Lines of a transcript that differ from the actual output, with `-u`. */
+/** An update for `-u`: replaces the expected output lines of a transcript with the actual output. */
 export interface Rewrite {
   readonly file: string;
-  /** The line of the typed command, after which the output lines start. */
+  /** The line number of the command. The expected output starts on the next line. */
   readonly line: number;
   readonly indent: number;
   readonly before: readonly string[];
@@ -80,13 +80,13 @@ export interface Rewrite {
 export interface StepResult extends Translatable {
   /** `1`, `2.3`: the position in the timeline. */
   readonly path: string;
-  /** 0 for a step of the timeline itself. */
+  /** The nesting depth: 0 for a top-level step. */
   readonly depth: number;
   readonly verb: string;
   readonly title: string;
   readonly name: string | undefined;
   readonly note: string | undefined;
-  /** Part of the stage (`start: running`), which reports summarize. */
+  /** True for a setup step that leads to the `start` stage. Reports only summarize such steps. */
   readonly setup: boolean;
   /** Typed interactively while the run was paused, and not part of a file. */
   readonly byHand: boolean;
@@ -109,7 +109,7 @@ export interface CommandResult {
   readonly host: string;
   /** The name of the terminal; undefined for the default terminal of the host. */
   readonly terminal: string | undefined;
-  /** `root@m1:~# `: the text before the command on the screen. */
+  /** The shell prompt shown before the command, such as `root@m1:~# `. */
   readonly prompt: string;
   readonly text: string;
   /** The screen contents in order: typed commands and the output of both streams. */
@@ -120,7 +120,7 @@ export interface CommandResult {
   readonly notModelled?: readonly string[];
   readonly startMs: number;
   readonly endMs: number;
-  /** Number of earlier attempts, with `within`. */
+  /** The number of earlier attempts, if `within` made the step retry the command. */
   readonly attempts: number;
 }
 
@@ -138,7 +138,7 @@ export interface MeasureResult extends Translatable {
   readonly text: string;
 }
 
-/** No host had the role between `fromMs` and `toMs`. */
+/** A failover: no host had the role between `fromMs` and `toMs`. */
 export interface TakeoverResult {
   /** The role: `active NameNode`. */
   readonly of: string;
@@ -152,33 +152,33 @@ export interface WorkloadResult {
   readonly name: string;
   readonly workload: string;
   readonly hosts: readonly string[];
-  /** Processes that ended before they were asked to stop, with the reason. */
+  /** Workload processes that exited before they were asked to stop, with the reason. */
   readonly early: readonly { readonly host: string; readonly how: string; readonly atMs: number }[];
   readonly measures: Readonly<Record<string, MeasureResult>>;
-  /** A warning, set if a check used `longest-gap` although one client, file or region waited much longer. */
+  /** A warning, set if a check used the overall `longest-gap` but a single client, file or region waited much longer. */
   readonly gapHides?: string;
   /** Every outage of a second or more. Only with the option `keepOutages`. */
   readonly outages?: readonly Pick<OutageResult, 'fromMs' | 'toMs' | 'isOpen'>[];
-  /** Only if the workload names a model. */
+  /** The result of the linearizability check. Set only if the workload declares a data model. */
   readonly history?: HistoryResult;
 }
 
 export interface HistoryResult {
-  /** The number of operations checked: those that were acknowledged or got no answer. */
+  /** The number of operations checked: acknowledged operations, and operations without a response. */
   readonly operations: number;
   /** Undefined if the check ran out of budget. */
   readonly linearizable: boolean | undefined;
 }
 
-/** An operation in the counterexample of a history, with its values formatted for display. */
+/** An operation in a counterexample to linearizability, with its values formatted for display. */
 export interface ShownOperation {
   readonly client: string;
   readonly what: string;
   readonly output: string | undefined;
   readonly startMs: number;
-  /** Undefined if it had no answer. */
+  /** Undefined if the operation got no response. */
   readonly endMs: number | undefined;
-  /** The state of the model after the operation. Absent for the one that is impossible. */
+  /** The data model's state after the operation. Absent for the operation that cannot be linearized. */
   readonly state?: string;
 }
 
@@ -188,12 +188,12 @@ export interface Sighting extends Translatable {
   readonly at: Span;
   /** When the check first held; undefined if it never did. */
   readonly seenMs: number | undefined;
-  /** The last observed value, if it never held. */
+  /** The last value that the check observed, if the check never held. */
   readonly saw: string;
 }
 
 export interface VacuousCheck {
-  /** `never: …` as written, or the name of an invariant. */
+  /** The check's source text, such as `never: …`, or the name of an invariant. */
   readonly check: string;
   /** The location; undefined for an invariant, which is defined in a plugin. */
   readonly at: Span | undefined;
@@ -201,14 +201,14 @@ export interface VacuousCheck {
   readonly why: string;
 }
 
-/** A failed check or run. In `messages`, all lines of `state` form a single message. */
+/** The failure of a check or run. In the translatable `messages`, all lines of `state` count as one message. */
 export interface Failure extends Translatable {
   /**
    * `expectation`, `selector`, `invariant`, `always`, `never`, `sometimes`, `fault` (no effect),
    * `fails` (required failure missing), or a code of the error table.
    */
   readonly kind: string;
-  /** The name for `fails: { by: … }`: an invariant, or the kind. */
+  /** The name that `fails: { by: … }` is matched against: the violated invariant, or else `kind`. */
   readonly by: string;
   /** One sentence. */
   readonly message: string;
@@ -219,14 +219,14 @@ export interface Failure extends Translatable {
   readonly actual: string | undefined;
   /** Whether `expected` and `actual` can be compared line by line. */
   readonly comparable: boolean;
-  /** Number of checks or attempts to run the command. */
+  /** How many times the check was evaluated or the command was run. */
   readonly attempts: number;
   readonly atMs: number;
   /** Summarizes the attempts, if the check or command ran more than once. */
   readonly looks?: LookSummary | undefined;
-  /** Shown after the marker in the excerpt: `within 1s..6s since `stop``. */
+  /** A note shown after the marker in the source excerpt, such as "within 1s..6s since `stop`". */
   readonly remark?: string | undefined;
-  /** The reasons as typed data, if the check provides them. */
+  /** The reasons for the failure as structured data, if the check provides them. */
   readonly violations?: readonly Violation[];
   /** The configuration keys of the time-outs in `causes`. */
   readonly timeouts?: readonly string[];
@@ -234,21 +234,21 @@ export interface Failure extends Translatable {
   readonly evidence?: readonly CauseLink[];
   /** For a measure that missed its limit: the errors of the workload's operations, most frequent first. */
   readonly said?: readonly CauseLink[];
-  /** For a scenario that limits outages: the longest one of each workload, longest first. */
+  /** If the scenario sets a limit on outages: each workload's longest outage, longest first. */
   readonly outages?: readonly OutageResult[];
-  /** For a history that is not linearizable: a few operations in a valid order, then the impossible one. */
+  /** For a non-linearizable history: a few operations in a valid order, then the operation that cannot follow. */
   readonly history?: readonly ShownOperation[];
-  /** The causes back to a step of the timeline, nearest first. */
+  /** The causal chain from the failure back to a timeline step, most immediate cause first. */
   readonly causes: readonly CauseLink[];
   /** Other faults that hit the processes in `causes` or their dependencies, oldest first. */
   readonly faults?: readonly CauseLink[];
   /** The last events of the affected hosts, oldest first. */
   readonly lastEvents: readonly CauseLink[];
-  /** The last log messages of the process that ended by itself, or is stuck. */
+  /** The last log messages of the process that exited on its own or is stuck. */
   readonly log?: LogQuote | undefined;
   /** `m1 QuorumPeerMain leader`: the state of the affected processes. */
   readonly state: readonly string[];
-  /** The exit code: 1 for a failure, 3 for a defect in code. */
+  /** The CLI's exit code for this failure: 1 for a failed check, 3 for a defect in code. */
   readonly exit: 1 | 2 | 3;
   readonly cure: string | undefined;
   /** A JavaScript stack, if a program threw. */
@@ -266,7 +266,7 @@ export interface OutageResult {
   readonly toMs: number;
   /** The outage had not ended at `toMs`. */
   readonly isOpen: boolean;
-  /** The time-outs that elapsed during it, in order. The rest of the time went into retries and work. */
+  /** The time-outs that elapsed during the outage, in order. The remaining time was spent on retries and work. */
   readonly spent: readonly TimeSpent[];
   /** The most frequent error of the workload's operations. */
   readonly said: string | undefined;
@@ -278,7 +278,7 @@ export interface TimeSpent {
   readonly what: string;
   /** The configuration key that sets the time-out. */
   readonly key: string | undefined;
-  /** The configured length of the time-out. 0: no limit. */
+  /** The configured length of the time-out, or 0 if the wait is unlimited. */
   readonly limitMs: number;
 }
 
@@ -308,9 +308,9 @@ export interface CauseLink extends Translatable {
   /** For a timeout: what the process waited for, as `m1:2181/1003` or a session. */
   readonly awaits?: readonly string[];
   readonly place?: { readonly file: string; readonly line: number } | undefined;
-  /** Number of omitted events between this one and the previous one, if any. */
+  /** The number of events omitted between this link and the previous link, if any. */
   readonly between?: number;
-  /** The link is a guess: no event proves it, but the fault hit that process or a dependency of it. */
+  /** True if no event proves this link: it is inferred because the fault hit the process or one of its dependencies. */
   readonly isInferred?: boolean;
   /** Number of occurrences, if more than one. */
   readonly times?: number;

@@ -56,7 +56,7 @@ function hostsWith(role: string, times: number, { hosts }: ClusterModel): readon
     .map(({ name }) => name);
 }
 
-/** Returns a readiness check: no process of the role is still seeking a leader. A stateless role need only run. */
+/** Returns a readiness check: the role has left its `seeks` states or, if it declares no states, is running. */
 export function readyCheck(
   name: string,
   { states, standing = {} }: RoleDefinition,

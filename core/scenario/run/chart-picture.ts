@@ -1,4 +1,4 @@
-/** Extracts the messages and locks of a chart from the `sys.show` calls of programs. */
+/** Builds a chart's network messages and lock holders from the events that programs emit with `sys.show`. */
 
 import { messageFromNotes, render } from '../../errors/message.ts';
 import type { Annotation, TraceRecord } from '../../kernel/trace.ts';
@@ -77,7 +77,7 @@ function endTimes(
   return ends;
 }
 
-/** Programs may refer to a host by its name, full name or address. */
+/** Resolves a short name, FQDN or IP address to a cluster host's name. Loopback addresses resolve to `own`. */
 function resolveHostName(name: string, { hosts }: ClusterModel, own: string): string | undefined {
   if (name === 'localhost' || name.startsWith('127.')) return own;
   const found = hosts.find((host) =>

@@ -40,7 +40,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
     const { kind, data, lane } = record;
     const timeMs = record.time / 1_000;
     if (kind === FAULT.began || kind === EVENT_KIND.fired) {
-      // An instantaneous fault ends when it begins. An armed fault begins at its `fired` event.
+      // An instantaneous fault has zero length. A fault with a trigger begins at its `fired` event.
       const toMs = data.lasts === false ? timeMs : undefined;
       faults.set(String(data.id), { event: refOf(record), fromMs: timeMs, toMs });
     } else if (kind === FAULT.ended) {
@@ -56,7 +56,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
     hosts: sources.cluster.hosts.map(({ index, name }) => hosts.get(index)!.chart(name)),
     faults: [...faults].flatMap(([id, { event, fromMs, toMs = sources.endMs }]): FaultBar[] => {
       const injected = sources.alterations.injected.get(id);
-      // The fault found no target.
+      // Omit a fault that found no target.
       if (!injected) return [];
       const { title, hosts } = injected;
       const isAll = hosts.length === sources.cluster.hosts.length;
@@ -73,7 +73,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
   };
 }
 
-/** Appends terminal output, merging what one stream printed at the same time. */
+/** Appends terminal output, merging chunks that have the same stream and timestamp. */
 function appendScreen(
   screens: TimedScreen[],
   host: string,

@@ -14,15 +14,15 @@ export const ENDED_STATE = 'ended';
 export interface RunCoverage {
   /** The state transitions during the timeline. Excludes the setup of the stage. */
   readonly transitions: readonly (readonly [role: string, from: string, to: string])[];
-  /** The states of the whole run, including the stage. */
+  /** The states reached during the whole run, including setup. */
   readonly states: readonly (readonly [role: string, state: string])[];
-  /** The roles with several leaders at the end, such as one for each shard. */
+  /** The roles that had several leaders at the end of the run, such as one leader per shard. */
   readonly sharedRoles: readonly string[];
   /** Each fault with the daemon state it hit: `kill: active NameNode`, `kill: beside a looking QuorumPeerMain`. */
   readonly pairs: readonly string[];
   /** The paths of the steps whose faults were injected. */
   readonly struck: readonly string[];
-  /** The first event of each kind and role after each step. */
+  /** For each step, the first subsequent event of each combination of event kind and role. */
   readonly moments: readonly EventAfterStep[];
   /** The hosts that the selectors of the steps resolved to. */
   readonly choices: readonly { step: string; selector: string; hosts: readonly string[] }[];

@@ -23,7 +23,7 @@ import { workloadProgram } from './workloads/operations.ts';
 const ROLE_STARTUP = { minMs: 500, maxMs: 900 };
 const COMMAND_STARTUP = { minMs: 1, maxMs: 3 };
 const BIN = '/usr/local/bin';
-/** Where `wget` finds the archives of plugins. */
+/** The directory on a simulated host from which `wget` takes the plugins' archives. */
 const ARCHIVES = '/usr/share/quorate/archives';
 
 export async function createInlineExecutor(
@@ -37,7 +37,7 @@ export async function createInlineExecutor(
   return new InlineExecutor(machines);
 }
 
-/** Builds the machines of these lanes. The machines share plugin objects, unless a plugin could hold state. */
+/** Builds the machines of these lanes. Plugins that may hold state are loaded per machine; others are shared. */
 export async function buildMachines(
   spec: RunSpecification,
   lanes: readonly number[],
@@ -77,7 +77,7 @@ export async function buildMachines(
 
 type Images = Map<string, readonly FileTree[]>;
 
-/** Caches the last cluster's file system images by host. Images depend on the plugins and plan, not the seed. */
+/** Caches the last cluster's file system images by host. Reusable across runs, since the seed does not affect them. */
 const lastImages = new WeakMap<Registry, { readonly plan: string; readonly images: Images }>();
 const MAX_IMAGES_KEPT = 20;
 
@@ -114,7 +114,7 @@ export function networkOptionsFor({ cluster, seed, outside }: RunSpecification):
   return { seed, hosts, portObservers: outside.slice(0, 1), ...cluster.network };
 }
 
-/** The images of all stages, in order. */
+/** Builds a host's initial file system from the images of all stages, in order. */
 export function buildHostImage(
   spec: RunSpecification,
   host: HostPlan,
@@ -187,7 +187,7 @@ function programsOf(
   }
   for (const [name, { plugin, definition }] of registry.workloads) {
     const fresh = freshDefinitionFactory(plugins, 'workloads', definition);
-    // The clients of Java daemons are Java programs, although `jps` does not list them.
+    // Make a workload cache DNS like a JVM if its plugin has Java daemons, since their real clients are Java too.
     const cachesDns = [...programs.values()].some((other) => other.plugin === plugin && other.jvm);
     programs.set(name, { ...workloadProgram(name, fresh), cachesDns, ...ofPlugin(plugin) });
   }

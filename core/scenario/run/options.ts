@@ -9,18 +9,18 @@ import type { ExternalPeers } from './live/serving.ts';
 
 export interface RunOptions {
   readonly seed: number;
-  /** The run is part of a sweep, so `sometimes` may hold with another seed. */
+  /** True if the run is one of many seeds. An unmet `sometimes` then does not fail it, since another seed may meet it. */
   readonly ofSweep?: boolean;
-  /** Report transcript output that differs as a rewrite of the file, not as a failure. */
+  /** If a transcript's expected output differs, report an update for the file instead of a failure. */
   readonly update?: boolean;
   readonly executor: 'threads' | 'inline' | 'real';
   /** Hosts per thread. Default: 1. */
   readonly perThread?: number;
-  /** Default: `reach`. */
+  /** How look-ahead windows are computed. Default: `reach`. */
   readonly windows?: WindowMode;
   /** Where the cluster's plugins are loaded from; default: `import`. Only `inline` supports another source. */
   readonly plugins?: PluginSource;
-  /** Blocks the real clock, network and files in the whole thread. Use it only in a thread dedicated to runs. */
+  /** Blocks the wall clock, network and file system for the whole thread. Use only in a thread dedicated to runs. */
   readonly fenced?: boolean;
   readonly keepTrace: boolean;
   readonly keepChart?: boolean;

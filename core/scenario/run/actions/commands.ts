@@ -13,16 +13,16 @@ export interface TypedCommand {
   readonly text: string;
   readonly startedAt: number;
   readonly output: ScreenPart[];
-  /** Whether the output starts on the line of a prompt. Its first newline is then not shown. */
+  /** Whether the output starts on the same line as a prompt, in which case its first newline is hidden. */
   readonly behindPrompt: boolean;
-  /** The features that the command's processes, or a daemon, rejected as not modelled while it ran. */
+  /** The unmodelled features that the command's processes, or any daemon, rejected while the command ran. */
   readonly refused: Set<string>;
   /** Set while a program waits for keyboard input. */
   waits: InputWait | undefined;
-  /** Set when the command has ended and the shell accepts the next line. */
+  /** The exit code. Set once the command has exited and the shell is ready for the next line. */
   exit: number | undefined;
   endedAt: number;
-  /** The event at which the command ended or began to wait. */
+  /** The event at which the command exited or began to wait for input. */
   ended: EventRef | undefined;
 }
 
@@ -92,7 +92,7 @@ export class Commands {
     return this.begin({ id, host, terminal, text: 'line' in input ? input.line : input.key });
   }
 
-  /** Starts a new record that collects further output of the command `before`. */
+  /** Starts a new record that collects any further output of the earlier command `before`. */
   listen(before: TypedCommand): TypedCommand {
     const { id, host, terminal, waits, exit } = before;
     const prompt = waits?.prompt ?? '';
@@ -124,7 +124,7 @@ export class Commands {
 
 const SETTLING_KINDS: ReadonlySet<string> = new Set([EVENT_KIND.lineEnded, EVENT_KIND.waits]);
 
-/** Resolves when a command has ended, or waits for keyboard input. */
+/** Resolves when the command exits or waits for keyboard input. */
 export function untilExitOrPrompt(timeline: TimelineHost, command: TypedCommand): Promise<unknown> {
   const settled = () => (command.exit !== undefined || command.waits ? true : undefined);
   return timeline.until(settled, Number.POSITIVE_INFINITY, SETTLING_KINDS);
@@ -144,7 +144,7 @@ function appendOutput(output: ScreenPart[], part: ScreenPart): void {
   } else output.push({ stream: part.stream, text: part.text });
 }
 
-/** Returns the output without the prompt of a waiting program, and without the newline that ends a prompt. */
+/** Returns a command's output, minus any pending input prompt and the newline that follows an answered prompt. */
 export function visibleOutput(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
   return textIn(visibleParts(command), stream);
 }

@@ -1,4 +1,4 @@
-/** Injects a fault by sending control messages to hosts. An armed fault's messages are held until it fires. */
+/** Injects a fault by sending control messages to hosts. If the fault has a trigger, they take effect when it fires. */
 
 import { msg } from '../../../errors/message.ts';
 import type { HostCommand } from '../../../machine/control.ts';

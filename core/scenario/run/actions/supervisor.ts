@@ -18,14 +18,14 @@ const START_DELAY_US = 50_000;
 const CLEAN_EXITS: readonly unknown[] = ['TERM', 'INT', 'HUP', 0, 143];
 
 interface RestartRule {
-  /** Microseconds from the end of a daemon to its next start. */
+  /** Microseconds between a daemon's exit and its restart. */
   readonly after: number;
   /** The supervisor gives up after this many starts within `window` microseconds. */
   readonly maxStarts: number;
   readonly window: number;
 }
 
-/** The defaults of `StartLimitBurst` and `StartLimitIntervalSec`. */
+/** systemd's defaults for `StartLimitBurst` and `StartLimitIntervalSec`. */
 const START_LIMIT = { maxStarts: 5, window: 10_000_000 };
 const AFTER_HEALING: RestartRule = {
   after: 5_000_000,
@@ -51,7 +51,7 @@ export class Supervisor {
   begin(isReal: boolean): void {
     const { timeline, scenario } = this.context;
     this.systemd = scenario.cluster.systemd;
-    // `restart-times` cannot be applied to real daemons.
+    // Ignore `restart-times` in a run against real daemons, whose startup time cannot be controlled.
     const times = isReal ? {} : (scenario.cluster.restartTimes ?? {});
     for (const [program, time] of Object.entries(times)) {
       for (const { name } of scenario.cluster.hosts)
@@ -80,14 +80,14 @@ export class Supervisor {
     else if (action !== 'start') this.stopped.add(key);
   }
 
-  /** Resolves when all start commands have ended. */
+  /** Starts the daemons that are down, optionally only those of `roles`. Resolves when all start commands have exited. */
   async startAll(roles?: readonly string[]): Promise<void> {
     const isWanted = (role: string) => roles?.includes(role) ?? true;
     const { hosts } = this.context.scenario.cluster;
     await Promise.all(hosts.map((host) => this.start(host, isWanted)));
   }
 
-  /** While enabled, restarts daemons that exit. After healing, many daemons exit because they were replaced. */
+  /** Turns automatic restarts on or off. Needed after `heal`, when daemons exit on finding that they were replaced. */
   keepRunning(isOn: boolean): void {
     this.isHealing = isOn;
     if (isOn) this.restarts.clear();

@@ -1,4 +1,4 @@
-/** Named terminals. Each belongs to one host and is opened by its first step. */
+/** Named terminals. Each belongs to one host and is opened by the first step that uses it. */
 
 import { msg } from '../../../errors/message.ts';
 import { StepFailure } from '../outcome.ts';
@@ -23,7 +23,7 @@ export class NamedTerminal {
     return this.since?.waits?.prompt ?? '';
   }
 
-  /** Called when a step ends. Further output is collected separately. */
+  /** Called when a step finishes. Starts a new record for any output that arrives before the next step. */
   settled(command: TypedCommand): void {
     this.since = this.commands.listen(command);
   }
@@ -34,7 +34,7 @@ export class Terminals {
 
   constructor(private readonly commands: Commands) {}
 
-  /** Returns the terminal; a new one is opened on one of `hosts`. @throws StepFailure */
+  /** Returns the named terminal, opening it on one of `hosts` if it does not exist yet. @throws StepFailure */
   at(name: string, hosts: () => readonly string[]): NamedTerminal {
     const known = this.open.get(name);
     if (known) return known;

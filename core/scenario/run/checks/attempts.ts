@@ -9,7 +9,7 @@ export class Attempts {
 
   constructor(private readonly how: LookSummary['how']) {}
 
-  /** Records an attempt at `time` (microseconds). `describe` is not called after the first change. */
+  /** Records an attempt at `time` (microseconds). Once two results have differed, `describe` is no longer called. */
   record(time: number, describe: () => string): void {
     const lastMs = time / 1_000;
     const { times = 0, firstMs = lastMs, same = true } = this.summary ?? {};

@@ -1,4 +1,4 @@
-/** Evaluates checks during a step, and again whenever a host's answer to a query changes. */
+/** Evaluates a step's checks, and re-evaluates them whenever the host state that they query changes. */
 
 import { render } from '../../../errors/message.ts';
 import type { EventRef } from '../../../kernel/trace.ts';
@@ -27,7 +27,7 @@ import type { StepWorld } from '../view/step-world.ts';
 import { PROCESS_KINDS } from '../view/world-view.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
 
-/** Checks whose verdicts change only when processes start, end or change, or links are cut. */
+/** Checks whose verdicts change only when a process starts, exits or changes state, or a network link is cut. */
 const PROCESS_EXPECTATIONS: ReadonlySet<string> = new Set(['cluster', 'count', 'process', 'role']);
 
 type Leaf = Extract<Check, { kind: 'check' }>;
@@ -38,7 +38,7 @@ interface PreparedCheck {
   /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
   questions: readonly WatchedProbe[];
-  /** The cached verdict. Only for checks that depend on processes alone. */
+  /** The cached verdict. Set only for checks that depend on nothing but process state and network links. */
   last: { revision: number; rules: unknown; verdict: Verdict } | undefined;
 }
 
@@ -50,7 +50,7 @@ export class CheckRun {
   private readonly prepared = new Map<Leaf, PreparedCheck>();
   private last: { verdicts: readonly Verdict[]; all: Verdict } | undefined;
 
-  /** Sends the required queries. @throws SelectionError, BoundNumberError */
+  /** Sends each host the queries that the checks need. @throws SelectionError, BoundNumberError */
   constructor(
     private readonly context: CheckContext,
     private readonly checks: readonly Check[],
@@ -69,7 +69,7 @@ export class CheckRun {
     }
   }
 
-  /** The event kinds that can change the verdict, if known. Saves evaluating the checks after every event. */
+  /** The event kinds that can change the verdict, if known. Lets callers skip re-evaluation after other events. */
   get changesAfter(): ReadonlySet<string> | undefined {
     const isNarrow = [...this.prepared].every(
       ([{ expectation }, { options }]) =>
@@ -79,7 +79,7 @@ export class CheckRun {
     return isNarrow ? new Set([WORKLOAD_KIND.ended, ...PROCESS_KINDS]) : undefined;
   }
 
-  /** Whether every host has answered at least once. */
+  /** Whether every query sent to a host has been answered at least once. */
   get ready(): boolean {
     for (const { questions } of this.prepared.values()) {
       if (!questions.every(({ answered }) => answered)) return false;

@@ -22,7 +22,7 @@ export interface Mismatch {
   readonly hint?: Text;
 }
 
-/** Returns the difference, if any. `exit`: the default expected exit code. */
+/** Returns how the command's result differs from `result`, if at all. `exit` is the default expected exit code. */
 export function compareResult(
   command: TypedCommand,
   result: ExpectedResult,
@@ -129,7 +129,7 @@ export function mismatchFailure(
     attempts,
     looks: looks?.summary,
     about: command.ended,
-    // `fails` must not accept a command that failed only because it is not modelled.
+    // Tag a command that hit an unmodelled feature, so that its failure cannot satisfy the scenario's `fails`.
     ...(command.refused.size > 0 && { by: NOT_MODELLED_FAILURE }),
     ...(at && { at }),
   });

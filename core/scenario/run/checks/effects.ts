@@ -14,7 +14,7 @@ interface Pending {
 }
 
 export class FaultEffectChecker {
-  /** By fault id. */
+  /** The faults whose effect is yet to be checked, by fault id. */
   private readonly pending = new Map<string, Pending>();
 
   constructor(private readonly context: RunContext) {}

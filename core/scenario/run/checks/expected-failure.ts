@@ -1,4 +1,4 @@
-/** Handles scenarios that must fail (`fails`). Only the required failure counts as a pass. */
+/** Handles scenarios that are expected to fail (`fails`). Such a scenario passes only with the specified failure. */
 
 import {
   concat,
@@ -14,7 +14,7 @@ import { blankFailure } from '../../blank.ts';
 import { type ExpectedFailure, FAILURE_KINDS, NOT_MODELLED_FAILURE } from '../../fails.ts';
 import type { Failure } from '../../result.ts';
 
-/** Compares the failure with `fails`. `names`: the handles and names of the steps that were running. */
+/** Compares the actual failure with `fails`. `names` holds the `as` and `name` values of the running steps. */
 export function applyExpectedFailure(
   fails: ExpectedFailure | undefined,
   failure: Failure | undefined,

@@ -1,4 +1,4 @@
-/** Checks after the timeline: armed faults were triggered, `eventually` and `sometimes` held. */
+/** Checks made after the timeline: every fault trigger has fired, and `eventually` and `sometimes` hold. */
 
 import { concat, messageAt, msg, term } from '../../../errors/message.ts';
 import { EXAMINER_TERMINAL } from '../../../machine/control.ts';
@@ -7,7 +7,7 @@ import type { Sighting } from '../../result.ts';
 import { type FailureDraft, StepFailure } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 
-/** Fails the run if an armed fault was never triggered. */
+/** Fails the run if a fault is still waiting for its trigger. */
 export function failOnUntriggeredFault(context: StepContext): void {
   for (const { step, path } of context.armed.values()) {
     const { when, subject, nth } = step.armed!;
@@ -29,7 +29,7 @@ export async function checkEventually(context: StepContext): Promise<void> {
   for (const goal of context.scenario.eventually) await checkGoal(context, goal);
 }
 
-/** Goals run in a terminal that no step can name, so that a step's `cd` or alias cannot affect them. */
+/** The terminal for `eventually` goals. No step can name it, so a step's `cd` or alias cannot affect the goals. */
 const TERMINAL = '_eventually';
 
 export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {

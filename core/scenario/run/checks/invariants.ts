@@ -1,4 +1,4 @@
-/** Evaluates invariants: pure reducers over the merged trace. `without` disables them. */
+/** Evaluates invariants, which are pure reducers over the trace. Skips those that the scenario lists in `without`. */
 
 import { concat } from '../../../errors/message.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
@@ -6,7 +6,7 @@ import { eventKind } from '../../../plugin/reserved.ts';
 import type { VacuousCheck } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
 
-/** Returns a function that lists the invariants whose events never occurred. */
+/** Starts checking invariants. Returns a function that lists those that held only because they saw no events. */
 export function watchInvariants(context: RunContext): () => readonly VacuousCheck[] {
   const { registry, scenario, timeline, view } = context;
   const disabled = new Set(scenario.without.map(({ invariant }) => invariant));

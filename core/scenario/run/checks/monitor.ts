@@ -15,7 +15,7 @@ interface Watch {
   readonly word: (typeof WORDS)[number];
   readonly check: Check;
   readonly run: CheckRun;
-  /** Describes the missing subject of the check. Undefined once an evaluation has found the subject. */
+  /** Describes the check's subject for as long as it has never existed. Undefined once it has been found. */
   absent: string | undefined;
   seenMs?: number;
   saw: Text;

@@ -1,4 +1,4 @@
-/** Finds the attempts of a process that were blocked by a lasting condition, such as a cut link. */
+/** Finds operations that a process attempted but that a lasting condition, such as a cut link, blocked. */
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
@@ -6,7 +6,7 @@ import { maxBy } from '../../../plugin/lists.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export interface BlockedAttempt {
-  /** The events of the attempt, newest first. The last one was blocked by the event `obstacle`. */
+  /** The events of the attempt, newest first. The oldest is the event that `obstacle` blocked. */
   readonly attempt: readonly TraceRecord[];
   readonly obstacle: TraceRecord;
 }
@@ -16,7 +16,7 @@ const MAX_ATTEMPT_EVENTS = 20;
 
 /** How many of the last events are searched for the source of a livelock. */
 const LIVELOCK_WINDOW = 200;
-/** A process is blamed for a livelock only if it emitted an event this recently before the limit was hit. */
+/** A process is blamed for a livelock only if its last event is at most this long before the run hit its limit. */
 const MAX_LIVELOCK_GAP_US = 100_000;
 
 /** Returns the blocked attempts, oldest first. `since` is in microseconds. */
@@ -26,7 +26,7 @@ export function blockedAttempts(
   since = 0,
 ): BlockedAttempt[] {
   const { origins, disturbances, sources } = history;
-  // An attempt includes the scripts that the daemon runs.
+  // Count non-daemon processes on the same host as part of the attempt, since the daemon may run scripts.
   const isOwn = (record: TraceRecord) =>
     history.isEventOf(record, actor) || (record.lane === actor.lane && !history.isDaemon(record));
   return sources.trace.flatMap((record) => {
@@ -45,8 +45,8 @@ export function blockedAttempts(
 }
 
 /**
- * Returns the longest blocked attempt that the process retried (the latest on a tie), as a ZKFC does if it cannot fence.
- * Time-outs alone do not count, since many daemons also wait for peers that they do not need.
+ * Returns the longest blocked attempt that the process retried (the latest on a tie), such as a ZKFC's failed fencing.
+ * Ignores attempts that consist only of time-outs, since many daemons also wait for peers that they do not need.
  */
 export function retriedAttempt(
   history: TraceIndex,

@@ -19,14 +19,14 @@ import type { HostProgram, TraceIndex } from './trace-index.ts';
 export interface Diagnosis {
   /** Chains of events. Each chain is the inferred cause of the previous chain. */
   readonly parts: readonly ChainPart[];
-  /** The processes involved. Faults that hit them are reported too. */
+  /** The processes involved in the failure. The report also lists the faults that hit these processes. */
   readonly concerned: readonly HostProgram[];
-  /** Processes that are stuck, and whose logs may say why. */
+  /** Stuck processes, whose logs may contain the reason. */
   readonly stuck?: readonly HostProgram[];
 }
 
 const MAX_FAULTS = 4;
-/** Microseconds. A daemon counts as stuck only if its state is older than this at the failure. */
+/** A daemon counts as stuck only if its state had not changed for this long when the run failed. */
 const MIN_STUCK_US = 1_000_000;
 
 /** A delay fault is reported only if it was still active this many microseconds after the root cause. */
@@ -61,7 +61,7 @@ export class CauseAnalyzer {
     return fresh ? this.diagnoseChange(fresh.change) : this.diagnoseStuck(member);
   }
 
-  /** Diagnoses a failure that has no event, starting from the lowest-level role that a step has broken. */
+  /** Diagnoses a failure with no associated event, starting from the broken role lowest in the dependency order. */
   diagnoseCluster(): Diagnosis | undefined {
     const roles = this.history.sources.registry.plugins.flatMap(({ name }) => [
       ...this.health.brokenDependencies(name),
@@ -71,14 +71,14 @@ export class CauseAnalyzer {
     return firstOf(isGood, ...roles.map((role) => () => this.diagnoseRole(role)));
   }
 
-  /** The steps of relevant faults that the diagnosis does not already contain, oldest first. */
+  /** Returns the step events of relevant faults that the diagnosis does not already contain, oldest first. */
   otherFaults({ parts, concerned }: Diagnosis): TraceRecord[] {
     const events = parts.flatMap((part) => part.events);
     const named = this.faults.filter(({ step }) => events.includes(step));
     const actors = [...concerned, ...this.daemonsIn(events)];
     // With many faults, skip any that ended before the first diagnosed fault began: they are rarely the cause.
     const since = this.faults.length > MAX_FAULTS ? (named[0]?.from ?? 0) : 0;
-    // A delay has no lasting effect, so it counts only if it outlasted the oldest cause.
+    // A network delay has no after-effects, so count it only if it was still active after the oldest cause.
     const first =
       events.findLast((event) => !isFault(event) && event.kind !== STEP_KIND)?.time ?? 0;
     const isOver = ({ isDelay, to }: InjectedFault) =>
@@ -89,7 +89,7 @@ export class CauseAnalyzer {
     return others.slice(-MAX_FAULTS).map(({ step }) => step);
   }
 
-  /** Whether the events lead back to a fault or a command, and not to the start or to healing. */
+  /** Whether the chain's root is a fault or command step, as opposed to the cluster's startup or a `heal` step. */
   isExplained(events: readonly TraceRecord[]): boolean {
     const root = events.at(-1);
     if (root?.kind !== STEP_KIND || String(root.data.title).startsWith('heal:')) return false;
@@ -147,7 +147,7 @@ export class CauseAnalyzer {
     const broken = health.rolesOf(plugin).filter((role) => health.isBroken(role));
     const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
     const below = [...health.brokenDependencies(plugin), ...leaders];
-    // The masters of a plugin on one host depend on each other, as a NameNode and its ZKFC do.
+    // Also consider the plugin's other master roles on this host, which depend on each other (NameNode and ZKFC).
     const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
     const partners = health.isMaster(program)
       ? masters.filter((master) => master.lane === lane)
@@ -233,7 +233,7 @@ export class CauseAnalyzer {
       faultOn(this.membersOf(roles)),
       () => this.lastCommand(this.membersOf([...roles, ...health.requiredRoles(plugin)]), until),
     );
-    // Keeps only the client's events: the server's work on a rejected operation is not a cause.
+    // Keep only the client's events, since the server's work on a rejected operation is not a cause.
     const events = own.events.filter((event) => history.isEventOf(event, client));
     return { parts: [{ ...own, events }, ...(causes ?? [])], concerned, stuck };
   }
@@ -254,7 +254,7 @@ export class CauseAnalyzer {
     return { parts: fault ? [...parts, this.effectOf(fault, concerned)] : parts, concerned };
   }
 
-  /** Returns the reactions that led to an event, omitting round trips to the daemons of other plugins. */
+  /** Returns the chain of direct causes of an event, omitting round trips to the daemons of other plugins. */
   private reactionChain(record: TraceRecord): ChainPart {
     const { history } = this;
     const events: TraceRecord[] = [];
@@ -271,7 +271,7 @@ export class CauseAnalyzer {
     return { events };
   }
 
-  /** Returns an event's causes. If the daemon was blocked, follows the obstacle and not the request being handled. */
+  /** Returns an event's causes. For a blocked daemon, follows what blocked it instead of the request it was handling. */
   private directCause(record: TraceRecord): ChainPart {
     const { history } = this;
     const actor = history.actorOf(record);
@@ -311,7 +311,7 @@ export class CauseAnalyzer {
     return { events, repeats: attempt.length };
   }
 
-  /** Returns the chain behind the last event that a command caused in these daemons, such as entering safe mode. */
+  /** Returns the causes of the last event that a shell command triggered in these daemons, such as entering safe mode. */
   private lastCommand(actors: readonly HostProgram[], until: number): ChainPart[] {
     const { history } = this;
     const isCommandEffect = (record: TraceRecord) =>

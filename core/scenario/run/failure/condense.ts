@@ -5,7 +5,7 @@ import type { CauseLink } from '../../result.ts';
 import { messageSignature } from './error-messages.ts';
 
 const MAX_CAUSES = 10;
-/** Events that occur this often, and differ only in numbers, are treated as a retry loop. */
+/** Events that repeat at least this many times, ignoring numbers in their text, are treated as a retry loop. */
 const MIN_LOOP_REPEATS = 5;
 
 export interface RankedLink<L extends CauseLink = CauseLink>
@@ -16,8 +16,8 @@ export interface RankedLink<L extends CauseLink = CauseLink>
 }
 
 /**
- * Shortens a long chain. Drops events of low importance, then keeps, by priority: both ends and
- * important loops, events from user code, other important events, and the events nearest to the failure.
+ * Shortens a long causal chain. Drops events of low importance, then keeps, in order of priority: the first and last
+ * event and important retry loops, events from user code, other important events, and events nearest to the failure.
  */
 export function condenseCauseChain<L extends CauseLink>(
   chain: readonly RankedLink<L>[],

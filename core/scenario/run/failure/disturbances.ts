@@ -32,7 +32,7 @@ export interface DisturbanceSources {
   programOf(record: TraceRecord): string;
 }
 
-/** Microseconds by which the search window is widened, since a peer can fall silent before the timer starts. */
+/** How far to widen the time range searched for a cause, since a peer can stop responding before the timer starts. */
 const SLACK_US = 2_000_000;
 
 const MAX_ROUND_TRIPS = 10;
@@ -76,7 +76,7 @@ export class TimeoutCauseFinder {
     return [...this.open.values()].findLast(({ record }) => isFault(record))?.record;
   }
 
-  /** Whether this event began a disturbance that has not ended. */
+  /** Whether this event began a condition that is still in effect, such as a fault or a power loss. */
   lasts(event: TraceRecord): boolean {
     return [...this.open.values()].some(({ record }) => record === event);
   }
@@ -96,7 +96,7 @@ export class TimeoutCauseFinder {
     );
   }
 
-  /** Returns the disturbance that caused a time-out, or the latest if there are several. */
+  /** Returns the fault, power loss, pause or exit that caused a time-out; the latest if there are several. */
   causeOfTimeout(timeOut: TraceRecord): TraceRecord | undefined {
     const found = timeOut.awaits.flatMap((name) => {
       const peer = this.parsePeer(name);
@@ -105,7 +105,7 @@ export class TimeoutCauseFinder {
     return maxBy(found, ({ time }) => time);
   }
 
-  /** Returns the first disturbance that began while the peer was silent, or else the last earlier disturbance. */
+  /** Returns the first disturbance of the peer that began during the wait, or else the last one that began before it. */
   private silencerOf(peer: Peer, timeOut: TraceRecord): TraceRecord | undefined {
     const { time, data } = timeOut;
     const from = time - Number(data.ms ?? 0) * 1_000 - SLACK_US;
@@ -121,7 +121,7 @@ export class TimeoutCauseFinder {
     return undefined;
   }
 
-  /** Whether a disturbance kept the peer's messages from the waiting process. */
+  /** Whether the disturbance `record` prevented the peer's messages from reaching the process that timed out. */
   private isSilencer(record: TraceRecord, peer: Peer, timeOut: TraceRecord): boolean {
     const { kind, lane, pid, data } = record;
     if (isFault(record)) return this.isCut(String(data.id), peer, timeOut);
@@ -145,7 +145,7 @@ export class TimeoutCauseFinder {
       );
   }
 
-  /** Whether the event is from the awaited program: the role on the port, or else the waiter's role. */
+  /** Whether the event is from the awaited program: the role on the peer's port or, with no port, the waiter's role. */
   private isAwaitedProgram(record: TraceRecord, { lane, port }: Peer, timeOut: TraceRecord) {
     const program = this.sources.programOf(record);
     if (port === undefined) return program === this.sources.programOf(timeOut);
@@ -154,7 +154,7 @@ export class TimeoutCauseFinder {
     return host !== undefined && role?.port?.(host) === port;
   }
 
-  /** Whether another lasting fault, such as a slow disk, affects the peer's host. */
+  /** Whether `record` is a lasting non-network fault, such as a slow disk, on the peer's host. */
   private touches(record: TraceRecord, { lane }: Peer): boolean {
     if (!isFault(record)) return false;
     const { linksOf, touchedBy } = this.sources.alterations;
@@ -166,7 +166,7 @@ export class TimeoutCauseFinder {
     return this.sources.cluster.hosts[lane - 1]?.name ?? '';
   }
 
-  /** Parses `m1`, `m1:2181`, `m1:2181/1003`, or the name of a held object. */
+  /** Parses `m1`, `m1:2181` or `m1:2181/1003`. A resource name, such as a session id, resolves to its holder. */
   private parsePeer(name: string): Peer | undefined {
     const holder = this.holders.get(name);
     if (holder) return { lane: holder.lane, port: undefined, pid: holder.pid };
@@ -179,7 +179,7 @@ export class TimeoutCauseFinder {
   }
 }
 
-/** Whether a link rule can cause this time-out. A delay counts if a few round trips would reach the time-out. */
+/** Whether a link rule can cause a time-out. Added latency counts if a few round trips would exceed the time-out. */
 export function canCauseTimeout(
   { cut, lossPpm, delayMs = 0, jitterMs = 0 }: LinkRule,
   timeoutMs: number,
@@ -187,7 +187,7 @@ export function canCauseTimeout(
   return Boolean(cut || lossPpm) || MAX_ROUND_TRIPS * (delayMs + jitterMs) >= timeoutMs;
 }
 
-/** Whether this event begins a fault: at its step, or when its trigger fires. */
+/** Whether this event marks the start of a fault, either immediate or fired by a trigger. */
 export function isFault({ kind }: TraceRecord): boolean {
   return kind === 'timeline/fault' || kind === EVENT_KIND.fired;
 }
@@ -200,7 +200,7 @@ export function lastsUntilHealed(
   return fault !== undefined && faultLasts(fault.definition);
 }
 
-/** Formats ids in hexadecimal. */
+/** Formats a resource's name for lookups. Bigint ids are formatted in hexadecimal. */
 function formatResource(held: unknown): string {
   return typeof held === 'bigint' ? `0x${held.toString(16)}` : String(held);
 }

@@ -4,7 +4,7 @@ import type { TraceRecord } from '../../../kernel/trace.ts';
 import type { ClusterPlan } from '../../../plugin/define.ts';
 import type { Registry } from '../../../plugin/registry.ts';
 
-/** A second sentence up to this length is kept, such as `Name node is in safe mode.` */
+/** The maximum length at which a message's second sentence is kept, as for `Name node is in safe mode.` */
 const MAX_REASON_LENGTH = 30;
 
 /**
@@ -37,7 +37,7 @@ export function confKeyInMessage(
   return found?.value === undefined ? found?.key : `${found.key} = ${found.value}`;
 }
 
-/** Finds the first word that is a configuration key, and its value on the event's host. */
+/** Finds the first of `words` that is a configuration key, and returns it with its value on the event's host. */
 export function findConfKey(
   words: readonly string[],
   { lane }: TraceRecord,

@@ -34,20 +34,20 @@ import { TraceIndex, type TraceIndexSources } from './trace-index.ts';
 
 const MAX_LAST_EVENTS = 8;
 const RECENT_FACTOR = 5;
-/** Too frequent and low-level to be useful in an explanation. */
+/** Event kinds that are omitted from explanations, because they are too frequent or low-level. */
 const NOISE = new Set<string>([
   EVENT_KIND.output,
   EVENT_KIND.answered,
   EVENT_KIND.lineEnded,
   EVENT_KIND.fired,
-  // The event of the fault's step already describes the fault.
+  // Omitted because the step event that injects the fault already describes it.
   'timeline/fault',
   'timeline/resolved',
   'timeline/passed',
   'workload/begun',
 ]);
 
-/** Files whose loss is not reported: nearly every power loss damages them, and it does no harm. */
+/** Matches files whose data loss is not reported, because nearly every power loss damages them harmlessly. */
 const LOG_FILE = /\.(log|out|pid|lock)(\.\d)?$/;
 const MAX_FILES = 2;
 /** The maximum number of events per part, if a chain has several long parts. */
@@ -59,10 +59,10 @@ export interface ExplainerSources extends TraceIndexSources {
   stepAt(path: string): Step | undefined;
 }
 
-/** A part of a chain of causes. Each event is caused by the next. */
+/** A segment of a causal chain. Each event is caused by the next event in the list. */
 export interface ChainPart {
   readonly events: readonly TraceRecord[];
-  /** Replaces the sentence of the first event with the state at the failure: `is still looking`. */
+  /** Text shown instead of the first event's description, giving the state at the failure: `is still looking`. */
   readonly words?: Text;
   /** The number of leading events that were retried. They are shown with a count. */
   readonly repeats?: number;
@@ -75,7 +75,7 @@ export class Explainer {
     this.history = new TraceIndex(sources);
   }
 
-  /** Returns the causes, nearest first. `allProcesses`: includes commands, for defects in code. */
+  /** Returns an event's causes, nearest first. `allProcesses` also includes the starts and exits of shell commands. */
   causes(about: EventRef | undefined, allProcesses = false): CauseLink[] {
     return this.chain(about, allProcesses).map(({ event: _, ...link }) => link);
   }
@@ -83,7 +83,7 @@ export class Explainer {
   /** Like `causes`, with the event of each link. */
   chain(about: EventRef | undefined, allProcesses = false): ChainLink[] {
     const all = this.history.origins.chain(about);
-    // Earlier operations of the workload are predecessors, not causes.
+    // Drop the workload's earlier operations: they precede the failed operation but did not cause it.
     const isEarlierOperation = ({ kind }: TraceRecord, at: number) =>
       at > 0 && kind === WORKLOAD_KIND.ended && all[0]!.kind === kind;
     const records = all.filter(
@@ -120,7 +120,7 @@ export class Explainer {
       (record) =>
         lanes.has(record.lane) && record.kind !== EVENT_KIND.booted && this.isWorthShowing(record),
     );
-    // Prefers events of the user's own code, which the many events of built-in systems would crowd out.
+    // Prefer events from the user's code, which the many events of built-in plugins would otherwise crowd out.
     const recent = candidates.slice(-RECENT_FACTOR * maxEvents);
     const ranked = recent.toSorted((a, b) => Number(this.isUsers(a)) - Number(this.isUsers(b)));
     const kept = new Set(ranked.slice(-maxEvents));
@@ -164,7 +164,7 @@ export class Explainer {
     return words ? this.link(record, words) : this.rankedLink(record, true).link;
   }
 
-  /** Whether an event helps the user. Excludes noise and, unless `allProcesses`, starts and exits of commands. */
+  /** Whether to show an event. Excludes `NOISE` and, unless `allProcesses`, the starts and exits of shell commands. */
   private isWorthShowing(record: TraceRecord, allProcesses = false): boolean {
     const { kind } = record;
     if (NOISE.has(kind)) return false;
@@ -172,7 +172,7 @@ export class Explainer {
     return !isProcess || allProcesses || this.history.isDaemon(record);
   }
 
-  /** Builds a link, with a repeat count for a failed operation if `isFirst`, and for any event if `isRepeated`. */
+  /** Builds a chain link. Adds a repeat count if `isRepeated`, or if `isFirst` and the event is a failed operation. */
   private rankedLink(record: TraceRecord, isFirst: boolean, isRepeated = false) {
     const link = this.link(record);
     const isRefusal = isFirst && record.kind === WORKLOAD_KIND.ended && record.data.why !== '';
@@ -189,7 +189,7 @@ export class Explainer {
   private isUsers(record: TraceRecord): boolean {
     const plugin = this.history.pluginOf(record);
     const definition = this.sources.registry.plugins.find(({ name }) => name === plugin);
-    // A plugin with `roleOf` runs the user's scripts.
+    // A plugin that defines `roleOf` runs the user's scripts, so its events count as user code.
     return definition?.roleOf !== undefined || (plugin !== undefined && !areBuiltIn([plugin]));
   }
 
@@ -227,9 +227,9 @@ export class Explainer {
   private link(record: TraceRecord, sentence = this.sentence(record)): CauseLink {
     const { time, lane, kind, data } = record;
     const at = kind === 'timeline/step' ? this.sources.stepAt(String(data.path))?.at : undefined;
-    // `awaits` holds both peer names and notes for reports. Only notes contain a space.
+    // Keep only peer names. `awaits` also holds notes for reports, which are the entries that contain a space.
     const awaits = record.awaits.filter((candidate) => !candidate.includes(' '));
-    // The steps of a stage have no location in a file.
+    // Omit the synthetic location, such as `(plugin hdfs)`, of a built-in setup step.
     const place = at?.file.startsWith('(') ? undefined : at;
     return {
       timeMs: time / 1_000,
@@ -277,7 +277,7 @@ export class Explainer {
   }
 }
 
-/** The fields of an event, as they are printed: ids in hexadecimal, lists with spaces. */
+/** Formats an event's fields for display: ids in hexadecimal, and lists separated by spaces. */
 function factsOf(data: TraceRecord['data']): Record<string, Fact> {
   const facts: Record<string, Fact> = {};
   for (const [name, value] of Object.entries(data)) {

@@ -103,7 +103,7 @@ export async function explainFailure(
   return { ...failure, state: state.map(english) };
 }
 
-/** Advises adding a standby if clients are waiting for a master that has none. No time-out would fix that. */
+/** Advises adding a standby if clients are waiting for a master without one, since tuning time-outs would not help. */
 function singlePointAdvice(runner: TimelineRunner, { kind }: FailureDraft): Text | undefined {
   const { scenario, registry, view, workloads, alterations } = runner;
   const waits =

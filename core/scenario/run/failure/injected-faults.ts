@@ -7,7 +7,7 @@ import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export interface InjectedFault {
   readonly step: TraceRecord;
-  /** In microseconds. The effect of a kill ends with the next start. */
+  /** When the fault began, in microseconds. `to` is when it ended; a kill ends when the process next starts. */
   readonly from: number;
   readonly to: number;
   /** Whether the fault lasts until it is healed: true for a pause, false for a kill. */
@@ -15,14 +15,14 @@ export interface InjectedFault {
   readonly affectsLinks: boolean;
   /** Whether the fault only delays packets. */
   readonly isDelay: boolean;
-  /** The exits, pauses and power losses that it caused. */
+  /** The process exits, pauses and power losses that the fault caused. */
   readonly effects: readonly TraceRecord[];
   hits(actor: HostProgram): boolean;
 }
 
 const EFFECTS = new Set<string>([EVENT_KIND.exited, EVENT_KIND.stopped, EVENT_KIND.poweredOff]);
 
-/** Delay faults too short to cause a time-out of this length are left out of the list of injected faults. */
+/** A network delay is reported as a fault only if it could cause a time-out of at least this length. */
 const MIN_TIMEOUT_MS = 1_000;
 
 export function findInjectedFaults(history: TraceIndex): InjectedFault[] {

@@ -13,11 +13,11 @@ export interface LogSource {
   readonly lane: number;
   readonly program: string;
   readonly since: number;
-  /** When the process exited. Later lines belong to its next start. */
+  /** When the process exited. Later log lines were written after a restart. */
   readonly until?: number;
 }
 
-/** Quotes the log with the most recent warning or error. `end`: when the run ended. */
+/** Returns an excerpt of whichever log has the most recent warning or error. `end` is the time the run ended. */
 export async function quoteLog(
   coordinator: Coordinator,
   names: readonly string[],

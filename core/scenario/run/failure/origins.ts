@@ -1,4 +1,4 @@
-/** Finds the origin of each event: the event being handled, or a condition such as a cut link. */
+/** Finds each event's origin: the event that its process was handling, or a blocking condition such as a cut link. */
 
 import type { EventRef, TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
@@ -27,14 +27,14 @@ interface Node {
   /** The condition that made the event fail: a silent peer, a closed port, a full disk. */
   readonly obstacle: Node | undefined;
   readonly reacts: boolean;
-  /** Whether the event or any of its origins is a disturbance. */
+  /** Whether the event or any ancestor is a disturbance: a fault, a power loss, or a paused or dead process. */
   readonly isBroken: boolean;
 }
 
 export class EventOrigins {
-  /** By lane and sequence. */
+  /** The node of each event, indexed by lane and then by sequence number. */
   private readonly nodes: Map<number, Node>[] = [];
-  /** By path. */
+  /** The event of each step, by step path. */
   private readonly steps = new Map<unknown, TraceRecord>();
 
   constructor(
@@ -43,14 +43,14 @@ export class EventOrigins {
     private readonly alterations: FaultState,
     failed: (record: TraceRecord) => boolean,
   ) {
-    // Origins always precede their events in the trace.
+    // One forward pass is enough, because an event's origin always precedes it in the trace.
     for (const record of trace) {
       const { kind, data, lane, sequence } = record;
       if (kind === STEP_KIND) this.steps.set(data.path, record);
       const cause = this.nodeOf(record.cause);
       const obstacle = this.nodeOf(this.findObstacle(record));
       const isPrompt = cause !== undefined && isPromptReaction(record, cause.record);
-      // Follow the obstacle if the cause is stale or precedes it, or if only the obstacle stems from a disturbance.
+      // Prefer the obstacle as origin if the recorded cause is stale or older, or only the obstacle stems from a fault.
       const usesObstacle =
         obstacle !== undefined &&
         (!isPrompt ||
@@ -110,7 +110,7 @@ export class EventOrigins {
   }
 }
 
-/** Whether an event follows its cause soon enough to be a reaction. A time-out may also take its duration. */
+/** Whether an event follows its cause soon enough to be a reaction. A time-out is allowed its own duration extra. */
 function isPromptReaction({ time, kind, data }: TraceRecord, cause: TraceRecord): boolean {
   const waited = kind === EVENT_KIND.timeout ? Number(data.ms) * 1_000 : 0;
   return time - cause.time <= waited + MAX_REACTION_US;

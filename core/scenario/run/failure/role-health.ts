@@ -65,7 +65,7 @@ export class RoleHealth {
     return this.masters.get(role) === 'majority';
   }
 
-  /** Whether the role has a `leads` state, but no reachable process is in it. */
+  /** Whether the role declares a leader state (`leads`), but no reachable process is in that state. */
   isLeaderless(role: string): boolean {
     const { definition } = this.history.sources.registry.roles.get(role) ?? {};
     const leading = definition ? leadingStates(definition) : [];

@@ -12,16 +12,16 @@ import { outageEvidence } from '../workloads/operation-log.ts';
 import { type Outage, periodLength } from '../workloads/subject.ts';
 import type { TraceIndex } from './trace-index.ts';
 
-/** A time-out, as the period in which it ran. */
+/** A time-out, represented by the period during which its timer ran. */
 interface Wait extends Period, Omit<TimeSpent, 'ms'> {
   readonly rank: (typeof RANK)[keyof typeof RANK];
 }
 
-/** Priorities for overlapping time-outs. A time-out that led to recovery explains more than a client's retry. */
+/** Priorities for overlapping time-outs. A time-out that triggered recovery outranks a client's retry time-out. */
 const RANK = { beforeRecovery: 3, ofClient: 2, ofService: 1 } as const;
 /** Microseconds. Shorter waits are not listed. */
 const MIN_WAIT_US = 1_000_000;
-/** A wait without a limit appears in the trace about this often, in microseconds. */
+/** The approximate interval, in microseconds, at which a wait without a time-out is recorded in the trace. */
 const PING_INTERVAL = 60_000_000;
 
 export function explainOutage(
@@ -31,7 +31,7 @@ export function explainOutage(
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
   const lastError = reader.explainer.history.origins.find(outageEvidence(outage).at(-1));
-  // If operations fail, their error is more informative than unrelated time-outs in the service.
+  // If operations fail with an error, drop unrelated server-side time-outs, since the error explains more.
   const isRefused = Boolean(lastError?.data.why);
   const waits = waitsIn(outage, workload, isRefused, reader).filter(
     ({ rank }) => !isRefused || rank > RANK.ofService,
@@ -62,7 +62,7 @@ function waitsIn(
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(history.programOf(record));
   const during = reader.trace.filter(({ time }) => outage.from < time && time <= outage.to);
-  // A client that waits for a silent server without a time-out stays stuck, whatever else the service does.
+  // A client waiting on an unresponsive server without a time-out stays stuck, so no event counts as progress.
   const isStuck = during.some(
     (record) =>
       record.kind === EVENT_KIND.timeout &&
@@ -79,7 +79,7 @@ function waitsIn(
       kind === EVENT_KIND.state && time <= record.time;
     return !isRefused || isLead(history.changesOf(history.actorOf(record)).findLast(isBefore));
   };
-  // Keeps each process's first event of each kind. Later events are normal work after the recovery.
+  // Keep each process's first event of each kind, since later events are normal work after the recovery.
   const recoveries = new Map<string, TraceRecord>();
   for (const record of during.toReversed()) {
     const { kind, lane, pid } = record;
@@ -104,7 +104,7 @@ function waitsIn(
     if (causes.has(record) && !isClient && record.data.ms !== 0) return RANK.beforeRecovery;
     if (isClient || causes.has(record) || ofOperations.has(record)) return RANK.ofClient;
     if (roleOf(record)?.plugin !== plugin) return undefined;
-    // A worker that hangs on another service causes the client's errors, so its wait ranks like the client's.
+    // Rank a worker's indefinite wait on another plugin's role like a client's wait: it causes the client's errors.
     const awaited = registry.roles.get(history.disturbances.awaitedRole(record) ?? '');
     const hangsBelow =
       isRefused && isWorker(record) && record.data.ms === 0 && awaited && awaited.plugin !== plugin;
@@ -120,7 +120,7 @@ function waitsIn(
   });
 }
 
-/** Names a time-out and its key. For an expired session, these are the program and key of the session's owner. */
+/** Returns a time-out's description and configuration key. A session expiry is attributed to the session's owner. */
 function describeTimeout(record: TraceRecord, history: TraceIndex, { roles, plugins }: Registry) {
   const held = history.disturbances.holderOf(record.awaits[0] ?? '');
   const holder = held && history.programOf(held);
@@ -131,7 +131,7 @@ function describeTimeout(record: TraceRecord, history: TraceIndex, { roles, plug
   return { what, key: String(record.data.key) || undefined };
 }
 
-/** Divides an outage among overlapping time-outs, greedily: by rank, then by the time that each covers. */
+/** Attributes an outage's duration to overlapping time-outs, greedily: by rank, then by the time that each covers. */
 function divideOutage(outage: Period, waits: readonly Wait[]): TimeSpent[] {
   let free: readonly Period[] = [outage];
   const shares = new Map<string, TimeSpent & { readonly to: number }>();

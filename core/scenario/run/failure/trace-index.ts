@@ -96,7 +96,7 @@ export class TraceIndex {
     return kind === WORKLOAD_KIND.ended ? this.begins.get(`${lane}/${pid}/${data.id}`) : undefined;
   }
 
-  /** Given an event that reports a measure, returns the end event of the first operation that it counts. */
+  /** Given an event that reports a count of operations, returns the end event of the first operation counted. */
   countedBy({ lane, pid, awaits: [note] }: TraceRecord): TraceRecord | undefined {
     if (!note?.startsWith(COUNTED_OPERATION_PREFIX)) return undefined;
     const id = Number(note.slice(COUNTED_OPERATION_PREFIX.length));

@@ -1,4 +1,4 @@
-/** The messages between a run and its interactive client. Plain data, since they cross threads. */
+/** The messages between a run and its interactive client. They are plain data, so that they can cross threads. */
 
 import type { Translatable } from '../../../errors/message.ts';
 import type { PlainValue } from '../../../kernel/codec.ts';
@@ -10,15 +10,15 @@ import type { Binding, Check, NameValues } from '../../step-parts.ts';
 import type { TraceReader } from '../trace-reader.ts';
 
 export interface Breakpoints {
-  /** Before the step whose verb is at this location. */
+  /** Pause before the step whose verb is at this source location. */
   readonly at?: { readonly file: string; readonly line: number; readonly column: number };
-  /** Before the step with this path, or before the `parallel` step that contains it. */
+  /** Pause before the step with this path, or before the `parallel` step that contains it. */
   readonly path?: string;
-  /** At this virtual time, also in the middle of a step. No further step begins until `continue`. */
+  /** Pause at this virtual time, even in the middle of a step. No further step begins until `continue`. */
   readonly timeMs?: number;
-  /** Before every step of the file. */
+  /** Pause before every step of the scenario file. */
   readonly every?: boolean;
-  /** After a step of the file has failed, before the run ends. */
+  /** Pause after a step of the scenario file has failed, before the run ends. */
   readonly failure?: boolean;
   readonly end?: boolean;
 }
@@ -41,11 +41,11 @@ export interface PauseState {
   /** The next or failed step; undefined at the end. */
   readonly step: StepRef | undefined;
   readonly failure: StepError | undefined;
-  /** Bound names, for checking typed steps. */
+  /** The names in scope, for validating steps that are entered interactively. */
   readonly names: readonly (readonly [name: string, kind: BoundKind])[];
   /** The values of the names that are bound to hosts or text. */
   readonly values?: NameValues;
-  /** Handles of active lasting faults. */
+  /** The `as` names of the faults that are still in effect. */
   readonly lasting: readonly string[];
   /** Host -> current prompt of its shell, if known. */
   readonly prompts: Readonly<Record<string, string>>;
@@ -63,24 +63,24 @@ export interface TerminalState {
 }
 
 export type InteractiveRequest =
-  /** Run this step, then ask again. */
+  /** Run this step, then stay paused. */
   | { readonly kind: 'step'; readonly step: Step }
-  /** Return information about the run, then ask again. */
+  /** Return information about the run, then stay paused. */
   | { readonly kind: 'roles' }
   | { readonly kind: 'why'; readonly host?: string }
   | { readonly kind: 'trace'; readonly host?: string; readonly count: number }
-  /** Read the state of a host, then ask again. Nothing changes, and no time passes. */
+  /** Read the state of a host, then stay paused. Has no side effects and takes no virtual time. */
   | { readonly kind: 'look'; readonly host: string; readonly probe: HostProbe }
   /** Run `eventually`, with one `goal` event for each item. Its commands can change the cluster. */
   | { readonly kind: 'goals' }
-  /** Ask which of these checks hold now. Nothing changes, and no time passes. */
+  /** Report which of these checks hold now. Has no side effects and takes no virtual time. */
   | { readonly kind: 'tasks'; readonly checks: readonly Check[] }
-  /** Bind all of these names or none, for `tasks` and `values`. A `tasks` event reports success. */
+  /** Bind names atomically, for later `tasks` requests and `PauseState.values`. A `tasks` event reports success. */
   | { readonly kind: 'bind'; readonly bindings: readonly Binding[] }
-  /** Continue with the file: one step, or up to the next stop. */
+  /** Resume the scenario: `next` runs one step, and `continue` runs to the next breakpoint. */
   | { readonly kind: 'next' }
   | { readonly kind: 'continue' }
-  /** Run nothing more. The sender has also requested the end of the run. */
+  /** Run no more steps. The client has separately requested that the run be stopped. */
   | { readonly kind: 'leave' };
 
 export interface HostState {
@@ -103,11 +103,11 @@ export type InteractiveEvent =
     }
   | { readonly kind: 'begins'; readonly step: StepRef }
   /**
-   * A typed step has ended. `exit` is the exit code of its last command. If the command failed, `errors`
+   * An interactive step has finished. `exit` is the exit code of its last command. If the command failed, `errors`
    * holds the tail of its output, followed by the logs of the programs that failed during the step.
    */
   | { readonly kind: 'done'; readonly exit: number | undefined; readonly errors?: string }
-  /** A typed step has failed or was invalid. `why`: the kind of failure. */
+  /** An interactive step has failed or was invalid. `why` is the kind of failure. */
   | ({ readonly kind: 'failed'; readonly why: string | undefined } & StepError)
   | { readonly kind: 'roles'; readonly hosts: readonly HostState[] }
   | { readonly kind: 'seen'; readonly answer: PlainValue }

@@ -1,6 +1,6 @@
 /**
  * Lets an interactive client, such as a shell, control a run like a debugger. At a breakpoint, the
- * timeline pauses and asks for the next action. Typed steps produce the same events as steps in a file.
+ * timeline pauses and asks for the next action. Interactive steps produce the same events as steps in a file.
  */
 
 import { messageAt, render } from '../../../errors/message.ts';
@@ -40,9 +40,9 @@ export class InteractiveSession {
   private stepwise = false;
   /** Resolves when the client continues after a pause at a virtual time. */
   private timedPause: Promise<void> | undefined;
-  /** The bound names, extended by `bind` requests. Typed steps do not see the added names. */
+  /** The names in scope plus those added by `bind` requests. Interactive steps cannot use the added names. */
   private ownNames: BoundNames | undefined;
-  /** The programs that have exited with an error since the last typed step began. */
+  /** The programs that have exited with an error since the last interactive step began. */
   private readonly failedPrograms = new Map<string, { host: string; program: string }>();
 
   constructor(
@@ -69,7 +69,7 @@ export class InteractiveSession {
     });
   }
 
-  /** Pauses before a step if it has a breakpoint. `path`: its position in the file, without typed steps. */
+  /** Pauses before a step if it has a breakpoint. `path` is the step's number, not counting interactive steps. */
   async before(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void> {
     if (!scope.byHand) await this.timedPause;
     if (scope.setup || scope.beside || step.skip !== undefined) return;
@@ -119,7 +119,7 @@ export class InteractiveSession {
     const { timeline } = this.context;
     const arrivedAt = timeline.now;
     for (;;) {
-      // A monitor or invariant has ended the run at this event.
+      // Never resume if a monitor or invariant has already ended the run at this event.
       if (timeline.endedAt !== undefined) return new Promise(() => {});
       const seen = { ...this.inspector.place(scope.names), values: this.namesIn(scope).values() };
       const state = { ...seen, why, step: step && refOf(step, scope), failure };
@@ -129,7 +129,7 @@ export class InteractiveSession {
         this.stepwise = true;
         return;
       }
-      // The run ends before its next window, so this promise never settles.
+      // The run is stopped before the next look-ahead window, so return a promise that never settles.
       if (request.kind === 'leave') return new Promise(() => {});
       if (request.kind === 'step')
         await this.runTyped(request.step, { ...scope, path: nextPath() });
@@ -160,7 +160,7 @@ export class InteractiveSession {
     }
   }
 
-  /** Checks the `eventually` goals. `step` never runs in an exercise, so it counts as ended when the pause began. */
+  /** Checks the `eventually` goals. An exercise never runs the pending `step`, so it is marked as ended at `arrivedAt`. */
   private async checkGoals(step: Step | undefined, arrivedAt: number): Promise<void> {
     if (step?.as !== undefined) this.context.names.setHandle(step.as, { endedAt: arrivedAt });
     for (const goal of this.context.scenario.eventually) {
@@ -169,7 +169,7 @@ export class InteractiveSession {
     }
   }
 
-  /** Evaluates a check by reading hosts directly. A query would take virtual time and change the trace. */
+  /** Evaluates a check by reading host state directly, since a query message would take time and change the trace. */
   private holds(check: Check, scope: StepScope): Promise<boolean> {
     const { registry, view, startedAt } = this.context;
     const world = this.context.world({ names: this.namesIn(scope) }, scope.path, startedAt);
@@ -206,7 +206,7 @@ export class InteractiveSession {
     return answer instanceof Promise ? this.context.timeline.lane.hold(answer) : (answer ?? null);
   }
 
-  /** Returns the end of the output, plus the logs of failed programs, since start scripts do not print the reason. */
+  /** Returns the output's tail plus the logs of failed programs, since start scripts do not print why a daemon failed. */
   private async errorsOf({ output, startMs }: CommandResult): Promise<string> {
     const printed = output.flatMap((part) => (part.stream === 'typed' ? [] : part.text)).join('');
     const texts = [printed.slice(-MAX_ERROR_CHARS)];
@@ -239,7 +239,7 @@ async function passes(check: () => Promise<void>): Promise<boolean> {
   }
 }
 
-/** Numbers the steps typed after a failure or at a timed pause: `3+1`, `3+2`, … */
+/** Returns a generator of paths for steps entered after a failure or at a timed pause: `3+1`, `3+2`, … */
 function typedPaths(path: string): NextPath {
   let typed = 0;
   return () => `${path}+${++typed}`;

@@ -1,6 +1,6 @@
 /**
- * Connects a run to real programs. Requested steps run immediately, in parallel with the timeline.
- * Requests are inputs of lane 0, so a recording of them can be replayed.
+ * Connects a run to external, non-simulated programs. Steps that they request run at once, in parallel with the
+ * timeline. Requests enter as inputs of the timeline's lane (lane 0), so that they can be recorded and replayed.
  */
 
 import type { Pacer } from '../../../kernel/coordinator.ts';
@@ -20,9 +20,9 @@ import type { PauseState, StepError } from './interactive-client.ts';
 import { toStepError } from './interactive-session.ts';
 import type { RunInspector } from './run-inspector.ts';
 
-/** The real programs that take part in a run, live or from a recording. */
+/** The external programs that take part in a run, either live or replayed from a recording. */
 export interface ExternalPeers {
-  /** All inputs, for a recording. */
+  /** When replaying a recording, all the inputs that it contains. */
   readonly inputs: readonly Message[];
   readonly neighbours: readonly NeighbourPlan[];
   readonly live?: LiveConnection;
@@ -32,20 +32,20 @@ export interface LiveConnection {
   readonly pace: Pacer;
   gateOf(lane: number): OutsideGateway;
   onStart(api: ServedRunApi): void;
-  /** Called when the start stage is reached. The run is in real time from `at` (microseconds). */
+  /** Called when setup is complete. From virtual time `at` (microseconds), the run is paced by the wall clock. */
   onReady(at: number): void;
   /** Called when a requested step has ended. `asked` is the request's number, starting at 1. */
   onAnswer(asked: number, answer: StepAnswer): void;
 }
 
-/** Read-only access to a served run. It may be used between any two windows. */
+/** Read-only access to a run that serves external clients. Safe to call between look-ahead windows. */
 export interface ServedRunApi {
   readonly inspector: RunInspector;
   readonly ports: readonly { readonly host: string; readonly port: number }[];
   readonly serving: RoleServing | undefined;
-  /** The web ports of daemons that the configuration or a command starts. */
+  /** Returns the web UI ports of the daemons, whether configured as roles or started by a command. */
   webPorts(): readonly WebPort[];
-  /** The programs of all processes so far, by `lane/pid`. */
+  /** The program name of every process started so far, keyed by `lane/pid`. */
   readonly programs: ReadonlyMap<string, string>;
   place(): PauseState;
   tail(): { readonly before: number; readonly records: readonly TraceRecord[] };
@@ -69,7 +69,7 @@ export interface StepAnswer {
 
 export class ServedRunController {
   readonly programs = new Map<string, string>();
-  /** The run was stopped before the timeline ended. */
+  /** True if the run was stopped before the timeline ended. */
   wasStoppedEarly = false;
   private requests = 0;
   private isTimelineOver = false;
@@ -90,7 +90,7 @@ export class ServedRunController {
     this.live?.onReady(this.context.timeline.now);
   }
 
-  /** Never resolves, since after the timeline only {@link input} ends the run. */
+  /** Marks the timeline as finished and never resolves. From now on, only {@link input} can end the run. */
   runUntilStopped(): Promise<never> {
     this.isTimelineOver = true;
     return new Promise(() => {});
@@ -100,7 +100,7 @@ export class ServedRunController {
     const { timeline } = this.context;
     if (input[0] === 'stop') {
       this.wasStoppedEarly = !this.isTimelineOver;
-      // Events at the current time still belong to the run.
+      // End one microsecond later, so that events at the current time are still processed.
       timeline.lane.at(timeline.now + 1, () => timeline.end());
       return;
     }
@@ -139,12 +139,12 @@ export class ServedRunController {
   }
 }
 
-/** The role whose client port is opened to real clients, if a plugin declares one. */
+/** Returns the role whose client port is exposed to external clients, if a plugin declares such a role. */
 export function servedRole({ roles }: Registry): string | undefined {
   return [...roles].find(([, { definition }]) => definition.isServed)?.[0];
 }
 
-/** Returns what the plugin of the served role declares about serving it. */
+/** Returns the `serving` settings of the role that is exposed to external clients. */
 export function servingDeclaration({ roles }: Registry): RoleServing | undefined {
   return [...roles.values()].find(({ definition }) => definition.serving)?.definition.serving;
 }
