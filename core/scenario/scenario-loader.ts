@@ -29,7 +29,7 @@ export interface LoadedScenarioFile {
   readonly problems: readonly Problem[];
 }
 
-/** Reads and checks a scenario file. Errors in the file never throw. */
+/** Reads and validates a scenario file. Errors in the file are returned as problems, never thrown. */
 export async function loadScenarioFile(
   file: string,
   root: MapNode,
@@ -89,7 +89,7 @@ function lastTimelineLine({ entries }: MapNode, text: string): number {
   return Math.max(entries[at]?.keyAt.line ?? 1, next - 1);
 }
 
-/** Lets the cells of a matrix share one copy of their cluster. Each cell still gets the cluster's problems. */
+/** Returns a loader that loads a cluster once for all matrix cells, but reports its problems to every cell. */
 function cachedClusterLoader(file: string, context: LoadContext) {
   const loaded = new Map<SourceNode, { cluster: LoadedCluster | undefined; own: Problem[] }>();
   return async (node: SourceNode, problems: Problem[]) => {

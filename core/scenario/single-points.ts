@@ -1,4 +1,4 @@
-/** Finds single points of failure: roles with too few processes to survive a loss under any configuration. */
+/** Finds single points of failure: roles with too few processes to survive losing one, however they are configured. */
 
 import { concat, joinTexts, msg, render, type Translatable, term } from '../errors/message.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';

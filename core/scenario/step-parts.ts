@@ -17,7 +17,7 @@ export function translatableTitle(
 
 export interface StepBase extends Translatable {
   readonly at: Span;
-  /** The first line of the step in its file; `at` is the location of its verb. */
+  /** The line number at which the step begins. This can differ from `at`, which locates the step's verb. */
   readonly firstLine?: number;
   /** The verb and its argument on one line, for reports: `run: zkServer.sh status`. */
   readonly title: string;
@@ -29,7 +29,7 @@ export interface StepBase extends Translatable {
   readonly as: string | undefined;
   /** The reason why the step is skipped. */
   readonly skip: string | undefined;
-  /** The earliest start, relative to the start of the timeline. */
+  /** The earliest time at which the step may start, relative to the start of the timeline. */
   readonly notBefore: Micros | undefined;
   /** `if possible`: the step is skipped if its fault has no effect, or its event does not occur. */
   readonly orSkip?: boolean;
@@ -38,9 +38,9 @@ export interface StepBase extends Translatable {
 }
 
 export interface SectionText {
-  /** Paragraphs, with an empty line between them. */
+  /** The section's text, as paragraphs separated by blank lines. */
   readonly text: string;
-  /** The `name` of the step and the text, in Chinese. */
+  /** The Chinese translations of the step's `name` and of `text`. */
   readonly zh: { readonly name: string | undefined; readonly text: string | undefined };
   /** Checks that mark the section as done. May be empty. */
   readonly done: readonly Check[];
@@ -67,7 +67,7 @@ export interface TimeLimit {
 }
 
 export interface ExpectedResult extends RunExpectation {
-  /** Undefined if omitted; a command that ends must then return 0. */
+  /** The expected exit code. If undefined, a command that exits must return 0. */
   readonly exit: ExitMatcher | undefined;
   readonly at: Span | undefined;
 }
@@ -75,9 +75,9 @@ export interface ExpectedResult extends RunExpectation {
 export interface RunExpectation {
   readonly stdout?: Matcher;
   readonly stderr?: Matcher;
-  /** The screen: both streams in order. */
+  /** Matches stdout and stderr combined, in the order in which they were written. */
   readonly output?: Matcher;
-  /** A duration in microseconds. */
+  /** Matches the command's duration, in microseconds. */
   readonly took?: Matcher;
 }
 

@@ -37,7 +37,7 @@ export async function createInlineExecutor(
   return new InlineExecutor(machines);
 }
 
-/** Builds the machines of these lanes. Plugins that may hold state are loaded per machine; others are shared. */
+/** Builds the machines of these lanes. If any plugin may hold state, each machine gets its own plugin objects. */
 export async function buildMachines(
   spec: RunSpecification,
   lanes: readonly number[],
@@ -114,7 +114,7 @@ export function networkOptionsFor({ cluster, seed, outside }: RunSpecification):
   return { seed, hosts, portObservers: outside.slice(0, 1), ...cluster.network };
 }
 
-/** Builds a host's initial file system from the images of all stages, in order. */
+/** Returns the file trees that make up a host's initial file system, in the order in which they are applied. */
 export function buildHostImage(
   spec: RunSpecification,
   host: HostPlan,

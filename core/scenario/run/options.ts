@@ -39,10 +39,10 @@ export interface RunOptions {
   /** Terminates the host threads, even if a program hangs. The run then throws. */
   readonly abort?: AbortSignal;
   readonly onStep: (step: StepResult) => void;
-  /** Called occasionally with the virtual time in microseconds and the title of the step. */
+  /** Called periodically with the virtual time in microseconds and the title of the current step. */
   readonly onProgress: (time: number, title: Text) => void;
   /** An interactive client, such as a shell. Virtual time stops while the run waits for it. */
   readonly client?: InteractiveClient | undefined;
-  /** Real programs that take part. The run has no limits and ends on request. */
+  /** External programs that take part in the run. If set, the run has no limits and ends only on request. */
   readonly outside?: ExternalPeers | undefined;
 }

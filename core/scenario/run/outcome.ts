@@ -48,7 +48,7 @@ export class StepFailure extends TranslatableError {
   }
 }
 
-/** Whether the error is an ordinary failure of a step, and not a defect. */
+/** Whether the error is an expected kind of step failure, as opposed to a bug. */
 export function isStepError(error: unknown): error is Error {
   return [StepFailure, SelectionError, PlaceholderNumberError].some(
     (type) => error instanceof type,
@@ -60,13 +60,13 @@ export interface StepScope {
   readonly path: string;
   readonly depth: number;
   readonly setup: boolean;
-  /** In a branch of `parallel`. */
+  /** True inside a branch of `parallel`. */
   readonly beside?: boolean;
-  /** Typed interactively. Its failure does not end the run. */
+  /** True for a step that was entered interactively. The failure of such a step does not end the run. */
   readonly byHand?: boolean;
   /** The terminal for commands that name none. Default: the main terminal of the host. */
   readonly terminal?: string;
-  /** Requested by a client of a served run. A fault that turns out to have no effect does not fail the run. */
+  /** True if an external client requested the step. A fault without effect then does not fail the run. */
   readonly outside?: boolean;
 }
 

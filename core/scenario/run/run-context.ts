@@ -19,9 +19,9 @@ export interface RunContext {
   readonly questions: ProbeWatcher;
   readonly terminals: Terminals;
   readonly names: BoundNames;
-  /** When the timeline began, after the stage; `at` is relative to it. */
+  /** The virtual time at which setup ended and the timeline began. A step's `at` is relative to this time. */
   readonly startedAt: number;
-  /** Creates the world that checks and faults read. `label` must be unique, since it seeds random choices. */
+  /** Creates the view of the cluster that checks and faults read. `label` seeds random choices, so must be unique. */
   world(scope: { readonly names: BoundNames }, label: string, since?: number): StepWorld;
   /** Ends the run now. Only the first failure counts. */
   fail(reason: FailureReason): void;

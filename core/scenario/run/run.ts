@@ -21,7 +21,7 @@ import type { RunSpecification } from './specification.ts';
 
 export interface RunReport {
   readonly result: ScenarioResult;
-  /** In merged order; empty without `keepTrace`. */
+  /** The events of all hosts, merged into one order. Empty without `keepTrace`. */
   readonly trace: readonly TraceRecord[];
   readonly chart: RunChart | undefined;
   readonly reach?: RunCoverage | undefined;
@@ -31,7 +31,7 @@ export interface RunReport {
 /** Clusters with more hosts than this use `LARGE_CLUSTER_THREADS`, since more threads would mostly wait. */
 const MAX_THREADS = 16;
 const LARGE_CLUSTER_THREADS = 2;
-/** The number of windows between two turns of the event loop. A run has thousands per second. */
+/** Yield to the event loop once per this many look-ahead windows. A run executes thousands of windows per second. */
 const YIELD_EVERY = 500;
 
 /** @throws QuorateError executor/thread-died, and errors of loading plugins */
@@ -40,7 +40,7 @@ export async function runScenario(
   options: RunOptions,
 ): Promise<RunReport> {
   const { plugins = IMPORT_SOURCE } = options;
-  // Must precede the loading of plugins, which may keep references to the blocked functions.
+  // Block the wall clock and I/O before loading plugins, which could otherwise keep the original functions.
   if (options.fenced) setCurrentExecutor(undefined);
   const progress = new ProgressBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
@@ -55,7 +55,7 @@ export async function runScenario(
   };
 }
 
-/** Yields to the event loop now and then, so that the output of host threads is not delayed to the end. */
+/** Returns a function that periodically yields to the event loop, so that host threads' output appears promptly. */
 function periodicYield(): () => Promise<void> | undefined {
   let windows = 0;
   return () => (++windows % YIELD_EVERY === 0 ? setImmediate() : undefined);

@@ -41,7 +41,7 @@ import { TraceReader, type TraceReaderSources } from './trace-reader.ts';
 import { WorldView } from './view/world-view.ts';
 import { Histories } from './workloads/histories.ts';
 
-/** For served runs, which may last for hours: maximum number of events kept per lane and kind. */
+/** Caps the events kept per lane and kind in a run that serves external clients, since it may last for hours. */
 const MAX_KEPT = 5_000;
 
 export interface SimulationResult {
@@ -54,15 +54,15 @@ export interface SimulationOptions
   extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
-  /** Set for real hosts, which follow this clock. Invariants are skipped, since real hosts emit too few events. */
+  /** Wall-clock pacing, set for a run against real daemons. Such a run skips invariants, as it yields too few events. */
   readonly realTime?: { readonly pace: Pacer; readonly slackMs: number };
-  /** Tells the watchdog which process is running. */
+  /** Reports the currently running process to the watchdog. */
   readonly progress?: ProgressListener;
-  /** Called between windows, so that this thread can receive messages. */
+  /** Called between look-ahead windows, so that this thread can receive messages. */
   readonly yieldToEventLoop?: () => Promise<void> | undefined;
 }
 
-/** @throws QuorateError errors of loading plugins, and those of the hosts */
+/** @throws QuorateError if loading a plugin or running a host fails */
 export async function simulate(
   scenario: ScenarioModel,
   options: SimulationOptions,
@@ -83,7 +83,7 @@ export async function simulate(
   const view = new WorldView(timeline, names, maxEvents);
   const runner = new TimelineRunner(timeline, view, registry, scenario, options);
   runner.slack = options.realTime && options.realTime.slackMs * 1_000;
-  // Real neighbours produce no events, so invariants over the whole cluster cannot be checked.
+  // Skip invariants if external servers take part: they emit no events, so the trace is incomplete.
   const seesAll = outside === undefined || outside.neighbours.length === 0;
   const vacuousInvariants = seesAll && !options.realTime ? watchInvariants(runner) : () => [];
   endOnFailure(runner, names);
@@ -208,7 +208,7 @@ async function makeExecutor(spec: RunSpecification, options: SimulationOptions):
   return new OutsideExecutor(hosts, lanes);
 }
 
-/** Ends the run when the timeline learns of a defect in a host's code. */
+/** Ends the run when a host reports a defect in its code, such as an uncaught exception. */
 function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
   runner.timeline.on(FAILED_EVENT, (record) => {
     const error = errorOfFailedEvent(record.data);

@@ -9,11 +9,11 @@ export interface RunSpecification {
   readonly cluster: ClusterModel;
   /** Minimum delay of messages between hosts, and to the timeline, in microseconds. */
   readonly lookahead: number;
-  /** Hosts that represent real programs; empty in a normal run. */
+  /** Proxy hosts that stand in for external programs. Empty in a normal run. */
   readonly outside: readonly OutsidePlan[];
 }
 
-/** The maximum look-ahead. It bounds how late the timeline sees events. */
+/** The maximum look-ahead, which bounds the delay before the timeline observes a host's event. */
 const MAX_LOOKAHEAD_US = 1_000;
 
 export interface NeighbourPlan {
@@ -21,13 +21,13 @@ export interface NeighbourPlan {
   readonly ports: readonly number[];
 }
 
-/** Represents real programs: clients of the hosts, or a neighbour to which hosts connect. */
+/** A proxy host for external programs: clients of the cluster, or a server ("neighbour") that its hosts connect to. */
 export interface OutsidePlan extends PeerHost {
   readonly ports: readonly number[];
 }
 
 /**
- * With `neighbours`, real programs take part, so the event limit is lifted. A neighbour whose name is a
+ * Lifts the event limit if `neighbours` is given, since external programs then take part. A neighbour whose name is a
  * loopback address keeps that address; any other gets the next free loopback address.
  */
 export function createRunSpecification(

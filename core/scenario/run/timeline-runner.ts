@@ -59,16 +59,16 @@ export class TimelineRunner implements StepContext {
   readonly measures: Measures;
   readonly stepTracker = new StepTracker();
   readonly monitors: Monitor[] = [];
-  /** Armed faults that have not been triggered yet, by id. */
+  /** The faults that are still waiting for their trigger, by id. */
   readonly armed = new Map<string, ArmedStep>();
   readonly steps: StepResult[] = [];
   failure: FailureDraft | undefined;
-  /** Handles and names of the steps that were running at the failure. */
+  /** The `as` and `name` values of the steps that were running when the run failed. */
   failedIn: readonly string[] = [];
   startedAt = 0;
   current: Text = '';
   currentAt: Span;
-  /** Only with real hosts: how late a step with `at` may begin, in microseconds. */
+  /** How late a step with `at` may begin, in microseconds. Set only in a run against real daemons. */
   slack: number | undefined;
   session: InteractiveSession | undefined;
   serving: ServedRunController | undefined;
@@ -99,7 +99,7 @@ export class TimelineRunner implements StepContext {
     this.edits = new FileEdits(timeline);
     this.workloads = new Workloads(this, options.keepOutages);
     this.measures = new Measures(this, this.workloads);
-    // Events are recorded from the start, since a later check may refer to earlier ones.
+    // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...eventKindsForFaults(registry)]) view.keep(timeline, kind);
   }
@@ -124,7 +124,7 @@ export class TimelineRunner implements StepContext {
       at = scenario.at;
       await this.workloads.start();
       if (this.slack !== undefined) {
-        // The timeline starts only now, because real clients take seconds to start.
+        // Set the timeline's start only after the workloads are running, because real clients take seconds to start.
         this.startedAt = timeline.now;
         this.workloads.countFromNow();
       }
@@ -144,7 +144,7 @@ export class TimelineRunner implements StepContext {
   }
 
   async runSteps(steps: readonly Step[], scope: StepScope): Promise<void> {
-    // Typed steps take numbers too, so a step's path can differ from its position in the file.
+    // Interactive steps are numbered too, so a step's path can differ from its position in the file.
     const prefix = scope.path === '' ? '' : `${scope.path}.`;
     let count = 0;
     const nextPath = () => `${prefix}${++count}`;
@@ -213,7 +213,7 @@ export class TimelineRunner implements StepContext {
     }
   }
 
-  /** The configured id of the selected role on each host, or the host name if there is none. */
+  /** Returns the selected role's configured id on each host, falling back to the host name. */
   private idsOf(selector: Selector, hosts: readonly string[]): readonly string[] {
     const role = selector.kind === 'role' && this.registry.roles.get(selector.role)?.definition;
     return hosts.map((name) => {

@@ -1,4 +1,4 @@
-/** The timeline is a host, lane 0. It sees events and acts on other hosts one look-ahead later. */
+/** Runs the timeline as a pseudo-host on lane 0. Events and commands between it and hosts take one look-ahead. */
 
 import type { Timeline } from '../../kernel/coordinator.ts';
 import { FAILED_EVENT } from '../../kernel/failure.ts';
@@ -53,7 +53,7 @@ export class TimelineHost implements Timeline {
     this.pollWaiters(record.kind);
   }
 
-  /** Calls the listener for every event of a kind, in order of registration. */
+  /** Registers a listener for every event of a kind. Listeners are called in order of registration. */
   on(kind: string, listener: Listener): void {
     getOrCreate(this.listeners, kind, () => []).push(listener);
   }
@@ -104,7 +104,7 @@ export class TimelineHost implements Timeline {
     });
   }
 
-  /** Polls the waiters again: after an event of this kind, or after a change without an event. */
+  /** Re-evaluates pending `until` calls after an event of `kind`. Omit `kind` after a change that had no event. */
   pollWaiters(kind?: string): void {
     if (this.waiters.length === 0) return;
     this.waiters = this.waiters.filter(({ kinds, poll }) => {

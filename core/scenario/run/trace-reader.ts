@@ -9,7 +9,7 @@ import { Explainer, type ExplainerSources } from './failure/explainer.ts';
 export interface TraceReaderSources
   extends ChartSources,
     Omit<ExplainerSources, 'trace' | 'cluster'> {
-  /** The events so far, in merged order. */
+  /** Returns the events of all hosts so far, merged into one order and optionally filtered by kind. */
   readonly read: (wants?: (kind: string) => boolean) => readonly TraceRecord[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * JSON Schema of checks. A schema cannot tell which key comes first, so if two keys could be the subject,
- * the expectation registered earlier wins. `event` wins over all, since its fields can have any name.
+ * JSON Schema of checks. A check's first key is its subject, but JSON Schema cannot see key order. If two keys
+ * qualify, the expectation registered first wins, except that `event` always wins, as its fields can have any name.
  */
 
 import type { ExpectationDefinition } from '../../plugin/define.ts';
@@ -127,7 +127,7 @@ function subjectCheck(name: string, definition: ExpectationDefinition): JsonSche
   return { ...closedObject(properties, message), ...allOfRules(requiredOptionRules(name, others)) };
 }
 
-/** One rule per required option, so that each has its own message. */
+/** Returns a separate rule for each required option, so that each has its own error message. */
 function requiredOptionRules(name: string, options: Options): JsonSchema[] {
   return requiredOptionNames(options).map((key) => {
     const about = options[key]?.about ?? '';

@@ -90,7 +90,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
   return definitions;
 }
 
-/** A list of steps, optionally with the previous stage. */
+/** The schema of a stage: a list of steps, optionally with the stage that it starts from. */
 function stageSchema(): JsonSchema {
   const properties = {
     from: withDescription(schemaRef('stage'), 'The stage that comes before it'),
@@ -152,7 +152,7 @@ function warningSchema({ advice }: Registry): JsonSchema {
   return exceptionSchema('warning', code, 'conf/deprecated');
 }
 
-/** A map by file name, a folder with the files, or a list of layers. */
+/** The schema of `conf:`: a map keyed by file name, the path of a folder, or a list of layers. */
 function confSchema(registry: Registry): JsonSchema {
   const allOf = [ifThenElse({ type: 'object' }, filesSchema(registry))];
   return {
@@ -182,7 +182,7 @@ function keysName(name: string): string {
 }
 
 function keysSchema(file: ConfigurationFile): JsonSchema {
-  // A file with a dedicated schema is validated as a whole, after all layers are merged.
+  // Accept anything here: a file with its own JSON Schema is validated only after all its layers are merged.
   if (file.schema !== undefined) return {};
   const keys = Object.entries(file.keys);
   const plain = keys.filter(([key]) => !key.includes('*'));
@@ -200,7 +200,7 @@ function keysSchema(file: ConfigurationFile): JsonSchema {
   };
 }
 
-/** A text or path, a map of keys, or a list of these as layers, lowest first. */
+/** The schema of one configuration file: its content or path, a map of keys, or a list of such layers. */
 function fileSchema(name: string, file: ConfigurationFile): JsonSchema {
   if (file.format === 'text') return CONF_TEXT;
   const allOf = [name, ...(file.readWith ?? [])].map((conf) => schemaRef(keysName(conf)));
@@ -224,7 +224,7 @@ function escapeRegExp(text: string): string {
   return text.replace(/[.$^()[\]{}|\\+?]/g, '\\$&');
 }
 
-/** Suggests the known stages. Clusters can define others. */
+/** A stage name. Offers the built-in stages as completions, but accepts any name, since clusters can add stages. */
 const STAGE: JsonSchema = {
   ...patternSchema(
     '[A-Za-z][\\w-]*',

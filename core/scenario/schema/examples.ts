@@ -1,4 +1,4 @@
-/** Formats the examples of plugin parts as YAML. */
+/** Formats the examples in plugin definitions as YAML. */
 
 import { isRecord } from '../../plugin/records.ts';
 

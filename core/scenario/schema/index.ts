@@ -1,6 +1,6 @@
 /**
  * Generates the JSON Schemas of user files, for `quorate schema` and `npm run generate`. Uses draft-07,
- * where editors prefer a description next to a `$ref` to the description in the referenced definition.
+ * for which editors let a description beside a `$ref` override that of the referenced definition.
  * `errorMessage` and similar keys are extensions of the YAML language server.
  */
 
@@ -42,7 +42,7 @@ export function buildSchema(kind: SchemaKind, registry: Registry): JsonSchema {
   return withDefinitions(kind, [kind], registry);
 }
 
-/** The schemas for one folder: `scenario.json` holds all definitions, and the others refer to it. */
+/** Returns schemas to be written side by side: `scenario.json` holds all definitions, and the other files refer to it. */
 export function linkedSchemas(registry: Registry): Record<SchemaKind, JsonSchema> {
   const link = (kind: SchemaKind) => ({
     ...headerOf(kind),
@@ -66,7 +66,7 @@ function withDefinitions(kind: SchemaKind, kinds: readonly SchemaKind[], registr
   return { ...headerOf(kind), ...definitions[ROOTS[kind].definition], definitions };
 }
 
-/** Returns all definitions. Each shape in the grammar needs one (see `shapesWithoutDefinition`). */
+/** Returns all schema definitions. Every `ValueShape` must have a definition (see `shapesWithoutDefinition`). */
 function definitionsOf(registry: Registry): Readonly<Record<string, JsonSchema>> {
   return {
     ...valueDefinitions(registry),
@@ -98,7 +98,7 @@ function reachable(roots: readonly JsonSchema[], all: Readonly<Record<string, Js
   return Object.fromEntries(names.map((name) => [name, all[name]!]));
 }
 
-/** Returns the shapes that lack a definition. A test requires that there are none. */
+/** Returns the value shapes that lack a schema definition. A test asserts that the result is empty. */
 export function shapesWithoutDefinition(
   registry: Registry,
   shapes: readonly ValueShape[],

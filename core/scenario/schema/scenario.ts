@@ -55,7 +55,7 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
   };
 }
 
-/** A parameter is either a scalar, the default of a text parameter, or a map with a full declaration. */
+/** The schema of `params`. Each entry is a full declaration, or a scalar: the default of a string parameter. */
 function paramsSchema(): JsonSchema {
   const properties = {
     type: withDescription(choiceSchema(PARAM_TYPES), 'The type of its values; by default `text`'),
@@ -83,7 +83,7 @@ function paramsSchema(): JsonSchema {
   };
 }
 
-/** Names with lists of values. A value can be anything, including a whole step. */
+/** The schema of a map from variable names to lists of values. A value can be anything, even a whole step. */
 function axesSchema(example: string): JsonSchema {
   return {
     type: 'object',
@@ -112,7 +112,7 @@ function invariantSchema({ invariants }: Registry): JsonSchema {
   return withDescription(names, 'The invariant, with its plugin');
 }
 
-/** Suggests invariants, but also allows the handle or name of a step. */
+/** The schema of `fails`. Its `by` offers invariants as completions, but also accepts a step's `as` or `name`. */
 function failsSchema({ invariants }: Registry): JsonSchema {
   const by = 'What makes it fail: an invariant, a kind of check, or a step by its handle or name';
   const when = 'The values of the matrix for which it fails; with others it must pass';

@@ -1,9 +1,9 @@
-/** Formats an event's report sentence with field names: `elected server <leader>`. */
+/** Renders an event's description as a template, with field names for values: `elected server <leader>`. */
 
 import type { EventDefinition } from '../../plugin/define.ts';
 import { mapValues } from '../../plugin/records.ts';
 
-/** Returns undefined if the sentence requires real data. */
+/** Returns the event's description as a template, or undefined if it cannot be rendered without actual values. */
 export function eventTemplate(event: EventDefinition): string | undefined {
   const texts = mapValues(event.fields, ({ kind }, name) =>
     kind === 'list' ? ['', named(name)] : named(name),
@@ -13,7 +13,7 @@ export function eventTemplate(event: EventDefinition): string | undefined {
 
 const named = (name: string) => `<${name}>`;
 
-/** For sentences that compute with fields: inserts unique numbers, then replaces them by names. */
+/** Renders a description that needs numeric fields: passes unique numbers, then replaces those with the field names. */
 function renderWithNumbers({ fields, sentence }: EventDefinition): string | undefined {
   const names = Object.keys(fields);
   const numberFor = (name: string) => 7_654_321_000 + names.indexOf(name);

@@ -1,4 +1,4 @@
-/** Replaces rules that a schema repeats with a `$ref` to one definition. */
+/** Deduplicates a JSON Schema: replaces each repeated subschema with a `$ref` to one definition. */
 
 import { createHash } from 'node:crypto';
 import { type JsonSchema, schemaRef } from '../../plugin/json-schema.ts';
@@ -28,12 +28,12 @@ export function shareRepeatedRules(definitions: Definitions): Definitions {
   const share = (schema: JsonSchema): JsonSchema => {
     const { annotations, rule } = split(schema);
     const key = JSON.stringify(rule);
-    // Editors would show the generated name as the type of an object that has no title.
+    // Keep an object without a title inline, or editors would show the generated name as its type.
     const needsName = rule.type === 'object' && annotations.title === undefined;
     if (uses.get(key) === 1 || key.length < MIN_SHARED_LENGTH || needsName) {
       return mapChildren(schema, share);
     }
-    // A hash keeps the name stable when other rules change.
+    // Name the definition by a hash of its content, so that the name stays stable when other rules change.
     const name = `shared-${createHash('sha256').update(key).digest('hex').slice(0, 8)}`;
     shared[name] ??= mapChildren(rule, share);
     return { ...annotations, ...schemaRef(name) };
@@ -50,7 +50,7 @@ function split(schema: JsonSchema): { annotations: JsonSchema; rule: JsonSchema 
 }
 
 function mapChildren(schema: JsonSchema, change: (child: JsonSchema) => JsonSchema): JsonSchema {
-  // `true` and `false` are schemas too.
+  // Leave the boolean schemas `true` and `false` unchanged.
   const child = (value: unknown) =>
     typeof value === 'object' ? change(value as JsonSchema) : value;
   return mapValues(schema, (value, key) => {

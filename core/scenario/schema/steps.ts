@@ -67,7 +67,7 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
 }
 
 function stepSchema(): JsonSchema {
-  // `expect` is last, since it is also a modifier of other verbs.
+  // Match `expect` last, since it can also appear as a modifier of another verb.
   const order = [...VERB_NAMES.filter((verb) => verb !== 'expect'), 'expect'];
   const verbs = dispatchOnFirstKey(order, (verb) =>
     verb === 'expect' ? 'step-expect-anywhere' : `step-${verb}`,
@@ -134,7 +134,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
   };
 }
 
-/** Accepts keys that another rule checks. */
+/** Returns `properties` that accept any value for these keys, because another rule validates them. */
 function allowKeys(keys: readonly string[]): JsonSchema {
   return Object.fromEntries(keys.map((key) => [key, true]));
 }

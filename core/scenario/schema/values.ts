@@ -78,7 +78,7 @@ export function valueDefinitions(registry: Registry): Record<string, JsonSchema>
   };
 }
 
-/** Accepts any text, since hosts and bound names depend on the file. */
+/** The schema of a selector. Accepts any string, since the valid hosts and bound names depend on the file. */
 function selectorSchema({ roles }: Registry): JsonSchema {
   const words = [...roles].flatMap(([role, { definition }]) =>
     definition.states.length === 0 ? [] : [...definition.states.map((s) => `${s} ${role}`), role],
@@ -122,7 +122,7 @@ function textOrMap(
   return { anyOf: [ifThenElse({ type: ['array', 'null'] }, text)], allOf: [map, ...more] };
 }
 
-/** `lines` is a list, a block, or a map with `some` and `none`. */
+/** The schema of `lines`: a list, a block scalar, or a map with `some` and `none`. */
 function linesSchema(): JsonSchema {
   return {
     anyOf: [ifThenElse({ type: 'null' }, { type: 'string' })],
@@ -140,7 +140,7 @@ function linesSchema(): JsonSchema {
   };
 }
 
-/** A text or matcher applies to stdout; a map has one entry per stream. */
+/** The schema of an expected result: a string or matcher for stdout, or a map with one entry per stream. */
 function resultSchema(): JsonSchema {
   const results = Object.keys(RESULT_WORDS);
   const mixed = forbiddenKeys(results, 'Name the stream: `stdout: { contains: … }`.');
@@ -151,7 +151,7 @@ function resultSchema(): JsonSchema {
   );
 }
 
-/** A duration, the handle of a fault or step, or an event. */
+/** The schema of what `wait` waits for: a duration, the `as` name of a fault or step, or an event. */
 function untilSchema(): JsonSchema {
   const hint = 'To wait until something holds, write `expect:` with `within:`.';
   const needsEvent = requiredKeys(['event'], hint);

@@ -67,7 +67,7 @@ export function summarySentences(entries: Entries<{ readonly summary: string }>)
   return [...entries.values()].map(({ definition }) => asSentence(definition.summary));
 }
 
-/** Returns the name under `definitions` for a part of a plugin: `fault-hdfs-ha.stall`. */
+/** Returns the key under `definitions` for a plugin's fault, check or other item: `fault-hdfs-ha.stall`. */
 export function definitionName(kind: string, name: string): string {
   return `${kind}-${name.replaceAll('/', '.')}`;
 }
@@ -76,7 +76,7 @@ export function hasKey(key: string): JsonSchema {
   return { required: [key] };
 }
 
-/** Applies to a map the definition for the first of `keys` that it has. */
+/** Returns rules that validate a map against the definition `nameFor(key)`, for the first of `keys` that it has. */
 export function dispatchOnFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
   return keys.map((key, at) => {
     const condition = {
@@ -129,7 +129,7 @@ export function allOfRules(all: readonly JsonSchema[]): JsonSchema {
   return all.length === 0 ? {} : { allOf: all };
 }
 
-/** An entry of `without` or `accept`: a name under `key`, and the reason. */
+/** The schema of an entry of `without` or `accept`: a name under `key`, and the reason under `because`. */
 export function exceptionSchema(key: string, name: JsonSchema, example: string): JsonSchema {
   const properties = { [key]: name, because: withDescription(TEXT_SCHEMA, 'The reason') };
   return closedObject(properties, `A map with \`${key}\` and \`because\`.`, {
@@ -169,7 +169,7 @@ export function quotedList(names: readonly string[], word = 'and'): string {
   return quoted.length === 0 ? last : `${quoted.join(', ')} ${word} ${last}`;
 }
 
-/** Adds `zookeeper/*` and the like, for `without`. */
+/** Returns the names plus a wildcard for each plugin, such as `zookeeper/*`, as `without` accepts them. */
 export function withWildcards(names: readonly string[]): string[] {
   return [...new Set([...names, ...names.map((name) => name.replace(/\/.*/, '/*'))])];
 }

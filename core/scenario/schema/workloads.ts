@@ -75,7 +75,7 @@ function kindSchema(kind: string, { options }: WorkloadDefinition): JsonSchema {
   return closedObject(properties, `\`${kind}\` ${has}.`, Object.fromEntries(needs));
 }
 
-/** Accepts a number, duration or rate, since the unit depends on the workload. */
+/** The schema of a measure's limit. Accepts a number, duration or rate, since the unit depends on the workload. */
 export function measureSchema(): JsonSchema {
   return quantitySchema({
     ...intSchema(),

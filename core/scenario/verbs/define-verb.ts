@@ -14,7 +14,7 @@ export interface Modifier extends Keyword {
 type Modifiers = Readonly<Record<string, Modifier>>;
 
 export interface StepSource<T = Keyword['takes'], M = Modifiers> {
-  /** The argument of the verb, if `takes` parses it. */
+  /** The verb's parsed argument. Undefined if `takes` only names a shape and has no parser. */
   readonly value: ValueOf<T>;
   readonly beside: KeywordValues<M>;
   readonly verb: MapEntry;
@@ -37,7 +37,7 @@ export interface VerbDefinition<T = Keyword['takes'], M = Modifiers, S = object>
     readonly needed?: Text;
     readonly hint?: Text;
   };
-  /** Common wrong keyword -> what to write instead. */
+  /** Maps a keyword that users often write by mistake to a hint on what to write instead. */
   readonly instead?: Readonly<Record<string, Text>>;
   /** The kind of name that `as` binds for this verb; default: `step`. */
   readonly handle?: BoundKind;

@@ -1,4 +1,4 @@
-/** `expect`: checks the cluster, or the output of a terminal since its last step. */
+/** `expect`: checks the cluster, or what a terminal has printed since the last step that used it. */
 
 import { msg } from '../../errors/message.ts';
 import { t } from '../../plugin/types.ts';
@@ -15,7 +15,7 @@ export interface ExpectStepFields {
   readonly within: TimeLimit | undefined;
   /** The check must hold for this whole period. */
   readonly throughout: number | undefined;
-  /** Instead of checks: the expected output of a terminal since its last step. */
+  /** Set instead of `checks`: what a terminal must have printed since the last step that used it. */
   readonly screen?: { readonly terminal: string; readonly result: ExpectedResult };
 }
 

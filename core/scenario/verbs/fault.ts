@@ -1,4 +1,4 @@
-/** `fault`: injects a fault, immediately or at a certain call or event of a process. */
+/** `fault`: injects a fault, either immediately or when a process reaches a given system call or event. */
 
 import { createMessage, msg, render } from '../../errors/message.ts';
 import { faultLasts } from '../../plugin/define.ts';

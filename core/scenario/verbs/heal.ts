@@ -12,7 +12,7 @@ import { defineVerb } from './define-verb.ts';
 
 const KEYWORDS = ['all', 'daemons', 'everything'] as const;
 
-/** The argument of `heal`. `word` is set if it is a keyword, and not the handle of a fault. */
+/** The argument of `heal`. `word` is set if the argument is a keyword such as `all`, not the `as` name of a fault. */
 export interface HealTarget {
   readonly handle: string;
   readonly word?: (typeof KEYWORDS)[number];

@@ -1,4 +1,4 @@
-/** The verbs, in the order of docs and editors. To add one, create a file and list it here. */
+/** All step verbs, in the order that docs and editors list them. To add a verb, create a file and list it here. */
 
 import type { Keywords } from '../grammar/word.ts';
 import { COMMON_STEP_KEYS } from './common.ts';
@@ -45,7 +45,7 @@ export function isVerb(key: string): key is Verb {
   return Object.hasOwn(VERBS, key);
 }
 
-/** Returns the modifiers of a verb. The options of a fault come from its plugin. */
+/** Returns the modifiers of a verb. Excludes fault options, which each fault's plugin defines. */
 export function verbModifiers(verb: Verb): Keywords {
   return { ...verbDefinition(verb).beside, ...COMMON_STEP_KEYS };
 }

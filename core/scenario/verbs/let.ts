@@ -11,7 +11,7 @@ import type { ValueType } from '../grammar/word.ts';
 import type { Binding } from '../step-parts.ts';
 import { defineVerb } from './define-verb.ts';
 
-/** `{ old: leader QuorumPeerMain, path: /lock }`. Each binding can use the names before it. */
+/** Parses `{ old: leader QuorumPeerMain, path: /lock }`. Each binding can use the names bound before it. */
 export const bindings: ValueType<readonly Binding[]> = {
   kind: 'bindings',
   read(node, scope, what) {

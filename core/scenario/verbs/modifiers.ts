@@ -46,7 +46,7 @@ export const terminal = {
   example: 'terminal: alice',
 };
 
-/** The expected output. A plain text or matcher applies to `main`. */
+/** Defines the modifier for a command's expected output. A bare string or matcher applies to the `main` stream. */
 export function expectOutput(main: DefaultStream, about: string) {
   const takes: ValueType<ExpectedResult> = {
     kind: 'result',

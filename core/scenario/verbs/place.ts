@@ -1,4 +1,4 @@
-/** Reads `host` and `terminal` of a step, which say where its command is typed. */
+/** Parses a step's `host` and `terminal` keys, which determine where its command runs. */
 
 import { msg } from '../../errors/message.ts';
 import { nearest } from '../../plugin/names.ts';
@@ -21,7 +21,7 @@ interface StepWithHost {
 export function readStepHost(step: StepWithHost, scope: Scope): Selector | undefined {
   const { beside, map, base } = step;
   if (entryOf(map, 'terminal')) return readStepTerminal(step, scope)?.host;
-  // A misspelt `host` key has already been reported.
+  // Do not report a missing `host` if the key is merely misspelt, since the typo has already been reported.
   const isMisspelt = map.entries.some(
     ({ key }) => WRONG_HOST_KEYS.includes(key) || (key !== 'host' && nearest(key, ['host'])),
   );
@@ -57,7 +57,7 @@ export function readStepTerminal(
     return scope.report('language/terminal-hosts', { name: terminal, text }, hostAt);
   }
   scope.useTerminal(terminal, at);
-  // The first step in the terminal was invalid and has been reported.
+  // Report nothing more if the terminal's or this step's host was invalid, since that is already reported.
   if (!known.host || (hostAt && !host)) return undefined;
   if (hostAt && host && describeSelector(host) !== describeSelector(known.host)) {
     const parameters = { name: terminal, host: describeSelector(known.host) };

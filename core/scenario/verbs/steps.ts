@@ -17,7 +17,7 @@ interface Group {
   readonly always: readonly Check[];
   readonly never: readonly Check[];
   readonly names: GroupNames;
-  /** How many of the steps run; by default all. */
+  /** How many of the steps to pick at random and run. Default: all. */
   readonly choose?: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** `before` and `after` of a fault: the call or event of a process that triggers it. */
+/** Parses a fault's `before` and `after` keys: the system call or event that triggers the fault. */
 
 import { msg } from '../../errors/message.ts';
 import { TEXT_SCHEMA } from '../../plugin/json-schema.ts';

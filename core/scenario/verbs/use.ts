@@ -1,4 +1,4 @@
-/** `use`: runs the steps of another file. They see only the values of `with`, and bind only local names. */
+/** `use`: runs the steps of another file. Those steps see only the values in `with`, and their names stay local. */
 
 import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';

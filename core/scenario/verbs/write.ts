@@ -1,4 +1,4 @@
-/** `write`: edits a file as in an editor. */
+/** `write`: changes a file on a host, as a user would in an editor. */
 
 import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
@@ -49,7 +49,7 @@ export const write = defineVerb({
   },
 });
 
-/** A path or the name of a configuration file. `from: conf` requires a file of the cluster. */
+/** Whether the target is valid: an absolute path or a configuration file's name. `from: conf` needs a cluster's file. */
 function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): boolean {
   const files = new Set(scope.cluster.hosts.flatMap((plan) => Object.keys(plan.conf)));
   const isPath = text.startsWith('/');

@@ -154,7 +154,7 @@ export class TimeoutCauseFinder {
     return host !== undefined && role?.port?.(host) === port;
   }
 
-  /** Whether `record` is a lasting non-network fault, such as a slow disk, on the peer's host. */
+  /** Whether `record` starts a non-network fault, such as a slow disk, on the peer's host. */
   private touches(record: TraceRecord, { lane }: Peer): boolean {
     if (!isFault(record)) return false;
     const { linksOf, touchedBy } = this.sources.alterations;

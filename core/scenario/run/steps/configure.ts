@@ -14,7 +14,7 @@ import { StepFailure, type StepOutcome } from '../outcome.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 import { saveFile } from './write.ts';
 
-/** Without a value, the key is removed. */
+/** Sets a configuration key, or removes the key if there is no value. */
 type Change = readonly [key: string, value?: string];
 
 export async function runConfigure(running: RunningStep<'configure'>): Promise<StepOutcome> {
@@ -54,7 +54,7 @@ async function editFile(
     throw new StepFailure(msg`[invalid-xml] ${path} on ${host} is not valid XML: ${why}`);
   }
   const after = changes.reduce((text, change) => applyChange(file, text, change), before);
-  // Save the main file even if unchanged. On a host without power, reading returns nothing and only saving fails.
+  // Save the main file even if unchanged, so that the step fails on a powered-off host, where only saving fails.
   if (after !== before || path === file.path) await saveFile(context, host, path, after, false);
 }
 

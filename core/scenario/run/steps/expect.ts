@@ -25,7 +25,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<void> {
   }
 }
 
-/** Waits until the check holds. Fails if that happens outside the bounds of `within`. */
+/** Waits until the check holds. Fails if it holds before the lower bound of `within`, or not by the upper bound. */
 async function waitUntilTrue(running: RunningStep<'expect'>, run: CheckRun): Promise<void> {
   const { timeline } = running.context;
   const { min, max } = running.step.within!;

@@ -75,7 +75,7 @@ async function inject(running: RunningStep<'fault'>): Promise<readonly string[]>
   return injector.targetHosts();
 }
 
-/** Waits for a round trip to the hosts, so that the timeline sees the effect of its last action. */
+/** Waits for one round trip to the hosts, so that the effects of the last command sent to them become visible. */
 export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
   return timeline.sleepUntil(timeline.now + 2 * timeline.lane.lookahead + 1);
 }
@@ -110,7 +110,7 @@ function faultTitle({ title, messages }: Step<'fault'>): Text {
   return messages?.title ? createMessage('timeline/fault', messages.title.facts, text) : text;
 }
 
-/** Arms the fault on the first host it affects. The other hosts get it once the timeline sees it fire. */
+/** Installs the trigger on the first affected host. Other hosts get the fault once the timeline sees it fire. */
 function arm(
   running: RunningStep<'fault'>,
   definition: FaultDefinition,

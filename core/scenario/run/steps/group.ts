@@ -14,14 +14,14 @@ export async function runGroup({ context, step, scope }: RunningStep<'steps'>): 
   monitor.close();
 }
 
-/** Picks `choose` steps at random, and keeps their order. */
+/** If the group has `choose: n`, picks n of its steps at random and keeps their order. Otherwise returns all steps. */
 function chosen({ steps, choose }: Step<'steps'>, random: RandomStream): readonly Step[] {
   if (choose === undefined) return steps;
   const some = new Set(random.shuffle(steps).slice(0, choose));
   return steps.filter((step) => some.has(step));
 }
 
-/** All branches begin at once, so that every `wait` is active before anything runs. */
+/** Starts all branches at the same time, so that a `wait` in one branch cannot miss an event caused by another. */
 export async function runParallel(running: RunningStep<'parallel'>): Promise<void> {
   const { context, step, scope } = running;
   const names = step.steps.map(() => scope.names.branch());

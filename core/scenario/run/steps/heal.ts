@@ -29,7 +29,7 @@ function endFault(name: string, names: BoundNames): void {
   const handle = names.handle(name);
   if (!handle?.heal)
     throw new StepFailure(msg`[is-no-fault-that] \`${name}\` is not a lasting fault`);
-  // A fault that was skipped by `if possible` counts as ended, but may still be healed.
+  // Reject healing a fault that has ended, unless `if possible` skipped it, which also marks it as ended.
   if (handle.endedAt !== undefined && !handle.wasSkipped) {
     throw new StepFailure(msg`[already-ended] \`${name}\` has already ended`, { kind: 'fault' });
   }

@@ -1,4 +1,4 @@
-/** `run`: types a command into a host's terminal. With `within`, repeats it until it matches. */
+/** `run`: runs a command in a host's terminal. With `within`, retries the command until its result matches. */
 
 import { english, msg } from '../../../errors/message.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
@@ -86,14 +86,14 @@ async function typeOnce(running: RunningStep<'run'>, host: string): Promise<Type
 /** Returns the command line of a step and its options, with their placeholders filled in. */
 export function fillCommand({ context, step, scope }: RunningStep<'run'>) {
   const fill = (text: string) => expandPlaceholders(text, scope.names.text);
-  // Hidden from `history`, which would show a learner how the exercise broke the cluster.
+  // Keep an exercise's scripted commands out of the shell history, which would reveal how the cluster was broken.
   const isSecret = context.scenario.exercise !== undefined && !scope.byHand && !scope.setup;
   const env = mapValues(isSecret ? { ...step.env, HISTSIZE: '0' } : step.env, fill);
   const stdin = step.stdin && fill(step.stdin);
   return { text: fill(step.text).trimEnd(), options: { stdin, env, dir: step.dir } };
 }
 
-/** Builds the failure for a program that waits for input in the default terminal, which has no keyboard. */
+/** Builds the failure for a program that waits for input in the default terminal, where no step can type. */
 function inputWaitFailure(command: TypedCommand): StepFailure {
   const message = msg`[waits-keyboard-nobody] \`${command.waits?.program}\` waits for the keyboard, and nobody types`;
   return new StepFailure(message, {

@@ -20,7 +20,7 @@ export interface RunningStep<V extends Step['verb'] = Step['verb']> {
   readonly scope: StepScope;
 }
 
-/** A fault step that waits for the call or event that triggers it. */
+/** A fault step that is waiting for its trigger, a system call or an event. */
 export interface ArmedStep {
   readonly step: Step<'fault'>;
   readonly path: string;

@@ -1,4 +1,4 @@
-/** `run`, `type` and `expect` in a named terminal. With `within`, later output counts too. */
+/** Implements `run`, `type` and `expect` in a named terminal. With `within`, waits for further output to match. */
 
 import { msg } from '../../../errors/message.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
@@ -85,7 +85,7 @@ async function typeAndCompare(
   for (let attempts = 1; ; attempts++) {
     const command = type();
     await untilExitOrPrompt(timeline, command);
-    // A command that has ended can be repeated; a waiting program may print more output.
+    // Retry a command that has exited. If the program is still running, wait for more output instead.
     const next = nextAttempt(step, command, timeline.now);
     const check = () =>
       compareResult(command, step.result, scope.names, step.verb === 'run' ? [0] : 'any');
@@ -110,13 +110,13 @@ async function typeAndCompare(
   }
 }
 
-/** Returns when to repeat a command that has ended, if at all. */
+/** Returns the time at which to retry a command that has exited, or undefined if it is not to be retried. */
 function nextAttempt(step: Step<'run' | 'type'>, command: TypedCommand, now: number) {
   if (step.verb !== 'run' || !step.within || command.exit === undefined) return undefined;
   return Math.max(now, command.startedAt + step.within.every);
 }
 
-/** Compares after each new output. On a mismatch, returns a function that builds the failure. */
+/** Compares the result whenever new output arrives. If it never matches, returns a function that builds the failure. */
 async function waitForMatch(
   { timeline }: StepContext,
   command: TypedCommand,

@@ -1,6 +1,6 @@
 /**
  * `transcript`: types the commands of a pasted session and compares the output, but not exit codes.
- * If a program waits for input, the line after its prompt is typed into it.
+ * If a program waits for input, the transcript's text after the program's prompt is sent as that input.
  */
 
 import { msg } from '../../../errors/message.ts';
@@ -83,7 +83,7 @@ function compare(
   if (context.commands.rewrites && step.rewritable) {
     const blank = expected.length - trimmedLines(expected.join('\n')).length;
     const fresh = rewriteScreen(expected, seen, scope.names.text);
-    // Keeps the author's empty lines before the next prompt.
+    // Preserve the blank lines that the transcript has before the next prompt.
     const after = [...fresh, ...Array<string>(blank).fill('')];
     const { file, line, column } = at;
     context.commands.rewrites.push({ file, line, indent: column - 1, before: expected, after });
@@ -118,7 +118,7 @@ function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedComman
   throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, hint });
 }
 
-/** Compares the directory of a prompt, which is `~`, a path, or only the last part of a path. */
+/** Whether a pasted prompt's directory (`~`, a path, or just a base name) matches the shell's actual directory. */
 function isSameDirectory(pasted: string, real: string): boolean {
   const whole = real.replace(/^~/, '/root');
   if (pasted.startsWith('~') || pasted.startsWith('/')) {

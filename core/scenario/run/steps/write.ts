@@ -1,4 +1,4 @@
-/** `write`: edits a file as in an editor. */
+/** `write`: changes a file on a host, as a user would in an editor. */
 
 import { msg } from '../../../errors/message.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';

@@ -6,7 +6,7 @@ import type { ClusterPlan } from '../../../plugin/cluster-plan.ts';
 export class Addresses {
   /** Host -> the addresses assigned to it during the run, oldest first. */
   private readonly assigned = new Map<string, readonly string[]>();
-  /** Host -> the ids of the faults that hide it. Its names resolve again when all these faults have ended. */
+  /** Host -> the ids of the faults that make its names unresolvable. The names resolve again once all have ended. */
   private readonly hiddenBy = new Map<string, Set<string>>();
 
   current({ hosts }: ClusterPlan, host: string): string {
@@ -43,7 +43,7 @@ export class Addresses {
   }
 }
 
-/** Skips the network, gateway and broadcast addresses of each /24. */
+/** Returns the next IP address, skipping the network, gateway and broadcast addresses of each /24. */
 function successor(address: string): string {
   const [a, b, subnet = 0, last = 0] = address.split('.').map(Number);
   return last < 254 ? `${a}.${b}.${subnet}.${last + 1}` : `${a}.${b}.${(subnet + 1) % 256}.2`;

@@ -11,7 +11,7 @@ export interface FaultRecord {
   readonly title: Text;
   readonly path: string;
   readonly hosts: readonly string[];
-  /** Empty if the fault hits whole hosts. */
+  /** The programs that the fault targets. Empty if it targets whole hosts. */
   readonly programs: readonly string[];
 }
 
@@ -20,11 +20,11 @@ export class FaultState {
   /** All faults so far, by id, with their targets. */
   readonly injected = new Map<string, FaultRecord>();
   rules: readonly LinkRule[] = [];
-  /** By fault id, including healed faults: changes to links, and affected hosts. */
+  /** The link rules that each fault added, by fault id. Like `touchedBy` (affected hosts), includes healed faults. */
   readonly linksOf = new Map<string, LinkRule[]>();
   readonly touchedBy = new Map<string, ReadonlySet<string>>();
   readonly addresses = new Addresses();
-  /** Keyed by host, plus the directory if the fault names one. */
+  /** The current disk faults, keyed by host, plus the directory if the fault is limited to one. */
   private readonly disks = new Map<string, DiskFault | undefined>();
   private readonly clocks = new Map<string, { offsetMs: number; ratePpm: number }>();
 

@@ -6,7 +6,7 @@ import type { NameValues } from '../../step-parts.ts';
 
 /** The result of a step with `as:`. */
 export interface StepHandle {
-  /** Microseconds. For a lasting fault: when it was healed. */
+  /** When the step ended, in microseconds. For a lasting fault, when the fault was healed. */
   endedAt: number | undefined;
   /** When a fault began. `since` counts from this time. */
   beganAt?: number | undefined;
@@ -31,7 +31,7 @@ export class BoundNames {
     private readonly faults: StepHandle[] = [],
   ) {}
 
-  /** Copies the names for a loop iteration or a used file: all of them for `closed`, or only the listed names. */
+  /** Copies the names into an inner scope: all names for a loop (`closed`), or the listed names for an included file. */
   inner(seen: 'closed' | readonly string[]): BoundNames {
     const copy = this.branch();
     if (seen === 'closed') return copy;
@@ -138,7 +138,7 @@ export class BoundNames {
   };
 }
 
-/** False for the internal names of faults without `as:`, which a file cannot contain. */
+/** Whether the user chose the name. Faults without `as:` get internal names that start with NUL. */
 function isUserName(name: string): boolean {
   return !name.startsWith('\0');
 }

@@ -1,4 +1,4 @@
-/** Sends each query to its host once. The host then emits an event whenever the answer changes. */
+/** Subscribes to host state: sends each query once, after which the host emits an event whenever the answer changes. */
 
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { TraceValue } from '../../../machine/system.ts';

@@ -1,4 +1,4 @@
-/** Resolves selectors among running processes, ordered by the rank that their role reports. */
+/** Resolves selectors to hosts and running processes. Processes are ordered by the rank that they report. */
 
 import { concat, msg, type Text, TranslatableError } from '../../../errors/message.ts';
 import type { ProcessView } from '../../../plugin/define.ts';
@@ -20,7 +20,7 @@ export interface SelectorContext {
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[];
 }
 
-/** Returns host names in file order. `others`: the hosts that `rest` excludes. */
+/** Returns the selected host names in cluster file order. `others` lists the hosts that the `rest` selector excludes. */
 export function resolveHosts(
   selector: Selector,
   world: SelectorContext,

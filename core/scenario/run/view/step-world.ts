@@ -66,8 +66,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
   private readonly targeted = new Map<Selector, readonly ProcessView[]>();
 
   /**
-   * `label` is unique to the step, and seeds its random choices. `events` ignores what happened
-   * before `since`.
+   * `label` is unique to the step, and seeds its random choices. The `events` method omits events
+   * that occurred before `since`.
    */
   constructor(
     protected readonly sources: WorldSources,
@@ -130,8 +130,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   /**
-   * Returns a view for a plugin, in which `last`, `any` and `all` resolve unprefixed event kinds in that
-   * plugin, and ignore events before `from` (microseconds).
+   * Returns a view for one plugin's code. Its `last`, `any` and `all` methods qualify bare event kinds with
+   * the plugin's name, and ignore events before `from` (microseconds).
    */
   forPlugin(plugin: string, from = 0): this {
     return Object.create(this, { caller: { value: { plugin, from } } }) as this;
@@ -189,7 +189,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
     return targets;
   }
 
-  /** Returns the hosts of the selected processes, or the selected hosts if there are none. */
+  /** Returns the hosts of the selected processes or, if no process was selected, the selected hosts. */
   targetHosts(): readonly string[] {
     const ofProcesses = [...this.targeted.values()].flat().map(({ host }) => host);
     return unique(ofProcesses.length > 0 ? ofProcesses : [...this.resolved.values()].flat());

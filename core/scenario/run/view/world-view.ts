@@ -1,4 +1,4 @@
-/** The processes and hosts as the timeline sees them. Built from events, so it lags by one look-ahead. */
+/** The timeline's view of processes and hosts. Built from their events, so it lags by one look-ahead interval. */
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
@@ -19,12 +19,12 @@ export const PROCESS_KINDS: readonly string[] = [
 
 interface LivingProcess extends ProcessView {
   readonly lane: number;
-  /** Inherited from the parent shell; undefined for the default terminal. */
+  /** The terminal that the process runs in, inherited from its parent shell. Undefined for the default terminal. */
   readonly terminal: string | undefined;
 }
 
 export class WorldView {
-  /** By lane, ascending by pid. */
+  /** The running processes, indexed by lane and sorted by pid. */
   private readonly living: LivingProcess[][];
   private readonly powered = new Set<string>();
   private readonly changes = new Map<string, EventPlace>();
@@ -103,7 +103,7 @@ export class WorldView {
     return this.history.get(kind) ?? [];
   }
 
-  /** Converts a trace record to the event type of the plugin API. Caches the last result for further listeners. */
+  /** Converts a trace record to a plugin API event. Caches the last result, since several listeners get each record. */
   event(record: TraceRecord): TraceEvent {
     if (this.lastConverted?.record !== record)
       this.lastConverted = { record, event: this.toEvent(record) };
@@ -152,7 +152,7 @@ export class WorldView {
     return this.living[lane]!.find((livingProcess) => livingProcess.pid === pid);
   }
 
-  /** Replaces the process with the same pid. */
+  /** Stores a process, replacing any entry with the same pid. */
   private put(process: LivingProcess): void {
     const processes = this.living[process.lane]!;
     const at = processes.findIndex(({ pid }) => pid >= process.pid);
@@ -170,7 +170,7 @@ export class WorldView {
     return place;
   }
 
-  /** Applies `edit` to a copy of the process. Without `edit`, removes the process. */
+  /** Replaces the event's process with a copy that has `edit` applied, or removes the process if `edit` is omitted. */
   private change(record: TraceRecord, edit?: Partial<LivingProcess>): void {
     const { lane, pid } = record;
     const process = this.find(lane, pid);

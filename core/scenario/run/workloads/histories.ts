@@ -1,4 +1,4 @@
-/** Collects the histories of workloads that name a model, and checks them when the run has ended. */
+/** Records the operation histories of workloads that have a data model, and checks linearizability after the run. */
 
 import { msg } from '../../../errors/message.ts';
 import { QuorateError } from '../../../errors/quorate-error.ts';
@@ -30,12 +30,12 @@ interface Recorded extends HistoryOperation {
 interface History {
   readonly workload: WorkloadModel;
   readonly model: Model;
-  /** By process and id. An operation that failed had no effect, and is removed. */
+  /** The operations, keyed by process and id. Failed operations are removed, since they had no effect. */
   readonly operations: Map<string, Recorded>;
 }
 
 export class Histories {
-  /** By the name of the workload, after {@link check}. */
+  /** The results by workload name, filled in by {@link check}. */
   private readonly results = new Map<string, HistoryResult>();
   private readonly histories = new Map<string, History>();
 
@@ -77,7 +77,7 @@ export class Histories {
     return { ...result, measures: isUnproven ? others : result.measures, history };
   }
 
-  /** Lists the histories without any recorded output, which are trivially linearizable. */
+  /** Lists the workloads whose history has no recorded output, and is therefore trivially linearizable. */
   get vacuous(): VacuousCheck[] {
     return [...this.histories.values()].flatMap(({ workload: { name, at }, operations }) => {
       if ([...operations.values()].some(({ output }) => output !== undefined)) return [];
@@ -135,7 +135,7 @@ function idOf({ lane, pid, data }: TraceRecord): string {
   return `${lane}/${pid}/${data.id}`;
 }
 
-/** Reports each model step to the watchdog, so that it detects a hung step but allows a long search. */
+/** Wraps a model to report progress on each step, so that the watchdog catches a hung step but allows a long search. */
 function withWatchdog(model: Model, progress: ProgressListener | undefined): Model {
   let calls = 0;
   return {

@@ -69,7 +69,7 @@ export class Measures {
   }
 }
 
-/** Returns the periods that count, or undefined for the whole timeline. */
+/** Returns the periods over which to compute a measure, or undefined for the whole timeline. */
 function periodsOf(
   { during, outside, since }: MeasureWindow,
   names: BoundNames,

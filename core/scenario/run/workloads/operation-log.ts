@@ -19,7 +19,7 @@ export interface MeasureExtent {
 }
 
 export class OperationLog {
-  /** `source/measure` -> the event that reported `lost`, or a measure of the workload. */
+  /** `source/measure` -> the event that reported the value of `lost` or of a workload-defined measure. */
   private readonly reported = new Map<string, TraceRecord>();
   private readonly operations = new Map<string, LoggedOperation>();
   private readonly subjects = new Map<string, OperationSubject>();
@@ -27,7 +27,7 @@ export class OperationLog {
   private readonly dueAt = new Map<string, number>();
   private readonly starts = new Map<string, EventRef>();
 
-  /** Records the start of a process. `source` identifies it among those of the workload. */
+  /** Records the start of a workload process. `source` identifies the process within the workload. */
   started(source: string, dueAt: number, event: EventRef): void {
     this.starts.set(source, event);
     this.dueAt.set(source, dueAt);
@@ -50,7 +50,7 @@ export class OperationLog {
     operation.subject.end(operation, data.end as LoggedOperation['end'], time);
   }
 
-  /** Records the exit of a process. If it failed, its subjects count as waiting from now on. */
+  /** Records a process's exit. If it failed (`gaveUp`), its clients, files or regions are in an outage from now on. */
   exited(source: string, time: number, gaveUp: boolean): void {
     for (const subject of this.subjects.values()) {
       if (subject.source !== source) continue;
@@ -60,7 +60,7 @@ export class OperationLog {
     }
   }
 
-  /** Sets `lost`, or a measure defined by the workload. Values of several hosts are added. */
+  /** Records the value of `lost` or a workload-defined measure. Values from different hosts are summed. */
   measured(source: string, name: string, record: TraceRecord): void {
     this.reported.set(`${source}/${name}`, record);
   }
@@ -69,7 +69,7 @@ export class OperationLog {
     return this.eventsOf('lost').length;
   }
 
-  /** Returns the value, or the reason why there is none. */
+  /** Returns the value of a measure, or a message that explains why it has no value. */
   value(name: string, extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
     if (name === 'lost') return sum(this.eventsOf(name).map(numberIn));
     if (name === 'unserved') return this.unserved(extent).length;
@@ -115,7 +115,7 @@ export class OperationLog {
   }
 
   /**
-   * Returns the events behind a bad value: the first operation with each error, with the most frequent error
+   * Returns the events that explain a measure's value: the first operation with each error, most frequent error
    * last. If no operation failed, returns the operation that ended the longest wait or is still waiting.
    */
   evidence(name: string, extent: MeasureExtent): readonly EventRef[] {
@@ -231,7 +231,7 @@ function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly 
   return maxBy([{ from: 0, to: 0 }, ...gaps], periodLength)!;
 }
 
-/** Uses the nearest-rank method. */
+/** Returns a percentile of the operations' latencies, by the nearest-rank method. */
 function percentile(acknowledged: readonly LoggedOperation[], percent: number): number | Message {
   if (acknowledged.length === 0)
     return msg`[no-operation-acknowledged] no operation was acknowledged`;

@@ -1,4 +1,4 @@
-/** Runs a workload on its host, and records its operations in the trace, which has no clock skew. */
+/** Runs a workload on its host. Records its operations in the trace, whose timestamps are free of clock skew. */
 
 import { english, messageToNotes } from '../../../errors/message.ts';
 import type { Program, System } from '../../../machine/system.ts';
@@ -10,9 +10,9 @@ export const STOP_COMMAND = 'stop-workload';
 export const WORKLOAD_KIND = {
   /** `{ workload }` */
   started: 'workload/started',
-  /** `{ workload, id, what }`; in a history also `client`, and `input` as JSON. */
+  /** Fields: `{ workload, id, what }`. If the workload has a data model, also `client`, and `input` as JSON. */
   begun: 'workload/begun',
-  /** `{ workload, id, end, why }`; `end` is `acknowledged`, `failed` or `unknown`. In a history also `output`. */
+  /** Fields: `{ workload, id, end, why }`, plus `output` with a model. `end`: `acknowledged`, `failed` or `unknown`. */
   ended: 'workload/ended',
   /** `{ workload }`: the workload has been asked to stop. */
   stopping: 'workload/stopping',
@@ -22,15 +22,15 @@ export const WORKLOAD_KIND = {
   measured: 'workload/measured',
 } as const;
 
-/** The prefix of a note that names an operation's subject. It distinguishes the note from host names. */
+/** Prefixes the event note that names an operation's client, file or region, to distinguish it from host names. */
 export const SUBJECT_PREFIX = 'for ';
 
-/** The prefix of a note with the id of an operation that a measure counts. */
+/** Prefixes the event note that holds the id of an operation counted by a measure. */
 export const COUNTED_OPERATION_PREFIX = 'operation ';
 
 const STARTUP = { minMs: 1, maxMs: 3 };
 
-/** Wraps a workload in a program. Arguments: workload name, options, and the host's position, such as `2/3`. */
+/** Wraps a workload in a program. Its arguments are the workload's name, its options, and `2/3` for host 2 of 3. */
 export function workloadProgram(name: string, definition: () => WorkloadDefinition): Program {
   return {
     name,
@@ -92,7 +92,7 @@ class ProcessOperations implements Operations {
   begin(what: string, subject?: string, call?: Parameters<Operations['begin']>[2]): Operation {
     const { sys, workload } = this;
     const id = this.nextId++;
-    // The subject is a note, which is not hashed, so that stored recordings keep their trace hash.
+    // Attach the subject as a note, not a field: notes are not hashed, so old recordings keep their trace hash.
     sys.observe(
       WORKLOAD_KIND.begun,
       { workload, id, what, ...(call && { client: `${call.client}`, input: toJson(call.input) }) },
@@ -145,7 +145,7 @@ class ProcessOperations implements Operations {
   }
 }
 
-/** Serializes to JSON. `JSON.stringify` alone turns every `Map` into `{}`, so different answers would be equal. */
+/** Serializes to JSON, including `Map`s. Plain `JSON.stringify` yields `{}` for them, hiding different responses. */
 function toJson(data: unknown): string {
   return JSON.stringify(data ?? null, (_, value: unknown) => {
     const type = Object.prototype.toString.call(value);

@@ -1,4 +1,4 @@
-/** One client, file or region of a workload, and how long it waited. Times are in microseconds. */
+/** Tracks the outages of one subject of a workload: a client, file or region. Times are in microseconds. */
 
 import type { Text } from '../../../errors/message.ts';
 import type { EventRef } from '../../../kernel/trace.ts';
@@ -23,15 +23,15 @@ export interface Outage extends Period {
 
 export class OperationSubject {
   readonly operations: LoggedOperation[] = [];
-  /** When the subject's process exited. Undefined if the process is running or has failed. */
+  /** When the subject's process exited normally. Undefined if the process is still running or has failed. */
   goneAt: number | undefined;
   private readonly ended: Outage[] = [];
   private longest: Outage | undefined;
   private readonly open = new Set<LoggedOperation>();
-  /** The start of a wait without an open operation: during preparation, or after a failure. */
+  /** When the subject began to wait with no operation in flight: while preparing, or after a failure. */
   private waitsSince: number | undefined;
 
-  /** `source`: the process of the workload. `name` is empty if the workload names no subjects. */
+  /** `source` identifies the workload process. `name` is empty if the workload does not name its subjects. */
   constructor(
     readonly source: string,
     readonly name: Text,
@@ -66,12 +66,12 @@ export class OperationSubject {
     if (!this.longest || periodLength(outage) > periodLength(this.longest)) this.longest = outage;
   }
 
-  /** Ends all open operations with an unknown result. */
+  /** Ends all in-flight operations with an unknown result. */
   abandon(time: number): void {
     for (const operation of this.open) this.end(operation, 'unknown', time);
   }
 
-  /** Lists the outages. `onlyLongest` skips all ended outages but the longest, since checks call this often. */
+  /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */
   outages(now: number, onlyLongest: boolean): readonly Outage[] {
     const ended = onlyLongest ? (this.longest ? [this.longest] : []) : this.ended;
     const [oldest] = this.open;

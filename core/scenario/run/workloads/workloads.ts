@@ -1,4 +1,4 @@
-/** Runs workloads from the first to the last step, and computes their measures. */
+/** Runs workloads for the duration of the timeline, and computes their measures. */
 
 import {
   english,
@@ -30,10 +30,10 @@ import { type MeasureExtent, OperationLog } from './operation-log.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX, WORKLOAD_KIND } from './operations.ts';
 import { type Outage, periodLength } from './subject.ts';
 
-/** Maximum time in microseconds for a workload to end after the request to stop. */
+/** How long a workload may take to exit after it is asked to stop. */
 const STOP_TIMEOUT_US = 300_000_000;
 
-/** An outage counts as hidden by `longest-gap` if it is at least twice as long, and longer by this margin. */
+/** Warn that `longest-gap` hides an outage if the outage is at least twice the gap, and longer by this margin. */
 const HIDDEN_OUTAGE_MARGIN_US = 5_000_000;
 
 /** Microseconds. Shorter outages are not listed or charted. */
@@ -44,10 +44,10 @@ interface Worker {
   pid?: number;
   start?: TraceRecord;
   exitedAt?: number;
-  /** How the process ended, if it did so before the request to stop. */
+  /** How the process exited, if it exited before it was asked to stop. */
   early?: Text;
   hasEndedByItself?: boolean;
-  /** The event of a wait without a timeout, if the process is in one. */
+  /** If the process is blocked in a wait without a timeout, the event that recorded this wait. */
   endless?: TraceRecord | undefined;
 }
 
@@ -92,7 +92,7 @@ export class Workloads {
       const options = JSON.stringify(expandDeep(model.options, names.text));
       const hasModel = context.registry.workloads.get(model.workload)!.definition.model;
       for (const [index, host] of hosts.entries()) {
-        // Passed only to workloads with a model, so that the traces of stored recordings do not change.
+        // Pass this argument only to workloads with a data model, so that old recordings keep their traces.
         const share = hasModel ? [`${index + 1}/${hosts.length}`] : [];
         const argv = [model.workload, model.name, options, ...share];
         timeline.send(host, { verb: 'start', program: model.workload, argv });
@@ -107,7 +107,7 @@ export class Workloads {
     for (const running of this.running.values()) running.startedAt = this.context.timeline.now;
   }
 
-  /** Asks all workloads to stop and waits for their end. @throws StepFailure */
+  /** Asks all workloads to stop and waits until they exit. @throws StepFailure */
   async stop(): Promise<void> {
     const { timeline } = this.context;
     if (this.running.size === 0) return;
@@ -156,7 +156,7 @@ export class Workloads {
     return workers && all.filter(isWorker);
   }
 
-  /** Returns a measure for a check. With `soFar`, an outage is 0 while no operation has begun. */
+  /** Returns a measure's value for a check. With `soFar`, an outage measure is 0 until the first operation begins. */
   checked(
     workload: string,
     name: string,
@@ -213,7 +213,7 @@ export class Workloads {
     });
   }
 
-  /** The longest outage of each workload, longest first. Empty unless a check has read an outage. */
+  /** The longest outage of each workload, longest first. Empty unless some check has used an outage measure. */
   get checkedOutages(): readonly { readonly model: WorkloadModel; readonly outage: Outage }[] {
     const all = [...this.running.values()];
     if (!all.some(({ isOutageChecked }) => isOutageChecked)) return [];
@@ -285,7 +285,7 @@ export class Workloads {
     });
     this.onWorkerEvent(WORKLOAD_KIND.started, (record, worker, { log, model }) => {
       worker.start = record;
-      // The first operation follows a pause of at most 1.5 times `every`.
+      // The first operation is due within 1.5 times `every`, which is the longest pause between operations.
       const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
       log.started(sourceOf(worker), dueAt, record);
     });
@@ -355,7 +355,7 @@ export function readMeasureResults(
   return Object.fromEntries(results);
 }
 
-/** The failure for a client that waits for a silent server without a time-out. */
+/** Builds the failure for a client that is blocked, without a time-out, on an unresponsive server. */
 function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
   const { key } = endless.data;
   const label = messageFromNotes(endless.awaits, String(endless.data.label));
