@@ -155,7 +155,7 @@ export interface WorkloadResult {
   /** Workload processes that exited before they were asked to stop, with the reason. */
   readonly early: readonly { readonly host: string; readonly how: string; readonly atMs: number }[];
   readonly measures: Readonly<Record<string, MeasureResult>>;
-  /** A warning, set if a check used the overall `longest-gap` but a single client, file or region waited much longer. */
+  /** A warning, set if a check used the overall `longest-gap` but one client, file or region waited much longer. */
   readonly gapHides?: string;
   /** Every outage of a second or more. Only with the option `keepOutages`. */
   readonly outages?: readonly Pick<OutageResult, 'fromMs' | 'toMs' | 'isOpen'>[];

@@ -16,7 +16,7 @@ export type KeyOrigin =
       readonly kind: 'written';
       readonly at: Span;
       readonly host: string | undefined;
-      /** Maps a position in the configuration file to its source location. Set only on the whole-file entry (key ''). */
+      /** Maps a position in the configuration file to its source location. Set only for the whole file (key ''). */
       readonly placeAt?: TextLayer['placeAt'];
     };
 

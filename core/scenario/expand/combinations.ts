@@ -14,7 +14,7 @@ export interface AxisValue extends MapEntry {
   readonly text: string;
 }
 
-/** Returns the Cartesian product, last axis varying fastest. Above `max`, reports an error using `what` and `things`. */
+/** Returns the Cartesian product, last axis fastest. Above `max`, reports an error worded with `what` and `things`. */
 export function combinations(
   axes: readonly Axis[],
   { what, things, max }: { readonly what: string; readonly things: string; readonly max: number },

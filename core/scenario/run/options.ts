@@ -9,7 +9,7 @@ import type { ExternalPeers } from './live/serving.ts';
 
 export interface RunOptions {
   readonly seed: number;
-  /** True if the run is one of many seeds. An unmet `sometimes` then does not fail it, since another seed may meet it. */
+  /** True in a sweep of many seeds. An unmet `sometimes` then does not fail the run, as another seed may meet it. */
   readonly ofSweep?: boolean;
   /** If a transcript's expected output differs, report an update for the file instead of a failure. */
   readonly update?: boolean;

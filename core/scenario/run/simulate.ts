@@ -54,7 +54,7 @@ export interface SimulationOptions
   extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
-  /** Wall-clock pacing, set for a run against real daemons. Such a run skips invariants, as it yields too few events. */
+  /** Wall-clock pacing for a run against real daemons. Such a run skips invariants, as it yields too few events. */
   readonly realTime?: { readonly pace: Pacer; readonly slackMs: number };
   /** Reports the currently running process to the watchdog. */
   readonly progress?: ProgressListener;

@@ -42,7 +42,7 @@ export function buildSchema(kind: SchemaKind, registry: Registry): JsonSchema {
   return withDefinitions(kind, [kind], registry);
 }
 
-/** Returns schemas to be written side by side: `scenario.json` holds all definitions, and the other files refer to it. */
+/** Returns schemas for one folder: `scenario.json` holds all definitions, and the other files refer to it. */
 export function linkedSchemas(registry: Registry): Record<SchemaKind, JsonSchema> {
   const link = (kind: SchemaKind) => ({
     ...headerOf(kind),

@@ -49,7 +49,7 @@ export const write = defineVerb({
   },
 });
 
-/** Whether the target is valid: an absolute path or a configuration file's name. `from: conf` needs a cluster's file. */
+/** Whether the target is an absolute path or a configuration file. With `from: conf`, the cluster must have it. */
 function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): boolean {
   const files = new Set(scope.cluster.hosts.flatMap((plan) => Object.keys(plan.conf)));
   const isPath = text.startsWith('/');

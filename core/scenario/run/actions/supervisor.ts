@@ -80,7 +80,7 @@ export class Supervisor {
     else if (action !== 'start') this.stopped.add(key);
   }
 
-  /** Starts the daemons that are down, optionally only those of `roles`. Resolves when all start commands have exited. */
+  /** Starts the daemons that are down, optionally limited to `roles`. Resolves when all start commands have exited. */
   async startAll(roles?: readonly string[]): Promise<void> {
     const isWanted = (role: string) => roles?.includes(role) ?? true;
     const { hosts } = this.context.scenario.cluster;

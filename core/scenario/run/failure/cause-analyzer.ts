@@ -271,7 +271,7 @@ export class CauseAnalyzer {
     return { events };
   }
 
-  /** Returns an event's causes. For a blocked daemon, follows what blocked it instead of the request it was handling. */
+  /** Returns an event's causes. For a blocked daemon, follows what blocked it, not the request it was handling. */
   private directCause(record: TraceRecord): ChainPart {
     const { history } = this;
     const actor = history.actorOf(record);
@@ -311,7 +311,7 @@ export class CauseAnalyzer {
     return { events, repeats: attempt.length };
   }
 
-  /** Returns the causes of the last event that a shell command triggered in these daemons, such as entering safe mode. */
+  /** Returns the causes of the last event that a command triggered in these daemons, such as entering safe mode. */
   private lastCommand(actors: readonly HostProgram[], until: number): ChainPart[] {
     const { history } = this;
     const isCommandEffect = (record: TraceRecord) =>

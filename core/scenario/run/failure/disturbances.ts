@@ -105,7 +105,7 @@ export class TimeoutCauseFinder {
     return maxBy(found, ({ time }) => time);
   }
 
-  /** Returns the first disturbance of the peer that began during the wait, or else the last one that began before it. */
+  /** Returns the peer's first disturbance that began during the wait, or else its last disturbance before the wait. */
   private silencerOf(peer: Peer, timeOut: TraceRecord): TraceRecord | undefined {
     const { time, data } = timeOut;
     const from = time - Number(data.ms ?? 0) * 1_000 - SLACK_US;

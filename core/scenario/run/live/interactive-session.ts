@@ -160,7 +160,7 @@ export class InteractiveSession {
     }
   }
 
-  /** Checks the `eventually` goals. An exercise never runs the pending `step`, so it is marked as ended at `arrivedAt`. */
+  /** Checks the `eventually` goals. Marks the pending `step` as ended at `arrivedAt`, as an exercise never runs it. */
   private async checkGoals(step: Step | undefined, arrivedAt: number): Promise<void> {
     if (step?.as !== undefined) this.context.names.setHandle(step.as, { endedAt: arrivedAt });
     for (const goal of this.context.scenario.eventually) {
@@ -206,7 +206,7 @@ export class InteractiveSession {
     return answer instanceof Promise ? this.context.timeline.lane.hold(answer) : (answer ?? null);
   }
 
-  /** Returns the output's tail plus the logs of failed programs, since start scripts do not print why a daemon failed. */
+  /** Returns the output's tail plus the logs of failed programs, since start scripts do not print the error. */
   private async errorsOf({ output, startMs }: CommandResult): Promise<string> {
     const printed = output.flatMap((part) => (part.stream === 'typed' ? [] : part.text)).join('');
     const texts = [printed.slice(-MAX_ERROR_CHARS)];

@@ -20,7 +20,7 @@ export interface SelectorContext {
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[];
 }
 
-/** Returns the selected host names in cluster file order. `others` lists the hosts that the `rest` selector excludes. */
+/** Returns the selected host names in cluster file order. `others` lists the hosts that `rest` excludes. */
 export function resolveHosts(
   selector: Selector,
   world: SelectorContext,
