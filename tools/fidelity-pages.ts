@@ -9,7 +9,7 @@ import { COMMANDS as OF_HBASE } from '../plugins/hbase/scripts/hbase.ts';
 import { allCommands, modelledCommands } from '../plugins/hbase/shell/commands/index.ts';
 import * as hdfs from '../plugins/hdfs-ha/absent.ts';
 import { SUBCOMMANDS as OF_HDFS } from '../plugins/hdfs-ha/scripts/hdfs.ts';
-import { ABSENT as OF_WEBHDFS } from '../plugins/hdfs-ha/webhdfs/namenode-operations.ts';
+import { ABSENT_OPERATIONS as OF_WEBHDFS } from '../plugins/hdfs-ha/webhdfs/namenode-operations.ts';
 import * as journalnode from '../plugins/journalnode/absent.ts';
 import { ABSENT_REQUESTS } from '../plugins/kerberos/kadmin/requests.ts';
 import { UNMODELLED_REASONS } from '../plugins/linux/commands/unmodelled.ts';

@@ -7,14 +7,14 @@ import {
   NETWORK_OPTIONS,
   SYSTEMD_OPTIONS,
 } from '../core/scenario/check/sections.ts';
-import { CLUSTER_WORDS, HOST_WORDS } from '../core/scenario/grammar/cluster-words.ts';
+import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../core/scenario/grammar/index.ts';
-import { SCENARIO_WORDS } from '../core/scenario/grammar/scenario-words.ts';
-import { STEPS_FILE_WORDS } from '../core/scenario/grammar/steps-file-words.ts';
+import { SCENARIO_KEYWORDS } from '../core/scenario/grammar/scenario-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../core/scenario/grammar/steps-file-words.ts';
 import {
-  COMBINATOR_WORDS,
-  MATCHER_WORDS,
-  RESULT_WORDS,
+  COMBINATOR_KEYWORDS,
+  MATCHER_KEYWORDS,
+  RESULT_KEYWORDS,
 } from '../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../core/scenario/grammar/word.ts';
 import { toFlowYaml } from '../core/scenario/schema/examples.ts';
@@ -87,10 +87,10 @@ export async function languagePage(): Promise<string> {
     plugin,
   ]);
   return filledIn('docs/language.md', {
-    scenario: words(SCENARIO_WORDS, SCENARIO_KEYS),
-    'steps file': words(STEPS_FILE_WORDS),
-    cluster: words(CLUSTER_WORDS, CLUSTER_KEYS),
-    host: words(HOST_WORDS, HOST_KEYS),
+    scenario: words(SCENARIO_KEYWORDS, SCENARIO_KEYS),
+    'steps file': words(STEPS_FILE_KEYWORDS),
+    cluster: words(CLUSTER_KEYWORDS, CLUSTER_KEYS),
+    host: words(HOST_KEYWORDS, HOST_KEYS),
     sections: sections({
       network: NETWORK_OPTIONS,
       disk: DISK_OPTIONS,
@@ -100,9 +100,9 @@ export async function languagePage(): Promise<string> {
     common: words(COMMON_STEP_KEYS),
     verbs: VERB_NAMES.map(verbSection).join('\n\n'),
     checks: table(['Check', 'About', 'Example', 'Plugin'], checks),
-    combinators: words(COMBINATOR_WORDS),
-    results: words(RESULT_WORDS),
-    matchers: words(MATCHER_WORDS),
+    combinators: words(COMBINATOR_KEYWORDS),
+    results: words(RESULT_KEYWORDS),
+    matchers: words(MATCHER_KEYWORDS),
   });
 }
 

@@ -1,6 +1,10 @@
 /** The sections of the labs in their tutorials, from the texts that the page shows too. */
 
-import { createLineSource, type ShellLine, stepToLines } from '../core/interactive/lesson/lines.ts';
+import {
+  createStepLineContext,
+  type ShellLine,
+  stepToLines,
+} from '../core/interactive/lesson/lines.ts';
 import { lessonSections } from '../core/scenario/lesson.ts';
 import { filledIn } from './markdown.ts';
 import { loaded } from './scenarios.ts';
@@ -24,7 +28,7 @@ export const lessonPages: Readonly<Record<string, () => string>> = Object.fromEn
 
 function blocksOf(lab: string, isChinese: boolean): Record<string, string> {
   const scenario = loaded.scenarios.find(({ file }) => file === lab)!;
-  const source = createLineSource(scenario, loaded);
+  const source = createStepLineContext(scenario, loaded);
   const blocks = lessonSections(scenario.timeline).map((section, at) => {
     const { name, text } = isChinese ? section.zh : section;
     const lines = section.steps.flatMap((step) => stepToLines(step, source)).map(shown);

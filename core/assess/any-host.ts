@@ -13,7 +13,7 @@ import {
 } from '../trials/services.ts';
 import { formatYaml } from '../trials/yaml-text.ts';
 
-export const ANY_HOST = 'any-host.yaml';
+export const STARTER_SCENARIO_FILE = 'any-host.yaml';
 /** Above this many hosts, only two hosts of each group with the same daemons are tested. */
 const MAX_LOST = 10;
 const LOST = '${{ matrix.lost }}';

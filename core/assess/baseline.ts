@@ -14,9 +14,9 @@ import { outputLines } from '../trials/facts.ts';
 import { listFailureModes, type ResolvedFailureMode } from '../trials/failure-modes.ts';
 import {
   listServices,
-  type Service,
   serviceNameOf,
   servicesWithFailedClients,
+  type TestedService,
 } from '../trials/services.ts';
 import { toPlainData } from '../trials/yaml-text.ts';
 import type { BrokenService, Outcome } from './assessment.ts';
@@ -183,7 +183,7 @@ function startFailureOf({ result: { failure, steps } }: RunOutput): string {
 /** Returns the clients' error, or else a daemon's last warnings, or else the end of the failed command's output. */
 function logOf(
   { result: { failure, steps } }: RunOutput,
-  unserved: Service | undefined,
+  unserved: TestedService | undefined,
   { roles }: Registry,
 ): readonly string[] {
   const { log, outages } = failure!;

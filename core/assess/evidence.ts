@@ -4,13 +4,13 @@ import { outageParts } from '../report/outage.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import { extractFailureFacts, faultFacts, outageFacts } from '../trials/facts.ts';
 import type { Evidence } from '../trials/failure-modes.ts';
-import type { Service } from '../trials/services.ts';
+import type { TestedService } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import type { Cell } from './assessment.ts';
 
 export function collectFailureEvidence(
   cell: Cell,
-  { name, workload }: Service,
+  { name, workload }: TestedService,
   result: ScenarioResult,
   fault: Plain,
   limitMs: number,

@@ -4,7 +4,7 @@ import { uniqueBy } from '../plugin/lists.ts';
 import type { RunOutput } from '../pool/run-pool.ts';
 import type { RunChart, StateSpan } from '../scenario/chart.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
-import type { Service } from '../trials/services.ts';
+import type { TestedService } from '../trials/services.ts';
 import type { Cell, Daemon, Outcome } from './assessment.ts';
 import type { Leaders } from './failures.ts';
 import type { TrialConfig } from './scenarios.ts';
@@ -34,7 +34,7 @@ export function outcomeFromResult(
 }
 
 function cellOf(
-  service: Service,
+  service: TestedService,
   result: ScenarioResult,
   { limitMs }: TrialConfig,
   file: string,
@@ -54,14 +54,14 @@ function cellOf(
   };
 }
 
-export function countLosses(service: Service, result: ScenarioResult): Cell['lost'] {
+export function countLosses(service: TestedService, result: ScenarioResult): Cell['lost'] {
   const measures = measuresOf(service, result);
   if (!measures.lost) return undefined;
   const counts = service.harms.map((name) => [name, measures[name]?.value ?? 0] as const);
   return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }
 
-function measuresOf({ handle }: Service, { workloads }: ScenarioResult) {
+function measuresOf({ handle }: TestedService, { workloads }: ScenarioResult) {
   return workloads.find(({ name }) => name === handle)?.measures ?? {};
 }
 

@@ -13,7 +13,7 @@ import {
   attemptSeed,
   configForAttempt,
   faultScenario,
-  isTemporary,
+  isTemporaryFault,
   REPAIR_AFTER_MS,
 } from './scenarios.ts';
 
@@ -126,7 +126,7 @@ function hasWaitingClients({ failure }: ScenarioResult): boolean {
 /** Whether the fault killed the daemon directly. An exit caused by a pause, partition or full disk does not count. */
 function isEndedByFault({ host, role }: Daemon, injection: Injection): boolean {
   // Do not report exits on a follower's host, since the row is named after a different host.
-  const exitsByItself = isTemporary(injection) && !injection.isFollower;
+  const exitsByItself = isTemporaryFault(injection) && !injection.isFollower;
   if (exitsByItself || injection.fault.fault === 'disk') return false;
   return injection.hosts.some(({ name }) => name === host) && (injection.role ?? role) === role;
 }

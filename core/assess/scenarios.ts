@@ -16,7 +16,7 @@ import {
   clientsWorkStep,
   nothingLostChecks,
   outageLimitChecks,
-  type Service,
+  type TestedService,
 } from '../trials/services.ts';
 import { formatYaml, type Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './assessment.ts';
@@ -25,7 +25,7 @@ import type { Injection, Leaders } from './failures.ts';
 export interface TrialConfig {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
-  readonly services: readonly Service[];
+  readonly services: readonly TestedService[];
   readonly client: string;
   readonly seed: number;
   readonly limitMs: number;
@@ -72,7 +72,7 @@ export function attemptSeed(
   return seed + number * SEED_STRIDE + skipped * SKIP_STRIDE;
 }
 
-export function isTemporary({ fault }: Injection): boolean {
+export function isTemporaryFault({ fault }: Injection): boolean {
   return TEMPORARY.includes(fault.fault);
 }
 
@@ -109,7 +109,7 @@ export function faultScenario(
     ...steps,
     ...takeovers(injection, rowSetting),
     ...clientsRecoverSteps(services, within, 'failure'),
-    ...(isTemporary(injection) ? comeback : []),
+    ...(isTemporaryFault(injection) ? comeback : []),
   ];
   return scenario(injection.name, setting, { stage, timeline, attempt });
 }

@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { ANY_HOST, anyHostScenario } from '../assess/any-host.ts';
+import { anyHostScenario, STARTER_SCENARIO_FILE } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { CLUSTER_FILE, formatHostTable, importCluster } from '../import/index.ts';
 import { formatList } from '../plugin/problem.ts';
@@ -39,7 +39,7 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
     [/\b0\.0\.0-own\b/g, packageVersion()],
     [/\bown-source\b/g, source],
   ];
-  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, ANY_HOST]);
+  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
   const files = plugin === undefined ? projectFiles(words) : pluginFiles(plugin, words);
   const page = new CommandOutput(flags.color);
   const imported = flags.conf === undefined ? undefined : await importCluster(flags.conf, { into });
@@ -49,7 +49,7 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   if (imported) {
     files.delete('first.yaml');
     for (const [path, text] of imported.files) files.set(path, text);
-    files.set(ANY_HOST, anyHostScenario(imported));
+    files.set(STARTER_SCENARIO_FILE, anyHostScenario(imported));
   }
   const manifest = resolve(into, 'package.json');
   if (plugin === undefined && existsSync(manifest)) files.delete('package.json');

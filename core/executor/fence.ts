@@ -1,7 +1,7 @@
 /** Attributes forbidden calls and unhandled rejections in this thread to the current executor. */
 
 import { PROCESS_ENDED } from '../machine/process.ts';
-import { forbidCalls } from './forbidden-calls.ts';
+import { trapCommonNodeApis } from './forbidden-calls.ts';
 import type { InlineExecutor } from './inline.ts';
 
 let current: InlineExecutor | undefined;
@@ -12,7 +12,7 @@ export function setCurrentExecutor(executor: InlineExecutor | undefined): void {
   current = executor;
   if (isInstalled) return;
   isInstalled = true;
-  forbidCalls(() => current?.active);
+  trapCommonNodeApis(() => current?.active);
   process.on('unhandledRejection', (reason) => {
     const machine = current?.active ?? current?.machines[0];
     if (machine) machine.handleError(machine.currentProcess, reason);

@@ -40,7 +40,7 @@ const COLLECTOR: TrapRule = { instead: 'an ordinary reference', isCommon: true }
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate'];
 const trapped = { usual: false, all: false };
 
-export function forbidCalls(active: ActiveMachine): void {
+export function trapCommonNodeApis(active: ActiveMachine): void {
   setActiveMachineGetter(active);
   if (trapped.usual) return;
   trapped.usual = true;
@@ -56,8 +56,8 @@ export function forbidCalls(active: ActiveMachine): void {
   syncBuiltinESMExports();
 }
 
-/** Installs the remaining traps. Call it after {@link forbidCalls}, before a user's module can keep references. */
-export function forbidAllCalls(): void {
+/** Installs the remaining traps. Call it after {@link trapCommonNodeApis}, before a user's module can keep references. */
+export function trapAllNodeApis(): void {
   if (!trapped.usual || trapped.all) return;
   trapped.all = true;
   trapTime();

@@ -50,7 +50,7 @@ class Mailbox {
 }
 
 /** The coordinator's end of the mailbox. It can wait for an answer without blocking its event loop. */
-export class RunMailbox extends Mailbox {
+export class CoordinatorMailbox extends Mailbox {
   static memory(): SharedArrayBuffer {
     const shared = new SharedArrayBuffer(HEAD_BYTES + CAPACITY_BYTES);
     new Int32Array(shared, 0, 1)[WORD.turn] = TURN.hosts;

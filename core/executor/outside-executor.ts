@@ -4,7 +4,7 @@ import type { Executor, WindowRequest, WindowResult } from '../kernel/executor.t
 import type { Lane } from '../kernel/lane.ts';
 import type { Message } from '../kernel/message.ts';
 
-export class OutsideExecutor implements Executor {
+export class SocketLaneExecutor implements Executor {
   private readonly lanes: ReadonlyMap<number, Lane>;
 
   /** @param lanes must not wait for promises within an event */

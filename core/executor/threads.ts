@@ -7,7 +7,7 @@ import type { PlainValue } from '../kernel/codec.ts';
 import type { Executor, WindowRequest, WindowResult } from '../kernel/executor.ts';
 import { compiledModule } from './compiled.ts';
 import type { HostThreadTask } from './host-thread.ts';
-import { RunMailbox } from './mailbox.ts';
+import { CoordinatorMailbox } from './mailbox.ts';
 import { type HostQuery, TransportDecoder, TransportEncoder } from './transport.ts';
 import type { ProgressBoard } from './watch.ts';
 
@@ -108,7 +108,7 @@ export class ThreadsExecutor implements Executor {
 class HostThread {
   /** Resolves to true if the thread ended normally. */
   ended: Promise<boolean> = Promise.resolve(true);
-  readonly mailbox: RunMailbox;
+  readonly mailbox: CoordinatorMailbox;
   private readonly task: Pick<HostThreadTask, 'mailbox' | 'lanes'>;
   private readonly encoder = new TransportEncoder();
   private readonly decoder = new TransportDecoder();
@@ -121,8 +121,8 @@ class HostThread {
     private readonly nameOf: (lane: number) => string,
   ) {
     const { port1, port2 } = new MessageChannel();
-    const shared = RunMailbox.memory();
-    this.mailbox = new RunMailbox({ shared, port: port1 });
+    const shared = CoordinatorMailbox.memory();
+    this.mailbox = new CoordinatorMailbox({ shared, port: port1 });
     this.task = { lanes, mailbox: { shared, port: port2 } };
   }
 

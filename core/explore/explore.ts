@@ -133,7 +133,7 @@ class Explorer {
   private async runStorms(): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
     while (this.drawn < MAX_STORMS_IN_FLIGHT) this.draw();
-    const flights = new OrderedScheduler({
+    const scheduler = new OrderedScheduler({
       count: Infinity,
       jobs,
       isReady: (index) => this.queue.has(index) && !isOver() && !this.hasBailed,
@@ -143,12 +143,12 @@ class Explorer {
       },
     });
     for (let index = 0; !this.hasBailed; index++) {
-      const outcome = await flights.take(index)?.report;
+      const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
       await this.judge(this.queue.get(index)!.number, outcome);
       this.queue.delete(index);
       this.draw();
-      flights.fill();
+      scheduler.fill();
     }
   }
 

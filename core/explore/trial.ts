@@ -6,7 +6,7 @@ import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import type { RunCoverage } from '../scenario/run/coverage.ts';
 import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
-import { classifyFailure, type Symptom } from '../trials/symptom.ts';
+import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
 import { stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -17,7 +17,7 @@ export interface Trial {
   /** The coverage of the run. Undefined if its thread had to be terminated. */
   readonly reach: RunCoverage | undefined;
   /** How the storm failed. Undefined if it passed or was interrupted. */
-  readonly symptom: Symptom | undefined;
+  readonly symptom: FailureSignature | undefined;
 }
 
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */

@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import { QuorateError } from '../errors/quorate-error.ts';
-import { SELECTOR_WORDS } from '../plugin/selector.ts';
+import { SELECTOR_KEYWORDS } from '../plugin/selector.ts';
 import type { SourceHost } from './reading.ts';
 
 /** The size assumed for a host group of unknown size: the default replication factor plus one spare host. */
@@ -28,7 +28,7 @@ export function shortName(name: string): string {
 export function validHostName(name: string): string {
   const valid = name.replace(/[^\w.-]+/g, '-').replace(/^[._-]+|[._-]+$/g, '');
   const isTaken =
-    SELECTOR_WORDS.includes(valid) || valid === LOCALHOST || !/[A-Za-z_-]/.test(valid);
+    SELECTOR_KEYWORDS.includes(valid) || valid === LOCALHOST || !/[A-Za-z_-]/.test(valid);
   return isTaken ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
 }
 
@@ -124,7 +124,7 @@ export class HostRegistry {
     const name = written.replace(/\.$/, '');
     if (isIPv4(name)) {
       if (isRoutable(name) && !this.find(name)) host.address ??= name;
-    } else if (validHostName(name) === name || SELECTOR_WORDS.includes(name)) {
+    } else if (validHostName(name) === name || SELECTOR_KEYWORDS.includes(name)) {
       const known = [host.name, shortName(host.name), ...host.aliases];
       if (!known.some((alias) => alias.toLowerCase() === name.toLowerCase()))
         host.aliases.add(name);

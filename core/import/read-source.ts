@@ -16,7 +16,7 @@ import { readPlainFolder } from './sources/folder.ts';
 import {
   findCustomResourceKind,
   findHelmCharts,
-  isTemplate,
+  isUnrenderedHelmManifest,
   readKubernetes,
 } from './sources/kubernetes.ts';
 import type { PluginCatalog } from './systems.ts';
@@ -49,7 +49,9 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
     if (input.problems.length > 0) return undefined;
     if (reading) return reading;
   }
-  const manifest = input.candidates(/\.ya?ml$/).find((path) => isTemplate(input.text(path) ?? ''));
+  const manifest = input
+    .candidates(/\.ya?ml$/)
+    .find((path) => isUnrenderedHelmManifest(input.text(path) ?? ''));
   const usesHelm = /\.(Values|Release|Chart)\b|include "/.test(input.text(manifest ?? '') ?? '');
   if (chart !== undefined || usesHelm) {
     const near = chart === undefined ? '' : input.sources.nameOf(chart);

@@ -132,7 +132,7 @@ export function confFileFromKeys(
 }
 
 /** Returns the copies that differ from every shared file. */
-export function withoutShared(
+export function withoutSharedFiles(
   copies: readonly ConfFile[],
   shared: readonly ConfFile[],
 ): ConfFile[] {

@@ -6,7 +6,7 @@ import type { Registry } from '../plugin/registry.ts';
 import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ClusterModel, ScenarioModel } from '../scenario/model.ts';
 import type { BaseOverrides } from './shell/base.ts';
-import { loadBase } from './shell/load-base.ts';
+import { loadBaseScenario } from './shell/load-base.ts';
 
 /** A file name, and the text if it should not be read from that file. */
 export interface NamedFile {
@@ -30,7 +30,7 @@ export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings'
  * Loads the cluster and optional timeline to serve. If they are invalid, returns the loaded files with their problems.
  * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster, command-line/together
  */
-export async function loadServed(
+export async function loadServedScenario(
   file: NamedFile,
   options: LoadServedOptions,
 ): Promise<ServedScenario | LoadedFiles> {
@@ -46,7 +46,7 @@ export async function loadServed(
   // Do not pass `--param` values to the cluster if they belong to a separate timeline file.
   const clusterParams = timeline && timeline.name !== file.name ? {} : params;
   const baseOptions = { ...options, flag: '`quorate serve`', params: clusterParams };
-  const base = await loadBase(file.name, { ...baseOptions, text: file.text });
+  const base = await loadBaseScenario(file.name, { ...baseOptions, text: file.text });
   if (!base.scenario) return base.files;
   if (!timeline) {
     const name = base.scenario.cluster.name;

@@ -17,7 +17,7 @@ const bucketOf = (hash: number, capacity: number): number =>
   (hash ^ (hash >>> 16)) & (capacity - 1);
 
 /** The number of buckets of a `HashMap` that has grown to `size` keys. */
-export function capacityFor(size: number): number {
+export function hashMapCapacity(size: number): number {
   let capacity = FIRST_CAPACITY;
   while (size > capacity * LOAD_FACTOR) capacity *= 2;
   return capacity;
@@ -27,7 +27,7 @@ export function capacityFor(size: number): number {
 export function inHashOrder<T>(
   items: readonly T[],
   hashOf: (item: T) => number,
-  capacity = capacityFor(items.length),
+  capacity = hashMapCapacity(items.length),
 ): T[] {
   return items.toSorted((a, b) => bucketOf(hashOf(a), capacity) - bucketOf(hashOf(b), capacity));
 }

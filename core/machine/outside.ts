@@ -49,7 +49,7 @@ export interface OutsideGateway {
   congested(connection: number, congested: boolean): void;
 }
 
-export const OUTSIDE_KIND = {
+export const OUTSIDE_EVENT_KIND = {
   connected: 'outside/connected',
   /** `{ connection, port, from }`: a simulated host connected to an external program. */
   reached: 'outside/reached',
@@ -147,7 +147,7 @@ export class OutsideHost {
   }
 
   private connect({ connection, host, port, from }: Extract<OutsideInput, { kind: 'open' }>): void {
-    this.lane.emit(OUTSIDE_KIND.connected, { connection, host, port, from });
+    this.lane.emit(OUTSIDE_EVENT_KIND.connected, { connection, host, port, from });
     this.track(connection, this.net.connect(this.owner, host, port, {}, from));
   }
 
@@ -165,7 +165,7 @@ export class OutsideHost {
     this.pendingSyns.delete(connection);
     if (kind === 'refused') return this.net.refuse(syn);
     const { port, sourcePort } = syn;
-    this.lane.emit(OUTSIDE_KIND.reached, { connection, port, from: sourcePort });
+    this.lane.emit(OUTSIDE_EVENT_KIND.reached, { connection, port, from: sourcePort });
     const listener = this.net.listen(this.owner, port, (socket) =>
       this.track(connection, socket as Socket),
     );
@@ -208,7 +208,7 @@ export class OutsideHost {
   private closed(connection: number, how: string): void {
     const { sent, received, sum } = this.open.get(connection)!;
     this.open.delete(connection);
-    this.lane.emit(OUTSIDE_KIND.closed, { connection, how, sent, received, sum });
+    this.lane.emit(OUTSIDE_EVENT_KIND.closed, { connection, how, sent, received, sum });
   }
 
   private stop(): void {

@@ -96,7 +96,7 @@ export class ServedCluster implements AsyncDisposable {
   readonly doors: Readonly<Record<string, string>>;
   readonly seed: number;
   readonly #parts: ServedClusterOptions;
-  readonly #intake: StepQueue;
+  readonly #stepQueue: StepQueue;
   /** Maps the name of each active fault to the call that started it, such as `pause m1`. */
   readonly #activeFaults = new Map<string, string>();
   #faultCount = 0;
@@ -105,7 +105,7 @@ export class ServedCluster implements AsyncDisposable {
   constructor(parts: ServedClusterOptions) {
     const { clients, doors, secure } = parts.endpoints;
     this.#parts = parts;
-    this.#intake = new StepQueue(parts);
+    this.#stepQueue = new StepQueue(parts);
     this.seed = parts.seed;
     this.connectString = connectString(clients);
     this.secureConnectString = connectString(secure);
@@ -182,7 +182,7 @@ export class ServedCluster implements AsyncDisposable {
    */
   async step(step: PlainStep | string): Promise<StepAnswer> {
     this.#checkOpen();
-    const answer = await this.#intake.submit(async (context) => {
+    const answer = await this.#stepQueue.submit(async (context) => {
       if (typeof step === 'string') return readSentStep(step, context);
       const read = readStandaloneStep(toSourceNode(step, syntheticSpan(SENT_FILE_NAME)), context);
       if ('verb' in read) return read;

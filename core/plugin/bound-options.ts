@@ -41,7 +41,7 @@ export function resolveComparison(matcher: ComparisonMatcher, value: NameResolve
  * Expands `${{ … }}` in string options and in comparisons when a step begins. Text matchers are not expanded
  * here, because they must match the substituted values literally. @throws PlaceholderNumberError
  */
-export function fillOptions<T extends Readonly<Record<string, unknown>>>(
+export function expandOptionPlaceholders<T extends Readonly<Record<string, unknown>>>(
   options: T,
   value: NameResolver,
 ): T {

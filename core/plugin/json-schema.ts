@@ -151,7 +151,7 @@ export function quantitySchema(unit: JsonSchema): JsonSchema {
 }
 
 /** A value or a list of values. Plain types are merged, to keep error messages short. */
-export function listOrOne(inner: JsonSchema): JsonSchema {
+export function oneOrManySchema(inner: JsonSchema): JsonSchema {
   if (inner.$ref === '#/definitions/selector') return inner;
   if (inner === TEXT_SCHEMA) return TEXT_LIST_SCHEMA;
   if (inner.type === undefined) return { anyOf: [inner, { type: 'array', items: inner }] };

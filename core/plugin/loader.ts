@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { QuorateError, throwAll } from '../errors/quorate-error.ts';
-import { forbidAllCalls } from '../executor/forbidden-calls.ts';
+import { trapAllNodeApis } from '../executor/forbidden-calls.ts';
 import { whileLoading } from '../executor/traps.ts';
 import type { PluginDefinition } from './define.ts';
 import { registerReloader } from './fresh-plugin.ts';
@@ -33,7 +33,7 @@ export async function importPlugin(resolved: string): Promise<PluginDefinition> 
     return validatePlugin(module.default, resolved);
   }
   checkModule(resolved);
-  forbidAllCalls();
+  trapAllNodeApis();
   const { exports, reload, files } = await wrapLoadError(resolved, importUserModule(resolved));
   const plugin = validatePlugin(exports.default, resolved);
   if (reload) return registerReloader(plugin, () => whileLoading(reload));

@@ -9,7 +9,7 @@ import {
   formatList,
   type ProblemSink,
   report,
-  reportShape,
+  reportWrongShape,
   substringSpan,
 } from './problem.ts';
 import { type Comparison, comparisonBounds, splitComparison } from './quantity.ts';
@@ -163,14 +163,14 @@ export class MatcherReader {
     const texts = (node.kind === 'list' ? node.items : [node]).map((item) => {
       if (item.kind === 'scalar') return this.checkTemplate(item) ? item.text : undefined;
       const wanted = msg`[string-list-strings] a string or a list of strings`;
-      return reportShape(this.context, item, what, wanted);
+      return reportWrongShape(this.context, item, what, wanted);
     });
     return texts.every((text) => text !== undefined) ? texts : undefined;
   }
 
   private regularExpression(node: SourceNode): Matcher | undefined {
     const wanted = msg`[regular-expression] a regular expression`;
-    if (node.kind !== 'scalar') return reportShape(this.context, node, 'matches', wanted);
+    if (node.kind !== 'scalar') return reportWrongShape(this.context, node, 'matches', wanted);
     try {
       new RegExp(node.text, 'mu');
       return { kind: 'matches', pattern: node.text };

@@ -28,7 +28,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
 }
 
 /** A stricter {@link nearest}: at most a third of the letters may differ. */
-export function nearSpelling(word: string, candidates: Iterable<string>): string | undefined {
+export function nearestStrictly(word: string, candidates: Iterable<string>): string | undefined {
   const found = nearest(word, candidates);
   const edits = found === undefined ? word.length : spellingDistance(word, found);
   return edits * 3 <= word.length ? found : undefined;
@@ -52,7 +52,7 @@ export function formatSuggestion(name: string | undefined): Text | undefined {
 }
 
 /** Reports a word that is not among `choices`. `listed`: the choices as formatted for the message. */
-export function reportChoice(
+export function reportInvalidChoice(
   to: ProblemSink,
   { text, at }: Pick<ScalarNode, 'text' | 'at'>,
   choices: readonly string[],

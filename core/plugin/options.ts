@@ -1,7 +1,7 @@
 /** Parses the options of a fault or expectation, as declared with `t.*`. */
 
 import { msg, type Text } from '../errors/message.ts';
-import { formatSuggestion, nearSpelling } from './names.ts';
+import { formatSuggestion, nearestStrictly } from './names.ts';
 import { collectInto, createScalarNode, formatList, report } from './problem.ts';
 import type { MapEntry, Problem, SourceNode, Span } from './source.ts';
 import type { Options, ReadContext, Values } from './type.ts';
@@ -41,7 +41,7 @@ export function readOptions<O extends Options>(
         ? msg`[no-options] it has no options`
         : msg`[options] its options are ${formatList(names)}`;
     const meant =
-      nearSpelling(key, [...unset, ...beside]) ??
+      nearestStrictly(key, [...unset, ...beside]) ??
       guessOptionByValue(options, unset, value, context);
     if (meant !== undefined) misspelt.add(meant);
     const hint = formatSuggestion(meant) ?? optionList;

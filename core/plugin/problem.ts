@@ -28,7 +28,7 @@ export function report(to: ProblemSink, ...args: Parameters<typeof problem>): un
 }
 
 /** Reports a node of the wrong kind: "`what` must be `wanted`, not a list". */
-export function reportShape(
+export function reportWrongShape(
   to: ProblemSink,
   node: SourceNode,
   what: Text,

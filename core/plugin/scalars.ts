@@ -5,9 +5,9 @@ import type { Parsed } from './duration.ts';
 import { type DurationRange, parseDuration, parseDurationRange } from './duration.ts';
 import type { JsonSchema } from './json-schema.ts';
 import * as schemas from './json-schema.ts';
-import { reportChoice } from './names.ts';
+import { reportInvalidChoice } from './names.ts';
 import { checkPlaceholders } from './placeholders.ts';
-import { formatList, report, reportShape } from './problem.ts';
+import { formatList, report, reportWrongShape } from './problem.ts';
 import { parseBandwidth, parseBytes, parsePercent } from './quantity.ts';
 import type { ScalarNode, SourceNode } from './source.ts';
 import { type Declared, declares, type ReadContext, type TypeSpec } from './type.ts';
@@ -18,7 +18,7 @@ export function scalarOf(
   context: ReadContext,
   wanted: Text = msg`[string] a string`,
 ): ScalarNode | undefined {
-  return node.kind === 'scalar' ? node : reportShape(context, node, 'this', wanted);
+  return node.kind === 'scalar' ? node : reportWrongShape(context, node, 'this', wanted);
 }
 
 /** Creates a type that reads one scalar. `wanted` describes it in the error for a map or list. */
@@ -109,7 +109,9 @@ function oneOf(...given: readonly unknown[]): Declared<string, TypeSpec> {
   const spec = listed ? (given[1] as TypeSpec | undefined) : undefined;
   const wanted = formatList(choices, 'or');
   return scalarType('choice', schemas.choiceSchema(choices), wanted, (scalar, context) =>
-    choices.includes(scalar.text) ? scalar.text : reportChoice(context, scalar, choices, wanted),
+    choices.includes(scalar.text)
+      ? scalar.text
+      : reportInvalidChoice(context, scalar, choices, wanted),
   )(spec);
 }
 

@@ -39,7 +39,7 @@ const ELLIPSIS_SCORE = -1;
 const INSERT_SCORE = -10;
 
 /** Rewrites the expected lines to match `seen`. Lines that still match keep their wildcards and placeholders. */
-export function rewriteScreen(
+export function updateExpectedScreen(
   expected: readonly string[],
   seen: string,
   value: NameResolver,

@@ -33,7 +33,7 @@ export type Selector =
     };
 
 /** Selector keywords. Hosts, handles and bound names cannot use them. */
-export const SELECTOR_WORDS: readonly string[] = [
+export const SELECTOR_KEYWORDS: readonly string[] = [
   'all',
   'rest',
   'each',

@@ -7,14 +7,14 @@ import type { EventHints } from './event-hints.ts';
 import { type Holder, readHolder } from './holder.ts';
 import {
   type JsonSchema,
-  listOrOne,
+  oneOrManySchema,
   quantitySchema,
   schemaRef,
   TEXT_SCHEMA,
 } from './json-schema.ts';
 import { type Matcher, MatcherReader, NUMERIC_KINDS, reportBadMatcher } from './matcher.ts';
 import { didYouMean } from './names.ts';
-import { formatList, report, reportShape } from './problem.ts';
+import { formatList, report, reportWrongShape } from './problem.ts';
 import * as scalars from './scalars.ts';
 import { describeSelector, readSelector, reportBadSelector, type Selector } from './selector.ts';
 import type { SourceNode } from './source.ts';
@@ -162,7 +162,7 @@ function list<T, const S extends TypeSpec = TypeSpec>(
       const values = nodes.map((item) => inner.read(item, context));
       return values.every((value) => value !== undefined) ? (values as T[]) : undefined;
     },
-    schema: () => listOrOne(inner.schema()),
+    schema: () => oneOrManySchema(inner.schema()),
   });
 }
 
@@ -174,7 +174,7 @@ function map<T, const S extends TypeSpec = TypeSpec>(
   return declare(spec, {
     kind: 'map',
     read: (node, context) => {
-      if (node.kind !== 'map') return reportShape(context, node, 'this', msg`[map] a map`);
+      if (node.kind !== 'map') return reportWrongShape(context, node, 'this', msg`[map] a map`);
       const values = node.entries.map(({ key, value }) => [key, inner.read(value, context)]);
       if (values.some(([, value]) => value === undefined)) return undefined;
       return Object.fromEntries(values) as Record<string, T>;

@@ -18,7 +18,7 @@ import type {
   RunMessage,
   RunOutput,
   RunTask,
-  WarmUp,
+  WarmUpTask,
   WorkerResult,
 } from './run-worker.ts';
 import { Watchdog } from './watchdog.ts';
@@ -43,7 +43,7 @@ export interface RunRequest {
 export type { RunOutput };
 
 export class RunPool {
-  private readonly pool: Piscina<RunTask | WarmUp, WorkerResult | undefined>;
+  private readonly pool: Piscina<RunTask | WarmUpTask, WorkerResult | undefined>;
   private readonly preloadedPlugins = new Set<string>();
   /** One flag for each active run; a value other than 0 asks it to stop. */
   private readonly stopFlags = new Set<Int32Array>();

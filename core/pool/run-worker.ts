@@ -68,11 +68,13 @@ const PROGRESS_WINDOWS = 64;
 const PROGRESS_MS = 100;
 
 /** A task that only preloads this module and built-in plugins, before the first run. */
-export interface WarmUp {
+export interface WarmUpTask {
   readonly plugins: readonly string[];
 }
 
-export default async function runWorker(task: RunTask | WarmUp): Promise<WorkerResult | undefined> {
+export default async function runWorker(
+  task: RunTask | WarmUpTask,
+): Promise<WorkerResult | undefined> {
   if ('plugins' in task) {
     for (const name of task.plugins) await importPlugin(name);
     return undefined;

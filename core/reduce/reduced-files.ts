@@ -11,7 +11,7 @@ import type { ConfPlan } from '../plugin/cluster-plan.ts';
 import { typeOfKey, UNUSED_VALUE } from '../plugin/configuration-keys.ts';
 import type { ConfigurationFile } from '../plugin/define.ts';
 import { uniqueBy } from '../plugin/lists.ts';
-import { nearSpelling } from '../plugin/names.ts';
+import { nearestStrictly } from '../plugin/names.ts';
 import type { Registry } from '../plugin/registry.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/reserved.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
@@ -128,7 +128,7 @@ export class ConfFileReducer {
   /** Returns the declared key that `key` is probably a misspelling of. */
   intendedKey(name: string, key: string): string | undefined {
     if (this.isRead(key) || isSecretName(key)) return undefined;
-    return nearSpelling(key, Object.keys(this.declared.get(name)?.definition.keys ?? {}));
+    return nearestStrictly(key, Object.keys(this.declared.get(name)?.definition.keys ?? {}));
   }
 
   private reduceScript(text: string, isDeclared: boolean): string {

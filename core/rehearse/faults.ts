@@ -2,7 +2,7 @@
 
 import type { DaemonSpan } from '../assess/outcome.ts';
 import { masterRoleQuorums } from '../scenario/single-points.ts';
-import { type Service, servicesWithFailedClients } from '../trials/services.ts';
+import { servicesWithFailedClients, type TestedService } from '../trials/services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
 import { rolesGainingOrLosingDaemons } from './make-plan.ts';
 import {
@@ -144,7 +144,7 @@ export class FaultTrials {
     );
     const { failure } = held.result;
     const waiting = failure ? servicesWithFailedClients(held.services, failure) : [];
-    const isStopped = (service: Service) =>
+    const isStopped = (service: TestedService) =>
       waiting.includes(service) ||
       outages.some((outage) => outage.service === service.name && outage.ms > context.limitMs);
     const stopped = held.services.filter(isStopped).map((service) => service.name);

@@ -189,7 +189,7 @@ async function injectFaults(
 ): Promise<FaultResult[]> {
   const injections = listRolloutFaults(context, plan, trial);
   const trials = new FaultTrials(context, plan);
-  const flights = new OrderedScheduler({
+  const scheduler = new OrderedScheduler({
     count: injections.length,
     // Use one more job than there are threads, so that no thread idles while a scenario loads.
     jobs: jobs + 1,
@@ -198,7 +198,7 @@ async function injectFaults(
   });
   const results: FaultResult[] = [];
   for (const at of injections.keys()) {
-    const result = await flights.take(at)!.report;
+    const result = await scheduler.take(at)!.report;
     if (result instanceof Error) throw result;
     results.push(result);
     progress.onFault(result, at + 1, injections.length);

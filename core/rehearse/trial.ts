@@ -9,7 +9,7 @@ import {
   listServices,
   nothingLostChecks,
   outageLimitChecks,
-  type Service,
+  type TestedService,
 } from '../trials/services.ts';
 import { formatYaml, type Plain } from '../trials/yaml-text.ts';
 import { listDaemons, type Plan, type PlanStep } from './plan.ts';
@@ -23,7 +23,7 @@ export interface RehearsalContext {
   readonly limitMs: number;
 }
 
-export interface TrialScript {
+export interface RehearsalTrialSpec {
   readonly name: string;
   /** Supplies the scenario's `setup` and `params`. */
   readonly plan?: Plan;
@@ -41,8 +41,8 @@ export interface TrialScript {
 }
 
 export interface RehearsalTrial extends RunOutput {
-  readonly script: TrialScript;
-  readonly services: readonly Service[];
+  readonly script: RehearsalTrialSpec;
+  readonly services: readonly TestedService[];
   /** Adds the trial's scenario file to the output, and returns its path. */
   save(): string;
 }
@@ -88,7 +88,7 @@ export function healthCheckSteps(context: RehearsalContext, { hosts }: ClusterPl
 /** @throws Interrupted */
 export async function runTrial(
   context: RehearsalContext,
-  script: TrialScript,
+  script: RehearsalTrialSpec,
 ): Promise<RehearsalTrial> {
   const { variant } = context.subject;
   const services = servicesForTrial(context.subject, script.hasNewClients ?? false);
@@ -100,8 +100,8 @@ export async function runTrial(
 
 function scenarioText(
   context: RehearsalContext,
-  script: TrialScript,
-  services: readonly Service[],
+  script: RehearsalTrialSpec,
+  services: readonly TestedService[],
 ): string {
   const { name, plan, stage = [], steps, ending = [], isTolerant, seed = context.seed } = script;
   const { subject, limitMs } = context;
@@ -141,7 +141,10 @@ function scenarioText(
 }
 
 /** Returns the services and their workloads. Clients are configured with old and new daemons, unless `areNew`. */
-export function servicesForTrial({ cluster, target }: RolloutClusters, areNew: boolean): Service[] {
+export function servicesForTrial(
+  { cluster, target }: RolloutClusters,
+  areNew: boolean,
+): TestedService[] {
   const { model, registry } = cluster;
   const both = model.hosts.map((host) => {
     const next = hostNamed(target.hosts, host.name);

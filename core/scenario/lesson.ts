@@ -4,9 +4,9 @@
  */
 
 import type { Step } from './model.ts';
-import type { SectionText } from './step-parts.ts';
+import type { LessonSectionText } from './step-parts.ts';
 
-export interface LessonSection extends SectionText {
+export interface LessonSection extends LessonSectionText {
   /** The path and the name of the step that begins the section. */
   readonly path: string;
   readonly name: string | undefined;

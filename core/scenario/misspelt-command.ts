@@ -2,7 +2,7 @@
 
 import { msg, type Text } from '../errors/message.ts';
 import type { WarningCode } from '../errors/warnings.ts';
-import { nearSpelling } from '../plugin/names.ts';
+import { nearestStrictly } from '../plugin/names.ts';
 import { warning } from '../plugin/problem.ts';
 import type { Registry } from '../plugin/registry.ts';
 import type { Problem } from '../plugin/source.ts';
@@ -59,5 +59,5 @@ function commandOfService(output: string, registry: Registry): string | undefine
 
 function suggestCommand(word: string, registry: Registry): string | undefined {
   const isKnown = SHELL_WORDS.has(word) || registry.commands.has(word);
-  return isKnown ? undefined : nearSpelling(word, registry.commands.keys());
+  return isKnown ? undefined : nearestStrictly(word, registry.commands.keys());
 }

@@ -34,10 +34,10 @@ export interface StepBase extends Translatable {
   /** `if possible`: the step is skipped if its fault has no effect, or its event does not occur. */
   readonly orSkip?: boolean;
   /** Set if the step begins a section of a lesson. */
-  readonly lesson?: SectionText;
+  readonly lesson?: LessonSectionText;
 }
 
-export interface SectionText {
+export interface LessonSectionText {
   /** The section's text, as paragraphs separated by blank lines. */
   readonly text: string;
   /** The Chinese translations of the step's `name` and of `text`. */

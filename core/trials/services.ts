@@ -7,7 +7,7 @@ import { sortByDependencies } from '../scenario/check/start-roles.ts';
 import type { Failure } from '../scenario/result.ts';
 import { violationsOfKind } from './facts.ts';
 
-export interface Service {
+export interface TestedService {
   readonly name: string;
   readonly plugin: PluginDefinition;
   /** The name of the service's workload in generated scenarios. */
@@ -33,7 +33,7 @@ export function isPluginDeployed(
 export function listServices(
   plugins: readonly PluginDefinition[],
   cluster: ClusterPlan,
-): Service[] {
+): TestedService[] {
   const taken = new Set(cluster.hosts.map(({ name }) => name));
   return sortByDependencies(plugins).flatMap((plugin) => {
     const { service, workloads = {} } = plugin;
@@ -66,9 +66,9 @@ export function measuresThatMustBeZero(own: WorkloadDefinition['measures']): str
 
 /** Returns the services whose clients violated the limit on a measure or could not verify their data. */
 export function servicesWithFailedClients(
-  services: readonly Service[],
+  services: readonly TestedService[],
   { violations = [] }: Failure,
-): Service[] {
+): TestedService[] {
   return services.filter(
     ({ handle }) =>
       violationsOfKind(violations, 'measure').some(({ measure }) =>
@@ -78,14 +78,17 @@ export function servicesWithFailedClients(
   );
 }
 
-export function buildWorkloadEntries(services: readonly Service[], host: string): object {
+export function buildWorkloadEntries(services: readonly TestedService[], host: string): object {
   return Object.fromEntries(
     services.map(({ handle, workload }) => [handle, { ...workload, host }]),
   );
 }
 
 /** Builds checks that each client, file and region had a successful operation, optionally since a step. */
-export function allServedChecks(services: readonly Service[], since?: string): readonly object[] {
+export function allServedChecks(
+  services: readonly TestedService[],
+  since?: string,
+): readonly object[] {
   return services.map(({ handle }) => ({
     measure: `${handle}.unserved`,
     ...(since && { since }),
@@ -93,13 +96,13 @@ export function allServedChecks(services: readonly Service[], since?: string): r
   }));
 }
 
-export function clientsWorkStep(services: readonly Service[]): object {
+export function clientsWorkStep(services: readonly TestedService[]): object {
   return { name: 'clients work before the fault', expect: allServedChecks(services), within: '5m' };
 }
 
 /** Builds steps that wait 45 s, then wait until each client has begun and finished another operation. */
 export function clientsRecoverSteps(
-  services: readonly Service[],
+  services: readonly TestedService[],
   within: string,
   since?: string,
 ): readonly object[] {
@@ -109,13 +112,16 @@ export function clientsRecoverSteps(
   ];
 }
 
-export function nothingLostChecks(services: readonly Service[]): readonly object[] {
+export function nothingLostChecks(services: readonly TestedService[]): readonly object[] {
   return services.flatMap(({ handle, harms }) =>
     harms.map((name) => ({ measure: `${handle}.${name}`, is: 0 })),
   );
 }
 
-export function outageLimitChecks(services: readonly Service[], limit: string): readonly object[] {
+export function outageLimitChecks(
+  services: readonly TestedService[],
+  limit: string,
+): readonly object[] {
   return services.map(({ handle }) => ({
     measure: `${handle}.longest-outage`,
     is: `at most ${limit}`,

@@ -11,7 +11,7 @@ import {
   violationsOfKind,
 } from './facts.ts';
 
-export interface Symptom {
+export interface FailureSignature {
   /** A kebab-case identifier for the kind of failure, or the name of the violated invariant. */
   readonly name: string;
   /** What broke, as a sentence without a full stop. */
@@ -29,7 +29,7 @@ const SERVICE_CHECKS = new Map([
   [RECOVERY_DURING_FAULT_STEP, 'while a fault lasts'],
 ]);
 
-export function isSameSymptom(a: Symptom | undefined, b: Symptom): boolean {
+export function isSameSymptom(a: FailureSignature | undefined, b: FailureSignature): boolean {
   return a?.name === b.name && a.detail === b.detail;
 }
 
@@ -37,7 +37,7 @@ export function classifyFailure({
   failure,
   steps,
   interrupted,
-}: ScenarioResult): Symptom | undefined {
+}: ScenarioResult): FailureSignature | undefined {
   if (!failure || interrupted) return undefined;
   const { kind, by, message, expected = '', actual = '', violations = [] } = failure;
   if (kind === 'invariant')
@@ -64,7 +64,7 @@ export function classifyFailure({
 }
 
 /** Classifies a failed availability check. A daemon's or leader's violation takes precedence over a client's. */
-function ofService(violations: readonly Violation[], check: string): Symptom {
+function ofService(violations: readonly Violation[], check: string): FailureSignature {
   const [first = violations[0]] = violationsOfKind(
     violations,
     'daemon',
@@ -90,7 +90,7 @@ function describe(violation: Violation | undefined): string {
   }
 }
 
-function inexact(name: string, title: string, detail = ''): Symptom {
+function inexact(name: string, title: string, detail = ''): FailureSignature {
   return { name, title, detail, isExact: false };
 }
 

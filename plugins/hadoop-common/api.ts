@@ -52,7 +52,7 @@ export {
   tableRows,
   webPage,
 } from './http/web-page.ts';
-export { isForClients, releaseOf } from './import/release.ts';
+export { isClouderaClientConf, releaseOf } from './import/release.ts';
 export * from './import/shared.ts';
 export { defaultConfFiles, hostsOf, runOnEach, type Steps } from './install.ts';
 export * from './ipc/io-exception.ts';
@@ -71,7 +71,7 @@ export * from './retry/failover-proxy-provider.ts';
 export * from './retry/retry-policy.ts';
 export { retryProxy } from './retry/retry-proxy.ts';
 export { runEnvFile } from './scripts/env-files.ts';
-export { formerScript } from './scripts/former-script.ts';
+export { deprecatedScript } from './scripts/former-script.ts';
 export { type HadoopScript, runChild } from './scripts/hadoop-config.ts';
 export { hadoopScript } from './scripts/hadoop-script.ts';
 export { ScriptVariables } from './scripts/script-variables.ts';

@@ -35,7 +35,7 @@ const READERS: readonly (readonly [RegExp, readonly string[] | 'all'])[] = [
 ];
 
 /** Builds a role's `reads` predicate, given the files that the role loads in addition to `COMMON_FILES`. */
-export function readsOf(role: string, ...files: readonly string[]): Procedure['reads'] {
+export function settingsReadBy(role: string, ...files: readonly string[]): Procedure['reads'] {
   return ({ file, key = '' }) => {
     const [, readers = 'all'] = READERS.find(([pattern]) => pattern.test(key)) ?? [];
     const isLoaded = COMMON_FILES.includes(file) || files.includes(file);

@@ -1,7 +1,13 @@
 /** Configuration checks that warn about clusters in which HBase would not start. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
-import { hostNamed, hostOf, hostsOf, partsOf, plannedKeys } from '../hadoop-common/api.ts';
+import {
+  commaSeparatedItems,
+  hostNamed,
+  hostOf,
+  hostsOf,
+  plannedKeys,
+} from '../hadoop-common/api.ts';
 
 const noMaster: AdviceDefinition = {
   summary: 'there are RegionServers and no master, so `start: running` does not start HBase',
@@ -34,8 +40,9 @@ const rootOnNameNode: AdviceDefinition = {
   *check({ hosts }): Iterable<Advice> {
     const master = hosts.find(({ roles }) => roles.includes('HMaster'));
     const keys = master && plannedKeys(master);
-    const [nameservice] = partsOf(keys?.get('dfs.nameservices'));
-    if (!master || partsOf(keys?.get(`dfs.ha.namenodes.${nameservice}`)).length < 2) return;
+    const [nameservice] = commaSeparatedItems(keys?.get('dfs.nameservices'));
+    if (!master || commaSeparatedItems(keys?.get(`dfs.ha.namenodes.${nameservice}`)).length < 2)
+      return;
     const name = hostOf(keys?.get('hbase.rootdir') ?? '');
     if (!hostNamed({ name: '', hosts }, name)?.roles.includes('NameNode')) return;
     yield {

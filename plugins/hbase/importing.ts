@@ -11,12 +11,12 @@ import type {
 } from '../../core/plugin/index.ts';
 import {
   assumedConf,
+  assumedKeytabs,
   hostOf,
   hostsIn,
   hostsRunning,
   isLocal,
   isWrittenElsewhere,
-  keyTables,
   placeWorkers,
   plannedKeys,
   quorumOf,
@@ -101,7 +101,7 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
     ...(source.isManaged ? [] : rootDir(host)),
     ...distributedMode(host, source),
     ...ownZooKeeper(host, source),
-    ...keyTables(host, source, SITE, LOGINS),
+    ...assumedKeytabs(host, source, SITE, LOGINS),
   ];
 }
 

@@ -1,7 +1,13 @@
 /** How an operator restarts, adds and removes masters and RegionServers. */
 
 import type { ClusterPlan, HostPlan, Procedure, Rollout } from '../../core/plugin/index.ts';
-import { hostsWith, plannedKeys, readsOf, refuseKeys, withTicket } from '../hadoop-common/api.ts';
+import {
+  hostsWith,
+  plannedKeys,
+  refuseKeys,
+  settingsReadBy,
+  withTicket,
+} from '../hadoop-common/api.ts';
 import { isSecured } from '../hdfs-ha/api.ts';
 
 const MASTER = 'HMaster';
@@ -11,7 +17,7 @@ const LOGIN = ['hbase.master.keytab.file', 'hbase.master.kerberos.principal'] as
 
 const master: Procedure = {
   stoppedWith: 'hbase-daemon.sh stop master',
-  reads: readsOf(MASTER, ...FILES),
+  reads: settingsReadBy(MASTER, ...FILES),
   refuses: refuseKeys([
     /^(hbase\.(rootdir|wal\.dir)|zookeeper\.znode\.parent)$/,
     'the stored tables would have to move',
@@ -30,7 +36,7 @@ const master: Procedure = {
 
 const server: Procedure = {
   stoppedWith: 'hbase-daemon.sh stop regionserver',
-  reads: readsOf(SERVER, ...FILES),
+  reads: settingsReadBy(SERVER, ...FILES),
   checks: (host, cluster) => shellPrints("status 'simple'", `^ *${host.name}:`, host, cluster),
   group: clusterOf,
   restart(host, rollout) {

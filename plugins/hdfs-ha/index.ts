@@ -33,7 +33,7 @@ import { dataModes } from './failure-modes/data.ts';
 import { failoverModes } from './failure-modes/failover.ts';
 import { journalModes } from './failure-modes/journal.ts';
 import { BUGS } from './history/bugs.ts';
-import { importing } from './import/index.ts';
+import { hdfsImportHints } from './import/index.ts';
 import { missingConf } from './import/missing-conf.ts';
 import { configured, FILES, formatted, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
@@ -70,7 +70,7 @@ export default definePlugin({
     'hdfs-site.xml': siteFile(HDFS_SITE, ['core-site.xml']),
   },
   missingConf,
-  importing,
+  importing: hdfsImportHints,
   advice,
   events: { ...namesystemEvents, ...nameNodeEvents, ...dataNodeEvents },
   roles: rejectUnmodelledOptions(ABSENT_OPTIONS, {

@@ -169,7 +169,7 @@ export function nameserviceUris(conf: ConfigurationSource): string[] {
 export type IsLocal = (host: string) => boolean;
 
 /** Returns a predicate that matches the host's planned names and address, loopback, and the wildcard address. */
-export function isLocalToPlan(host: Omit<HostPlan, 'roles'>): IsLocal {
+export function plannedHostMatcher(host: Omit<HostPlan, 'roles'>): IsLocal {
   return (name) => isNamed(host, name) || ['localhost', '127.0.0.1', WILDCARD].includes(name);
 }
 

@@ -1,16 +1,16 @@
 /** Derives a cluster's nameservices and NameNode hosts from its planned configuration. */
 
 import type { ClusterPlan, HostPlan } from '../../core/plugin/index.ts';
-import { partsOf, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
+import { commaSeparatedItems, plannedHosts, plannedKeys } from '../hadoop-common/api.ts';
 import { assignmentsOf } from '../zookeeper/api.ts';
 import { hdfsKeys } from './keys/index.ts';
 import {
   hasAutomaticFailover,
-  isLocalToPlan,
   nameNodeAddress,
   nameNodeIds,
   orUnsuffixed,
   ownNameserviceIds,
+  plannedHostMatcher,
 } from './nameservices.ts';
 
 function runsNameNode({ roles }: HostPlan): boolean {
@@ -27,8 +27,8 @@ export function superuserOf({ hosts }: ClusterPlan): string {
 /** Each nameservice with the ids of its NameNodes, once for every host that configures it. */
 export function nameservicesByHost(cluster: ClusterPlan) {
   return plannedHosts(cluster).flatMap((planned) =>
-    partsOf(planned.get(hdfsKeys['dfs.nameservices'])).map((nameservice) => {
-      const ids = partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
+    commaSeparatedItems(planned.get(hdfsKeys['dfs.nameservices'])).map((nameservice) => {
+      const ids = commaSeparatedItems(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
       return { planned, nameservice, ids };
     }),
   );
@@ -53,7 +53,7 @@ export function plannedNameservices({ hosts }: ClusterPlan): readonly PlannedNam
     nameNodes: orUnsuffixed(nameNodeIds(conf, id)).flatMap((nameNodeId) => {
       const address = nameNodeAddress(conf, id, nameNodeId);
       const host = hosts.find(
-        (plan) => address && runsNameNode(plan) && isLocalToPlan(plan)(address.host),
+        (plan) => address && runsNameNode(plan) && plannedHostMatcher(plan)(address.host),
       );
       return host ? [{ id: nameNodeId, host: host.name }] : [];
     }),

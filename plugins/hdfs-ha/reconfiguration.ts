@@ -9,7 +9,7 @@ import {
   JavaException,
   type Logger,
   type RpcCall,
-  type Served,
+  type RpcImplementation,
 } from '../hadoop-common/api.ts';
 import { HDFS_SITE } from './keys/index.ts';
 
@@ -52,7 +52,7 @@ interface ReconfigurableDaemon {
 
 export function serveReconfiguration(
   daemon: ReconfigurableDaemon,
-): Served<ReconfigurationProtocol> {
+): RpcImplementation<ReconfigurationProtocol> {
   let last: ReturnType<ReconfigurationProtocol['getReconfigurationStatus']> = null;
   return {
     startReconfiguration(_, call) {

@@ -1,7 +1,7 @@
 /** Advice about MapReduce jobs that cannot run. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
-import { partsOf, plannedHosts } from '../hadoop-common/api.ts';
+import { commaSeparatedItems, plannedHosts } from '../hadoop-common/api.ts';
 import { yarnKeys } from '../yarn-ha/api.ts';
 import { mapredKeys } from './keys.ts';
 
@@ -16,7 +16,7 @@ export const noShuffle: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster)) {
       if (planned.get(FRAMEWORK) !== 'yarn') continue;
-      if (partsOf(planned.get(SERVICES)).includes(SHUFFLE)) continue;
+      if (commaSeparatedItems(planned.get(SERVICES)).includes(SHUFFLE)) continue;
       yield {
         reason: `\`${SERVICES.name}\` lacks \`${SHUFFLE}\`: tasks of MapReduce cannot start`,
         fix: `Set it to \`${SHUFFLE}\` in \`yarn-site.xml\`.`,

@@ -1,12 +1,12 @@
 /** How an operator restarts the JobHistoryServer. */
 
 import type { Procedure } from '../../core/plugin/index.ts';
-import { plannedPort, readsOf } from '../hadoop-common/api.ts';
+import { plannedPort, settingsReadBy } from '../hadoop-common/api.ts';
 import { mapredKeys } from './keys.ts';
 
 const historyServer: Procedure = {
   stoppedWith: 'mapred --daemon stop historyserver',
-  reads: readsOf('JobHistoryServer', 'mapred-site.xml', 'mapred-env.sh', 'yarn-site.xml'),
+  reads: settingsReadBy('JobHistoryServer', 'mapred-site.xml', 'mapred-env.sh', 'yarn-site.xml'),
   checks(host) {
     const port = plannedPort(host, mapredKeys['mapreduce.jobhistory.address']);
     return [{ host: host.name, run: `nc -z ${host.name} ${port}` }];

@@ -19,8 +19,8 @@ import {
   listWorker,
   plannedKeys,
   plannedPort,
-  readsOf,
   refuseKeys,
+  settingsReadBy,
   withTicket,
 } from '../hadoop-common/api.ts';
 import { isSecured } from '../hdfs-ha/api.ts';
@@ -36,7 +36,7 @@ const EXCLUDE = 'yarn.resourcemanager.nodes.exclude-path';
 const LOGIN = ['yarn.resourcemanager.keytab', 'yarn.resourcemanager.principal'] as const;
 const IDS: IdList = { key: 'yarn.resourcemanager.ha.rm-ids', suffixOf: (id) => `.${id}` };
 
-const managerReads = readsOf(MANAGER, ...FILES, QUEUES);
+const managerReads = settingsReadBy(MANAGER, ...FILES, QUEUES);
 
 const manager: Procedure = {
   stoppedWith: 'yarn --daemon stop resourcemanager',
@@ -95,7 +95,7 @@ const manager: Procedure = {
 
 const node: Procedure = {
   stoppedWith: 'yarn --daemon stop nodemanager',
-  reads: readsOf(NODE, ...FILES),
+  reads: settingsReadBy(NODE, ...FILES),
   isMemberList: (setting, host) => isHostList(setting, host, [INCLUDE, EXCLUDE]),
   // Also checks the port, because with recovery enabled a stopped node is still listed as running.
   checks(host, cluster) {

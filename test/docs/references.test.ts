@@ -11,14 +11,14 @@ import {
   LIMITS_OPTIONS,
   NETWORK_OPTIONS,
 } from '../../core/scenario/check/sections.ts';
-import { CLUSTER_WORDS, HOST_WORDS } from '../../core/scenario/grammar/cluster-words.ts';
+import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, SCENARIO_KEYS } from '../../core/scenario/grammar/index.ts';
-import { SCENARIO_WORDS } from '../../core/scenario/grammar/scenario-words.ts';
-import { STEPS_FILE_WORDS } from '../../core/scenario/grammar/steps-file-words.ts';
+import { SCENARIO_KEYWORDS } from '../../core/scenario/grammar/scenario-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../../core/scenario/grammar/steps-file-words.ts';
 import {
-  COMBINATOR_WORDS,
-  MATCHER_WORDS,
-  RESULT_WORDS,
+  COMBINATOR_KEYWORDS,
+  MATCHER_KEYWORDS,
+  RESULT_KEYWORDS,
 } from '../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../core/scenario/grammar/word.ts';
 import { MODIFIERS, VERB_NAMES, VERBS } from '../../core/scenario/verbs/index.ts';
@@ -72,14 +72,14 @@ function anchorsOf(file: string): string[] {
 
 describe('the language reference', () => {
   const tables: Readonly<Record<string, readonly [Keywords, readonly string[]]>> = {
-    scenario: [SCENARIO_WORDS, SCENARIO_KEYS],
-    cluster: [CLUSTER_WORDS, CLUSTER_KEYS],
-    host: [HOST_WORDS, Object.keys(HOST_WORDS)],
-    'steps file': [STEPS_FILE_WORDS, Object.keys(STEPS_FILE_WORDS)],
+    scenario: [SCENARIO_KEYWORDS, SCENARIO_KEYS],
+    cluster: [CLUSTER_KEYWORDS, CLUSTER_KEYS],
+    host: [HOST_KEYWORDS, Object.keys(HOST_KEYWORDS)],
+    'steps file': [STEPS_FILE_KEYWORDS, Object.keys(STEPS_FILE_KEYWORDS)],
     modifiers: [MODIFIERS, Object.keys(MODIFIERS)],
-    matchers: [MATCHER_WORDS, Object.keys(MATCHER_WORDS)],
-    results: [RESULT_WORDS, Object.keys(RESULT_WORDS)],
-    combinators: [COMBINATOR_WORDS, Object.keys(COMBINATOR_WORDS)],
+    matchers: [MATCHER_KEYWORDS, Object.keys(MATCHER_KEYWORDS)],
+    results: [RESULT_KEYWORDS, Object.keys(RESULT_KEYWORDS)],
+    combinators: [COMBINATOR_KEYWORDS, Object.keys(COMBINATOR_KEYWORDS)],
   };
 
   test.each(Object.keys(tables))('has every word of: %s', (name) => {

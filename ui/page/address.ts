@@ -1,13 +1,13 @@
 /** Encodes the current screen in the URL fragment, so that links, the back button and reloads work. */
 
-import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
 
 export type Address =
   | { readonly screen: 'overview' }
   /** The list of all scenarios, even if the start page is a course. */
   | { readonly screen: 'all' }
   | { readonly screen: 'lesson'; readonly chapter: number; readonly number: number }
-  | ({ readonly screen: 'run'; readonly seed?: number } & ScenarioPlace)
+  | ({ readonly screen: 'run'; readonly seed?: number } & ScenarioLocation)
   | ({
       readonly screen: 'lab';
       readonly seed?: number;
@@ -15,7 +15,7 @@ export type Address =
       readonly before?: string;
       /** The index of the graded answer to replay first. */
       readonly answer?: number;
-    } & ScenarioPlace)
+    } & ScenarioLocation)
   /** A scenario whose files are packed into the link. */
   | { readonly screen: 'carried'; readonly packed: string };
 

@@ -1,11 +1,11 @@
 /** Compresses files into a string for the URL fragment, and unpacks them. */
 
 import { msg, TranslatableError } from '../../core/errors/message.ts';
-import type { ScenarioPlace } from '../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
 
 export interface SharedScenario {
   readonly files: Readonly<Record<string, string>>;
-  readonly open: ScenarioPlace;
+  readonly open: ScenarioLocation;
 }
 
 /** The version of the link format. A link without a version counts as version 1. */

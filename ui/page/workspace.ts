@@ -4,7 +4,7 @@ import { proxy } from 'comlink';
 import { msg, TranslatableError } from '../../core/errors/message.ts';
 import type { EventRef } from '../../core/kernel/trace.ts';
 import type { Problem } from '../../core/plugin/source.ts';
-import type { Course, PageData, ScenarioPlace } from '../../core/report/web/embedded.ts';
+import type { Course, PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type {
@@ -24,7 +24,7 @@ import type {
 import { EngineConnection } from './connect.ts';
 import { Store } from './store.ts';
 
-export interface Run extends ScenarioPlace {
+export interface Run extends ScenarioLocation {
   readonly seed: number;
   readonly result: ScenarioResult;
   /** Undefined if the chart was dropped to save memory. Running the scenario again recreates it. */
@@ -79,7 +79,7 @@ export class Workspace {
     return this.main.read();
   }
 
-  async infoOf({ file, index }: ScenarioPlace, connection = this.main): Promise<ScenarioInfo> {
+  async infoOf({ file, index }: ScenarioLocation, connection = this.main): Promise<ScenarioInfo> {
     const isKnown = Object.hasOwn(this.files.value, file);
     const { scenarios = [], problems = [] } = isKnown ? await connection.read(file) : {};
     const info = scenarios[index];
@@ -89,7 +89,7 @@ export class Workspace {
       : new TranslatableError(msg`[no-scenario-in] there is no scenario in ${file}`);
   }
 
-  runAt(place: ScenarioPlace, seed?: number): Run | undefined {
+  runAt(place: ScenarioLocation, seed?: number): Run | undefined {
     return this.runs.value.find(
       (run) =>
         run.file === place.file &&
@@ -99,7 +99,7 @@ export class Workspace {
   }
 
   /** Runs a scenario, and replaces any earlier run with the same seed. */
-  async run(place: ScenarioPlace, seed?: number): Promise<Run> {
+  async run(place: ScenarioLocation, seed?: number): Promise<Run> {
     const run = await this.runWithoutStoring(place, seed);
     this.checkReducedReplay(run);
     this.store(run);
@@ -127,7 +127,7 @@ export class Workspace {
 
   /** Runs a scenario without storing the result. With `longerMs`, its failed step waits longer. */
   async runWithoutStoring(
-    { file, index }: ScenarioPlace,
+    { file, index }: ScenarioLocation,
     seed?: number,
     longerMs?: number,
   ): Promise<Run> {
@@ -148,7 +148,7 @@ export class Workspace {
   }
 
   /** Runs several scenarios in sequence. To save memory, their charts are recreated when opened. */
-  async runAll(places: readonly ScenarioPlace[], seeds: number): Promise<void> {
+  async runAll(places: readonly ScenarioLocation[], seeds: number): Promise<void> {
     this.isStopped = false;
     for (const place of places) {
       const { seed } = await this.infoOf(place);
@@ -185,7 +185,7 @@ export class Workspace {
   }
 
   async openLab(
-    place: ScenarioPlace,
+    place: ScenarioLocation,
     request: Omit<LabRequest, 'scenario'>,
     onEvent: (news: LabEvent) => void,
   ): Promise<Lab> {
@@ -193,12 +193,12 @@ export class Workspace {
     return this.main.engine.openLab({ ...request, scenario: index }, proxy(onEvent));
   }
 
-  async replay(place: ScenarioPlace, request: Omit<ReplayRequest, 'scenario'>): Promise<Replay> {
+  async replay(place: ScenarioLocation, request: Omit<ReplayRequest, 'scenario'>): Promise<Replay> {
     const { index } = await this.infoOf(place, this.background);
     return this.background.engine.replay({ ...request, scenario: index });
   }
 
-  async grade(place: ScenarioPlace, request: Omit<LabRequest, 'scenario'>): Promise<Verdict> {
+  async grade(place: ScenarioLocation, request: Omit<LabRequest, 'scenario'>): Promise<Verdict> {
     const { index } = await this.infoOf(place, this.background);
     return this.background.engine.grade({ ...request, scenario: index });
   }

@@ -7,7 +7,7 @@ const CODE = ['ts', 'mts', 'js', 'mjs', 'cjs'];
 const DATA = ['yaml', 'yml', 'json'];
 
 /** The names of configuration files, in order of precedence within a folder. */
-export const SEARCH_PLACES: readonly string[] = [
+export const CONFIG_FILE_NAMES: readonly string[] = [
   'package.json',
   ...[...CODE, ...DATA].map((ending) => `quorate.config.${ending}`),
   '.quoraterc',
@@ -18,7 +18,7 @@ export const SEARCH_PLACES: readonly string[] = [
 export function hasConfig(folder: string): boolean {
   const names = new Set(listFolder(folder));
   const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(folder);
-  if (SEARCH_PLACES.some((name) => names.has(name) && isConfig(name))) return true;
+  if (CONFIG_FILE_NAMES.some((name) => names.has(name) && isConfig(name))) return true;
   const above = dirname(folder);
   return !names.has('package.json') && above !== folder && hasConfig(above);
 }

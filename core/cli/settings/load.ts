@@ -16,7 +16,7 @@ import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { syntheticSpan, toSourceNode } from '../../scenario/load/plain.ts';
 import { readYaml } from '../../scenario/load/read-yaml.ts';
 import { Sources } from '../../scenario/load/sources.ts';
-import { SEARCH_PLACES } from './find.ts';
+import { CONFIG_FILE_NAMES } from './find.ts';
 import { ConfigProblems } from './problems.ts';
 
 export interface LoadedConfig {
@@ -38,7 +38,7 @@ export async function loadConfig(named: string | undefined): Promise<LoadedConfi
   const explorer = new Explorer({
     moduleName: 'quorate',
     searchStrategy: 'project',
-    searchPlaces: SEARCH_PLACES,
+    searchPlaces: CONFIG_FILE_NAMES,
     ignoreEmptySearchPlaces: true,
     transform: (result: unknown) => result,
     loaders: reader.loaders(),

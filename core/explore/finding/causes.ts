@@ -30,7 +30,7 @@ export async function diagnose(trial: Trial, trials: StormRunner): Promise<Diagn
     report: [symptom.title, ...failureReasons(result.failure!), ...measures].join('\n'),
   };
   for (const cause of trials.subjects[storm.subject]!.causes) {
-    const fixed = cause.matches(evidence) && withFix(storm, cause);
+    const fixed = cause.matches(evidence) && applyFixToStorm(storm, cause);
     const after = fixed && (await trials.attempt(fixed));
     if (after && !isSameSymptom(after.symptom, symptom))
       return after.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(after, trials))];
@@ -49,7 +49,7 @@ export function fixAsConfLayer({ set = [] }: ResolvedFailureMode): Plain {
  * Applies a failure mode's fix to the storm: adds its keys or, if it has none, removes the faults that trigger it.
  * Returns undefined if the storm has no such fault or already has the keys.
  */
-export function withFix(storm: Storm, cause: ResolvedFailureMode): Storm | undefined {
+export function applyFixToStorm(storm: Storm, cause: ResolvedFailureMode): Storm | undefined {
   const isToBlame = (action: StormAction) =>
     action.kind !== undefined &&
     cause.needs(faultFacts(action.step, action.kind), formatAction(action));

@@ -8,7 +8,7 @@ import { isSameSymptom, slugify } from '../../trials/symptom.ts';
 import type { Finding } from '../exploration.ts';
 import { describeFaultVariant, formatAction, stormFaults } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
-import { type Diagnosis, fixAsConfLayer, withFix } from './causes.ts';
+import { applyFixToStorm, type Diagnosis, fixAsConfLayer } from './causes.ts';
 import { formatFindingFile } from './file.ts';
 import { shrink } from './shrink.ts';
 
@@ -135,7 +135,7 @@ export class FindingCollector {
     const { runner } = this.trials;
     const name = posix.basename(scenario.file);
     const [model] = (await runner.read([[name, scenario.text]])).scenarios;
-    const fixed = cause?.set && withFix(storm, cause);
+    const fixed = cause?.set && applyFixToStorm(storm, cause);
     const [again, after] = await Promise.all([
       model && runner.run(model),
       fixed && this.trials.attempt(fixed),

@@ -1,6 +1,6 @@
 /** Minimises a failed storm while it keeps failing in the same way. */
 
-import { isSameSymptom, type Symptom } from '../../trials/symptom.ts';
+import { type FailureSignature, isSameSymptom } from '../../trials/symptom.ts';
 import { isWithinBudget, parseMicrosOrZero } from '../storm/budget.ts';
 import {
   createWaitAction,
@@ -34,7 +34,7 @@ export async function shrink(
 }
 
 class Shrinker {
-  private readonly symptom: Symptom;
+  private readonly symptom: FailureSignature;
   private readonly tried = new Map<string, Trial | undefined>();
   private isInterrupted = false;
   /** True if removing any one of the remaining faults changes the failure. */

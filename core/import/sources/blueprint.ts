@@ -12,7 +12,7 @@ import {
   type LocatedValue,
   type SourceHost,
   type SourceReader,
-  withoutShared,
+  withoutSharedFiles,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 
@@ -50,7 +50,7 @@ export const readBlueprint: SourceReader = (input, systems) => {
   const shared = copiesOf(common);
   const own = groups.flatMap((group) => {
     const owners = [...common, group, ...(mapped(group)?.items ?? [])];
-    return withoutShared(copiesOf(owners, hostsOf(nameOf(group))), shared);
+    return withoutSharedFiles(copiesOf(owners, hostsOf(nameOf(group))), shared);
   });
   const components = groups.flatMap((group) => group.get('components').items.map(nameOf));
   const foreign = components.filter(

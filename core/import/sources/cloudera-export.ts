@@ -10,7 +10,7 @@ import {
   type LocatedValue,
   type SourceHost,
   type SourceReader,
-  withoutShared,
+  withoutSharedFiles,
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { CANNOT_PATCH_CLOUDERA } from './cloudera.ts';
@@ -70,7 +70,7 @@ export const readClouderaExport: SourceReader = (input, systems) => {
   const own = placed.flatMap(({ machines, groups, overrides }) => {
     const files = filesOf(groups, overrides);
     const hosts = machines.map(({ name }) => name);
-    const differing = withoutShared([...files, ...emptyFiles(shared, files)], shared);
+    const differing = withoutSharedFiles([...files, ...emptyFiles(shared, files)], shared);
     return differing.map((copy) => ({ ...copy, hosts }));
   });
   // Add an empty shared version of each host-specific file, which would otherwise apply to all hosts.

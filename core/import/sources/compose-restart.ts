@@ -4,7 +4,7 @@ import type { Pod, Readiness } from '../pods.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ComposeField } from './compose-model.ts';
 import type { ContainerSpec } from './container.ts';
-import { argvToShellLine, runnableCommand } from './probe-command.ts';
+import { adaptProbeCommand, argvToShellLine } from './probe-command.ts';
 
 const DEFAULT_INTERVAL_MS = 30_000;
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
@@ -30,7 +30,7 @@ function readinessOf(
   const [form, ...words] = test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
   if (words.length === 0 || check.get('disable').text === 'true') return undefined;
   const written = form === 'CMD' ? argvToShellLine(words) : words.join(' ');
-  const command = runnableCommand(written, spec, systems);
+  const command = adaptProbeCommand(written, spec, systems);
   const parts = [...(check.get('interval').text ?? '').matchAll(/([\d.]+)(ms|s|m|h)/g)];
   let intervalMs = 0;
   for (const [, count, unit] of parts) intervalMs += Number(count) * UNIT_MS[unit!]!;

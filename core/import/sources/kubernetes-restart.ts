@@ -5,7 +5,7 @@ import type { Pod, Readiness } from '../pods.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec } from './container.ts';
 import { nameOf } from './kubernetes-pod.ts';
-import { argvToShellLine, runnableCommand } from './probe-command.ts';
+import { adaptProbeCommand, argvToShellLine } from './probe-command.ts';
 
 const DEFAULT_PERIOD_SECONDS = 10;
 /** Volume types that are deleted with their pod. */
@@ -78,7 +78,7 @@ function readinessOf(
     const argv = probe.get('exec', 'command').texts;
     const request = argv.length > 0 ? undefined : requestOf(host, probe, container);
     const written = request ?? (argv.length > 0 ? argvToShellLine(argv) : 'readinessProbe');
-    return { probe, written, command: request ?? runnableCommand(written, specs[at]!, systems) };
+    return { probe, written, command: request ?? adaptProbeCommand(written, specs[at]!, systems) };
   });
   if (probes.length === 0) return undefined;
   const all = (texts: readonly string[]) =>

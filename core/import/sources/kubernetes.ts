@@ -51,7 +51,7 @@ export function findHelmCharts(input: ImportInput): string[] {
 }
 
 /** Whether a file is a manifest with unrendered Helm actions. */
-export function isTemplate(text: string): boolean {
+export function isUnrenderedHelmManifest(text: string): boolean {
   return (
     MANIFEST.test(text) &&
     /\{\{-?\s*(\.Values|\.Release|include |template |if |range )/.test(text) &&
@@ -75,7 +75,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const paths = input.candidates(/\.(ya?ml|json)$/).filter((path) => {
     const text = input.text(path) ?? '';
     const isInChart = charts.some((chart) => path.startsWith(`${chart}${sep}templates${sep}`));
-    return MANIFEST.test(text) && !isTemplate(text) && !isInChart;
+    return MANIFEST.test(text) && !isUnrenderedHelmManifest(text) && !isInChart;
   });
   const isOurs = (path: string) =>
     [...systems.files.keys()].some((name) => input.text(path)!.includes(name));

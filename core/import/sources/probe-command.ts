@@ -17,7 +17,7 @@ export function argvToShellLine(argv: readonly string[]): string {
 }
 
 /** Adapts a probe for a simulated host. Undefined if it needs a program, file or variable of the image. */
-export function runnableCommand(
+export function adaptProbeCommand(
   written: string,
   { variables }: Pick<ContainerSpec, 'variables'>,
   { hints, registry }: PluginCatalog,

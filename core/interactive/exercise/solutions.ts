@@ -2,7 +2,12 @@
 
 import { flattenSteps } from '../../scenario/lesson.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { type LineSource, plainStepToLine, type ShellLine, stepToLines } from '../lesson/lines.ts';
+import {
+  plainStepToLine,
+  type ShellLine,
+  type StepLineContext,
+  stepToLines,
+} from '../lesson/lines.ts';
 import type { PlainStep } from '../shell/plain-step.ts';
 import { solutionSteps } from './rules.ts';
 
@@ -15,7 +20,7 @@ export interface Solutions {
 export function collectSolutions(
   scenario: ScenarioModel,
   steps: readonly PlainStep[],
-  source: LineSource,
+  source: StepLineContext,
 ): Solutions {
   const intended = flattenSteps(solutionSteps(scenario)).flatMap((step) =>
     stepToLines(step, source),

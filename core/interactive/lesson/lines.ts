@@ -21,7 +21,7 @@ export interface ShellLine {
   readonly isIncomplete?: boolean;
 }
 
-export interface LineSource {
+export interface StepLineContext {
   readonly cluster: ClusterModel;
   readonly written: StepSources;
   readonly values: NameValues;
@@ -29,7 +29,10 @@ export interface LineSource {
   readonly names: ReadonlySet<string>;
 }
 
-export function createLineSource(scenario: ScenarioModel, { loaded }: LoadedFiles): LineSource {
+export function createStepLineContext(
+  scenario: ScenarioModel,
+  { loaded }: LoadedFiles,
+): StepLineContext {
   const { written } = loaded.find(({ model }) => model === scenario)!;
   const bindings = flattenSteps(scenario.timeline).flatMap(collectBindings);
   const names = new Set(bindings.map(({ name }) => name));
@@ -47,7 +50,7 @@ export function collectBindings(step: Step): readonly Binding[] {
 }
 
 /** Converts a step to shell lines. A `let` or an instant check yields none, but an `expect` with `within` does. */
-export function stepToLines(step: Step, source: LineSource): ShellLine[] {
+export function stepToLines(step: Step, source: StepLineContext): ShellLine[] {
   const names = new NameResolver(source);
   const lines = toPlainSteps(step, source, names).map(plainStepToLine);
   return names.isIncomplete ? lines.map((line) => ({ ...line, isIncomplete: true })) : lines;
@@ -83,7 +86,7 @@ function formatFaultOptions({ fault, ...options }: PlainStep): string {
 
 function toPlainSteps(
   step: Step,
-  { cluster, written }: LineSource,
+  { cluster, written }: StepLineContext,
   names: NameResolver,
 ): PlainStep[] {
   const onHosts = (selector: Selector, steps: (host: string) => PlainStep[]) =>
@@ -162,7 +165,7 @@ function quoted(word: string): string {
 class NameResolver {
   isIncomplete = false;
 
-  constructor(private readonly source: LineSource) {}
+  constructor(private readonly source: StepLineContext) {}
 
   hosts(selector: Selector): readonly string[] {
     if (selector.kind === 'host') return [selector.name];

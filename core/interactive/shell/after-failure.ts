@@ -3,7 +3,7 @@
 import type { QuorateError } from '../../errors/quorate-error.ts';
 import { nearest } from '../../plugin/names.ts';
 import type { Style } from '../../report/style.ts';
-import { notNowError } from './colon-command.ts';
+import { commandUnavailableError } from './colon-command.ts';
 import { parseColonCommand } from './colon-commands.ts';
 import type { LiveSession } from './live-session.ts';
 
@@ -42,5 +42,5 @@ export async function promptAfterFailure(
 function unavailableError(line: string): QuorateError {
   const suggestion = nearest(line, COMMANDS);
   const why = `the run has ended${suggestion === undefined ? '' : `; did you mean \`${suggestion}\`?`}`;
-  return notNowError(line.replace(/^:/, '').split(' ')[0]!, why);
+  return commandUnavailableError(line.replace(/^:/, '').split(' ')[0]!, why);
 }

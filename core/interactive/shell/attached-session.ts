@@ -7,7 +7,7 @@ import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
 import type { StepAnswer } from '../../scenario/run/live/serving.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
-import { notNowError } from './colon-command.ts';
+import { commandUnavailableError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { colonCandidates } from './completion.ts';
 import { readCommand } from './continuation.ts';
@@ -15,7 +15,7 @@ import type { ControlClient } from './control-client.ts';
 import { formatHelp, formatInputError, formatRunEvent, formatStepFailure } from './format.ts';
 import {
   currentPrompt,
-  isAtProgram,
+  isProgramReadingInput,
   locationInTerminal,
   type ShellLocation,
   unusedName,
@@ -57,7 +57,7 @@ export class AttachedSession {
     while (!this.hasQuit) {
       try {
         const prompt = currentPrompt(this.seat, this.place);
-        const forProgram = () => isAtProgram(this.seat, this.place);
+        const forProgram = () => isProgramReadingInput(this.seat, this.place);
         const typed = await readCommand(io, prompt, forProgram);
         const action = parseInput(typed, this.seat, this.context(), io);
         if (action) await this.execute(action);
@@ -90,7 +90,7 @@ export class AttachedSession {
         return this.runStep(action.step);
       case 'request': {
         const answer = await this.options.control.query(action.request);
-        if (!answer) throw notNowError(action.request.kind, REAL_TIME_REASON);
+        if (!answer) throw commandUnavailableError(action.request.kind, REAL_TIME_REASON);
         return io.print(...formatRunEvent(answer, style));
       }
       case 'clear':
@@ -121,7 +121,7 @@ export class AttachedSession {
         this.hasQuit = true;
         return;
       default:
-        throw notNowError(action.kind, REAL_TIME_REASON);
+        throw commandUnavailableError(action.kind, REAL_TIME_REASON);
     }
   }
 

@@ -51,7 +51,7 @@ export function throwUsage({ name, usage }: ColonCommand, why: Text): never {
 }
 
 /** The error for a command that is not available in the current state. */
-export function notNowError(word: string, why: Text): QuorateError {
+export function commandUnavailableError(word: string, why: Text): QuorateError {
   return new QuorateError('shell/not-now', { word, why });
 }
 

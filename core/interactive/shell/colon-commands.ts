@@ -8,7 +8,7 @@ import { parseBuiltin } from './builtins.ts';
 import {
   type ColonCommand,
   type ColonContext,
-  notNowError,
+  commandUnavailableError,
   type ShellAction,
   throwUsage,
   unknownWordError,
@@ -199,7 +199,7 @@ export function parseColonCommand(line: string, context: ColonContext): ShellAct
   if (host !== undefined && rest === '') return { kind: 'host', host };
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
     if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
-    throw notNowError(word, msg`[no-file-running] no scenario file is running`);
+    throw commandUnavailableError(word, msg`[no-file-running] no scenario file is running`);
   }
   const suggestion = nearest(word, [...known.map(({ name }) => name), ...context.hosts]);
   const hint = suggestion && msg`[shell-did-you-mean] did you mean \`:${suggestion}\`?`;

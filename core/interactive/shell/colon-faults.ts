@@ -7,7 +7,7 @@ import { formatList } from '../../plugin/problem.ts';
 import {
   type ColonCommand,
   type ColonContext,
-  notNowError,
+  commandUnavailableError,
   type ShellAction,
   throwUsage,
   unknownWordError,
@@ -92,7 +92,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
       if (name === 'daemons' || name === 'everything')
         return { kind: 'step', step: { heal: name } };
       if (place.lasting.length === 0)
-        throw notNowError('heal', msg`[no-active-fault] no fault is active`);
+        throw commandUnavailableError('heal', msg`[no-active-fault] no fault is active`);
       const all = ['all', ...place.lasting];
       if (all.includes(name)) return { kind: 'step', step: { heal: name } };
       const hint = didYouMean(name, all) ?? msg`[there-are] there are ${formatList(all)}`;

@@ -16,7 +16,7 @@ import type {
 import { assertStepAllowed, hideTeacherSteps } from '../exercise/rules.ts';
 import { willPrompt } from '../exercise/will-prompt.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
-import { notNowError } from './colon-command.ts';
+import { commandUnavailableError } from './colon-command.ts';
 import { parseInput } from './colon-commands.ts';
 import { readCommand } from './continuation.ts';
 import { formatInputError, formatRunEvent } from './format.ts';
@@ -26,7 +26,7 @@ import { runLocalCommand } from './local-commands.ts';
 import {
   currentLocation,
   currentPrompt,
-  isAtProgram,
+  isProgramReadingInput,
   lineToStep,
   moveToOwnTerminal,
 } from './location.ts';
@@ -152,7 +152,7 @@ export class LiveSession implements InteractiveClient {
     prompt = this.place ? currentPrompt(this.position.seat, this.place) : '',
   ): Promise<ShellInput> {
     const forProgram = () =>
-      this.place !== undefined && isAtProgram(this.position.seat, this.place);
+      this.place !== undefined && isProgramReadingInput(this.position.seat, this.place);
     return readCommand(this.io, prompt, forProgram);
   }
 
@@ -264,7 +264,7 @@ export class LiveSession implements InteractiveClient {
         return undefined;
       case 'undo':
         if (this.journal.isEmpty)
-          throw notNowError('undo', msg`[nothing-to-undo] there is no step to undo`);
+          throw commandUnavailableError('undo', msg`[nothing-to-undo] there is no step to undo`);
         this.undoLastStep();
         return LEAVE;
       case 'quit':
@@ -317,7 +317,7 @@ export class LiveSession implements InteractiveClient {
       return undefined;
     }
     if (this.options.ignoresExit)
-      throw notNowError('exit', msg`[outermost-shell] this is the outermost shell`);
+      throw commandUnavailableError('exit', msg`[outermost-shell] this is the outermost shell`);
     const skipsQuestion = place.why !== 'end' || !this.io.isTerminal;
     const unsaved = skipsQuestion ? 0 : this.steps.length - this.savedSteps;
     return unsaved <= 0 || (await this.offerToSave(unsaved)) ? this.quit(place) : undefined;

@@ -29,7 +29,7 @@ export interface BaseScenario {
 }
 
 /** @throws QuorateError shell/one-scenario */
-export async function loadBase(file: string, options: BaseOptions): Promise<BaseScenario> {
+export async function loadBaseScenario(file: string, options: BaseOptions): Promise<BaseScenario> {
   const { params, cwd = process.cwd(), text, flag, start, seed } = options;
   const texts = new Map(text === undefined ? [] : [[file, text]]);
   const loaded = await loadScenarios([file], { params, cwd, texts });

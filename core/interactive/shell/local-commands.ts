@@ -5,7 +5,7 @@ import type { Style } from '../../report/style.ts';
 import { formatTimestamp } from '../../report/units.ts';
 import type { PauseState } from '../../scenario/run/live/interactive-client.ts';
 import type { ShellAction } from './colon-command.ts';
-import { notNowError } from './colon-command.ts';
+import { commandUnavailableError } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
 import { formatHelp } from './format.ts';
 import type { PlainStep, TypedStep } from './plain-step.ts';
@@ -47,7 +47,7 @@ export function runLocalCommand(
     case 'check':
       if (exercise) return action.kind === 'check' ? [] : exercise[action.kind]();
       if (hints && action.kind === 'hint') return hints.explain();
-      throw notNowError(action.kind, msg`[not-exercise] this is not an exercise`);
+      throw commandUnavailableError(action.kind, msg`[not-exercise] this is not an exercise`);
     case 'history':
       return io.history.map((line, at) => `${String(at + 1).padStart(5)}  ${line}`);
     case 'help':

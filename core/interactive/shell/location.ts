@@ -1,7 +1,7 @@
 /** The user's current host and terminal, and the conversion of lines typed there to steps. */
 
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { SELECTOR_WORDS } from '../../plugin/selector.ts';
+import { SELECTOR_KEYWORDS } from '../../plugin/selector.ts';
 import type { PauseState, TerminalState } from '../../scenario/run/live/interactive-client.ts';
 import type { PlainStep } from './plain-step.ts';
 
@@ -40,7 +40,7 @@ export function currentLocation(seat: ShellLocation, place: PauseState): ShellLo
 }
 
 /** Whether input at this location goes to a running program's stdin rather than to the shell. */
-export function isAtProgram(seat: ShellLocation, place: PauseState): boolean {
+export function isProgramReadingInput(seat: ShellLocation, place: PauseState): boolean {
   return seat.terminal !== undefined && findTerminalState(seat, place)?.program !== undefined;
 }
 
@@ -82,7 +82,7 @@ export function unusedName(
   others: Iterable<string>,
 ): string {
   const bound = [...names.map(([name]) => name), ...terminals.map(({ name }) => name)];
-  const taken = new Set([...SELECTOR_WORDS, ...bound, ...others]);
+  const taken = new Set([...SELECTOR_KEYWORDS, ...bound, ...others]);
   let name = word;
   for (let number = 2; taken.has(name); number++) name = `${word}-${number}`;
   return name;

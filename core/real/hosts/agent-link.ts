@@ -13,7 +13,7 @@ import {
 import { type IsolatedNetwork, waitForExitError } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 
-export class AgentLink {
+export class AgentConnection {
   /** The pid of the sandbox's first process, as seen from outside its PID namespace. Undefined if it did not start. */
   readonly pid: Promise<number | undefined>;
   readonly ended: Promise<string>;

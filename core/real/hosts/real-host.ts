@@ -26,7 +26,7 @@ import {
 import type { IsolatedNetwork } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 import type { RealPlugin } from '../plugins.ts';
-import { AgentLink } from './agent-link.ts';
+import { AgentConnection } from './agent-link.ts';
 import type { DaemonStates } from './daemons.ts';
 import {
   addressScript,
@@ -51,7 +51,7 @@ export interface RealRunContext {
 export class RealHost {
   readonly lane: Lane;
   /** Undefined while the host is powered off. */
-  private agent: AgentLink | undefined;
+  private agent: AgentConnection | undefined;
   private readonly rules = new Map<string, LinkRule>();
   /** Trace writes that are deferred until this lane's next event. */
   private readonly pendingActions: (() => void)[] = [];
@@ -88,7 +88,7 @@ export class RealHost {
   async powerOn(image?: FileTree): Promise<void> {
     const { plan, context } = this;
     const { isolation, mounts, plugins } = context;
-    const agent: AgentLink = new AgentLink(isolation, plan.name, mounts, (report) => {
+    const agent: AgentConnection = new AgentConnection(isolation, plan.name, mounts, (report) => {
       if (this.agent === agent) this.onReport(report);
     });
     this.agent = agent;

@@ -34,7 +34,7 @@ export interface PageData extends Translatable {
   /** The `--software` versions that the runs used. */
   readonly software?: Readonly<Record<string, string>> | undefined;
   /** The scenario to open first. If undefined, the page opens the overview. */
-  readonly open?: (ScenarioPlace & Pick<CourseLesson, 'lessonStart'>) | undefined;
+  readonly open?: (ScenarioLocation & Pick<CourseLesson, 'lessonStart'>) | undefined;
   /** Completed runs, failures first. Empty for `ui` and `site`. */
   readonly runs: readonly EmbeddedRun[];
   /** The number of runs omitted to limit the size of the report. */
@@ -53,13 +53,13 @@ export interface PageData extends Translatable {
   readonly links?: readonly PageLink[];
 }
 
-export interface ScenarioPlace {
+export interface ScenarioLocation {
   readonly file: string;
   /** The zero-based index among the scenarios that this file's matrix expands to. */
   readonly index: number;
 }
 
-export interface EmbeddedRun extends ScenarioPlace {
+export interface EmbeddedRun extends ScenarioLocation {
   readonly seed: number;
   /** If `chart` is undefined, `steps` is empty too. The page recomputes both by repeating the run. */
   readonly result: ScenarioResult;
@@ -104,7 +104,7 @@ export interface CourseLesson extends LocalizedTitle {
 /** The answers to an exercise, or to the exercises of a course. */
 export interface Grades {
   /** Undefined for a course. */
-  readonly exercise: ScenarioPlace | undefined;
+  readonly exercise: ScenarioLocation | undefined;
   /** Only for a course: a header row, then one row per student. */
   readonly totals?: readonly (readonly string[])[];
   /** A header row, then one row per answer, as in the CSV file. */
@@ -116,7 +116,7 @@ export interface GradedAnswer extends Translatable {
   /** The path of the answer's file, relative to the folder of answers. */
   readonly name: string;
   /** Undefined if the answer matches no exercise of the course. */
-  readonly exercise: ScenarioPlace | undefined;
+  readonly exercise: ScenarioLocation | undefined;
   readonly solved: boolean;
   /** The points earned for each final check (`eventually`). */
   readonly points: readonly number[];

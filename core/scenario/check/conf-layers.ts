@@ -11,7 +11,7 @@ import {
   describeNodeKind,
   type ProblemSink,
   report,
-  reportShape,
+  reportWrongShape,
   warning,
 } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
@@ -102,7 +102,7 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
   const files: Files = new Map();
   if (node.kind !== 'scalar') {
     const wanted = msg`[map-file-names] a map of file names, or the path of a folder`;
-    reportShape(reporter, node, '`conf`', wanted);
+    reportWrongShape(reporter, node, '`conf`', wanted);
     return files;
   }
   const folder = sources.resolveFrom(node.at.file, node.text);
@@ -151,7 +151,7 @@ function readLayer(name: string, node: SourceNode, context: ConfContext): Layer 
       value.kind === 'map'
         ? msg`[write-value-key] write \`${key}.…: value\`, key by key`
         : undefined;
-    reportShape(context.reporter, value, `\`${key}\``, msg`[string] a string`, hint);
+    reportWrongShape(context.reporter, value, `\`${key}\``, msg`[string] a string`, hint);
     return [];
   });
   return { keys, map: node };

@@ -4,7 +4,7 @@ import { msg } from '../../errors/message.ts';
 import { lastOfEach, propertyLine, readProperties } from '../../formats/properties.ts';
 import { typeOfKey } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/define.ts';
-import { didYouMean, formatSuggestion, nearSpelling } from '../../plugin/names.ts';
+import { didYouMean, formatSuggestion, nearestStrictly } from '../../plugin/names.ts';
 import { formatList, report, warning } from '../../plugin/problem.ts';
 import type { Registry } from '../../plugin/registry.ts';
 import type { ScalarNode, Span } from '../../plugin/source.ts';
@@ -106,7 +106,7 @@ export function checkChangedKeys(
     const known = value?.text.includes('${{') ? undefined : value;
     checkProperty(name, file, key.text, key.at, known, reporter);
     if (file.closed || typeOfKey(file, key.text)) continue;
-    const hint = formatSuggestion(nearSpelling(key.text, Object.keys(file.keys)));
+    const hint = formatSuggestion(nearestStrictly(key.text, Object.keys(file.keys)));
     if (hint) reporter.warning(warning('conf/unknown-key', { key: key.text, name }, key.at, hint));
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { msg } from '../../errors/message.ts';
-import { didYouMean, reportChoice } from '../../plugin/names.ts';
+import { didYouMean, reportInvalidChoice } from '../../plugin/names.ts';
 import { formatList } from '../../plugin/problem.ts';
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/source.ts';
 import { type ExpectedFailure, FAILURE_KINDS } from '../fails.ts';
@@ -94,7 +94,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
 function cellValue(node: SourceNode, values: readonly string[], scope: Scope): string | undefined {
   const scalar = scope.scalar(node, '`when`', msg`[value-matrix] a value of the matrix`);
   if (!scalar || values.includes(scalar.text)) return scalar?.text;
-  return reportChoice(scope, scalar, values);
+  return reportInvalidChoice(scope, scalar, values);
 }
 
 function stepNames(steps: readonly Step[]): string[] {

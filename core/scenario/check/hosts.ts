@@ -4,7 +4,7 @@ import { msg } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
 import { formatList, type ProblemSink, report } from '../../plugin/problem.ts';
 import { type Registry, roleIndex } from '../../plugin/registry.ts';
-import { SELECTOR_WORDS } from '../../plugin/selector.ts';
+import { SELECTOR_KEYWORDS } from '../../plugin/selector.ts';
 import type { MapEntry, MapNode, ScalarNode, Span } from '../../plugin/source.ts';
 import { HOST_KEYS } from '../grammar/index.ts';
 import { toHostMap } from './merge.ts';
@@ -68,7 +68,7 @@ export function readHosts(
 }
 
 function checkHostKey(name: string, at: Span, reporter: ProblemSink): boolean {
-  if (SELECTOR_WORDS.includes(name)) {
+  if (SELECTOR_KEYWORDS.includes(name)) {
     return reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, at);
   }
   if (name !== 'localhost') return checkHostName(name, at, reporter);

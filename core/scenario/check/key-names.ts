@@ -3,7 +3,7 @@
 import { getOrCreate } from '../../machine/threads.ts';
 import { matchesNamePattern } from '../../plugin/configuration-keys.ts';
 import type { ConfigurationFile } from '../../plugin/define.ts';
-import { nearSpelling } from '../../plugin/names.ts';
+import { nearestStrictly } from '../../plugin/names.ts';
 import type { Type } from '../../plugin/type.ts';
 
 export class KeyNames {
@@ -37,7 +37,7 @@ export class KeyNames {
     this.byEnds ??= indexByEnds([...Object.keys(this.file.keys), ...this.known]);
     const similar = [...endsOf(key), '*'].flatMap((end) => this.byEnds!.get(end) ?? []);
     const candidates = similar.flatMap((name) => instantiate(name, key));
-    const meant = nearSpelling(key, candidates);
+    const meant = nearestStrictly(key, candidates);
     if (meant === undefined) return undefined;
     const [written, known] = [key.split('.'), meant.split('.')];
     while (written.length > 1 && known.length > 1 && written[0] === known[0]) {
@@ -48,7 +48,7 @@ export class KeyNames {
       written.pop();
       known.pop();
     }
-    return nearSpelling(written.join('.'), [known.join('.')]) && meant;
+    return nearestStrictly(written.join('.'), [known.join('.')]) && meant;
   }
 }
 

@@ -5,11 +5,11 @@ import { ifThenElse, TEXT_SCHEMA } from '../../plugin/json-schema.ts';
 import type { MapNode } from '../../plugin/source.ts';
 import { continuousChecks } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
-import type { SectionText } from '../step-parts.ts';
+import type { LessonSectionText } from '../step-parts.ts';
 import type { Scope } from './scope.ts';
 import { checkKeys, entryOf, expectMap, mapAt } from './shape.ts';
 
-export const lessonType: ValueType<SectionText> = {
+export const lessonType: ValueType<LessonSectionText> = {
   kind: 'lesson',
   read(node, scope, what) {
     if (node.kind === 'scalar') {
@@ -56,7 +56,7 @@ export const lessonType: ValueType<SectionText> = {
     ),
 };
 
-function readChinese(map: MapNode | undefined, scope: Scope): SectionText['zh'] {
+function readChinese(map: MapNode | undefined, scope: Scope): LessonSectionText['zh'] {
   if (map) checkKeys(map, ['name', 'text'], '`zh`', scope);
   return { name: map && scope.textAt(map, 'name'), text: map && scope.textAt(map, 'text') };
 }

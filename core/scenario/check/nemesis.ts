@@ -1,7 +1,7 @@
 /** Reads `nemesis: { kinds, targets, spare, accept, … }` of a scenario. */
 
 import { msg } from '../../errors/message.ts';
-import { didYouMean, reportChoice } from '../../plugin/names.ts';
+import { didYouMean, reportInvalidChoice } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { reportBadSelector } from '../../plugin/selector.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
@@ -38,7 +38,7 @@ function checkKind(node: SourceNode, scope: Scope): void {
     ({ storms }) => storms?.commands?.(cluster, cluster.hosts[0]!.name, []) ?? [],
   );
   const kinds = [...new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)])];
-  if (node.kind === 'scalar' && !kinds.includes(node.text)) reportChoice(scope, node, kinds);
+  if (node.kind === 'scalar' && !kinds.includes(node.text)) reportInvalidChoice(scope, node, kinds);
 }
 
 function checkFiles(node: SourceNode, scope: Scope): void {

@@ -1,7 +1,7 @@
 /** Types of the values under `programs:` of a cluster. */
 
 import type { Text } from '../../errors/message.ts';
-import { listOrOne, schemaRef } from '../../plugin/json-schema.ts';
+import { oneOrManySchema, schemaRef } from '../../plugin/json-schema.ts';
 import { type Matcher, MatcherReader } from '../../plugin/matcher.ts';
 import { readOptions } from '../../plugin/options.ts';
 import { declares, type Options, type Values } from '../../plugin/type.ts';
@@ -11,7 +11,7 @@ import { asList, expectMap } from './shape.ts';
 /** Patterns for output lines. A plain string matches as a substring, since most lines begin with a timestamp. */
 export const linePatterns = declares<readonly Matcher[]>({
   kind: 'matcher',
-  schema: () => listOrOne(schemaRef('matcher')),
+  schema: () => oneOrManySchema(schemaRef('matcher')),
   read(node, context) {
     const matchers = asList(node).map((item): Matcher | undefined => {
       const matcher = new MatcherReader(context).withoutCaptures().read(item);

@@ -6,7 +6,7 @@ import { didYouMean } from '../../plugin/names.ts';
 import { formatList, type ProblemSink, report } from '../../plugin/problem.ts';
 import type { ProgramPlan } from '../../plugin/programs.ts';
 import { type Registry, roleIndex } from '../../plugin/registry.ts';
-import { SELECTOR_WORDS } from '../../plugin/selector.ts';
+import { SELECTOR_KEYWORDS } from '../../plugin/selector.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
@@ -122,7 +122,7 @@ function findScript(node: SourceNode, context: Context): string | undefined {
 /** Reports a role or state name that could not be used in a selector. */
 function checkSelectorName({ key: name, keyAt }: MapEntry, reporter: ProblemSink): void {
   checkName(name, keyAt, reporter);
-  if (SELECTOR_WORDS.includes(name.toLowerCase())) {
+  if (SELECTOR_KEYWORDS.includes(name.toLowerCase())) {
     reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, keyAt);
   }
 }

@@ -6,12 +6,12 @@ import { didYouMean } from '../../plugin/names.ts';
 import { formatList, reportEmpty } from '../../plugin/problem.ts';
 import type { MapNode, SourceNode } from '../../plugin/source.ts';
 import { t } from '../../plugin/types.ts';
-import { RESULT_WORDS } from '../grammar/value-words.ts';
+import { RESULT_KEYWORDS } from '../grammar/value-words.ts';
 import type { ExitMatcher, ExpectedResult, RunExpectation } from '../step-parts.ts';
 import type { Scope } from './scope.ts';
 import { readScalars } from './shape.ts';
 
-const RESULTS = Object.keys(RESULT_WORDS);
+const RESULTS = Object.keys(RESULT_KEYWORDS);
 
 /** The stream that a text or matcher without a stream name refers to. */
 export type DefaultStream = 'stdout' | 'output';

@@ -7,7 +7,7 @@ import type { MapNode, Problem } from '../../plugin/source.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { SCENARIO_KEYS } from '../grammar/index.ts';
-import { SCENARIO_WORDS } from '../grammar/scenario-words.ts';
+import { SCENARIO_KEYWORDS } from '../grammar/scenario-words.ts';
 import { readKeyword } from '../grammar/word.ts';
 import type { ScenarioModel } from '../model.ts';
 import { checkExercise } from './exercise.ts';
@@ -42,8 +42,8 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
   const { file, root, cell, axes, use, written } = source;
   const { model: cluster, registry, stages } = source.cluster;
   const scope = new Scope(cluster, registry, problems, { use, written, chain: [file] });
-  const read = <K extends keyof typeof SCENARIO_WORDS>(key: K) =>
-    readKeyword(SCENARIO_WORDS, key, root, scope);
+  const read = <K extends keyof typeof SCENARIO_KEYWORDS>(key: K) =>
+    readKeyword(SCENARIO_KEYWORDS, key, root, scope);
   checkKeys(root, SCENARIO_KEYS, msg`[scenario] a scenario`, scope, (key) =>
     ['hosts', 'conf', 'plugins', 'network', 'disk'].includes(key)
       ? msg`[belongs-cluster-cluster] it belongs to the cluster: \`cluster: { extends: …, ${key}: … }\``

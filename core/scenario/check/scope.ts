@@ -4,9 +4,9 @@ import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { type Message, msg, type Text } from '../../errors/message.ts';
 import type { ErrorCode } from '../../errors/table.ts';
 import { unknownNameHint } from '../../plugin/names.ts';
-import { problem, reportShape } from '../../plugin/problem.ts';
+import { problem, reportWrongShape } from '../../plugin/problem.ts';
 import { type Entries, type Registry, roleIndex } from '../../plugin/registry.ts';
-import { SELECTOR_WORDS, type Selector } from '../../plugin/selector.ts';
+import { SELECTOR_KEYWORDS, type Selector } from '../../plugin/selector.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/types.ts';
 import type { WorkloadDefinition } from '../../plugin/workload.ts';
@@ -235,7 +235,7 @@ export class Scope implements ReadContext {
 
   #describeOwner(name: string, rebindable: boolean): Text | undefined {
     if (this.hosts.includes(name)) return msg`[a-host] a host`;
-    if (SELECTOR_WORDS.includes(name)) return msg`[word-selectors] a selector keyword`;
+    if (SELECTOR_KEYWORDS.includes(name)) return msg`[word-selectors] a selector keyword`;
     if (name === 'params' || name === 'matrix') return msg`[word-language] a keyword`;
     if (this.roles.has(name.toLowerCase())) return msg`[role] a role`;
     if (this.context.loops.has(name)) return msg`[value-each] a value of \`each\``;
@@ -255,7 +255,7 @@ export class Scope implements ReadContext {
 
   /** Returns `node` if it is a scalar. Otherwise reports that `wanted` was expected, and returns undefined. */
   scalar(node: SourceNode, what: string, wanted = msg`[string] a string`): ScalarNode | undefined {
-    return node.kind === 'scalar' ? node : reportShape(this, node, what, wanted);
+    return node.kind === 'scalar' ? node : reportWrongShape(this, node, what, wanted);
   }
 
   /** Like `scalar`, for the value of `key`. Undefined if the key is missing. */

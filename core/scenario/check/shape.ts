@@ -2,7 +2,7 @@
 
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList, type ProblemSink, report, reportShape } from '../../plugin/problem.ts';
+import { formatList, type ProblemSink, report, reportWrongShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 
 export function entryOf(map: MapNode, key: string): MapEntry | undefined {
@@ -15,7 +15,7 @@ export function expectMap(
   reporter: ProblemSink,
   wanted: Text = msg`[map] a map`,
 ): MapNode | undefined {
-  return node.kind === 'map' ? node : reportShape(reporter, node, what, wanted);
+  return node.kind === 'map' ? node : reportWrongShape(reporter, node, what, wanted);
 }
 
 /** Returns the map under `key`, or undefined if the key is missing. Reports a value that is not a map. */
@@ -108,7 +108,7 @@ export function readScalars(node: SourceNode, what: string, reporter: ProblemSin
   return asList(node).flatMap((item) => {
     if (item.kind === 'scalar') return [item];
     const wanted = msg`[string-list-strings] a string or a list of strings`;
-    return reportShape(reporter, item, what, wanted) ?? [];
+    return reportWrongShape(reporter, item, what, wanted) ?? [];
   });
 }
 

@@ -9,7 +9,7 @@ import { type Axis, combinations } from '../expand/combinations.ts';
 import { readAxis } from '../expand/matrix.ts';
 import { substituteInMap } from '../expand/substitute.ts';
 import type { Step } from '../model.ts';
-import type { StepSource } from '../verbs/define-verb.ts';
+import type { StepParseInput } from '../verbs/define-verb.ts';
 import { steps as group } from '../verbs/steps.ts';
 import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
@@ -27,7 +27,7 @@ export function isLoop(map: MapNode): boolean {
   return has('steps') && group.choice!.of.some(has);
 }
 
-export type RawStep = Pick<StepSource, 'verb' | 'map' | 'base'>;
+export type RawStep = Pick<StepParseInput, 'verb' | 'map' | 'base'>;
 
 /** Unrolls a loop into a group with one nested group per iteration. `readRound` parses one iteration. */
 export function readLoop(

@@ -2,14 +2,14 @@
 
 import { msg, type Text } from '../../errors/message.ts';
 import { didYouMean } from '../../plugin/names.ts';
-import { formatList, reportShape } from '../../plugin/problem.ts';
+import { formatList, reportWrongShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/source.ts';
 import { readKeyword, readKeywords } from '../grammar/word.ts';
 import { WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
 import type { Step } from '../model.ts';
 import type { StepBase } from '../step-parts.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
-import type { StepSource, VerbDefinition } from '../verbs/define-verb.ts';
+import type { StepParseInput, VerbDefinition } from '../verbs/define-verb.ts';
 import {
   isVerb,
   MODIFIERS,
@@ -27,7 +27,7 @@ export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'
   if (node.kind !== 'list') {
     const hint =
       node.kind === 'map' ? msg`[begin-each-step] begin each step with \`- \`` : undefined;
-    return reportShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
+    return reportWrongShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
   }
   return node.items.flatMap((item) => (scope.countStep(item.at) && readStep(item, scope)) || []);
 }
@@ -88,7 +88,7 @@ function readVerb({ verb, map, base }: RawStep, scope: Scope): Step | undefined 
   const name = verb.key as Verb;
   const { takes, beside, read } = verbDefinition(name);
   const options = faultOptions(verb, scope) ?? [];
-  const source: StepSource = {
+  const source: StepParseInput = {
     beside: readKeywords(beside, map, scope),
     value: typeof takes === 'object' ? takes.read(verb.value, scope, `\`${name}\``) : undefined,
     others: map.entries.filter(({ key }) => options.includes(key) || !isStepKey(key)),

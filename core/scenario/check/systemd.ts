@@ -1,7 +1,7 @@
 /** Reads `systemd: { restart: on-failure, after: 5s }` of a cluster. */
 
 import { msg } from '../../errors/message.ts';
-import { reportChoice } from '../../plugin/names.ts';
+import { reportInvalidChoice } from '../../plugin/names.ts';
 import { readOptions } from '../../plugin/options.ts';
 import type { MapNode } from '../../plugin/source.ts';
 import type { ReadContext } from '../../plugin/types.ts';
@@ -27,7 +27,7 @@ export function readSystemd(
   if (!systemd) return {};
   for (const [key, names] of Object.entries(known)) {
     for (const name of scalarsAt(map, key, readContext)) {
-      if (!names.includes(name.text)) reportChoice(readContext, name, names);
+      if (!names.includes(name.text)) reportInvalidChoice(readContext, name, names);
     }
   }
   return { systemd };

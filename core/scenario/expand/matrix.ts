@@ -11,7 +11,7 @@ import {
   term,
 } from '../../errors/message.ts';
 import { unique } from '../../plugin/lists.ts';
-import { type ProblemSink, reportEmpty, reportShape } from '../../plugin/problem.ts';
+import { type ProblemSink, reportEmpty, reportWrongShape } from '../../plugin/problem.ts';
 import { mapValues } from '../../plugin/records.ts';
 import type { MapEntry, MapNode, Problem } from '../../plugin/source.ts';
 import { checkName, expectMap } from '../check/shape.ts';
@@ -66,7 +66,7 @@ export function readAxis(
       value.kind === 'scalar' && value.text !== ''
         ? msg`[write-list] write \`${key}: [${value.text.split(/\s*,\s*/).join(', ')}]\``
         : undefined;
-    return reportShape(reporter, value, what, wanted, hint);
+    return reportWrongShape(reporter, value, what, wanted, hint);
   }
   if (value.items.length === 0) return reportEmpty(reporter, value.at, what, wanted);
   return { name: key, at: keyAt, values: value.items };

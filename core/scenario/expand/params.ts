@@ -4,8 +4,8 @@
  */
 
 import { msg } from '../../errors/message.ts';
-import { reportChoice } from '../../plugin/names.ts';
-import { type ProblemSink, report, reportShape } from '../../plugin/problem.ts';
+import { reportInvalidChoice } from '../../plugin/names.ts';
+import { type ProblemSink, report, reportWrongShape } from '../../plugin/problem.ts';
 import type { MapEntry, MapNode, ScalarNode, SourceNode, Span } from '../../plugin/source.ts';
 import { plainContext } from '../../plugin/type.ts';
 import { type Type, t } from '../../plugin/types.ts';
@@ -63,7 +63,7 @@ function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
 
 function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamType {
   const known = PARAM_TYPES.find((paramType) => paramType === node?.text);
-  if (node && !known) reportChoice(reporter, node, PARAM_TYPES);
+  if (node && !known) reportInvalidChoice(reporter, node, PARAM_TYPES);
   return known ?? 'text';
 }
 
@@ -90,11 +90,11 @@ export function checkParamValue(
   if (value.kind !== 'scalar') {
     const what = msg`[parameter] the parameter \`${param.name}\``;
     const hint = msg`[list-map-belongs] a list or map belongs in \`matrix\` or \`each\``;
-    reportShape(reporter, value, what, msg`[string] a string`, hint);
+    reportWrongShape(reporter, value, what, msg`[string] a string`, hint);
     return false;
   }
   if (choices && !choices.includes(value.text)) {
-    reportChoice(reporter, value, choices);
+    reportInvalidChoice(reporter, value, choices);
     return false;
   }
   const reader = TYPES[type];

@@ -2,7 +2,7 @@
 
 import type { Keywords } from './word.ts';
 
-export const CLUSTER_WORDS = {
+export const CLUSTER_KEYWORDS = {
   name: {
     about: 'The name of the cluster; by default that of its folder',
     takes: 'text',
@@ -93,7 +93,7 @@ export const CLUSTER_WORDS = {
   },
 } as const satisfies Keywords;
 
-export const HOST_WORDS = {
+export const HOST_KEYWORDS = {
   ip: {
     about: 'The IPv4 address; by default the next free one of 192.168.0.0/24',
     takes: 'text',

@@ -8,7 +8,7 @@ import { bindings } from '../verbs/let.ts';
 import { continuousChecks, plainText, skipReason, textList } from './value-types.ts';
 import type { Keywords } from './word.ts';
 
-export const SCENARIO_WORDS = {
+export const SCENARIO_KEYWORDS = {
   name: {
     about: 'The title in reports; by default the file name',
     takes: plainText,

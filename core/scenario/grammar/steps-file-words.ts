@@ -2,7 +2,7 @@
 
 import type { Keywords } from './word.ts';
 
-export const STEPS_FILE_WORDS = {
+export const STEPS_FILE_KEYWORDS = {
   name: {
     about: 'The heading in the report; a `name` beside `use` overrides it',
     takes: 'text',

@@ -2,7 +2,7 @@
 
 import type { Keywords } from './word.ts';
 
-export const MATCHER_WORDS = {
+export const MATCHER_KEYWORDS = {
   contains: {
     about: 'The value contains this text, or each of these texts',
     takes: 'texts',
@@ -26,7 +26,7 @@ export const MATCHER_WORDS = {
   },
 } as const satisfies Keywords;
 
-export const RESULT_WORDS = {
+export const RESULT_KEYWORDS = {
   stdout: {
     about: 'The standard output of the command',
     takes: 'matcher',
@@ -54,7 +54,7 @@ export const RESULT_WORDS = {
   },
 } as const satisfies Keywords;
 
-export const COMBINATOR_WORDS = {
+export const COMBINATOR_KEYWORDS = {
   not: {
     about: 'The check must not hold; of several checks, at least one must not',
     takes: 'checks',

@@ -6,7 +6,7 @@ import { type ProblemSink, report } from '../../plugin/problem.ts';
 import type { MapNode } from '../../plugin/source.ts';
 import type { ScopeContext } from '../check/scope-context.ts';
 import { checkKeys, entryOf, expectMap } from '../check/shape.ts';
-import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../grammar/steps-file-words.ts';
 import { isVerb } from '../verbs/index.ts';
 import { type ParsedYaml, readYaml } from './read-yaml.ts';
 import type { Sources } from './sources.ts';
@@ -17,7 +17,7 @@ export function isStepsFile(root: MapNode): boolean {
   return has('steps') && !['timeline', 'cluster', 'hosts', 'extends'].some(has);
 }
 
-const KEYS = Object.keys(STEPS_FILE_WORDS);
+const KEYS = Object.keys(STEPS_FILE_KEYWORDS);
 
 /** Whether a file with `steps:` uses Quorate's keywords, as opposed to belonging to another tool. */
 export function isQuorateStepsFile(root: MapNode): boolean {

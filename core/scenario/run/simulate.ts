@@ -4,7 +4,7 @@
  */
 
 import { messageAt, messageFromNotes, msg, render } from '../../errors/message.ts';
-import { OutsideExecutor } from '../../executor/outside-executor.ts';
+import { SocketLaneExecutor } from '../../executor/outside-executor.ts';
 import { Coordinator, type Pacer, type RunOutcome } from '../../kernel/coordinator.ts';
 import type { Executor } from '../../kernel/executor.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../kernel/failure.ts';
@@ -39,7 +39,7 @@ import { TimelineHost } from './timeline.ts';
 import { TimelineRunner } from './timeline-runner.ts';
 import { TraceReader, type TraceReaderSources } from './trace-reader.ts';
 import { WorldView } from './view/world-view.ts';
-import { Histories } from './workloads/histories.ts';
+import { WorkloadHistories } from './workloads/histories.ts';
 
 /** Caps the events kept per lane and kind in a run that serves external clients, since it may last for hours. */
 const MAX_KEPT = 5_000;
@@ -124,7 +124,7 @@ export async function simulate(
   if (outside)
     serve(runner, outside, coordinator, () => createReader(() => coordinator.tail().records));
   try {
-    const histories = new Histories(runner);
+    const histories = new WorkloadHistories(runner);
     await histories.open();
     const outcome = await coordinator.run();
     if (outcome.reason === 'idle') failIdle(runner, outcome);
@@ -205,7 +205,7 @@ async function makeExecutor(spec: RunSpecification, options: SimulationOptions):
     const gate = live?.gateOf(lane);
     return new OutsideHost(self, { network, lookahead, ports, isLocal, gate }).lane;
   });
-  return new OutsideExecutor(hosts, lanes);
+  return new SocketLaneExecutor(hosts, lanes);
 }
 
 /** Ends the run when a host reports a defect in its code, such as an uncaught exception. */

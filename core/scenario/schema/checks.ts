@@ -9,7 +9,7 @@ import { mapValues } from '../../plugin/records.ts';
 import { type Registry, unqualifiedName } from '../../plugin/registry.ts';
 import type { Options } from '../../plugin/type.ts';
 import { t } from '../../plugin/types.ts';
-import { COMBINATOR_WORDS } from '../grammar/value-words.ts';
+import { COMBINATOR_KEYWORDS } from '../grammar/value-words.ts';
 import { toFlowYaml } from './examples.ts';
 import { eventTemplate } from './sentences.ts';
 import {
@@ -31,7 +31,7 @@ import {
 } from './words.ts';
 import { measureSchema } from './workloads.ts';
 
-const COMBINATORS = Object.keys(COMBINATOR_WORDS) as (keyof typeof COMBINATOR_WORDS)[];
+const COMBINATORS = Object.keys(COMBINATOR_KEYWORDS) as (keyof typeof COMBINATOR_KEYWORDS)[];
 
 export function checkDefinitions(registry: Registry): Record<string, JsonSchema> {
   const definitions: Record<string, JsonSchema> = {
@@ -54,7 +54,7 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
         : subjectCheck(name, definition);
   }
   for (const word of COMBINATORS) {
-    const properties = { [word]: keywordSchema(word, COMBINATOR_WORDS[word]) };
+    const properties = { [word]: keywordSchema(word, COMBINATOR_KEYWORDS[word]) };
     const message = `\`${word}\` takes checks, and no options.`;
     definitions[checkName(word)] = closedObject(properties, message);
   }
@@ -92,7 +92,7 @@ function missingSubjectSchema(registry: Registry): JsonSchema {
     const definition = registry.expectations.get(name)?.definition;
     properties[name] = definition
       ? subjectSchema(name, definition)
-      : keywordSchema(name, COMBINATOR_WORDS[name as keyof typeof COMBINATOR_WORDS]);
+      : keywordSchema(name, COMBINATOR_KEYWORDS[name as keyof typeof COMBINATOR_KEYWORDS]);
   }
   const message = `No such check. The first key of a check is its subject: ${quotedList(Object.keys(properties), 'or')}.`;
   return { ...closedObject(properties, message), minProperties: 1 };

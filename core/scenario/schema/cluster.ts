@@ -23,13 +23,13 @@ import {
   NETWORK_OPTIONS,
   SYSTEMD_OPTIONS,
 } from '../check/sections.ts';
-import { CLUSTER_WORDS, HOST_WORDS } from '../grammar/cluster-words.ts';
+import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import {
   asSentence,
   closedObject,
-  exceptionSchema,
-  exceptionsSchema,
+  exemptionSchema,
+  exemptionsSchema,
   hasKey,
   keywordsSchema,
   optionSchema,
@@ -45,7 +45,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
   const definitions: Record<string, JsonSchema> = {
     'cluster-map': {
       ...closedObject(
-        keywordsSchema(CLUSTER_WORDS),
+        keywordsSchema(CLUSTER_KEYWORDS),
         `Unknown key. A cluster has ${quotedList(CLUSTER_KEYS)}.`,
       ),
       allOf: [
@@ -66,7 +66,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     },
     hosts: hostsSchema(),
     host: {
-      ...closedObject(keywordsSchema(HOST_WORDS), `A host has ${quotedList(HOST_KEYS)}.`),
+      ...closedObject(keywordsSchema(HOST_KEYWORDS), `A host has ${quotedList(HOST_KEYS)}.`),
       type: ['object', 'null'],
     },
     roles: rolesSchema(registry),
@@ -78,7 +78,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
     software: softwareSchema(registry),
     startup: { type: 'object', additionalProperties: schemaRef('range') },
     stages: { type: 'object', additionalProperties: stageSchema() },
-    unwarned: exceptionsSchema('warning', 'meant-warning'),
+    unwarned: exemptionsSchema('warning', 'meant-warning'),
     'conf-text': CONF_TEXT,
     stage: STAGE,
     'meant-warning': warningSchema(registry),
@@ -149,7 +149,7 @@ function warningSchema({ advice }: Registry): JsonSchema {
     choiceSchema(names, [...own, ...summarySentences(advice)]),
     'The code of the warning',
   );
-  return exceptionSchema('warning', code, 'conf/deprecated');
+  return exemptionSchema('warning', code, 'conf/deprecated');
 }
 
 /** The schema of `conf:`: a map keyed by file name, the path of a folder, or a list of layers. */

@@ -4,7 +4,7 @@ import {
   choiceSchema,
   ifThenElse,
   type JsonSchema,
-  listOrOne,
+  oneOrManySchema,
   PLACEHOLDER_PATTERN,
   schemaRef,
   TEXT_LIST_SCHEMA,
@@ -14,13 +14,13 @@ import type { Registry } from '../../plugin/registry.ts';
 import { PARAM_TYPES } from '../expand/params.ts';
 import { FAILURE_KINDS } from '../fails.ts';
 import { SCENARIO_KEYS } from '../grammar/index.ts';
-import { SCENARIO_WORDS } from '../grammar/scenario-words.ts';
-import { STEPS_FILE_WORDS } from '../grammar/steps-file-words.ts';
+import { SCENARIO_KEYWORDS } from '../grammar/scenario-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../grammar/steps-file-words.ts';
 import { NEMESIS_OPTIONS } from '../nemesis.ts';
 import {
   closedObject,
-  exceptionSchema,
-  exceptionsSchema,
+  exemptionSchema,
+  exemptionsSchema,
   keywordsSchema,
   NAME_KEYS,
   optionsSchema,
@@ -33,7 +33,7 @@ import {
 export function scenarioDefinitions(registry: Registry): Record<string, JsonSchema> {
   return {
     scenario: closedObject(
-      keywordsSchema(SCENARIO_WORDS),
+      keywordsSchema(SCENARIO_KEYWORDS),
       `Unknown key. A scenario has ${quotedList(SCENARIO_KEYS)}. Keys of the cluster belong in \`cluster: { extends: …, … }\`.`,
       {
         cluster: 'A scenario has a cluster: `cluster: ./cluster.yaml`.',
@@ -41,15 +41,15 @@ export function scenarioDefinitions(registry: Registry): Record<string, JsonSche
       },
     ),
     'steps-file': closedObject(
-      keywordsSchema(STEPS_FILE_WORDS),
-      `A file of steps has ${quotedList(Object.keys(STEPS_FILE_WORDS))}.`,
+      keywordsSchema(STEPS_FILE_KEYWORDS),
+      `A file of steps has ${quotedList(Object.keys(STEPS_FILE_KEYWORDS))}.`,
       { steps: 'A file of steps has `steps`.' },
     ),
     params: paramsSchema(),
     matrix: axesSchema('{ hit: [pause, kill], n: [3, 5] }'),
     each: axesSchema('{ n: [3, 4, 5] }'),
-    exceptions: exceptionsSchema('invariant', 'exception'),
-    exception: exceptionSchema('invariant', invariantSchema(registry), 'zookeeper/agreement'),
+    exceptions: exemptionsSchema('invariant', 'exception'),
+    exception: exemptionSchema('invariant', invariantSchema(registry), 'zookeeper/agreement'),
     nemesis: nemesisSchema(),
     fails: failsSchema(registry),
   };
@@ -101,8 +101,8 @@ function axesSchema(example: string): JsonSchema {
 
 function nemesisSchema(): JsonSchema {
   const cause = withDescription(TEXT_SCHEMA, 'The name of the cause, as the report prints it');
-  const accepted = exceptionSchema('cause', cause, 'hdfs-ha/stale-read');
-  const accept = withDescription(listOrOne(accepted), 'Known causes, which are no failure');
+  const accepted = exemptionSchema('cause', cause, 'hdfs-ha/stale-read');
+  const accept = withDescription(oneOrManySchema(accepted), 'Known causes, which are no failure');
   const all = { ...optionsSchema(NEMESIS_OPTIONS), accept };
   return closedObject(all, `\`nemesis\` has ${quotedList(Object.keys(all))}.`);
 }

@@ -9,7 +9,7 @@ import {
   ifThenElse,
   intSchema,
   type JsonSchema,
-  listOrOne,
+  oneOrManySchema,
   PLACEHOLDER_PATTERN,
   patternSchema,
   quantitySchema,
@@ -19,8 +19,8 @@ import {
 } from '../../plugin/json-schema.ts';
 import { MATCHER_KEYS } from '../../plugin/matcher.ts';
 import type { Registry } from '../../plugin/registry.ts';
-import { MATCHER_WORDS, RESULT_WORDS } from '../grammar/value-words.ts';
-import { TRIGGER_WORDS } from '../verbs/trigger.ts';
+import { MATCHER_KEYWORDS, RESULT_KEYWORDS } from '../grammar/value-words.ts';
+import { TRIGGER_KEYWORDS } from '../verbs/trigger.ts';
 import {
   closedObject,
   forbiddenKeys,
@@ -60,7 +60,7 @@ export function valueDefinitions(registry: Registry): Record<string, JsonSchema>
       ],
       errorMessage: 'A host, a list of hosts, or `{ not: m1 }`.',
     },
-    targets: listOrOne({ type: 'string' }),
+    targets: oneOrManySchema({ type: 'string' }),
     handle: patternSchema(NAME, 'The handle of an earlier step, which its `as:` sets.'),
     exit: exitSchema(),
     matcher: textOrMap(matcherWords(), `A text, or a map with ${quotedList(MATCHER_KEYS, 'or')}.`),
@@ -107,7 +107,7 @@ function exitSchema(): JsonSchema {
 }
 
 function matcherWords() {
-  const words = keywordsSchema(MATCHER_WORDS);
+  const words = keywordsSchema(MATCHER_KEYWORDS);
   return { ...words, lines: { ...words.lines, ...schemaRef('lines') } };
 }
 
@@ -142,10 +142,10 @@ function linesSchema(): JsonSchema {
 
 /** The schema of an expected result: a string or matcher for stdout, or a map with one entry per stream. */
 function resultSchema(): JsonSchema {
-  const results = Object.keys(RESULT_WORDS);
+  const results = Object.keys(RESULT_KEYWORDS);
   const mixed = forbiddenKeys(results, 'Name the stream: `stdout: { contains: … }`.');
   return textOrMap(
-    { ...keywordsSchema(RESULT_WORDS), ...matcherWords() },
+    { ...keywordsSchema(RESULT_KEYWORDS), ...matcherWords() },
     `A text, or a map with ${quotedList([...results, ...MATCHER_KEYS], 'or')}. A check of the cluster is a separate step.`,
     [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(hasKey) }, mixed)],
   );
@@ -167,7 +167,7 @@ function untilSchema(): JsonSchema {
 }
 
 function triggerSchema({ events }: Registry): JsonSchema {
-  const { call, event, nth } = keywordsSchema(TRIGGER_WORDS);
+  const { call, event, nth } = keywordsSchema(TRIGGER_KEYWORDS);
   const properties = { call, event: { ...event, ...choiceSchema([...events.keys()]) }, nth };
   return {
     ...closedObject(properties, 'A map with `call` or `event`, and `nth`.'),

@@ -130,7 +130,7 @@ export function allOfRules(all: readonly JsonSchema[]): JsonSchema {
 }
 
 /** The schema of an entry of `without` or `accept`: a name under `key`, and the reason under `because`. */
-export function exceptionSchema(key: string, name: JsonSchema, example: string): JsonSchema {
+export function exemptionSchema(key: string, name: JsonSchema, example: string): JsonSchema {
   const properties = { [key]: name, because: withDescription(TEXT_SCHEMA, 'The reason') };
   return closedObject(properties, `A map with \`${key}\` and \`because\`.`, {
     [key]: `Name the ${key}: \`${key}: ${example}\`.`,
@@ -139,7 +139,7 @@ export function exceptionSchema(key: string, name: JsonSchema, example: string):
 }
 
 /** One entry of `without`, or a list of entries. */
-export function exceptionsSchema(key: string, definition: string): JsonSchema {
+export function exemptionsSchema(key: string, definition: string): JsonSchema {
   return {
     type: ['object', 'array'],
     items: schemaRef(definition),

@@ -13,7 +13,7 @@ export interface Modifier extends Keyword {
 
 type Modifiers = Readonly<Record<string, Modifier>>;
 
-export interface StepSource<T = Keyword['takes'], M = Modifiers> {
+export interface StepParseInput<T = Keyword['takes'], M = Modifiers> {
   /** The verb's parsed argument. Undefined if `takes` only names a shape and has no parser. */
   readonly value: ValueOf<T>;
   readonly beside: KeywordValues<M>;
@@ -42,7 +42,7 @@ export interface VerbDefinition<T = Keyword['takes'], M = Modifiers, S = object>
   /** The kind of name that `as` binds for this verb; default: `step`. */
   readonly handle?: BoundKind;
   /** Returns the verb-specific fields of the step, or undefined after reporting a problem. */
-  read(source: StepSource<T, M>, scope: Scope): S | undefined;
+  read(source: StepParseInput<T, M>, scope: Scope): S | undefined;
 }
 
 export function defineVerb<const T, const M, S extends object>(

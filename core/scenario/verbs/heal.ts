@@ -2,7 +2,7 @@
 
 import { msg } from '../../errors/message.ts';
 import { schemaRef } from '../../plugin/json-schema.ts';
-import { reportChoice } from '../../plugin/names.ts';
+import { reportInvalidChoice } from '../../plugin/names.ts';
 import type { SourceNode } from '../../plugin/source.ts';
 import { readHandle, t } from '../../plugin/types.ts';
 import type { Scope } from '../check/scope.ts';
@@ -53,7 +53,7 @@ export const heal = defineVerb({
     }
     const known = [...new Set(scope.cluster.hosts.flatMap((host) => host.roles))];
     for (const name of scalarsAt(map, 'roles', scope)) {
-      if (!known.includes(name.text)) reportChoice(scope, name, known);
+      if (!known.includes(name.text)) reportInvalidChoice(scope, name, known);
     }
     return { ...value, roles };
   },

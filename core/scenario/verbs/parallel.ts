@@ -1,7 +1,7 @@
 /** `parallel`: steps that begin together. Names bound in a branch stay local until all branches have ended. */
 
 import { msg } from '../../errors/message.ts';
-import { reportShape } from '../../plugin/problem.ts';
+import { reportWrongShape } from '../../plugin/problem.ts';
 import type { Scope } from '../check/scope.ts';
 import { defineVerb } from './define-verb.ts';
 
@@ -13,7 +13,7 @@ export const parallel = defineVerb({
   instead: { host: msg`[say-host-each] write \`host:\` in each step` },
   read({ verb: { value }, readStep }, scope) {
     if (value.kind !== 'list') {
-      return reportShape(scope, value, '`parallel`', msg`[list-steps] a list of steps`);
+      return reportWrongShape(scope, value, '`parallel`', msg`[list-steps] a list of steps`);
     }
     const branches: Scope[] = value.items.map(() => scope.branch());
     const steps = value.items.flatMap((item, at) => readStep(item, branches[at]!) ?? []);

@@ -11,12 +11,12 @@ import { defineVerb } from './define-verb.ts';
  * The scope of a group's names. `open`: later steps see the names that the group binds. Otherwise they are
  * local, and the group sees all earlier names (`closed`, for loops) or only the listed names (for `use`).
  */
-export type GroupNames = 'open' | 'closed' | readonly string[];
+export type GroupNameScope = 'open' | 'closed' | readonly string[];
 
 interface Group {
   readonly always: readonly Check[];
   readonly never: readonly Check[];
-  readonly names: GroupNames;
+  readonly names: GroupNameScope;
   /** How many of the steps to pick at random and run. Default: all. */
   readonly choose?: number | undefined;
 }

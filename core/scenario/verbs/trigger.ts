@@ -37,7 +37,7 @@ const event: ValueType<string> = {
   schema: () => TEXT_SCHEMA,
 };
 
-export const TRIGGER_WORDS = {
+export const TRIGGER_KEYWORDS = {
   call: {
     about: 'A system call of the process',
     takes: t.oneOf(...TRIGGER_CALLS),
@@ -65,7 +65,7 @@ export function readTrigger(
   const wanted = msg`[map-call-fsync] a map, as \`{ call: fsync, nth: 2 }\` or \`{ event: zookeeper/proposed }\``;
   const map = expectMap(value, where, scope, wanted);
   if (!map) return undefined;
-  checkKeys(map, Object.keys(TRIGGER_WORDS), where, scope);
+  checkKeys(map, Object.keys(TRIGGER_KEYWORDS), where, scope);
   const [callEntry, eventEntry] = [entryOf(map, 'call'), entryOf(map, 'event')];
   if (callEntry && eventEntry) {
     const keys = msg`[call-event] \`call\` and \`event\``;
@@ -74,7 +74,7 @@ export function readTrigger(
   if (!callEntry && !eventEntry) {
     return scope.report('language/missing-key', { where, key: 'call', example: 'fsync' }, keyAt);
   }
-  const { call, event: kind, nth = 1 } = readKeywords(TRIGGER_WORDS, map, scope);
+  const { call, event: kind, nth = 1 } = readKeywords(TRIGGER_KEYWORDS, map, scope);
   const subject = call === undefined ? kind !== undefined && { event: kind } : { call };
   return subject ? { when: key as FaultTrigger['when'], subject, nth } : undefined;
 }

@@ -10,7 +10,7 @@ import { entryOf, expectMap, formatOneLine } from '../check/shape.ts';
 import { checkParamValue, errorPlaceholder, type Param, readParams } from '../expand/params.ts';
 import { substituteParams } from '../expand/substitute.ts';
 import { defineVerb } from './define-verb.ts';
-import type { GroupNames } from './steps.ts';
+import type { GroupNameScope } from './steps.ts';
 
 export const use = defineVerb({
   about: 'Runs the steps of another file; `with` gives it values',
@@ -52,7 +52,7 @@ export const use = defineVerb({
       steps,
       always: [],
       never: [],
-      names: seen as GroupNames,
+      names: seen as GroupNameScope,
     };
   },
 });

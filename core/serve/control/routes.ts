@@ -41,7 +41,7 @@ interface Route {
 }
 
 export class Routes {
-  readonly #intake: StepQueue;
+  readonly #stepQueue: StepQueue;
   readonly #routes: Readonly<Record<string, Route>> = {
     '/': { answer: async () => ({ status: 200, type: 'text/plain', body: HELP }) },
     '/step': { method: 'POST', answer: (_, request) => this.#step(request) },
@@ -53,7 +53,7 @@ export class Routes {
   };
 
   constructor(private readonly context: RouteContext) {
-    this.#intake = new StepQueue(context);
+    this.#stepQueue = new StepQueue(context);
   }
 
   /** @throws QuorateError if the request is invalid */
@@ -83,7 +83,7 @@ export class Routes {
 
   async #step(request: IncomingMessage): Promise<RouteResponse> {
     const body = await readBody(request);
-    const answer = await this.#intake.submit((stepContext) => readSentStep(body, stepContext));
+    const answer = await this.#stepQueue.submit((stepContext) => readSentStep(body, stepContext));
     return { ...jsonResponse(answer), status: answer.passed ? 200 : 422 };
   }
 

@@ -42,7 +42,7 @@ export const OP_NAMES: ReadonlyMap<number, string> = new Map(
 );
 
 /** The abbreviations that `cons` prints for a connection's last operation, by opcode. */
-export const LAST_OPERATIONS: ReadonlyMap<number, string> = new Map([
+export const CONS_OP_ABBREVIATIONS: ReadonlyMap<number, string> = new Map([
   [Op.ping, 'PING'],
   [Op.createSession, 'SESS'],
   [Op.multi, 'MULT'],

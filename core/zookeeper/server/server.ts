@@ -10,7 +10,7 @@ import { addLatency } from '../metrics/latency.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
-import { LAST_OPERATIONS, OP_NAMES, Op } from '../protocol/opcodes.ts';
+import { CONS_OP_ABBREVIATIONS, OP_NAMES, Op } from '../protocol/opcodes.ts';
 import type { Database } from '../storage/database.ts';
 import { shortDigest } from '../tree/checksum.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
@@ -215,7 +215,7 @@ export abstract class ZooKeeperServer {
   private recordLatency(request: Request, connection: ConnectedClient): void {
     const { type, cxid, error, createdMs, header } = request;
     const nowMs = this.sys.clock.monotonic();
-    const operation = error === Code.ok ? (LAST_OPERATIONS.get(type) ?? 'NA') : 'NA';
+    const operation = error === Code.ok ? (CONS_OP_ABBREVIATIONS.get(type) ?? 'NA') : 'NA';
     const { readlatency, updatelatency } = this.metrics;
     (header === undefined ? readlatency : updatelatency).add(nowMs - createdMs);
     this.clients.stats.latencies.add(nowMs - createdMs);

@@ -5,7 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { capacityFor, inHashOrder, javaHash, javaInt } from '../../java/index.ts';
+import { hashMapCapacity, inHashOrder, javaHash, javaInt } from '../../java/index.ts';
 import { decodeUtf8 } from '../protocol/jute.ts';
 import { Perm } from '../protocol/opcodes.ts';
 import type { Acl, Id } from '../protocol/records.ts';
@@ -112,7 +112,7 @@ export function mergeIds(known: readonly Id[], more: readonly Id[]): readonly Id
     if (!all.some((other) => other.scheme === id.scheme && other.id === id.id)) all.push(id);
   }
   // Add 1 because ZooKeeper uses a ConcurrentHashMap, which resizes one entry earlier than a HashMap.
-  return inHashOrder(all, idHash, capacityFor(all.length + 1));
+  return inHashOrder(all, idHash, hashMapCapacity(all.length + 1));
 }
 
 /** The hash code that Java computes for an id. */

@@ -9,7 +9,7 @@ import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { readFloat, readLong } from './values.ts';
 
 /** A test for the valid values of a key, and the daemon's error for an invalid one. */
-export type Range = readonly [
+export type NumberConstraint = readonly [
   isGood: (value: number) => boolean,
   say: (name: string, value: string) => string,
   javaClass?: string,
@@ -18,14 +18,14 @@ export type Range = readonly [
 export interface NumberChecks {
   /** The keys that the daemon reads when it starts. */
   readonly keys: RegExp;
-  readonly ranges?: Readonly<Record<string, Range>>;
+  readonly ranges?: Readonly<Record<string, NumberConstraint>>;
 }
 
 export const isPositive = (value: number): boolean => value > 0;
 export const isNotNegative = (value: number): boolean => value >= 0;
 
 /** A handler count must be positive, because the RPC call queue is created with 100 slots per handler. */
-export const HANDLER_COUNT: Range = [
+export const HANDLER_COUNT: NumberConstraint = [
   isPositive,
   () => 'java.util.concurrent.LinkedBlockingQueue could not be constructed.',
   'java.lang.RuntimeException',

@@ -1,12 +1,12 @@
 /** Finds the host names that a host's configuration files mention, and where each name appears. */
 
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
-import { hostsIn, partsOf, plannedKeys, portIn } from './planned.ts';
+import { commaSeparatedItems, hostsIn, plannedKeys, portIn } from './planned.ts';
 
 /** Files that list hosts. */
 const LISTS = ['workers', 'slaves', 'regionservers', 'backup-masters'];
 /** The configuration keys that list the ZooKeeper servers. */
-export const QUORUMS = [
+export const ZOOKEEPER_QUORUM_KEYS = [
   'ha.zookeeper.quorum',
   'hadoop.zk.address',
   'yarn.resourcemanager.zk-address',
@@ -69,14 +69,14 @@ function allNamed(host: HostPlan): PlacedHost[] {
     }
   }
   const values = plannedKeys(host);
-  const nameservices = partsOf(values.get('dfs.nameservices'));
-  const own = partsOf(values.get('dfs.internal.nameservices'));
+  const nameservices = commaSeparatedItems(values.get('dfs.nameservices'));
+  const own = commaSeparatedItems(values.get('dfs.internal.nameservices'));
   const others =
     own.length === 0 ? [] : nameservices.filter((nameservice) => !own.includes(nameservice));
   const isElsewhere = (key: string) => others.some((id) => `${key}.`.includes(`.${id}.`));
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys)) {
-      const isQuorum = QUORUMS.includes(key);
+      const isQuorum = ZOOKEEPER_QUORUM_KEYS.includes(key);
       const found = KEYS.find(([pattern]) => pattern.test(key));
       if (!(isQuorum || found) || isElsewhere(key)) continue;
       const role = isQuorum ? 'QuorumPeerMain' : found?.[1];

@@ -127,6 +127,6 @@ export function hostNamed({ hosts }: ClusterPlan, name: string): HostPlan | unde
 }
 
 /** The items of a comma-separated value; none if it is unset. */
-export function partsOf(value: string | undefined): readonly string[] {
+export function commaSeparatedItems(value: string | undefined): readonly string[] {
   return readList(value ?? '');
 }

@@ -6,7 +6,7 @@
 
 import { illegalState, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
-import { limitFor } from './call-limits.ts';
+import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
 import type { RequestSource } from './ha-service-protocol.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
@@ -60,7 +60,7 @@ export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
   '-checkHealth': {
     ids: 1,
     async run({ context, resolve }, id) {
-      const service = resolve(id).proxy(limitFor(context.conf, 'question'));
+      const service = resolve(id).proxy(haCallTimeout(context.conf, 'question'));
       const error = await exceptionOf(() => service.monitorHealth({}));
       if (isJava(error, JAVA.healthCheckFailed)) {
         throw new Refusal(`Health check failed: ${error.message}`);
@@ -127,13 +127,13 @@ async function failover(call: AdminCall, fromId: string, toId: string): Promise<
   } else if (forceFence || forceActive) {
     throw new Refusal('forcefence and forceactive flags not supported with auto-failover enabled.');
   } else {
-    await to.zkfcProxy(limitFor(context.conf, 'activation')).gracefulFailover({});
+    await to.zkfcProxy(haCallTimeout(context.conf, 'activation')).gracefulFailover({});
     context.sys.print(`Failover to ${to} successful`);
   }
 }
 
 async function stateOf({ conf }: HAContext, target: HAServiceTarget): Promise<string> {
-  return (await target.proxy(limitFor(conf, 'question')).getServiceStatus({})).state;
+  return (await target.proxy(haCallTimeout(conf, 'question')).getServiceStatus({})).state;
 }
 
 function origin({ flags }: AdminCall): { source: RequestSource } {

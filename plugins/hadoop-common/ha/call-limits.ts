@@ -11,6 +11,6 @@ const KEYS = {
   health: commonKeys['ha.health-monitor.rpc-timeout.ms'],
 };
 
-export function limitFor(conf: Configuration, call: keyof typeof KEYS): CallLimit {
+export function haCallTimeout(conf: Configuration, call: keyof typeof KEYS): CallLimit {
   return { timeoutMs: conf.read(KEYS[call]), key: KEYS[call].name };
 }

@@ -9,7 +9,7 @@
 import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
-import { limitFor } from './call-limits.ts';
+import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
 import type { RequestSource } from './ha-service-protocol.ts';
 import { type HAServiceTarget, sameAddress } from './ha-service-target.ts';
@@ -54,7 +54,7 @@ export async function askToStepDown(
 ): Promise<boolean> {
   sys.show({ to: target.address.host, text: msg`[step-down] step down` });
   const error = await exceptionOf(() =>
-    target.gracefulFenceProxy(limitFor(conf, 'stepDown')).transitionToStandby({ source }),
+    target.gracefulFenceProxy(haCallTimeout(conf, 'stepDown')).transitionToStandby({ source }),
   );
   if (!error) return true;
   const [why, shown] = explained(error);
@@ -71,7 +71,7 @@ async function move(context: HAContext, plan: ManualFailover): Promise<Failure |
   if (!isGentle && !(await from.fencer.fence(from, to))) {
     return { why: `Unable to fence ${from}. Fencing failed.` };
   }
-  const service = to.proxy(limitFor(context.conf, 'activation'));
+  const service = to.proxy(haCallTimeout(context.conf, 'activation'));
   const error = await exceptionOf(() => service.transitionToActive({ source }));
   if (!error) return undefined;
   const [cause, shown] = explained(error);
@@ -84,7 +84,7 @@ async function whyNotReady(
   { from, to, forceActive }: ManualFailover,
 ): Promise<string | undefined> {
   if (sameAddress(from, to)) return "Can't failover a service to itself";
-  const service = to.proxy(limitFor(conf, 'activation'));
+  const service = to.proxy(haCallTimeout(conf, 'activation'));
   const status = await resultOrException(() => service.getServiceStatus({}));
   if (status instanceof JavaException) {
     const silent = `Unable to get service state for ${to}`;

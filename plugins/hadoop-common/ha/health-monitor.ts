@@ -7,7 +7,7 @@
 import { JAVA, type JavaException } from '../../../core/java/index.ts';
 import { exceptionOf } from '../async-helpers.ts';
 import { commonKeys } from '../keys.ts';
-import { limitFor } from './call-limits.ts';
+import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
 import type { HAServiceState } from './ha-service-protocol.ts';
 import type { HAServiceTarget } from './ha-service-target.ts';
@@ -47,7 +47,7 @@ export function monitorHealth(
   target: HAServiceTarget,
   listener: HealthListener,
 ): () => void {
-  const service = target.healthMonitorProxy(limitFor(conf, 'health'));
+  const service = target.healthMonitorProxy(haCallTimeout(conf, 'health'));
   let isOn = true;
   const run = async () => {
     for (let known: Health | undefined; isOn; ) {

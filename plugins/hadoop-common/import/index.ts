@@ -6,8 +6,8 @@ import type {
   ImportSource,
   MissingConf,
 } from '../../../core/plugin/index.ts';
-import { QUORUMS } from '../conf/named-hosts.ts';
-import { partsOf } from '../conf/planned.ts';
+import { ZOOKEEPER_QUORUM_KEYS } from '../conf/named-hosts.ts';
+import { commaSeparatedItems } from '../conf/planned.ts';
 import { imageKeys, variableFor } from './images.ts';
 import { installation } from './installation.ts';
 import { racks, rackTable } from './racks.ts';
@@ -63,8 +63,8 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
 
 function quorumsBehindOneName({ conf }: HostPlan, { groups }: ImportSource): MissingConf[] {
   return Object.values(conf).flatMap(({ name: file, keys }) =>
-    QUORUMS.flatMap((key) => {
-      const [only = '', ...more] = partsOf(keys[key]);
+    ZOOKEEPER_QUORUM_KEYS.flatMap((key) => {
+      const [only = '', ...more] = commaSeparatedItems(keys[key]);
       const [, name = '', rest = ''] = /^([^.:/]*)[^:/]*(.*)/.exec(only)!;
       const hosts = more.length === 0 ? groups.get(name) : undefined;
       if (!hosts) return [];

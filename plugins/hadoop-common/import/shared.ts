@@ -81,7 +81,7 @@ export function assumedConf(
  * Adds keytabs, because client files name the principals of daemons but no keytabs.
  * @param logins maps each keytab key to the matching principal key
  */
-export function keyTables(
+export function assumedKeytabs(
   host: HostPlan,
   { named }: ImportSource,
   file: string,
@@ -103,7 +103,7 @@ export function keyTables(
 }
 
 /** Gives each host a distinct value for `key`, if all hosts have an identical copy of `file` that sets it. */
-export function ownIds(
+export function assignDistinctIds(
   hosts: readonly DraftHost[],
   file: string,
   key: string,

@@ -10,7 +10,7 @@ import { FrameReader, Framing } from './frames.ts';
 import { bindException, boundTo, causeOf } from './net-utils.ts';
 import { SASL } from './sasl.ts';
 import { SaslRpcServer } from './sasl-rpc-server.ts';
-import type { RpcCall, RpcMethods, Served } from './types.ts';
+import type { RpcCall, RpcImplementation, RpcMethods } from './types.ts';
 
 const LOGGER = 'ipc.Server';
 /** The maximum size of a connection header. A larger first frame cannot come from an RPC client. */
@@ -76,7 +76,7 @@ export class RpcServer {
     this.handlers = options.handlers ?? 10;
   }
 
-  serve<P>(protocol: string, methods: Served<P>): void {
+  serve<P>(protocol: string, methods: RpcImplementation<P>): void {
     this.protocols.set(protocol, methods as RpcMethods);
   }
 

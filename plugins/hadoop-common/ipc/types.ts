@@ -28,7 +28,7 @@ export type RpcMethod = (params: any, call: RpcCall) => unknown;
 
 export type RpcMethods = Readonly<Record<string, RpcMethod>>;
 
-export type Served<P> = {
+export type RpcImplementation<P> = {
   readonly [M in keyof P]: P[M] extends (params: infer A) => infer R
     ? (params: A, call: RpcCall) => R | Promise<R>
     : never;

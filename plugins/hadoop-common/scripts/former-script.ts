@@ -19,7 +19,12 @@ interface FormerScript {
 
 const MODES = ['start', 'stop', 'status'];
 
-export function formerScript({ name, now, daemons, onWorkers }: FormerScript): CommandDefinition {
+export function deprecatedScript({
+  name,
+  now,
+  daemons,
+  onWorkers,
+}: FormerScript): CommandDefinition {
   const options = onWorkers ? '[--config confdir] [--hosts hostlistfile]' : '[--config confdir]';
   const help = `Usage: ${name} ${options} (start|stop|status) <${now === 'yarn' ? 'yarn' : 'hadoop'}-command> <args...>`;
   const workers = onWorkers ? ['--workers'] : [];

@@ -12,9 +12,9 @@ import {
 import { regionInfoMessage, regionOfMessage } from '../protocols/messages.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
 import {
+  encodeSnapshotFile,
   readSnapshotFile,
   type SnapshotDescription,
-  snapshotFile,
 } from '../protocols/snapshots.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { descriptorFromSchema, tableSchema } from './descriptors.ts';
@@ -76,7 +76,7 @@ export class SnapshotFiles {
   }
 
   async begin(snapshot: SnapshotDescription): Promise<void> {
-    await this.fs.write(`${this.working(snapshot.name)}/${INFO}`, snapshotFile(snapshot));
+    await this.fs.write(`${this.working(snapshot.name)}/${INFO}`, encodeSnapshotFile(snapshot));
   }
 
   /** Writes the manifest of one region into a snapshot that is being taken. */

@@ -4,7 +4,7 @@ import { JAVA, JavaException, randomUuid } from '../../hadoop-common/api.ts';
 import { bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { META_REGION } from '../protocols/names.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { readTextContent, textContent } from '../zookeeper/znode-contents.ts';
+import { encodeTextZnode, readTextContent } from '../zookeeper/znode-contents.ts';
 
 /** The version of the layout in `hbase.version`. */
 const LAYOUT_VERSION = '8';
@@ -24,7 +24,7 @@ export async function createLayout(server: HBaseServer): Promise<string> {
   }
   await fs.makeFolder(layout.oldWals);
   const id = readTextContent(bytesOf(await fs.readBytes(layout.clusterId)));
-  await zk.create(zk.paths.clusterId, textContent(id));
+  await zk.create(zk.paths.clusterId, encodeTextZnode(id));
   return id;
 }
 
@@ -54,7 +54,7 @@ async function publish(
   const { fs, sys } = server;
   const [draft, path] = [`${fs.layout.temporary}/${name}`, `${fs.root}/${name}`];
   try {
-    await fs.write(draft, rawBytes(textContent(text)));
+    await fs.write(draft, rawBytes(encodeTextZnode(text)));
     if (await fs.move(draft, path)) return;
     throw new JavaException(JAVA.io, `Unable to move temp version file to ${fs.qualify(path)}`);
   } catch (error) {

@@ -1,6 +1,6 @@
 /** `MasterRpcServices`: the calls of administrators to the active master. */
 
-import type { Served } from '../../hadoop-common/api.ts';
+import type { RpcImplementation } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import type { MasterService } from '../protocols/master-service.ts';
@@ -11,12 +11,12 @@ import type { HMaster } from './master.ts';
 import { isRunning } from './procedure-executor.ts';
 import type { NewProcedure } from './procedure-record.ts';
 import { regionTransition } from './procedures/transit-region.ts';
-import { serverService } from './server-service.ts';
+import { masterMaintenanceService } from './server-service.ts';
 import { checkServing } from './status-service.ts';
 import { TABLE_VALUES } from './system-tables.ts';
 import { checkTable } from './table-checks.ts';
 
-export function masterService(master: HMaster): Served<MasterService> {
+export function masterService(master: HMaster): RpcImplementation<MasterService> {
   const { tables, executor, namespaces, switches, assignment, server } = master;
   const { quotas, snapshots, peers, janitor } = master;
   const { states } = assignment;
@@ -24,7 +24,7 @@ export function masterService(master: HMaster): Served<MasterService> {
   const submit = (type: string, data: NewProcedure['data']) =>
     submitted(executor.submit({ type, data }));
   const run = async (procedure: NewProcedure) => executor.result(await executor.submit(procedure));
-  const methods: Served<MasterService> = {
+  const methods: RpcImplementation<MasterService> = {
     isMasterRunning: () => !server.isStopping,
     getClusterStatus: () => clusterStatus(master),
     stopMaster: () => server.stop('Stopped by RpcServer'),
@@ -140,7 +140,7 @@ export function masterService(master: HMaster): Served<MasterService> {
     updateReplicationPeer: ({ id, change }) => peers.update(id, change),
     removeReplicationPeer: ({ id }) => peers.remove(id),
 
-    ...serverService(master),
+    ...masterMaintenanceService(master),
 
     getProcedureResult: ({ procId }) => {
       const record = executor.find(procId);
@@ -155,7 +155,10 @@ export function masterService(master: HMaster): Served<MasterService> {
 }
 
 /** Rejects all calls while the master initializes, except status queries and requests to stop. */
-function guarded(master: HMaster, methods: Served<MasterService>): Served<MasterService> {
+function guarded(
+  master: HMaster,
+  methods: RpcImplementation<MasterService>,
+): RpcImplementation<MasterService> {
   const open: readonly string[] = ['isMasterRunning', 'getClusterStatus', 'stopMaster', 'shutdown'];
   const wrapped = Object.entries(methods).map(([name, method]) => {
     const checked = (params: never, call: never): unknown => {
@@ -167,7 +170,7 @@ function guarded(master: HMaster, methods: Served<MasterService>): Served<Master
     };
     return [name, checked];
   });
-  return Object.fromEntries(wrapped) as Served<MasterService>;
+  return Object.fromEntries(wrapped) as RpcImplementation<MasterService>;
 }
 
 /** Asks the region's server for a split point near the middle of the region. */

@@ -12,7 +12,7 @@ import type { ServerName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
 import { javaError, remoteError } from '../server/remote-error.ts';
-import { textContent } from '../zookeeper/znode-contents.ts';
+import { encodeTextZnode } from '../zookeeper/znode-contents.ts';
 import { AssignmentManager } from './assignment/assignment-manager.ts';
 import type { RegionNode } from './assignment/region-states.ts';
 import { Balancer } from './balancer.ts';
@@ -152,7 +152,7 @@ export class HMaster {
     await this.tables.load();
     this.isServing = true;
     await followLiveServers(server, servers, [...store.servers]);
-    await zk.create(zk.paths.running, textContent(javaDate(sys.clock.wall())));
+    await zk.create(zk.paths.running, encodeTextZnode(javaDate(sys.clock.wall())));
     await zk.exists(zk.paths.running);
     await createProcedureNodes(server);
     const endWatch = watchStart(server);

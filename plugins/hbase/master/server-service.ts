@@ -1,11 +1,13 @@
 /** The part of `MasterService` for decommissioning, dead servers and the file cleaners. */
 
-import type { Served } from '../../hadoop-common/api.ts';
-import type { ServerService } from '../protocols/master-service.ts';
+import type { RpcImplementation } from '../../hadoop-common/api.ts';
+import type { MasterMaintenanceService } from '../protocols/master-service.ts';
 import type { HMaster } from './master.ts';
 import { regionTransition } from './procedures/transit-region.ts';
 
-export function serverService(master: HMaster): Served<ServerService> {
+export function masterMaintenanceService(
+  master: HMaster,
+): RpcImplementation<MasterMaintenanceService> {
   const { assignment, servers, executor, server, store, janitor } = master;
   const { zk } = server;
   return {

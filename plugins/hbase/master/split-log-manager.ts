@@ -7,7 +7,7 @@ import { fileName, urlEncoded } from '../fs/layout.ts';
 import { hasHBaseBug } from '../history/bugs.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { ZKListener } from '../zookeeper/zk-watcher.ts';
-import { readTask, taskContent } from '../zookeeper/znode-contents.ts';
+import { encodeSplitTask, readSplitTask } from '../zookeeper/znode-contents.ts';
 import type { ServerManager } from './server-manager.ts';
 
 interface Task {
@@ -60,7 +60,7 @@ export class SplitLogManager implements ZKListener {
     if (!task) return;
     task.changedMs = this.server.sys.clock.monotonic();
     const content = await this.server.zk.read(node, true);
-    const state = content === undefined ? 'DONE' : readTask(content).state;
+    const state = content === undefined ? 'DONE' : readSplitTask(content).state;
     if (state === 'ERR' || state === 'RESIGNED') return this.resubmit(node);
     if (state !== 'DONE') return;
     this.tasks.delete(node);
@@ -73,7 +73,7 @@ export class SplitLogManager implements ZKListener {
     const { zk, sys } = this.server;
     const content = await zk.read(node);
     if (content === undefined) return;
-    const { state, server } = readTask(content);
+    const { state, server } = readSplitTask(content);
     const quietMs = sys.clock.monotonic() - (this.tasks.get(node)?.changedMs ?? 0);
     const isSilent = quietMs > this.server.read('hbase.splitlog.manager.timeout');
     if (state === 'OWNED' && (isSilent || !this.servers.isOnline(server)))
@@ -86,7 +86,7 @@ export class SplitLogManager implements ZKListener {
     await zk.set(node, this.unassigned());
     const task = this.tasks.get(node);
     if (task) task.changedMs = sys.clock.monotonic();
-    const state = taskContent({ state: 'DONE', server: this.server.serverName });
+    const state = encodeSplitTask({ state: 'DONE', server: this.server.serverName });
     const rescan = await zk.zk.create(`${zk.paths.splitWal}/RESCAN`, zk.dataOf(state), {
       mode: 'ephemeralSequential',
     });
@@ -94,7 +94,7 @@ export class SplitLogManager implements ZKListener {
   }
 
   private unassigned(): string {
-    return taskContent({ state: 'UNASSIGNED', server: this.server.serverName });
+    return encodeSplitTask({ state: 'UNASSIGNED', server: this.server.serverName });
   }
 }
 

@@ -1,14 +1,14 @@
 /** `RegionServerStatusService`: the reports of RegionServers to the master. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import type { Served } from '../../hadoop-common/api.ts';
+import type { RpcImplementation } from '../../hadoop-common/api.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import type { RegionServerStatusService } from '../protocols/servers.ts';
 import type { HMaster } from './master.ts';
 
 const HOSTS_FILE = '/etc/hosts';
 
-export function statusService(master: HMaster): Served<RegionServerStatusService> {
+export function statusService(master: HMaster): RpcImplementation<RegionServerStatusService> {
   const { servers, assignment, server } = master;
   return {
     regionServerStartup(

@@ -1,7 +1,7 @@
 /** Cluster-wide on/off switches, such as the balancer's. Each is stored in a znode; a missing znode means on. */
 
 import type { HBaseServer } from '../server/hbase-server.ts';
-import { readSwitch, switchContent } from '../zookeeper/znode-contents.ts';
+import { encodeSwitchZnode, readSwitch } from '../zookeeper/znode-contents.ts';
 
 export type SwitchName =
   | 'balancer'
@@ -39,7 +39,7 @@ export class Switches {
   async set(name: SwitchName, on: boolean): Promise<boolean> {
     const { zk } = this.server;
     const old = await this.read(name);
-    await zk.set(zk.paths.in(name), switchContent(on));
+    await zk.set(zk.paths.in(name), encodeSwitchZnode(on));
     this.values.set(name, on);
     return old;
   }

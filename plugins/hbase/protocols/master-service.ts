@@ -43,7 +43,7 @@ export interface LockInfo {
   readonly waitingProcedures: readonly ProcedureInfo[];
 }
 
-export interface ServerService {
+export interface MasterMaintenanceService {
   /** Lists the decommissioned servers, to which no regions are assigned. */
   listDecommissionedRegionServers(params: None): readonly ServerName[];
   /** @param offload whether to move the servers' current regions to other servers */
@@ -58,7 +58,7 @@ export interface ServerService {
   runCleaners(params: None): boolean;
 }
 
-export interface MasterService extends ServerService {
+export interface MasterService extends MasterMaintenanceService {
   isMasterRunning(params: None): boolean;
   getClusterStatus(params: None): ClusterStatus;
   stopMaster(params: None): void;

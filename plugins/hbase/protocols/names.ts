@@ -48,11 +48,11 @@ export function tableNameOf(namespace: string, qualifier: string): TableName {
   return namespace === DEFAULT_NAMESPACE ? qualifier : `${namespace}:${qualifier}`;
 }
 
-export type RegionPlace = Pick<RegionInfo, 'tableName' | 'startKey' | 'endKey' | 'regionId'>;
+export type RegionIdentity = Pick<RegionInfo, 'tableName' | 'startKey' | 'endKey' | 'regionId'>;
 
 /** `RegionInfoBuilder`: derives the names of a region. */
 export function regionInfo(
-  place: RegionPlace,
+  place: RegionIdentity,
   flags: { readonly offline?: boolean; readonly split?: boolean } = {},
 ): RegionInfo {
   const { offline = false, split = false } = flags;

@@ -57,7 +57,7 @@ function snapshotOf(message: SnapshotDescriptionMessage): SnapshotDescription {
 }
 
 /** Encodes the contents of the `.snapshotinfo` file. */
-export function snapshotFile(snapshot: SnapshotDescription): Uint8Array {
+export function encodeSnapshotFile(snapshot: SnapshotDescription): Uint8Array {
   return toBinary(SnapshotDescriptionSchema, messageOf(snapshot));
 }
 
@@ -66,7 +66,7 @@ export function readSnapshotFile(content: Uint8Array): SnapshotDescription {
 }
 
 /** Encodes the data of a znode in `/hbase/online-snapshot/acquired`. */
-export function snapshotContent(snapshot: SnapshotDescription): Bytes {
+export function encodeSnapshotZnode(snapshot: SnapshotDescription): Bytes {
   return encodeWithMagic(SnapshotDescriptionSchema, messageOf(snapshot));
 }
 

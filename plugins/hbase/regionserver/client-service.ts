@@ -1,6 +1,6 @@
 /** `RSRpcServices`: the calls of clients and administrators to a RegionServer. */
 
-import type { Served } from '../../hadoop-common/api.ts';
+import type { RpcImplementation } from '../../hadoop-common/api.ts';
 import type { AdminService } from '../protocols/admin-service.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import type {
@@ -10,7 +10,7 @@ import type {
 } from '../protocols/client-service.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { remoteError } from '../server/remote-error.ts';
-import type { Logs } from './logs.ts';
+import type { WalManager } from './logs.ts';
 import type { Regions } from './regions.ts';
 import { type RpcQuotas, withQuotas } from './rpc-quotas.ts';
 import { Scanners } from './scanners.ts';
@@ -18,16 +18,16 @@ import { Scanners } from './scanners.ts';
 interface Host {
   readonly server: HBaseServer;
   readonly regions: Regions;
-  readonly logs: Logs;
+  readonly logs: WalManager;
   readonly quotas: RpcQuotas | undefined;
 }
 
-export function clientService(host: Host): Served<ClientService> {
+export function clientService(host: Host): RpcImplementation<ClientService> {
   const { server } = host;
   const timeoutMs = server.read('hbase.client.scanner.timeout.period');
   const scanners = new Scanners(server.sys, timeoutMs);
   const regionOf = (name: Bytes) => host.regions.online(name).region;
-  const services: Served<ClientService> = {
+  const services: RpcImplementation<ClientService> = {
     get: ({ regionName, get }) => regionOf(regionName).get(get),
     mutate: ({ regionName, mutation }) =>
       host.regions.mutate(host.regions.online(regionName), mutation),
@@ -58,7 +58,7 @@ async function runActions(
   }
 }
 
-export function adminService(host: Host): Served<AdminService> {
+export function adminService(host: Host): RpcImplementation<AdminService> {
   const { regions, logs, server } = host;
   return {
     getOnlineRegion: () => regions.all().map(({ region }) => region.info.regionName),

@@ -12,7 +12,7 @@ const LOGGER = 'wal.AbstractFSWAL';
 /** The size at which a WAL is rolled: half of a WAL block. */
 const ROLL_BYTES = 134_217_728;
 
-export class Logs {
+export class WalManager {
   private readonly main: EditLog;
   private meta: EditLog | undefined;
   /** Rolled WAL files that are not archived yet, each with the highest sequence id per region in it. */

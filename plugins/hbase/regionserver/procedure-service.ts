@@ -1,6 +1,6 @@
 /** `ExecuteProcedures`: the calls of the master to a RegionServer. */
 
-import type { Served } from '../../hadoop-common/api.ts';
+import type { RpcImplementation } from '../../hadoop-common/api.ts';
 import type { RemoteError } from '../protocols/client-service.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import type { ExecuteProcedures } from '../protocols/servers.ts';
@@ -19,7 +19,7 @@ interface Host {
   reportDone(procId: number, error?: RemoteError): Promise<void>;
 }
 
-export function procedureService(host: Host): Served<ExecuteProcedures> {
+export function procedureService(host: Host): RpcImplementation<ExecuteProcedures> {
   const { server, regions, splitter, snapshots, replication } = host;
   return {
     executeProcedures: ({ openRegions, closeRegions, splitWals }) => {

@@ -34,7 +34,7 @@ import { NodeTracker } from '../zookeeper/node-tracker.ts';
 import { regionServerContent } from '../zookeeper/znode-contents.ts';
 import { regionServerBeans } from './beans.ts';
 import { adminService, clientService } from './client-service.ts';
-import { Logs } from './logs.ts';
+import { WalManager } from './logs.ts';
 import { procedureService } from './procedure-service.ts';
 import { Regions } from './regions.ts';
 import { Replication } from './replication.ts';
@@ -51,7 +51,7 @@ const RETRY_MS = 1_000;
 
 export class HRegionServer {
   readonly server: HBaseServer;
-  readonly logs: Logs;
+  readonly logs: WalManager;
   readonly replication: Replication;
   readonly regions: Regions;
   private readonly loads: ServerLoads;
@@ -73,7 +73,7 @@ export class HRegionServer {
     this.server = new HBaseServer(process, { name: 'regionserver', logger: LOGGER, portKey });
     const { zk } = this.server;
     this.replication = new Replication(this.server);
-    this.logs = new Logs(this.server, this.replication, () => this.regions.flushedEdits());
+    this.logs = new WalManager(this.server, this.replication, () => this.regions.flushedEdits());
     this.regions = new Regions(this.server, this.logs, (transition) =>
       this.reportTransition(transition),
     );

@@ -12,7 +12,7 @@ import type { CloseRegion, OpenRegion, RegionTransition } from '../protocols/ser
 import type { TableDescriptor } from '../protocols/tables.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { Workers } from '../server/workers.ts';
-import type { Logs } from './logs.ts';
+import type { WalManager } from './logs.ts';
 import { createTableSchema, Region, type TableSchema } from './region.ts';
 import { RegionStorage } from './region-storage.ts';
 
@@ -47,7 +47,7 @@ export class Regions {
 
   constructor(
     private readonly server: HBaseServer,
-    private readonly logs: Logs,
+    private readonly logs: WalManager,
     private readonly report: (transition: RegionTransition) => Promise<void>,
   ) {}
 

@@ -4,7 +4,7 @@
  */
 
 import { KeeperException } from '../../../core/plugin/zookeeper.ts';
-import { JavaException, type Served } from '../../hadoop-common/api.ts';
+import { JavaException, type RpcImplementation } from '../../hadoop-common/api.ts';
 import { HBaseConnection } from '../client/connection.ts';
 import { scanRows } from '../client/operations.ts';
 import type { Bytes } from '../protocols/bytes.ts';
@@ -106,10 +106,10 @@ export class RpcQuotas {
 
 /** Checks the quotas before each request. */
 export function withQuotas(
-  services: Served<ClientService>,
+  services: RpcImplementation<ClientService>,
   quotas: RpcQuotas,
   regionOf: (name: Bytes) => Region,
-): Served<ClientService> {
+): RpcImplementation<ClientService> {
   const tableOf = (name: Bytes): TableName => regionOf(name).info.tableName;
   const read = { reads: 1, writes: 0, writtenBytes: 0 };
   return {

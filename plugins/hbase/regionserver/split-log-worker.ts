@@ -8,7 +8,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 import { znodeContent } from '../protocols/messages.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import type { ZKListener } from '../zookeeper/zk-watcher.ts';
-import { readTask, type TaskState, taskContent } from '../zookeeper/znode-contents.ts';
+import { encodeSplitTask, readSplitTask, type TaskState } from '../zookeeper/znode-contents.ts';
 import type { WalSplitter } from './wal-splitter.ts';
 
 export class SplitLogWorker implements ZKListener {
@@ -44,7 +44,7 @@ export class SplitLogWorker implements ZKListener {
     const path = `${zk.paths.splitWal}/${name}`;
     try {
       const { data, stat } = await zk.zk.getData(path);
-      if (readTask(znodeContent(data ?? new Uint8Array(0))).state !== 'UNASSIGNED') return;
+      if (readSplitTask(znodeContent(data ?? new Uint8Array(0))).state !== 'UNASSIGNED') return;
       const owned = await this.write(path, 'OWNED', stat.version);
       void this.work(path, decodeURIComponent(name), owned);
     } catch (error) {
@@ -72,7 +72,7 @@ export class SplitLogWorker implements ZKListener {
 
   private async write(path: string, state: TaskState, version: number): Promise<number> {
     const { zk, serverName } = this.server;
-    const data = zk.dataOf(taskContent({ state, server: serverName }));
+    const data = zk.dataOf(encodeSplitTask({ state, server: serverName }));
     return (await zk.zk.setData(path, data, version)).version;
   }
 }

@@ -20,14 +20,14 @@ import type { ServerName } from '../protocols/regions.ts';
 import type { NamespaceDescriptor } from '../protocols/tables.ts';
 
 /** Encodes the content of `/hbase/hbaseid`, `/hbase/running`, `hbase.id` and `hbase.version`. */
-export const textContent = (text: string): Bytes => encodeWithMagic(SingleTextSchema, { text });
+export const encodeTextZnode = (text: string): Bytes => encodeWithMagic(SingleTextSchema, { text });
 
 export function readTextContent(content: Bytes): string {
   return decodeWithMagic(SingleTextSchema, content)?.text ?? '';
 }
 
 /** Encodes the on/off state in `/hbase/balancer` and `/hbase/switch/…`. */
-export const switchContent = (on: boolean): Bytes => encodeWithMagic(SwitchSchema, { on });
+export const encodeSwitchZnode = (on: boolean): Bytes => encodeWithMagic(SwitchSchema, { on });
 
 export function readSwitch(content: Bytes | undefined): boolean {
   return decodeWithMagic(SwitchSchema, content ?? '')?.on ?? true;
@@ -76,12 +76,12 @@ export interface SplitTask {
   readonly server: ServerName;
 }
 
-export function taskContent({ state, server }: SplitTask): Bytes {
+export function encodeSplitTask({ state, server }: SplitTask): Bytes {
   const fields = { state: TASK_STATES.indexOf(state), serverName: serverNameFields(server) };
   return encodeWithMagic(SplitLogTaskSchema, fields);
 }
 
-export function readTask(content: Bytes): SplitTask {
+export function readSplitTask(content: Bytes): SplitTask {
   const task = decodeWithMagic(SplitLogTaskSchema, content);
   return {
     state: TASK_STATES[task?.state ?? -1] ?? 'ERR',

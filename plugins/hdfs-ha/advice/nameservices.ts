@@ -6,7 +6,7 @@ import {
   isNamed,
   nearestName,
 } from '../../../core/plugin/index.ts';
-import { commonKeys, isLocal, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
+import { commaSeparatedItems, commonKeys, isLocal, plannedHosts } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { nameservicesByHost } from '../placement.ts';
 
@@ -35,7 +35,7 @@ export const defaultFileSystem: AdviceDefinition = {
     for (const planned of plannedHosts(cluster)) {
       const uri = planned.get(commonKeys['fs.defaultFS']) ?? '';
       const name = /^hdfs:\/\/([^/:]+)/.exec(uri)?.[1];
-      const services = partsOf(planned.get(hdfsKeys['dfs.nameservices']));
+      const services = commaSeparatedItems(planned.get(hdfsKeys['dfs.nameservices']));
       if (name === undefined || services.includes(name) || isLocal(name)) continue;
       if (cluster.hosts.some((host) => isNamed(host, name))) continue;
       const near = nearestName(name, [...services, ...cluster.hosts.map((host) => host.name)]);
@@ -56,13 +56,15 @@ export const nameserviceSpelling: AdviceDefinition = {
   summary: 'a key is for a nameservice or a NameNode that no list has',
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster)) {
-      const services = partsOf(planned.get(hdfsKeys['dfs.nameservices']));
+      const services = commaSeparatedItems(planned.get(hdfsKeys['dfs.nameservices']));
       const { name: host, conf } = planned.host;
       for (const key of Object.keys(conf['hdfs-site.xml']?.keys ?? {})) {
         const [, service, nameNode] = OF_NAMESERVICE.exec(key) ?? [];
         if (service === undefined || services.length === 0) continue;
         const ofService = `dfs.ha.namenodes.${service}`;
-        const nameNodes = partsOf(planned.get({ name: ofService, file: 'hdfs-site.xml' }));
+        const nameNodes = commaSeparatedItems(
+          planned.get({ name: ofService, file: 'hdfs-site.xml' }),
+        );
         const [list, id, all] = services.includes(service)
           ? [ofService, nameNode, nameNodes]
           : ['dfs.nameservices', service, services];

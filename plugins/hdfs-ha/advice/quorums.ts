@@ -8,9 +8,9 @@ import type {
   HostPlan,
 } from '../../../core/plugin/index.ts';
 import {
+  commaSeparatedItems,
   commonKeys,
   hostNamed,
-  partsOf,
   plannedAddress,
   plannedHosts,
   readDuration,
@@ -31,10 +31,12 @@ const QUORUMS = [
 function journalsOf(cluster: ClusterPlan): { nodes: readonly string[]; at: AdvicePlace }[] {
   const key = hdfsKeys['dfs.namenode.shared.edits.dir'];
   return plannedHosts(cluster).flatMap((planned) => {
-    const suffixed = partsOf(planned.get(hdfsKeys['dfs.nameservices'])).flatMap((nameservice) => {
-      const ids = partsOf(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
-      return [[nameservice], ...ids.map((id) => [nameservice, id])];
-    });
+    const suffixed = commaSeparatedItems(planned.get(hdfsKeys['dfs.nameservices'])).flatMap(
+      (nameservice) => {
+        const ids = commaSeparatedItems(planned.get(hdfsKeys['dfs.ha.namenodes'], nameservice));
+        return [[nameservice], ...ids.map((id) => [nameservice, id])];
+      },
+    );
     return [[], ...suffixed].flatMap((suffixes) => {
       const nodes = /^qjournal:\/\/([^/]+)/
         .exec(planned.get(key, ...suffixes) ?? '')?.[1]
@@ -65,7 +67,7 @@ export const quorumAddress: AdviceDefinition = {
     for (const planned of plannedHosts(cluster)) {
       for (const key of QUORUMS) {
         const [servers = ''] = (planned.get(key) ?? '').split('/');
-        for (const server of partsOf(servers)) {
+        for (const server of commaSeparatedItems(servers)) {
           const why = whyNoServer(cluster, server, planned.host);
           if (why) yield advise(server, why, 'a server of `zoo.cfg`', planned.at(key));
         }

@@ -1,7 +1,7 @@
 /** Advice about types of storage in `dfs.datanode.data.dir`. */
 
 import { type Advice, type AdviceDefinition, nearestName } from '../../../core/plugin/index.ts';
-import { partsOf, plannedHosts } from '../../hadoop-common/api.ts';
+import { commaSeparatedItems, plannedHosts } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { STORAGE_TYPES } from '../protocols/storage-policy.ts';
 
@@ -12,7 +12,7 @@ export const storageType: AdviceDefinition = {
   *check(cluster): Iterable<Advice> {
     for (const planned of plannedHosts(cluster)) {
       if (!planned.host.roles.includes('DataNode')) continue;
-      for (const dir of partsOf(planned.get(DIRS))) {
+      for (const dir of commaSeparatedItems(planned.get(DIRS))) {
         const type = /^\[(\w*)\]/.exec(dir)?.[1]?.toUpperCase();
         if (!type || STORAGE_TYPES.some((known) => known === type)) continue;
         const near = nearestName(type, STORAGE_TYPES);

@@ -8,7 +8,7 @@ import type { ReceivedDeletedBlocks } from '../protocols/datanode-protocol.ts';
 
 export type ReplicaChange = ReceivedDeletedBlocks['blocks'][number];
 
-export class ChangeReports {
+export class IncrementalBlockReports {
   private readonly pending = new Map<string, { storageId: string; change: ReplicaChange }>();
   private isUrgent = false;
   private notBeforeMs: number;

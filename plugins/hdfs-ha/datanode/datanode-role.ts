@@ -10,7 +10,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import { MUTANTS } from '../mutants.ts';
-import { hasOwnNameNode, isLocalToPlan } from '../nameservices.ts';
+import { hasOwnNameNode, plannedHostMatcher } from '../nameservices.ts';
 import { DataNode } from './datanode.ts';
 import { startDataNode } from './datanode-servers.ts';
 import { DATANODE_LOG } from './log.ts';
@@ -69,7 +69,7 @@ function runsOn(host: Omit<HostPlan, 'roles'>): boolean {
   const conf = plannedKeys(host);
   // The stock `workers` file lists `localhost`, so a single NameNode's host also runs a DataNode.
   const hasUsual = () =>
-    conf.get('dfs.nameservices') !== undefined || hasOwnNameNode(conf, isLocalToPlan(host));
+    conf.get('dfs.nameservices') !== undefined || hasOwnNameNode(conf, plannedHostMatcher(host));
   return isWorker(host) ?? hasUsual();
 }
 

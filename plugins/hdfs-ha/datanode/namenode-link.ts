@@ -29,7 +29,7 @@ import {
   type DatanodeRegistration,
 } from '../protocols/datanode-protocol.ts';
 import { Monitor } from '../transfer/monitor.ts';
-import { ChangeReports, type ReplicaChange } from './change-reports.ts';
+import { IncrementalBlockReports, type ReplicaChange } from './change-reports.ts';
 import type { DataNode } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
 
@@ -57,7 +57,7 @@ export class NameNodeLink {
   phase: 'CONNECTING' | 'INIT_FAILED' | 'RUNNING' | 'ENDED' = 'CONNECTING';
   registration: DatanodeRegistration | undefined;
   private readonly datanode: DataNode;
-  private readonly changes: ChangeReports;
+  private readonly changes: IncrementalBlockReports;
   private readonly alarm: Monitor;
   private peerState: HAServiceState | undefined;
   private heartbeatDueMs = 0;
@@ -75,7 +75,7 @@ export class NameNodeLink {
     const { rpc, settings, sys } = pool.datanode;
     const { now } = this;
     this.namenode = rpc.proxy<DatanodeProtocol>(DATANODE_PROTOCOL, address);
-    this.changes = new ChangeReports(sys, settings.incrementalReportMs);
+    this.changes = new IncrementalBlockReports(sys, settings.incrementalReportMs);
     this.alarm = new Monitor(sys);
     this.fullReport = { dueMs: now, isPeriodic: false, leaseId: 0 };
     this.lastMs = { LastHeartbeat: now, LastHeartbeatResponseTime: now, LastBlockReport: now };

@@ -8,12 +8,12 @@ import type {
   Placement,
 } from '../../../core/plugin/index.ts';
 import {
+  assignDistinctIds,
   assumedConf,
   checkFailoverFile,
   hostsRunning,
   isLocal,
   isWorker,
-  ownIds,
   placeWorkers,
   plannedKeys,
   quorumOf,
@@ -22,11 +22,11 @@ import {
 } from '../../hadoop-common/api.ts';
 import {
   isHAEnabled,
-  isLocalToPlan,
   nameNodeAddress,
   nameNodeIds,
   nameserviceIds,
   ownNameserviceIds,
+  plannedHostMatcher,
 } from '../nameservices.ts';
 import { PROVIDER } from './missing-conf.ts';
 
@@ -36,7 +36,7 @@ const USER = /client|edge|gateway|hive|spark|hue|jupyter|history/i;
 /** Quorum roles. In a small cluster, their third server runs on a worker host. */
 const VOTERS = ['QuorumPeerMain', 'JournalNode'];
 
-export const importing: ImportHints = {
+export const hdfsImportHints: ImportHints = {
   daemons: {
     NameNode: {
       names: ['namenode', 'nn'],
@@ -172,7 +172,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
 }
 
 function nameNodeIdsOf(cluster: DraftCluster): MissingConf[] {
-  return ownIds(
+  return assignDistinctIds(
     hostsRunning(cluster, 'NameNode'),
     'hdfs-site.xml',
     'dfs.ha.namenode.id',
@@ -180,7 +180,7 @@ function nameNodeIdsOf(cluster: DraftCluster): MissingConf[] {
       const keys = plannedKeys(host);
       const own = ownNameserviceIds(keys).flatMap((name) =>
         nameNodeIds(keys, name).filter((id) =>
-          isLocalToPlan(host)(nameNodeAddress(keys, name, id)?.host ?? ''),
+          plannedHostMatcher(host)(nameNodeAddress(keys, name, id)?.host ?? ''),
         ),
       );
       return own[0];

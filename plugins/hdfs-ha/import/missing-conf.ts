@@ -6,14 +6,14 @@
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
   assumedConf,
+  assumedKeytabs,
+  commaSeparatedItems,
   hostOf,
   isWorker,
-  keyTables,
   namedHosts,
-  partsOf,
   plannedKeys,
-  QUORUMS,
   unsetKeys,
+  ZOOKEEPER_QUORUM_KEYS,
 } from '../../hadoop-common/api.ts';
 import { missingScripts } from '../user-scripts.ts';
 import { missingLogin } from './missing-login.ts';
@@ -53,7 +53,7 @@ function defaultFs(
 ): MissingConf[] {
   const [scheme] = /^\w+(?=:)/.exec(keys.get('fs.defaultFS')?.trim() ?? '') ?? [];
   if (scheme?.toLowerCase() === 'hdfs') return [];
-  const [nameservice] = partsOf(
+  const [nameservice] = commaSeparatedItems(
     keys.get('dfs.internal.nameservices') ?? keys.get('dfs.nameservices'),
   );
   const isHa = keys.get(`dfs.ha.namenodes.${nameservice}`) !== undefined;
@@ -84,7 +84,7 @@ function defaultFs(
 
 /** Fills in the daemons' keytabs and the DataNodes' privileged ports, which client configurations lack. */
 function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
-  const tables = keyTables(host, source, 'hdfs-site.xml', LOGINS);
+  const tables = assumedKeytabs(host, source, 'hdfs-site.xml', LOGINS);
   const site = {
     'dfs.block.access.token.enable': 'true',
     'dfs.datanode.address': '0.0.0.0:1004',
@@ -109,10 +109,10 @@ function observerReads({ conf }: HostPlan): MissingConf[] {
 
 /** Fills in `dfs.namenode.shared.edits.dir`, which client configurations lack because only NameNodes need it. */
 function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
-  const all = partsOf(keys.get('dfs.nameservices'));
-  const own = partsOf(keys.get('dfs.internal.nameservices'));
+  const all = commaSeparatedItems(keys.get('dfs.nameservices'));
+  const own = commaSeparatedItems(keys.get('dfs.internal.nameservices'));
   const lacking = (own.length === 0 ? all : own).flatMap((nameservice) => {
-    const ids = partsOf(keys.get(`dfs.ha.namenodes.${nameservice}`));
+    const ids = commaSeparatedItems(keys.get(`dfs.ha.namenodes.${nameservice}`));
     const suffixes = ['', `.${nameservice}`, ...ids.map((id) => `.${nameservice}.${id}`)];
     const isSet = (key: string) => suffixes.some((suffix) => keys.get(key + suffix) !== undefined);
     return ids.length < 2 || isSet('dfs.namenode.shared.edits.dir') ? [] : [{ nameservice, isSet }];
@@ -136,8 +136,8 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
       ? []
       : [[`dfs.ha.automatic-failover.enabled.${nameservice}`, 'true']]),
   ]);
-  const isQuorumSet = keys.get(QUORUMS[0]!) !== undefined || quorum.length === 0;
-  const zookeeper = isQuorumSet ? [] : [[QUORUMS[0]!, quorum.join(',')]];
+  const isQuorumSet = keys.get(ZOOKEEPER_QUORUM_KEYS[0]!) !== undefined || quorum.length === 0;
+  const zookeeper = isQuorumSet ? [] : [[ZOOKEEPER_QUORUM_KEYS[0]!, quorum.join(',')]];
   const why =
     'These are files of clients, which do not say where NameNodes share their edits. Correct this guess, or copy the files of a NameNode.';
   return assumedConf(
@@ -151,7 +151,9 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
 }
 
 function quorumOf({ conf }: HostPlan, keys: Keys): readonly string[] {
-  const written = QUORUMS.map((key) => partsOf(keys.get(key))).find((list) => list.length > 0);
+  const written = ZOOKEEPER_QUORUM_KEYS.map((key) => commaSeparatedItems(keys.get(key))).find(
+    (list) => list.length > 0,
+  );
   const servers = Object.entries(conf['zoo.cfg']?.keys ?? {}).flatMap(([key, address]) =>
     key.startsWith('server.') ? [`${address.split(':')[0]}:2181`] : [],
   );

@@ -7,11 +7,11 @@ import { MUTANTS } from '../mutants.ts';
 import {
   hasOwnNameNode,
   httpBindAddress,
-  isLocalToPlan,
   NAMENODE_RPC_PORT,
   nameNodeAddress,
   ownNameNodeId,
   ownNameserviceId,
+  plannedHostMatcher,
 } from '../nameservices.ts';
 import { NAMENODE_LOGGER } from './server/assemble.ts';
 import { nameNodeLogin } from './startup/kerberos-login.ts';
@@ -39,7 +39,7 @@ export const nameNode = daemon({
   hooks: Object.fromEntries(
     Object.entries(MUTANTS).map(([name, about]) => [`mutant:${name}`, about]),
   ),
-  runsOn: (host) => hasOwnNameNode(plannedKeys(host), isLocalToPlan(host)),
+  runsOn: (host) => hasOwnNameNode(plannedKeys(host), plannedHostMatcher(host)),
   decidedBy:
     '`fs.defaultFS: hdfs://m1:8020` in `core-site.xml`, or `dfs.namenode.rpc-address` in `hdfs-site.xml`',
   port: (host) =>
@@ -61,8 +61,8 @@ export const nameNode = daemon({
 
 function ownIds(host: Host) {
   const conf = plannedKeys(host);
-  const nameserviceId = ownNameserviceId(conf, isLocalToPlan(host));
-  const id = nameserviceId && ownNameNodeId(conf, nameserviceId, isLocalToPlan(host));
+  const nameserviceId = ownNameserviceId(conf, plannedHostMatcher(host));
+  const id = nameserviceId && ownNameNodeId(conf, nameserviceId, plannedHostMatcher(host));
   return { nameserviceId, id };
 }
 

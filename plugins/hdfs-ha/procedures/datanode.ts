@@ -10,7 +10,7 @@ import {
   listWorker,
   plannedKeys,
   plannedPort,
-  readsOf,
+  settingsReadBy,
 } from '../../hadoop-common/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { asAdmin } from './admin.ts';
@@ -21,7 +21,7 @@ const [INCLUDE, EXCLUDE] = HOST_LISTS;
 
 export const dataNode: Procedure = {
   stoppedWith: 'hdfs --daemon stop datanode',
-  reads: readsOf(ROLE, 'hdfs_jaas.conf'),
+  reads: settingsReadBy(ROLE, 'hdfs_jaas.conf'),
   isMemberList: (setting, host) => isHostList(setting, host, HOST_LISTS),
   refuses: (change) =>
     change.key === 'dfs.datanode.data.dir' && dropsDirectory(change)

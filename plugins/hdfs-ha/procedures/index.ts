@@ -1,14 +1,14 @@
 /** How an operator restarts, adds and removes the daemons of HDFS. */
 
 import type { Procedure } from '../../../core/plugin/index.ts';
-import { readsOf } from '../../hadoop-common/api.ts';
+import { settingsReadBy } from '../../hadoop-common/api.ts';
 import { dataNode } from './datanode.ts';
 import { journalNode } from './journalnode.ts';
 import { controller, nameNode } from './namenode.ts';
 
 const secondary: Procedure = {
   stoppedWith: 'hdfs --daemon stop secondarynamenode',
-  reads: readsOf('SecondaryNameNode', 'hdfs_jaas.conf'),
+  reads: settingsReadBy('SecondaryNameNode', 'hdfs_jaas.conf'),
   checks: ({ name }) => [{ host: name, run: 'hdfs --daemon status secondarynamenode' }],
 };
 

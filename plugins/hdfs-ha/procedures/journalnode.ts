@@ -14,8 +14,8 @@ import {
   hostsWith,
   KeyChanges,
   plannedKeys,
-  readsOf,
   settingsOf,
+  settingsReadBy,
 } from '../../hadoop-common/api.ts';
 import { journalKeys } from '../../journalnode/api.ts';
 import { assignmentsOf } from '../../zookeeper/api.ts';
@@ -35,7 +35,7 @@ interface Journal {
   readonly id: string;
 }
 
-const reads = readsOf(ROLE, 'hdfs_jaas.conf');
+const reads = settingsReadBy(ROLE, 'hdfs_jaas.conf');
 
 export const journalNode: Procedure = {
   stoppedWith: 'hdfs --daemon stop journalnode',

@@ -18,16 +18,16 @@ import {
   listIds,
   listMaster,
   plannedKeys,
-  readsOf,
   refuseKeys,
+  settingsReadBy,
 } from '../../hadoop-common/api.ts';
 import {
   hasAutomaticFailover,
-  isLocalToPlan,
   nameNodeAddress,
   nameNodeIds,
   orUnsuffixed,
   ownNameserviceIds,
+  plannedHostMatcher,
 } from '../nameservices.ts';
 import { zkfc } from '../zkfc/zkfc.ts';
 import { asAdmin } from './admin.ts';
@@ -38,7 +38,7 @@ export const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'] as const;
 /** Keys that `dfsadmin -reconfig` changes in a running NameNode. */
 const RECONFIGURABLE = ['dfs.heartbeat.interval', 'dfs.namenode.heartbeat.recheck-interval'];
 
-const reads = readsOf(ROLE, 'hdfs_jaas.conf');
+const reads = settingsReadBy(ROLE, 'hdfs_jaas.conf');
 const refusesKey = refuseKeys(
   [/^dfs\.(internal\.)?nameservices$/, 'a nameservice must be formatted or moved'],
   [/^dfs\.ha\.automatic-failover\.enabled/, 'all NameNodes must stop for it'],
@@ -83,7 +83,7 @@ export const nameNode: Procedure = {
 
 export const controller: Procedure = {
   stoppedWith: 'hdfs --daemon stop zkfc',
-  reads: readsOf(CONTROLLER, 'hdfs_jaas.conf'),
+  reads: settingsReadBy(CONTROLLER, 'hdfs_jaas.conf'),
   checks: (host) => [{ host: host.name, run: `nc -z ${host.name} ${zkfc.port!(host)}` }],
   group: nameNode.group!,
   restart: (host, rollout) => restart(host, CONTROLLER, rollout),
@@ -189,7 +189,7 @@ function identityOf(host: HostPlan) {
   const places = orUnsuffixed(ownNameserviceIds(keys)).flatMap((nameservice) =>
     orUnsuffixed(nameNodeIds(keys, nameservice)).flatMap((id) => {
       const address = nameNodeAddress(keys, nameservice, id);
-      const isOwn = address && isLocalToPlan(host)(address.host);
+      const isOwn = address && plannedHostMatcher(host)(address.host);
       return isOwn ? { nameservice, id, address: `${address.host}:${address.port}` } : [];
     }),
   );

@@ -18,7 +18,7 @@ import {
 } from '../../journalnode/api.ts';
 import { hdfsKeys } from '../keys/index.ts';
 import { loadEdits } from '../namenode/image/edits-loader.ts';
-import { observeFiles } from '../namenode/image/list-files.ts';
+import { traceNamespaceDigest } from '../namenode/image/list-files.ts';
 import { md5Of } from '../namenode/image/md5-file.ts';
 import { downloadEdits, downloadImage, uploadImage } from '../namenode/image/transfer-fs-image.ts';
 import { createNameNodeParts } from '../namenode/server/assemble.ts';
@@ -120,7 +120,7 @@ export class Checkpointer {
       this.mergeErrors += 1;
       throw error;
     }
-    observeFiles(namesystem, signature.namespaceId, txid);
+    traceNamespaceDigest(namesystem, signature.namespaceId, txid);
     const bytes = sys.disk.read(image.storage.imagePath(image.storage.imageDirs[0]!, txid));
     await uploadImage(this.core, { http: this.node.http, info: signature }, txid, bytes);
     log.warn(SECONDARY_LOGGER, `Checkpoint done. New Image Size: ${bytes.length}`);

@@ -170,7 +170,7 @@ export const OPERATIONS: Readonly<
 };
 
 /** WebHDFS operations that Hadoop supports but Quorate does not model. */
-export const ABSENT: Readonly<Record<HttpRequest['method'], readonly string[]>> = {
+export const ABSENT_OPERATIONS: Readonly<Record<HttpRequest['method'], readonly string[]>> = {
   GET: [
     'CHECKACCESS',
     'GETSNAPSHOTDIFF',

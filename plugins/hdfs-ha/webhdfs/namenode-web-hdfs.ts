@@ -13,7 +13,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { serveClients } from '../namenode/namesystem/client-protocol.ts';
 import type { NameNodeParts } from '../namenode/server/parts.ts';
-import { ABSENT, OPERATIONS } from './namenode-operations.ts';
+import { ABSENT_OPERATIONS, OPERATIONS } from './namenode-operations.ts';
 import type { OperationRequest } from './operation.ts';
 import { invalid, WebHdfsParameters } from './parameters.ts';
 import { redirection } from './redirect.ts';
@@ -82,7 +82,7 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
 
 function unknown(sys: System, method: HttpRequest['method'], op: string): JavaException {
   if (op === 'NULL') return new JavaException(JAVA.unsupported, `op=${op} is not supported`);
-  if (ABSENT[method]?.includes(op)) {
+  if (ABSENT_OPERATIONS[method]?.includes(op)) {
     return new JavaException(JAVA.unsupported, recordRefusal(sys, 'WebHDFS', `op=${op}`));
   }
   return invalid('op', `${op} is not a valid ${method} operation.`);

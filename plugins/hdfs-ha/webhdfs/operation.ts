@@ -1,6 +1,6 @@
 /** The input and the result of a WebHDFS operation. */
 
-import type { RpcCall, Served } from '../../hadoop-common/api.ts';
+import type { RpcCall, RpcImplementation } from '../../hadoop-common/api.ts';
 import type { ClientProtocol } from '../protocols/client-protocol.ts';
 import type { WebHdfsParameters } from './parameters.ts';
 
@@ -9,7 +9,7 @@ export interface OperationRequest {
   readonly parameters: WebHdfsParameters;
   /** {@link WebHdfsParameters.src} */
   readonly src: string;
-  readonly namenode: Served<ClientProtocol>;
+  readonly namenode: RpcImplementation<ClientProtocol>;
   readonly call: RpcCall;
   /** `DFSClient_…`, for operations that need a lease. */
   readonly clientName: string;

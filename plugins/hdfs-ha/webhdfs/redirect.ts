@@ -39,7 +39,7 @@ const REDIRECTED: Readonly<Record<string, Redirected>> = {
   'POST APPEND': { passes: { buffersize: undefined }, reads: true },
 };
 
-export interface Redirects {
+export interface RedirectContext {
   readonly sys: System;
   readonly datanodes: DatanodeManager;
   /** The nameservice, or the address of a non-HA NameNode. */
@@ -50,7 +50,7 @@ export interface Redirects {
 export async function redirection(
   method: string,
   asked: OperationRequest,
-  redirects: Redirects,
+  redirects: RedirectContext,
 ): Promise<string | undefined> {
   const { op, parameters } = asked;
   const redirected = REDIRECTED[`${method} ${op}`];
@@ -101,7 +101,7 @@ async function holderOf(asked: OperationRequest): Promise<DatanodeId | undefined
   throw ioError('No active nodes contain this block');
 }
 
-function anyNode({ call }: OperationRequest, { sys, datanodes }: Redirects): DatanodeId {
+function anyNode({ call }: OperationRequest, { sys, datanodes }: RedirectContext): DatanodeId {
   const [target] = chooseTargets(datanodes, sys.random('NamenodeWebHdfsMethods'), {
     replicas: 1,
     writer: call.address,

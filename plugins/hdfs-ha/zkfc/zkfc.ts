@@ -9,7 +9,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { HDFS_SITE, hdfsKeys } from '../keys/index.ts';
 import { nameNodeLogin } from '../namenode/startup/kerberos-login.ts';
-import { hasAutomaticFailover, hasOwnNameNode, isLocalToPlan } from '../nameservices.ts';
+import { hasAutomaticFailover, hasOwnNameNode, plannedHostMatcher } from '../nameservices.ts';
 import { localNameNode, ZKFC_LOGGER } from './dfs-zk-failover-controller.ts';
 
 export const zkfc = daemon({
@@ -33,7 +33,7 @@ export const zkfc = daemon({
   startup: { minMs: 600, maxMs: 1_200 },
   runsOn: (host) => {
     const conf = plannedKeys(host);
-    return hasOwnNameNode(conf, isLocalToPlan(host), (id) => hasAutomaticFailover(conf, id));
+    return hasOwnNameNode(conf, plannedHostMatcher(host), (id) => hasAutomaticFailover(conf, id));
   },
   decidedBy: '`dfs.ha.automatic-failover.enabled` in `hdfs-site.xml`, beside each NameNode',
   port: (host) =>

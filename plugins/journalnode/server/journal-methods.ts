@@ -4,7 +4,7 @@
  */
 
 import { ioError } from '../../../core/java/index.ts';
-import type { RpcCall, Served } from '../../hadoop-common/api.ts';
+import type { RpcCall, RpcImplementation } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import type {
   InterQJournalProtocol,
@@ -20,7 +20,7 @@ import { appendBatch, endSegment, startSegment } from './open-segment.ts';
 export function journalMethods(
   of: (ref: JournalRef) => Promise<Journal>,
   httpPort: number,
-): Served<QJournalProtocol> & Served<InterQJournalProtocol> {
+): RpcImplementation<QJournalProtocol> & RpcImplementation<InterQJournalProtocol> {
   const formatted = async <R>(ref: JournalRef, run: (journal: Journal) => R | Promise<R>) => {
     const journal = await of(ref);
     return journal.exclusive(() => {
@@ -38,7 +38,7 @@ export function journalMethods(
         await journal.epochs.admit(params, address, isLax);
         return run(journal, params, address);
       });
-  const manifest: Served<QJournalProtocol>['getEditLogManifest'] = async (params) => {
+  const manifest: RpcImplementation<QJournalProtocol>['getEditLogManifest'] = async (params) => {
     const journal = await of(params);
     return { ...(await readManifest(journal, params.sinceTxId, params.inProgressOk)), httpPort };
   };

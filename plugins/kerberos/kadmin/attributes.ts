@@ -4,7 +4,7 @@ import { parseLifetimeMs } from '../../../core/plugin/kerberos.ts';
 import type { Principal } from '../database.ts';
 import { fullName, type Kadmin, RequestError } from './admin.ts';
 
-export interface Attributes {
+export interface PrincipalOptions {
   /** The principal's name, including its realm. */
   readonly name: string;
   readonly isRandom: boolean;
@@ -29,11 +29,11 @@ const IGNORED = /^-(policy|e|x|pwexpire|kvno)$/;
 const FLAGS = /^([+-]((allow|requires|ok)_\w+|needchange)|-(clearpolicy|randkey|nokey|keepold))$/;
 
 /** @throws RequestError with the usage, for a wrong option */
-export function readAttributes(
+export function parsePrincipalOptions(
   admin: Kadmin,
   args: readonly string[],
   request: string,
-): Attributes {
+): PrincipalOptions {
   const { sys } = admin;
   const changes: Record<string, unknown> = {};
   let name: string | undefined;

@@ -14,13 +14,13 @@ import {
   randomKey,
   save,
 } from './admin.ts';
-import { type Attributes, readAttributes } from './attributes.ts';
+import { type PrincipalOptions, parsePrincipalOptions } from './attributes.ts';
 
 const DAY_MS = 86_400_000;
 
 export async function addPrincipal(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const wanted = readAttributes(admin, args, 'add_principal');
+  const wanted = parsePrincipalOptions(admin, args, 'add_principal');
   const { name, changes } = wanted;
   if (!admin.isQuiet) {
     sys.stderr.write(`No policy specified for ${name}; defaulting to no policy\n`);
@@ -37,7 +37,7 @@ export async function addPrincipal(admin: Kadmin, args: readonly string[]): Prom
 
 export async function modifyPrincipal(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const { name, changes } = readAttributes(admin, args, 'modify_principal');
+  const { name, changes } = parsePrincipalOptions(admin, args, 'modify_principal');
   const old = existing(admin, name, 'modify_principal', `getting "${name}".`);
   database.set(name, { ...old, ...changes, modifiedMs: sys.clock.wall() });
   await save(admin);
@@ -63,7 +63,7 @@ export async function deletePrincipal(admin: Kadmin, args: readonly string[]): P
 
 export async function changePassword(admin: Kadmin, args: readonly string[]): Promise<void> {
   const { sys, database } = admin;
-  const wanted = readAttributes(admin, args, 'change_password');
+  const wanted = parsePrincipalOptions(admin, args, 'change_password');
   const { name, isRandom } = wanted;
   const old = existing(admin, name, 'change_password', `changing password for "${name}".`);
   const key = await newKey(sys, wanted, 'change_password');
@@ -73,7 +73,7 @@ export async function changePassword(admin: Kadmin, args: readonly string[]): Pr
 }
 
 /** The key from `-randkey` or `-pw`, or from a password that is typed twice. */
-async function newKey(sys: System, wanted: Attributes, request: string): Promise<string> {
+async function newKey(sys: System, wanted: PrincipalOptions, request: string): Promise<string> {
   const { name, isRandom, password } = wanted;
   if (isRandom) return randomKey(sys);
   if (password !== undefined) return keyFromPassword(name, password);

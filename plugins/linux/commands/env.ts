@@ -1,7 +1,7 @@
 /** env and printenv: print the environment. env also runs a command in a modified environment. */
 
 import { command } from '../lib/command.ts';
-import { relay } from '../lib/relay.ts';
+import { execAsChild } from '../lib/relay.ts';
 
 export const env = command({
   name: 'env',
@@ -23,7 +23,7 @@ export const env = command({
       environment.set(name, value);
     }
     const describe = (word: string, reason: string) => `‘${word}’: ${reason}`;
-    if (argv.length > 0) return relay(sys, 'env', argv, { env: environment }, describe);
+    if (argv.length > 0) return execAsChild(sys, 'env', argv, { env: environment }, describe);
     for (const [name, value] of environment) sys.print(`${name}=${value}`);
     return 0;
   },

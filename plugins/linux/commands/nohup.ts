@@ -2,7 +2,7 @@
 
 import { rawCommand } from '../lib/command.ts';
 import { NotModelled, UsageError } from '../lib/errors.ts';
-import { relay } from '../lib/relay.ts';
+import { execAsChild } from '../lib/relay.ts';
 
 export const nohup = rawCommand({
   name: 'nohup',
@@ -15,7 +15,7 @@ export const nohup = rawCommand({
     if (word.startsWith('-')) throw new NotModelled(`option ${word}`);
     sys.onSignal('HUP', () => {});
     const options = { env: sys.env, detached: true };
-    return relay(sys, 'nohup', argv, options, (name, reason) => {
+    return execAsChild(sys, 'nohup', argv, options, (name, reason) => {
       return `failed to run command '${name}': ${reason}`;
     });
   },

@@ -14,7 +14,7 @@ import { parseDestination, type SshChannel, SshFailure } from '../ssh/client.ts'
 import { RemoteFiles } from '../ssh/files.ts';
 import { openLoggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
-import { parsePlace } from './scp.ts';
+import { parseScpOperand } from './scp.ts';
 
 /** The files of one side of the transfer, local or remote. */
 type Files = Pick<RemoteFiles, keyof RemoteFiles>;
@@ -61,7 +61,7 @@ export const rsync = command({
     if (options.has('-') && !isRecursive) {
       return sys.fail(1, 'rsync: --delete does not work without --recursive (-r) or --dirs (-d).');
     }
-    const sources = options.operands.map(parsePlace);
+    const sources = options.operands.map(parseScpOperand);
     const target = sources.pop();
     if (!target || sources.length === 0) throw new NotModelled('listing files');
     const from = sources[0]!.host;

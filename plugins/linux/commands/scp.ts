@@ -21,7 +21,7 @@ export const scp = command({
   options: { flags: 'rpqCB4', values: 'oPi' },
   async main(sys, options) {
     const settings = readSshSettings(options, 'P');
-    const places = options.operands.map(parsePlace);
+    const places = options.operands.map(parseScpOperand);
     const target = places.pop();
     if (target === undefined || places.length === 0) return sys.fail(1, `usage: ${scp.usage}`);
     const isUpload = target.host !== undefined;
@@ -50,7 +50,7 @@ export const scp = command({
 });
 
 /** Parses `[[user@]host:]path`; the colon must precede any slash. An empty remote path means the home directory. */
-export function parsePlace(text: string): Place {
+export function parseScpOperand(text: string): Place {
   const colon = text.indexOf(':');
   const slash = text.indexOf('/');
   if (colon <= 0 || (slash >= 0 && slash < colon)) return { host: undefined, path: text };

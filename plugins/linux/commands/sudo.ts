@@ -5,7 +5,7 @@ import { accountOf, loginEnvironment } from '../lib/accounts.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, reportIgnoredOptions, UsageError } from '../lib/errors.ts';
 import { singleQuoted } from '../lib/quotes.ts';
-import { relay } from '../lib/relay.ts';
+import { execAsChild } from '../lib/relay.ts';
 
 export const sudo = command({
   name: 'sudo',
@@ -42,7 +42,7 @@ export const sudo = command({
       const argv = text === '' ? ['-bash'] : ['-bash', '-c', text];
       return (await sys.spawnProgram('bash', argv, settings).exited).code;
     }
-    return relay(sys, 'sudo', words, settings, (word, reason) =>
+    return execAsChild(sys, 'sudo', words, settings, (word, reason) =>
       reason === 'No such file or directory' ? `${word}: command not found` : `${word}: ${reason}`,
     );
   },

@@ -43,7 +43,7 @@ export function launch(
  * Emulates exec, which the simulator lacks: runs the command as a child and forwards signals to it.
  * @returns the command's exit code, or the code from {@link launch} if it cannot run
  */
-export async function relay(
+export async function execAsChild(
   sys: System,
   name: string,
   argv: readonly string[],

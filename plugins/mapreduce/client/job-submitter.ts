@@ -9,7 +9,7 @@ import {
   userOf,
 } from '../../hadoop-common/api.ts';
 import { getDelegationToken, PathData } from '../../hdfs-ha/api.ts';
-import { lookForResourceTypes, YarnClient, yarnKeys } from '../../yarn-ha/api.ts';
+import { logResourceTypesLookup, YarnClient, yarnKeys } from '../../yarn-ha/api.ts';
 import { jobIdOf } from '../ids.ts';
 import { fileSplits, hdfsOnlyResolver } from '../io/file-input.ts';
 import { writeFile } from '../io/files.ts';
@@ -57,7 +57,7 @@ export async function submitJob(tool: JobTool, type: AnyJobType, spec: JobSpec, 
     };
     for (const [name, content] of Object.entries(files))
       await writeFile(fs, `${folder}/${name}`, content);
-    if (number === 1) lookForResourceTypes(tool);
+    if (number === 1) logResourceTypesLookup(tool);
     const submission = await masterSubmission(tool, applicationId, folder, tokens);
     const { trackingUrl } = await client.submit(submission);
     log.info('mapreduce.Job', `The url to track the job: ${trackingUrl}`);

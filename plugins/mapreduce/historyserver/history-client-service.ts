@@ -1,11 +1,11 @@
 /** `HistoryClientService`: answers clients of finished jobs, on port 10020. */
 
-import { JAVA, JavaException, type Served } from '../../hadoop-common/api.ts';
+import { JAVA, JavaException, type RpcImplementation } from '../../hadoop-common/api.ts';
 import type { JobRecord } from '../history/job-record.ts';
 import type { HSClientProtocol } from '../protocols/mr-client-protocol.ts';
 import type { HistoryFileManager } from './history-file-manager.ts';
 
-type Protocol = Served<HSClientProtocol>;
+type Protocol = RpcImplementation<HSClientProtocol>;
 
 export class HistoryClientService implements Protocol {
   /** @param pages the address of the web server: `m1:19888` */

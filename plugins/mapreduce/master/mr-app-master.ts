@@ -6,8 +6,8 @@ import {
   ioException,
   JavaException,
   parseAddress,
+  type RpcImplementation,
   RpcServer,
-  type Served,
   userOf,
 } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
@@ -179,7 +179,7 @@ class MRAppMaster {
     const { job, process, attempt, allocator } = this;
     const listener = new TaskListener(process, job, attempt, () => allocator.isInTouch);
     this.server.serve<TaskUmbilicalProtocol>(TASK_UMBILICAL_PROTOCOL, listener);
-    const client: Served<MRClientProtocol> = {
+    const client: RpcImplementation<MRClientProtocol> = {
       getJobReport: () => createJobReport(job, this.isUnregistered),
       getCounters: () => collectJobCounters(job, process.conf),
       getTaskAttemptCompletionEvents: ({ from, max }) => job.events.slice(from, from + max),

@@ -1,13 +1,13 @@
 /** `TaskAttemptListenerImpl`: the ApplicationMaster's server for calls from its tasks. */
 
-import type { HadoopProcess, Served } from '../../hadoop-common/api.ts';
+import type { HadoopProcess, RpcImplementation } from '../../hadoop-common/api.ts';
 import { mapredKeys } from '../keys.ts';
 import type { TaskUmbilicalProtocol } from '../protocols/task-umbilical-protocol.ts';
 import type { Job } from './job.ts';
 import type { TaskAttempt } from './task.ts';
 
 const LOG = 'mapred.TaskAttemptListenerImpl';
-type Protocol = Served<TaskUmbilicalProtocol>;
+type Protocol = RpcImplementation<TaskUmbilicalProtocol>;
 
 export class TaskListener implements Protocol {
   constructor(

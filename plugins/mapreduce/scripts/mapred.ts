@@ -2,7 +2,7 @@
 
 import {
   COMMON_SUBCOMMANDS,
-  formerScript,
+  deprecatedScript,
   hadoopScript,
   type Subcommands,
   subcommand,
@@ -42,7 +42,7 @@ export const mapred = hadoopScript({
 });
 
 /** The script of Hadoop 2 for the JobHistoryServer. */
-export const historyDaemon = formerScript({
+export const historyDaemon = deprecatedScript({
   name: 'mr-jobhistory-daemon.sh',
   now: 'mapred',
   daemons: 'the MR JobHistory daemon',

@@ -9,7 +9,7 @@ import { type Done, fail, ProgramDisk } from './disk.ts';
 import { Dir, Dirent, FILE_TYPES, idOf, Stats, USER_ID } from './stats.ts';
 
 /** `fs.constants`, with the values that they have on Linux. */
-export const CONSTANTS = {
+export const FS_CONSTANTS = {
   F_OK: 0,
   X_OK: 1,
   W_OK: 2,
@@ -27,7 +27,7 @@ export const CONSTANTS = {
   ...FILE_TYPES,
 };
 
-const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC } = CONSTANTS;
+const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC } = FS_CONSTANTS;
 const NULL_DEVICE = '/dev/null';
 const UMASK = 0o022;
 const BLOCK_BYTES = 4_096;
@@ -273,7 +273,7 @@ export function fileCalls(runtime: Runtime, slow: DiskWait) {
       calls.writeFile(path, data, { flag: 'a', ...optionsOf(options) }),
     copyFile: (from: Path, to: Path, mode = 0): void =>
       calls.writeFile(to, calls.readFile(from), {
-        flag: mode & CONSTANTS.COPYFILE_EXCL ? 'wx' : 'w',
+        flag: mode & FS_CONSTANTS.COPYFILE_EXCL ? 'wx' : 'w',
       }),
     cp(source: Path, target: Path, options: CopyOptions = {}): void {
       const { recursive, force = true, filter } = options;

@@ -7,7 +7,7 @@ import { checkCallback } from '../runtime/errors.ts';
 import { callableSubclass } from '../runtime/real.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import type { Done } from './disk.ts';
-import { asNodeError, CONSTANTS, fileCalls } from './file-calls.ts';
+import { asNodeError, FS_CONSTANTS, fileCalls } from './file-calls.ts';
 import { watchCalls } from './file-watch.ts';
 import { Dir, Dirent, Stats } from './stats.ts';
 
@@ -87,8 +87,8 @@ export function createFs(runtime: Runtime): object {
   };
   const streams = streamsOf(module);
   const { watchAsIterator, ...watches } = watchCalls(runtime, module);
-  return Object.assign(module, CONSTANTS, streams, watches, {
-    constants: CONSTANTS,
+  return Object.assign(module, FS_CONSTANTS, streams, watches, {
+    constants: FS_CONSTANTS,
     Dir,
     Dirent,
     Stats,
@@ -97,7 +97,7 @@ export function createFs(runtime: Runtime): object {
     promises: {
       watch: watchAsIterator,
       ...promisesOf(promised, streams),
-      constants: CONSTANTS,
+      constants: FS_CONSTANTS,
     },
   });
 }

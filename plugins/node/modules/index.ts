@@ -1,7 +1,7 @@
 /** Node's built-in modules, by name. Each process gets its own instance of a module on first use. */
 
 import { builtinModules, isBuiltin } from 'node:module';
-import { pick, real } from '../runtime/real.ts';
+import { loadRealModule, pick } from '../runtime/real.ts';
 import { refusingStubs } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { createConsole } from './console.ts';
@@ -34,7 +34,7 @@ function unusable(name: string, functions: string, values?: () => object): Recor
 }
 
 export const MODULES: Readonly<Record<string, Make>> = {
-  ...Object.fromEntries(PURE.map((name) => [name, () => real(`node:${name}`)])),
+  ...Object.fromEntries(PURE.map((name) => [name, () => loadRealModule(`node:${name}`)])),
   async_hooks: createAsyncHooks,
   console: createConsole,
   crypto: createCrypto,
@@ -67,7 +67,7 @@ export const MODULES: Readonly<Record<string, Make>> = {
   ...unusable(
     'http2',
     'Http2ServerRequest Http2ServerResponse connect createSecureServer createServer',
-    () => pick(real('node:http2'), 'constants'),
+    () => pick(loadRealModule('node:http2'), 'constants'),
   ),
   ...unusable('inspector', 'Session open', () => ({ url: () => undefined })),
   ...unusable(
@@ -76,7 +76,7 @@ export const MODULES: Readonly<Record<string, Make>> = {
   ),
   ...unusable('tty', 'ReadStream WriteStream', () => ({ isatty: () => false })),
   ...unusable('v8', 'getHeapSpaceStatistics getHeapStatistics setFlagsFromString', () =>
-    pick(real('node:v8'), 'serialize deserialize'),
+    pick(loadRealModule('node:v8'), 'serialize deserialize'),
   ),
   ...unusable(
     'vm',

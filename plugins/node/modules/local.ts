@@ -5,7 +5,7 @@ import { posix, win32 } from 'node:path';
 import url from 'node:url';
 import util from 'node:util';
 import { withoutTraps } from '../../../core/plugin/guest.ts';
-import { real } from '../runtime/real.ts';
+import { loadRealModule } from '../runtime/real.ts';
 import { refusingStubs } from '../runtime/refusal.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
@@ -56,7 +56,9 @@ export function createAsyncHooks(runtime: Runtime): object {
 
 /** `node:diagnostics_channel`, with a separate channel namespace for each simulated process. */
 export function createChannels(): object {
-  const channels = real<typeof import('node:diagnostics_channel')>('node:diagnostics_channel');
+  const channels = loadRealModule<typeof import('node:diagnostics_channel')>(
+    'node:diagnostics_channel',
+  );
   type Channel = ReturnType<typeof channels.channel>;
   type Listener = Parameters<Channel['subscribe']>[0];
   const named = new Map<string, Channel>();

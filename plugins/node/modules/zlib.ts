@@ -2,7 +2,7 @@
 
 import { Transform, type TransformCallback } from 'node:stream';
 import type zlib from 'node:zlib';
-import { pick, real } from '../runtime/real.ts';
+import { loadRealModule, pick } from '../runtime/real.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { withCallback } from './crypto.ts';
 
@@ -77,7 +77,7 @@ class Zlib extends Transform {
 }
 
 export function createZlib({ loop }: Runtime): object {
-  const engines = real<typeof zlib>('node:zlib');
+  const engines = loadRealModule<typeof zlib>('node:zlib');
   const constants = Object.entries(engines.constants).filter(([name]) => name.startsWith('Z_'));
   const members = KINDS.flatMap((kind) => {
     const name = kind[0]!.toLowerCase() + kind.slice(1);

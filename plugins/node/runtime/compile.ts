@@ -11,7 +11,7 @@ import { Script } from 'node:vm';
 import type { Jiti } from 'jiti';
 import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { packageOf } from './project.ts';
-import { real } from './real.ts';
+import { loadRealModule } from './real.ts';
 
 export interface Compiled {
   /** Evaluates to a function that takes {@link PARAMETERS}, followed by the parameters of CommonJS. */
@@ -38,7 +38,7 @@ const resolved = new Map<string, string>();
 let loadedJiti: Jiti | undefined;
 
 function jiti(): Jiti {
-  loadedJiti ??= real<typeof import('jiti')>('jiti').createJiti(import.meta.url, {
+  loadedJiti ??= loadRealModule<typeof import('jiti')>('jiti').createJiti(import.meta.url, {
     interopDefault: false,
   });
   return loadedJiti;

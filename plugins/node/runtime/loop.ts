@@ -3,7 +3,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { GuestSystem } from '../../../core/plugin/guest.ts';
 import type { System, Timer } from '../../../core/plugin/index.ts';
-import { type Tenant, ThreadLease } from './thread.ts';
+import { ThreadLease, type ThreadTenant } from './thread.ts';
 
 type Task = () => void;
 
@@ -18,7 +18,7 @@ export class Loop {
   /** Runs as a task when nothing keeps the process alive. */
   onIdle: Task = () => {};
   /** Gets the events that Node emits on `process`, including `uncaughtException`. */
-  onEvent: Tenant['emit'] = () => {};
+  onEvent: ThreadTenant['emit'] = () => {};
 
   private readonly sys: System;
   private readonly lease: ThreadLease;
@@ -36,10 +36,10 @@ export class Loop {
 
   constructor(
     private readonly guest: GuestSystem,
-    owns: Tenant['owns'],
+    owns: ThreadTenant['owns'],
   ) {
     this.sys = guest.sys;
-    const emit: Tenant['emit'] = (...parts) => this.guarded(() => this.onEvent(...parts));
+    const emit: ThreadTenant['emit'] = (...parts) => this.guarded(() => this.onEvent(...parts));
     this.lease = new ThreadLease({ guarded: (task) => this.guarded(task), emit, owns });
   }
 

@@ -7,7 +7,7 @@ import type { Callback } from './runtime.ts';
 const requireReal = createRequire(import.meta.url);
 
 /** Loads a module only when a program needs it. */
-export function real<T>(name: string): T {
+export function loadRealModule<T>(name: string): T {
   return withoutTraps(() => requireReal(name));
 }
 

@@ -9,7 +9,7 @@ import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { withoutTraps } from '../../../core/plugin/guest.ts';
 import { formatStack } from './errors.ts';
 
-export interface Tenant {
+export interface ThreadTenant {
   /** Runs code of the program, and handles what it throws. */
   guarded(task: () => void): void;
   /** Gets the events that Node would emit on the real process, such as `unhandledRejection`. */
@@ -41,7 +41,7 @@ export class ThreadLease {
   /** Settings that the whole thread shares, each with the value that is currently swapped out. */
   private readonly settings: [holder: object, key: string, other: unknown][];
 
-  constructor(private readonly tenant: Tenant) {
+  constructor(private readonly tenant: ThreadTenant) {
     const { nextTick } = process;
     const ownTick = (task: (...values: unknown[]) => void, ...values: unknown[]) =>
       nextTick(() => tenant.guarded(() => task(...values)));

@@ -1,7 +1,12 @@
 /** Advice about the ids, addresses, election and recovery of ResourceManagers. */
 
 import type { Advice, AdviceDefinition, ClusterPlan } from '../../../core/plugin/index.ts';
-import { hostsOf, type PlannedConf, partsOf, plannedHosts } from '../../hadoop-common/api.ts';
+import {
+  commaSeparatedItems,
+  hostsOf,
+  type PlannedConf,
+  plannedHosts,
+} from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 
 const HA = yarnKeys['yarn.resourcemanager.ha.enabled'];
@@ -15,7 +20,7 @@ const ADDRESS = yarnKeys['yarn.resourcemanager.address'];
 function haHosts(cluster: ClusterPlan): { planned: PlannedConf; ids: readonly string[] }[] {
   return plannedHosts(cluster)
     .filter((planned) => planned.get(HA) === 'true')
-    .map((planned) => ({ planned, ids: partsOf(planned.get(IDS)) }));
+    .map((planned) => ({ planned, ids: commaSeparatedItems(planned.get(IDS)) }));
 }
 
 export const tooFewManagerIds: AdviceDefinition = {

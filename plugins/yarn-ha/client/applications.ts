@@ -6,7 +6,7 @@
 import type { HadoopProcess, Remote } from '../../hadoop-common/api.ts';
 import { isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
-import { YARN } from '../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../protocols/exceptions.ts';
 import type { ApplicationReport, Submission } from '../records/application.ts';
 
 const LOG = 'impl.YarnClientImpl';
@@ -23,7 +23,7 @@ export function findApplication(
   applicationId: string,
 ): Promise<ApplicationReport | undefined> {
   return manager.getApplicationReport({ applicationId }).catch((error: unknown) => {
-    if (isJava(error, YARN.applicationNotFound)) return undefined;
+    if (isJava(error, YARN_EXCEPTIONS.applicationNotFound)) return undefined;
     throw error;
   });
 }
@@ -43,7 +43,7 @@ export async function submitApplication(
       log.info(LOG, `Re-submit application ${id}with the same ApplicationSubmissionContext`);
   }
   if (report.state === 'FAILED' || report.state === 'KILLED') {
-    const text = `${YARN.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`;
+    const text = `${YARN_EXCEPTIONS.yarn}: Failed to submit ${id} to YARN : ${report.diagnostics}`;
     throw new JavaException(JAVA.io, text);
   }
   log.info(LOG, `Submitted application ${id}`);

@@ -19,7 +19,7 @@ import type {
   ApplicationMasterProtocol,
   ResourceRequest,
 } from '../protocols/application-master-protocol.ts';
-import { YARN } from '../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../protocols/exceptions.ts';
 import type * as Public from '../public/types.ts';
 import type { FinalStatus } from '../records/application.ts';
 import { type Container, EXIT } from '../records/container.ts';
@@ -189,7 +189,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
         this.log.unregistering();
         await this.process.sys.sleep(UNREGISTERING_MS);
       } catch (error) {
-        if (!isJava(error, YARN.notRegistered)) throw error;
+        if (!isJava(error, YARN_EXCEPTIONS.notRegistered)) throw error;
         await this.register();
       }
     }
@@ -209,7 +209,7 @@ export class MasterClient<T> implements Public.ApplicationMaster<T> {
       return answer;
     } catch (error) {
       this.changed = new Set(this.waiting.flatMap(keysOf));
-      if (!isJava(error, YARN.notRegistered)) throw error;
+      if (!isJava(error, YARN_EXCEPTIONS.notRegistered)) throw error;
       this.log.outOfSync();
       this.responseId = 0;
       await this.register();

@@ -13,7 +13,7 @@ import { applicationIdText, parseContainerId } from '../records/ids.ts';
 import { findApplicationReport } from './application/applications.ts';
 import { LOGS_OPTIONS } from './cli/options.ts';
 import { defineYarnTool, notModelled, parseLine, type ToolContext } from './cli/tool.ts';
-import { printStored, storedLogs } from './stored-logs.ts';
+import { printAggregatedLogs, readAggregatedLogs } from './stored-logs.ts';
 
 /** Adds `-applicationId`, which `LOGS_OPTIONS` omits because the help shows it only in the usage line. */
 const OPTIONS = { ...LOGS_OPTIONS, '-applicationId <Application ID>': '' };
@@ -50,9 +50,9 @@ export const logsCli = defineYarnTool({
     }
     if (!hasEnded(report)) return printLogs(context, report, line);
     const owner = line.has('appOwner') ? line.value('appOwner') : report.user;
-    const logs = await storedLogs(context, owner, id);
+    const logs = await readAggregatedLogs(context, owner, id);
     if (logs) {
-      if (printStored(sys, logs, line, wantedFiles(line))) return 0;
+      if (printAggregatedLogs(sys, logs, line, wantedFiles(line))) return 0;
     } else {
       const { older, current } = remoteLogFolders(context.conf, owner, id);
       complain(`File ${older} does not exist.\nFile ${current} does not exist.\n`);

@@ -9,7 +9,7 @@ import { resourceText } from '../records/resource.ts';
 import { NODE_OPTIONS } from './cli/options.ts';
 import {
   defineYarnTool,
-  lookForResourceTypes,
+  logResourceTypesLookup,
   printReport,
   printRow,
   type ToolContext,
@@ -88,7 +88,7 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
     sys.print(`Could not find the node report for node id : ${nodeId}`);
     return 0;
   }
-  lookForResourceTypes(context);
+  logResourceTypesLookup(context);
   printReport(sys, 'Node Report : ', {
     'Node-Id': node.nodeId,
     Rack: node.rack ?? DEFAULT_RACK,

@@ -4,12 +4,12 @@ import type { CommandLine } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
-import { type ContainerLog, logText } from '../records/container-log.ts';
+import { type ContainerLog, formatContainerLog } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
 import type { ToolContext } from './cli/tool.ts';
 
 /** Returns the application's aggregated logs, or undefined if HDFS has none. */
-export async function storedLogs(
+export async function readAggregatedLogs(
   { conf, sys }: ToolContext,
   owner: string,
   applicationId: string,
@@ -26,7 +26,7 @@ export async function storedLogs(
 }
 
 /** Prints the log files named in `wanted`, or all if it is empty. Returns false if no log matches. */
-export function printStored(
+export function printAggregatedLogs(
   sys: System,
   all: readonly ContainerLog[],
   line: CommandLine,
@@ -52,7 +52,7 @@ export function printStored(
     }
   } else {
     const most = line.has('size') ? Number(line.value('size')) : undefined;
-    for (const log of logs) sys.stdout.write(logText(log, false, most));
+    for (const log of logs) sys.stdout.write(formatContainerLog(log, false, most));
   }
   return true;
 }

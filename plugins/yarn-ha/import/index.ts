@@ -7,13 +7,13 @@ import type {
   Placement,
 } from '../../../core/plugin/index.ts';
 import {
+  assignDistinctIds,
   assumedConf,
   checkFailoverFile,
   hostsRunning,
   isLocal,
   isWorker,
   isWrittenElsewhere,
-  ownIds,
   placeWorkers,
   plannedKeys,
   quorumOf,
@@ -56,7 +56,7 @@ export const importing: ImportHints = {
   complete: (cluster) => [
     ...addresses(cluster),
     ...hostLists(cluster),
-    ...ownIds(
+    ...assignDistinctIds(
       hostsRunning(cluster, 'ResourceManager'),
       'yarn-site.xml',
       `${KEY}.ha.id`,

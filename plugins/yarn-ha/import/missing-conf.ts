@@ -3,9 +3,9 @@
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
 import {
   assumedConf,
-  isForClients,
+  assumedKeytabs,
+  isClouderaClientConf,
   isWrittenElsewhere,
-  keyTables,
   plannedKeys,
   releaseOf,
   unsetKeys,
@@ -32,7 +32,7 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
     ...standIns(host),
     ...webAddresses(host, source),
     ...nodeManagerKeys(host, source),
-    ...keyTables(host, source, 'yarn-site.xml', LOGINS),
+    ...assumedKeytabs(host, source, 'yarn-site.xml', LOGINS),
   ];
 }
 
@@ -75,7 +75,8 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
   const hasNone = !Object.keys(host.conf['yarn-site.xml']?.keys ?? {}).some((key) =>
     ofNodes.test(key),
   );
-  const isOfClients = isForClients(host, 'yarn-site.xml', ofNodes) || (lacksEdits && hasNone);
+  const isOfClients =
+    isClouderaClientConf(host, 'yarn-site.xml', ofNodes) || (lacksEdits && hasNone);
   if (!isOfClients && !isWrittenElsewhere(source, 'yarn-site.xml', 'ResourceManager')) return [];
   // A node must be as large as the largest container, or the ResourceManager refuses such containers.
   const sizes = NODE_SIZES.flatMap(([nodeKey, containerKey, defaultSize]) => {

@@ -1,9 +1,13 @@
 /** `ContainerManagerImpl`: the containers of a node, started by ApplicationMasters and the ResourceManager. */
 
-import { type HadoopProcess, JavaException, type Served } from '../../hadoop-common/api.ts';
+import {
+  type HadoopProcess,
+  JavaException,
+  type RpcImplementation,
+} from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { ContainerManagementProtocol } from '../protocols/container-management-protocol.ts';
-import { YARN, yarnException } from '../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS, yarnException } from '../protocols/exceptions.ts';
 import { EXIT, type RegisteredContainer } from '../records/container.ts';
 import { resourceText } from '../records/resource.ts';
 import { type ContainerContext, NodeContainer } from './container.ts';
@@ -11,7 +15,7 @@ import { Localizer } from './localizer.ts';
 import type { LogUploader } from './log-aggregation.ts';
 
 const LOGGER = 'containermanager.ContainerManagerImpl';
-type Protocol = Served<ContainerManagementProtocol>;
+type Protocol = RpcImplementation<ContainerManagementProtocol>;
 
 export class ContainerManager implements Protocol {
   /** Identifies the ResourceManager with which the node last registered. */
@@ -43,7 +47,7 @@ export class ContainerManager implements Protocol {
     }
     if (container.rmIdentifier !== this.rmIdentifier) {
       const text = `\nContainer ${containerId} rejected as it is allocated by a previous RM`;
-      throw new JavaException(YARN.invalidContainer, text);
+      throw new JavaException(YARN_EXCEPTIONS.invalidContainer, text);
     }
     if (this.containers.has(containerId)) {
       throw yarnException(`Container ${containerId} already is running on this node!!`);
@@ -51,7 +55,10 @@ export class ContainerManager implements Protocol {
     const known = this.process.conf.read(yarnKeys['yarn.nodemanager.aux-services']);
     const missing = launch.services?.find((service) => !known.includes(service));
     if (missing !== undefined) {
-      throw new JavaException(YARN.invalidService, `The auxService:${missing} does not exist`);
+      throw new JavaException(
+        YARN_EXCEPTIONS.invalidService,
+        `The auxService:${missing} does not exist`,
+      );
     }
     const text = `Start request for ${containerId} by user ${user} with resource ${resourceText(resource)}`;
     this.process.log.info(LOGGER, text);

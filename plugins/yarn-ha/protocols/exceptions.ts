@@ -4,7 +4,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 
 const PACKAGE = 'org.apache.hadoop.yarn.exceptions';
 
-export const YARN = {
+export const YARN_EXCEPTIONS = {
   yarn: `${PACKAGE}.YarnException`,
   runtime: `${PACKAGE}.YarnRuntimeException`,
   applicationNotFound: `${PACKAGE}.ApplicationNotFoundException`,
@@ -18,10 +18,10 @@ export const YARN = {
 } as const;
 
 export function yarnException(message: string): JavaException {
-  return new JavaException(YARN.yarn, message);
+  return new JavaException(YARN_EXCEPTIONS.yarn, message);
 }
 
 /** A fatal error, such as invalid configuration, that makes the process exit. */
 export function yarnRuntimeException(message: string): JavaException {
-  return new JavaException(YARN.runtime, message);
+  return new JavaException(YARN_EXCEPTIONS.runtime, message);
 }

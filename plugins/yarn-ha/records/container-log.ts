@@ -13,7 +13,7 @@ export interface ContainerLog {
 }
 
 /** @param maxBytes how many bytes to show from the start of the file; all by default */
-export function logText(
+export function formatContainerLog(
   { containerId, modifiedMs, name, nodeId, text }: ContainerLog,
   isRunning: boolean,
   maxBytes = Number.POSITIVE_INFINITY,

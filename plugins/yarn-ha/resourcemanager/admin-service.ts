@@ -8,14 +8,14 @@ import {
   JAVA,
   JavaException,
   type RequestSource,
-  type Served,
+  type RpcImplementation,
 } from '../../hadoop-common/api.ts';
 import { yarnException } from '../protocols/exceptions.ts';
 import type { ResourceManagerAdministrationProtocol } from '../protocols/resource-manager-administration-protocol.ts';
 
 import type { GracefulTimeout } from './resource-tracker-service.ts';
 
-type Administration = Served<ResourceManagerAdministrationProtocol>;
+type Administration = RpcImplementation<ResourceManagerAdministrationProtocol>;
 type Change = { readonly source: RequestSource };
 
 /** The members of the ResourceManager that this service uses. */
@@ -32,7 +32,7 @@ interface ManagedResourceManager {
   readonly decommissioningNodes: readonly string[];
 }
 
-export class AdminService implements Served<HAServiceProtocol>, Administration {
+export class AdminService implements RpcImplementation<HAServiceProtocol>, Administration {
   constructor(
     private readonly manager: ManagedResourceManager,
     private readonly process: HadoopProcess,

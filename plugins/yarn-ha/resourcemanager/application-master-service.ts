@@ -1,8 +1,8 @@
 /** `ApplicationMasterService`: ApplicationMasters register, ask for containers, and unregister. */
 
-import { JavaException, type Served } from '../../hadoop-common/api.ts';
+import { JavaException, type RpcImplementation } from '../../hadoop-common/api.ts';
 import type { ApplicationMasterProtocol } from '../protocols/application-master-protocol.ts';
-import { YARN } from '../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../protocols/exceptions.ts';
 import { EXIT } from '../records/container.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 import type { Application } from './application.ts';
@@ -10,7 +10,7 @@ import type { Attempt } from './attempt.ts';
 import type { ServiceContext } from './service-context.ts';
 
 const LOGGER = 'resourcemanager.DefaultAMSProcessor';
-type Protocol = Served<ApplicationMasterProtocol>;
+type Protocol = RpcImplementation<ApplicationMasterProtocol>;
 
 export class ApplicationMasterService implements Protocol {
   constructor(private readonly context: ServiceContext) {}
@@ -20,7 +20,7 @@ export class ApplicationMasterService implements Protocol {
     const { application, attempt } = this.find(attemptId);
     if (attempt.state === 'RUNNING') {
       const message = `Application Master is already registered : ${application.applicationId}`;
-      throw new JavaException(YARN.invalidMasterRequest, message);
+      throw new JavaException(YARN_EXCEPTIONS.invalidMasterRequest, message);
     }
     this.context.masters.renew(attemptId);
     this.context.process.log.info(LOGGER, `AM registration ${attemptId}`);
@@ -36,7 +36,7 @@ export class ApplicationMasterService implements Protocol {
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is not registered for known application: ${applicationId}. Let AM resync.`;
       this.context.process.log.info(LOGGER, message);
-      throw new JavaException(YARN.notRegistered, message);
+      throw new JavaException(YARN_EXCEPTIONS.notRegistered, message);
     }
     this.context.masters.renew(attemptId);
     const { sent } = attempt.scheduled;
@@ -80,7 +80,7 @@ export class ApplicationMasterService implements Protocol {
     this.context.masters.renew(attemptId);
     if (attempt.state !== 'RUNNING') {
       const message = `Application Master is trying to unregister before registering for: ${application.applicationId}`;
-      throw new JavaException(YARN.notRegistered, message);
+      throw new JavaException(YARN_EXCEPTIONS.notRegistered, message);
     }
     attempt.unregistered(finalStatus, diagnostics, trackingUrl);
     return { isUnregistered: false };
@@ -95,6 +95,6 @@ export class ApplicationMasterService implements Protocol {
       return { application, attempt };
     }
     const message = `Application attempt ${attemptId} doesn't exist in ApplicationMasterService cache.`;
-    throw new JavaException(YARN.attemptNotFound, message);
+    throw new JavaException(YARN_EXCEPTIONS.attemptNotFound, message);
   }
 }

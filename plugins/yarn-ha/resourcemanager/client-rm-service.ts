@@ -1,8 +1,8 @@
 /** `ClientRMService`: handles client RPCs on port 8032, and backs the web pages. */
 
-import { JAVA, JavaException, type Served, userOf } from '../../hadoop-common/api.ts';
+import { JAVA, JavaException, type RpcImplementation, userOf } from '../../hadoop-common/api.ts';
 import type { ApplicationClientProtocol } from '../protocols/application-client-protocol.ts';
-import { YARN, yarnException } from '../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS, yarnException } from '../protocols/exceptions.ts';
 import type { ContainerReport } from '../records/container.ts';
 import { applicationIdText, parseAttemptId, parseContainerId } from '../records/ids.ts';
 import { Application } from './application.ts';
@@ -12,7 +12,7 @@ import type { LiveContainer } from './scheduler/scheduler-node.ts';
 import type { ServiceContext } from './service-context.ts';
 
 const LOGGER = 'resourcemanager.ClientRMService';
-type Protocol = Served<ApplicationClientProtocol>;
+type Protocol = RpcImplementation<ApplicationClientProtocol>;
 
 export class ClientRMService implements Protocol {
   private lastId = 0;
@@ -80,7 +80,7 @@ export class ClientRMService implements Protocol {
     const application = this.applications.get(applicationId);
     if (!application) {
       const message = `Trying to kill an absent application ${applicationId}`;
-      throw new JavaException(YARN.applicationNotFound, message);
+      throw new JavaException(YARN_EXCEPTIONS.applicationNotFound, message);
     }
     const where = call.address ? ` at ${call.address}` : '';
     return { isKillCompleted: this.kill(application, `by user ${call.user}${where}`) };
@@ -137,7 +137,7 @@ export class ClientRMService implements Protocol {
     this.application(applicationIdText(id));
     if (live) return reportOf(this.attempt(live.attemptId), live);
     const message = `Container with id '${containerId}' doesn't exist in RM.`;
-    throw new JavaException(YARN.containerNotFound, message);
+    throw new JavaException(YARN_EXCEPTIONS.containerNotFound, message);
   };
 
   // --- the cluster ---------------------------------------------------------------------------------
@@ -168,7 +168,7 @@ export class ClientRMService implements Protocol {
     const found = this.applications.get(applicationId);
     if (found) return found;
     const message = `Application with id '${applicationId}' doesn't exist in RM. Please check that the job submission was successful.`;
-    throw new JavaException(YARN.applicationNotFound, message);
+    throw new JavaException(YARN_EXCEPTIONS.applicationNotFound, message);
   }
 
   private attempt(attemptId: string): Attempt {
@@ -176,7 +176,7 @@ export class ClientRMService implements Protocol {
     const found = this.application(id).attempt(attemptId);
     if (found) return found;
     const message = `ApplicationAttempt with id '${attemptId}' doesn't exist in RM.`;
-    throw new JavaException(YARN.attemptNotFound, message);
+    throw new JavaException(YARN_EXCEPTIONS.attemptNotFound, message);
   }
 }
 

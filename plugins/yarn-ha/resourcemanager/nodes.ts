@@ -44,11 +44,11 @@ export class Nodes {
   /** Returns the node if it is registered and not lost, even if it is unhealthy. */
   active(nodeId: string): RMNode | undefined {
     const node = this.all.get(nodeId);
-    return node && isPresent(node) ? node : undefined;
+    return node && isNodeLive(node) ? node : undefined;
   }
 
   get present(): readonly RMNode[] {
-    return [...this.all.values()].filter(isPresent);
+    return [...this.all.values()].filter(isNodeLive);
   }
 
   /** Adds a node as RUNNING, or as UNHEALTHY if it has a health report. */
@@ -85,7 +85,7 @@ export class Nodes {
 
   reports(states: readonly NodeState[] = []): readonly NodeReport[] {
     const all = [...this.all.values()].map((node) => this.reportOf(node));
-    const sorted = [...all.filter(isPresent), ...all.filter((node) => !isPresent(node))];
+    const sorted = [...all.filter(isNodeLive), ...all.filter((node) => !isNodeLive(node))];
     return states.length === 0 ? sorted : sorted.filter(({ state }) => states.includes(state));
   }
 
@@ -113,6 +113,6 @@ export class Nodes {
 }
 
 /** Whether the node is registered and sends heartbeats. */
-export function isPresent({ state }: { readonly state: NodeState }): boolean {
+export function isNodeLive({ state }: { readonly state: NodeState }): boolean {
   return state === 'RUNNING' || state === 'DECOMMISSIONING' || state === 'UNHEALTHY';
 }

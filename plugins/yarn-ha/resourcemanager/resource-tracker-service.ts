@@ -1,6 +1,6 @@
 /** `ResourceTrackerService`: handles the registration, heartbeats and unregistration of NodeManagers. */
 
-import { DEFAULT_RACK, type RackMapping, type Served } from '../../hadoop-common/api.ts';
+import { DEFAULT_RACK, type RackMapping, type RpcImplementation } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { Heartbeat, ResourceTracker } from '../protocols/resource-tracker.ts';
 import { type ContainerStatus, EXIT, type RegisteredContainer } from '../records/container.ts';
@@ -31,7 +31,7 @@ interface Settings {
   isReady(): boolean;
 }
 
-type Protocol = Served<ResourceTracker>;
+type Protocol = RpcImplementation<ResourceTracker>;
 
 export class ResourceTrackerService implements Protocol {
   private readonly decommissioning: Decommissioning;

@@ -32,7 +32,7 @@ export function describeOwnerMismatch(
 }
 
 /** Resolves the `owner` selector to hosts and processes at the start of the check's step. */
-export function chooseHolders(wanted: Holder | undefined, world: CheckWorld): void {
+export function resolveOwnerSelector(wanted: Holder | undefined, world: CheckWorld): void {
   if (wanted?.kind === 'processes') processesOf(wanted, world);
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../../../core/plugin/internal.ts';
 import { serverHosts } from '../zoo-cfg.ts';
 
-import { chooseHolders, describeOwnerMismatch, SESSION_HELD } from './owner.ts';
+import { describeOwnerMismatch, resolveOwnerSelector, SESSION_HELD } from './owner.ts';
 
 const NUMBERS = ['dataVersion', 'cversion', 'aclVersion', 'numChildren', 'dataLength'] as const;
 
@@ -54,7 +54,7 @@ export const znode = defineExpectation({
   example: { znode: '/hadoop-ha', exists: 'true' },
   kinds: ({ owner }) => [COMMITTED, ...(owner && owner.kind !== 'id' ? [SESSION_HELD] : [])],
   probes({ znode, owner, 'seen-from': from }, world) {
-    chooseHolders(owner, world);
+    resolveOwnerSelector(owner, world);
     const hosts = from ? world.hosts(from) : serverHosts(world.cluster).map(({ name }) => name);
     return hosts.map((host) => ({
       kind: 'view' as const,

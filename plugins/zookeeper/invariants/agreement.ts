@@ -5,10 +5,10 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, hex, Servers, zxidOf } from './history.ts';
+import { type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 
 interface LongestHistory {
-  readonly servers: Servers;
+  readonly servers: ServerHistories;
   /** The longest delivered history. */
   end: number;
 }
@@ -26,7 +26,7 @@ function checkAndExtend(longest: LongestHistory, event: TraceEvent, fail: Fail):
 
 export const agreement = defineInvariant({
   summary: 'of two servers, one has applied everything that the other has',
-  start: (): LongestHistory => ({ servers: new Servers(), end: 0 }),
+  start: (): LongestHistory => ({ servers: new ServerHistories(), end: 0 }),
   on: {
     established: (longest, event, fail) => {
       longest.servers.histories.establish(event);

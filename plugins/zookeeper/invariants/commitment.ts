@@ -5,10 +5,10 @@
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, type Fail, hex, Servers, zxidOf } from './history.ts';
+import { epochOf, type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 
 interface Commitments {
-  readonly servers: Servers;
+  readonly servers: ServerHistories;
   /** By epoch: the last committed transaction. */
   readonly committed: Map<number, number>;
 }
@@ -28,7 +28,7 @@ function checkCommitted({ servers, committed }: Commitments, event: TraceEvent, 
 
 export const commitment = defineInvariant({
   summary: 'a server applies and serves only committed transactions',
-  start: (): Commitments => ({ servers: new Servers(), committed: new Map() }),
+  start: (): Commitments => ({ servers: new ServerHistories(), committed: new Map() }),
   on: {
     established: ({ servers }, event) => servers.histories.establish(event),
     committed: ({ committed }, event) => {

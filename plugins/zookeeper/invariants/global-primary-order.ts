@@ -2,11 +2,11 @@
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
+import { epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 
 export const globalPrimaryOrder = defineInvariant({
   summary: 'no server applies a transaction of an earlier epoch after one of a later epoch',
-  start: () => ({ servers: new Servers() }),
+  start: () => ({ servers: new ServerHistories() }),
   on: {
     ...TRACK_SERVERS,
     delivered: ({ servers }, event, fail) => {

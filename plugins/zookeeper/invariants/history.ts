@@ -92,7 +92,7 @@ export class EpochHistories {
 }
 
 /** Tracks the end of each server's history. A standalone server's history is not compared with others. */
-export class Servers {
+export class ServerHistories {
   readonly histories = new EpochHistories();
   private readonly ends = new Map<number, number>();
   private readonly alone = new Set<number>();
@@ -113,12 +113,12 @@ export class Servers {
   }
 }
 
-type Handler = (state: { readonly servers: Servers }, event: TraceEvent) => void;
+type Handler = (state: { readonly servers: ServerHistories }, event: TraceEvent) => void;
 
 const moveEnd: Handler = ({ servers }, event) => servers.moveEnd(event);
 
 /**
- * Event handlers that update {@link Servers}, except `delivered`. `recovered` may name an
+ * Event handlers that update {@link ServerHistories}, except `delivered`. `recovered` may name an
  * uncommitted tail, which is part of the history until it is truncated.
  */
 export const TRACK_SERVERS = {

@@ -4,12 +4,12 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
+import { epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const integrity = defineWithLedger({
   summary: 'a server applies only proposed transactions, unchanged and once',
-  start: (open: LedgerFactory) => ({ servers: new Servers(), digests: open<string>() }),
+  start: (open: LedgerFactory) => ({ servers: new ServerHistories(), digests: open<string>() }),
   on: {
     ...TRACK_SERVERS,
     proposed: ({ digests }, event, fail) => {

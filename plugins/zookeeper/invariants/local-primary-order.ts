@@ -4,13 +4,13 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { counterOf, epochOf, hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
+import { counterOf, epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const localPrimaryOrder = defineWithLedger({
   summary: 'a server applies the proposals of a leader in their order',
   start: (open: LedgerFactory) => ({
-    servers: new Servers(),
+    servers: new ServerHistories(),
     /** By epoch: the last proposal. */
     latest: new Map<number, number>(),
     /** By proposal: the previous one of its epoch, if any. */

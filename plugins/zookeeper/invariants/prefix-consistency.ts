@@ -5,13 +5,13 @@
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { epochOf, type Fail, hex, Servers, zxidOf } from './history.ts';
+import { epochOf, type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 import { defineWithLedger, type Ledger, type LedgerFactory } from './ledger.ts';
 
 interface Trees {
   /** By zxid: the first tree seen there. */
   readonly seen: Ledger<{ readonly tree: number; readonly host: string }>;
-  readonly servers: Servers;
+  readonly servers: ServerHistories;
 }
 
 function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void {
@@ -29,7 +29,7 @@ function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void 
 
 export const prefixConsistency = defineWithLedger({
   summary: 'of two histories, one is a prefix of the other; equal zxids mean equal trees',
-  start: (open: LedgerFactory): Trees => ({ seen: open(), servers: new Servers() }),
+  start: (open: LedgerFactory): Trees => ({ seen: open(), servers: new ServerHistories() }),
   on: {
     recovered: compare,
     truncated: compare,

@@ -4,12 +4,12 @@
  */
 
 import { defineInvariant } from '../../../core/plugin/index.ts';
-import { Servers, zxidOf } from './history.ts';
+import { ServerHistories, zxidOf } from './history.ts';
 import { SurvivalCheck } from './survival.ts';
 
 export const primaryIntegrity = defineInvariant({
   summary: 'a new leader has every transaction of earlier epochs that any server applies',
-  start: () => ({ survival: new SurvivalCheck(), servers: new Servers() }),
+  start: () => ({ survival: new SurvivalCheck(), servers: new ServerHistories() }),
   on: {
     established: ({ survival }, event, fail) => survival.established(event, fail),
     serving: ({ servers }, event) => servers.recordMode(event),

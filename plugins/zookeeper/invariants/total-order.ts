@@ -4,12 +4,12 @@
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
-import { hex, Servers, TRACK_SERVERS, zxidOf } from './history.ts';
+import { hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 import { defineWithLedger, type LedgerFactory } from './ledger.ts';
 
 export const totalOrder = defineWithLedger({
   summary: 'all servers apply transactions in the order of their zxids',
-  start: (open: LedgerFactory) => ({ servers: new Servers(), before: open<number>() }),
+  start: (open: LedgerFactory) => ({ servers: new ServerHistories(), before: open<number>() }),
   on: {
     ...TRACK_SERVERS,
     delivered: ({ servers, before }, event, fail) => {

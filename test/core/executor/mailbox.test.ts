@@ -5,12 +5,12 @@
 
 import { MessageChannel, Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
-import { HostsMailbox, RunMailbox } from '../../../core/executor/mailbox.ts';
+import { CoordinatorMailbox, HostsMailbox } from '../../../core/executor/mailbox.ts';
 
 function mailboxes() {
   const { port1, port2 } = new MessageChannel();
-  const shared = RunMailbox.memory();
-  const run = new RunMailbox({ shared, port: port1 });
+  const shared = CoordinatorMailbox.memory();
+  const run = new CoordinatorMailbox({ shared, port: port1 });
   const hosts = new HostsMailbox({ shared, port: port2 });
   return { run, hosts, turn: new Int32Array(shared, 0, 1) };
 }

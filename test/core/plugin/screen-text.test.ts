@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { matchText } from '../../../core/plugin/pattern.ts';
-import { firstDifference, rewriteScreen } from '../../../core/plugin/screen-text.ts';
+import { firstDifference, updateExpectedScreen } from '../../../core/plugin/screen-text.ts';
 
 const value = (name: string) => (name === 'lock' ? '/lock' : '');
 const LOCK = `\${{ lock }}`;
@@ -39,7 +39,7 @@ describe('updating the expected screen', () => {
     ['so does a placeholder', ['a'], `echo ${LOCK}`, ['<...>']],
     ['and what cannot stand in a file', ['a'], '\u001b[1mbold', ['<...>']],
   ])('%s', (_, expected, seen, fresh) => {
-    expect(rewriteScreen(expected, seen, value)).toEqual(fresh);
+    expect(updateExpectedScreen(expected, seen, value)).toEqual(fresh);
     expect(matchText(fresh.join('\n'), seen, value)).toBeDefined();
   });
 });

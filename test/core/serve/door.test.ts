@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { expect, test } from 'vitest';
-import { forbidCalls } from '../../../core/executor/forbidden-calls.ts';
+import { trapCommonNodeApis } from '../../../core/executor/forbidden-calls.ts';
 import type { Machine } from '../../../core/machine/machine.ts';
 import { PortListener } from '../../../core/serve/port-listener.ts';
 
@@ -46,7 +46,7 @@ const BUSY = {
 
 test('a port that is in use is opened later, and never while simulated code runs', async () => {
   let active: Machine | undefined;
-  forbidCalls(() => active);
+  trapCommonNodeApis(() => active);
   const door = new PortListener({ host: 'm1', port: 2181, at: 0 }, () => {});
   const { address } = await door.reserve();
   door.set(false);

@@ -1,7 +1,7 @@
 /** Real I/O runs between the events of hosts that share its thread, never during one. */
 
 import { expect, test } from 'vitest';
-import { OutsideExecutor } from '../../../core/executor/outside-executor.ts';
+import { SocketLaneExecutor } from '../../../core/executor/outside-executor.ts';
 import type { Executor, WindowResult } from '../../../core/kernel/executor.ts';
 import type { Lane } from '../../../core/kernel/lane.ts';
 
@@ -27,7 +27,7 @@ test('pending outside work runs before a host starts an asynchronous event', asy
     takeTrace: () => new Uint8Array(),
   } as unknown as Lane;
   const requests = [HOST, OUTSIDE].map((lane) => ({ lane, end: 1, inbox: [] }));
-  const results = await new OutsideExecutor(hosts, [outside]).window(requests);
+  const results = await new SocketLaneExecutor(hosts, [outside]).window(requests);
   expect(results.map(({ lane }) => lane)).toEqual([HOST, OUTSIDE]);
   expect(order).toEqual(['the outside', 'a host begins', 'a host ends']);
 });

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { loadServed } from '../../../core/interactive/load-served.ts';
+import { loadServedScenario } from '../../../core/interactive/load-served.ts';
 import { readStandaloneStep } from '../../../core/scenario/check/standalone-step.ts';
 import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
@@ -102,7 +102,7 @@ test('an input that makes a program hang is recorded, and reproduced by the repl
   const cluster = join(folder, 'stuck.yaml');
   writeFileSync(cluster, 'name: stuck\nplugins: [zookeeper, ./stuck.ts]\nhosts: { m1: {} }\n');
   const recording = join(folder, 'stuck.rec');
-  const loaded = await loadServed(
+  const loaded = await loadServedScenario(
     { name: cluster, text: undefined },
     { timeline: undefined, start: 'bare', seed: 1, params: {}, cwd: '.' },
   );

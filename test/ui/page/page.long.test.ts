@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import { buildWebPage } from '../../../core/report/web/page.ts';
 import { collectReferencedFiles, packScenario } from '../../../ui/page/scenario-link.ts';
 import { type Browser, NO_BROWSER, startBrowser } from '../browser.ts';
@@ -53,7 +53,7 @@ afterEach(() =>
 );
 afterAll(() => browser?.close());
 
-function open(place?: ScenarioPlace): Promise<Page> {
+function open(place?: ScenarioLocation): Promise<Page> {
   const embedded = {
     mode: 'site',
     title: 'ZooKeeper',

@@ -5,9 +5,9 @@
 
 import {
   collectBindings,
-  type LineSource,
   plainStepToLine,
   type ShellLine,
+  type StepLineContext,
   stepToLines,
 } from '../../../core/interactive/lesson/lines.ts';
 import type { PlainStep } from '../../../core/interactive/shell/plain-step.ts';
@@ -35,7 +35,7 @@ export class LessonProgress {
   /** @param source returns what is needed to expand the variables in a line to their current values */
   constructor(
     private readonly sections: readonly LessonSection[],
-    private readonly source: () => LineSource,
+    private readonly source: () => StepLineContext,
   ) {}
 
   get state(): SectionState[] {

@@ -5,7 +5,7 @@ import { QuorateError } from '../../../core/errors/quorate-error.ts';
 import { collectSolutions, type Solutions } from '../../../core/interactive/exercise/solutions.ts';
 import { languageForLocale } from '../../../core/interactive/exercise/texts.ts';
 import { Tutor } from '../../../core/interactive/exercise/tutor.ts';
-import type { LineSource } from '../../../core/interactive/lesson/lines.ts';
+import type { StepLineContext } from '../../../core/interactive/lesson/lines.ts';
 import { formatStepFailure } from '../../../core/interactive/shell/format.ts';
 import { LiveSession } from '../../../core/interactive/shell/live-session.ts';
 import { LoginStack } from '../../../core/interactive/shell/login-stack.ts';
@@ -152,7 +152,7 @@ export class LocalLab implements Lab {
     this.emit({ kind: 'tasks', tasks });
   }
 
-  private get lineSource(): LineSource {
+  private get lineSource(): StepLineContext {
     return { ...this.base.lines, values: this.io.place?.values ?? {} };
   }
 

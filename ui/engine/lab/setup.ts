@@ -2,7 +2,10 @@
 
 import { isSeq, parseDocument } from 'yaml';
 import { exerciseBreakpoints as learnerStops } from '../../../core/interactive/exercise/rules.ts';
-import { createLineSource, type LineSource } from '../../../core/interactive/lesson/lines.ts';
+import {
+  createStepLineContext,
+  type StepLineContext,
+} from '../../../core/interactive/lesson/lines.ts';
 import { formatBaseScenario } from '../../../core/interactive/shell/base.ts';
 import { AFTER_LAST_STEP, FileSteps } from '../../../core/interactive/shell/file-steps.ts';
 import type { TypedStep } from '../../../core/interactive/shell/plain-step.ts';
@@ -24,7 +27,7 @@ export interface LabSetup {
   readonly tasks: readonly Check[];
   /** Empty unless the scenario is a lesson. */
   readonly sections: readonly LessonSection[];
-  readonly lines: LineSource;
+  readonly lines: StepLineContext;
   readonly isExercise: boolean;
   /** Renders the typed steps as a scenario, to be saved in the folder of the opened file. */
   toScenarioText(name: string, steps: readonly TypedStep[]): string;
@@ -49,7 +52,7 @@ export async function prepareLab(
     stops,
     tasks: isLesson ? [] : tasksOf(model, stops.path),
     sections: isLesson ? sections : [],
-    lines: createLineSource(model, files.loaded),
+    lines: createStepLineContext(model, files.loaded),
     isExercise: exercise !== undefined,
     toScenarioText: (_, steps) => {
       if (isLesson) return lessonText(source, start, steps);
@@ -78,7 +81,7 @@ async function prepareClusterLab(
     stops: { end: true },
     tasks: [],
     sections: [],
-    lines: createLineSource(scenario, loaded),
+    lines: createStepLineContext(scenario, loaded),
     isExercise: false,
     toScenarioText: (name, steps) => formatSession(folder + name, steps, { file, source, choices }),
   };

@@ -2,13 +2,13 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import type { Replay, ReplayRequest } from '../../engine/protocol.ts';
 import type { Workspace } from '../workspace.ts';
 
 interface ReplayProviderProps {
   readonly workspace: Workspace;
-  readonly place: ScenarioPlace;
+  readonly place: ScenarioLocation;
   readonly request: Omit<ReplayRequest, 'scenario'>;
   /** `replay` is undefined while the selected time is still changing. */
   children(replay: Promise<Replay> | undefined): ComponentChildren;

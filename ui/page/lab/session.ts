@@ -1,7 +1,7 @@
 /** The page's side of a lab, which is an interactive session: its terminals, steps, tasks and chart. */
 
 import { messageAt, type Text } from '../../../core/errors/message.ts';
-import type { ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
 import type {
@@ -24,7 +24,7 @@ import { TerminalState } from './terminal-state.ts';
 
 export interface SessionOptions {
   readonly workspace: Workspace;
-  readonly place: ScenarioPlace;
+  readonly place: ScenarioLocation;
   readonly info: ScenarioInfo;
   readonly request: Omit<LabRequest, 'scenario' | 'earlier'>;
   /** The saved work of an earlier visit. */

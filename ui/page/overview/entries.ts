@@ -1,13 +1,13 @@
 /** Builds the rows of the overview: one for each scenario, with its runs of all seeds. */
 
 import { groupBy } from '../../../core/plugin/lists.ts';
-import type { Course, ScenarioPlace } from '../../../core/report/web/embedded.ts';
+import type { Course, ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import type { ScenarioInfo } from '../../engine/protocol.ts';
 import { displayName, findLessonByFile } from '../course/lessons.ts';
 import { t } from '../language/language.ts';
 import type { Run } from '../workspace.ts';
 
-export interface OverviewEntry extends ScenarioPlace {
+export interface OverviewEntry extends ScenarioLocation {
   readonly name: string;
   readonly line: number;
   readonly kind: 'scenario' | 'cluster' | 'exercise';
@@ -30,7 +30,7 @@ export function buildOverviewEntries(
   course?: Course,
 ): OverviewEntry[] {
   const entries = new Map<string, OverviewEntry>();
-  const keyOf = ({ file, index }: ScenarioPlace) => `${index} ${file}`;
+  const keyOf = ({ file, index }: ScenarioLocation) => `${index} ${file}`;
   const perFile = new Map<string, number>();
   for (const info of scenarios) {
     const { file, line, isCluster, exercise } = info;

@@ -23,7 +23,7 @@ import { LiveSession } from '../../../interactive/shell/live-session.ts';
 import type { RunPool } from '../../../pool/run-pool.ts';
 import { styleFor } from '../../../report/style.ts';
 import { humanDuration } from '../../../report/units.ts';
-import type { GradedAnswer, ScenarioPlace } from '../../../report/web/embedded.ts';
+import type { GradedAnswer, ScenarioLocation } from '../../../report/web/embedded.ts';
 import { bilingual } from '../../../scenario/exercise.ts';
 import type { ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
@@ -91,7 +91,7 @@ function ungraded(name: string, exercise: LoadedExercise | undefined, note: Text
   });
 }
 
-export function exerciseLocation({ scenario, loaded }: LoadedExercise): ScenarioPlace {
+export function exerciseLocation({ scenario, loaded }: LoadedExercise): ScenarioLocation {
   const ofFile = loaded.scenarios.filter(({ file }) => file === scenario.file);
   return { file: scenario.file, index: ofFile.indexOf(scenario) };
 }

@@ -6,7 +6,7 @@ import { exerciseBreakpoints } from '../../../interactive/exercise/rules.ts';
 import { collectSolutions } from '../../../interactive/exercise/solutions.ts';
 import { type Language, languageForLocale } from '../../../interactive/exercise/texts.ts';
 import { Tutor } from '../../../interactive/exercise/tutor.ts';
-import { createLineSource } from '../../../interactive/lesson/lines.ts';
+import { createStepLineContext } from '../../../interactive/lesson/lines.ts';
 import { LiveSession } from '../../../interactive/shell/live-session.ts';
 import type { PlainStep } from '../../../interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../interactive/shell/save.ts';
@@ -61,7 +61,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     if (isExplained) return [];
     isExplained = true;
     const { values = {} } = live.context().place;
-    const source = { ...createLineSource(scenario, exercise.loaded), values };
+    const source = { ...createStepLineContext(scenario, exercise.loaded), values };
     return tutor.explain(collectSolutions(scenario, live.plainSteps, source));
   };
   const watch = new SolvedWatch(tutor, () =>

@@ -1,6 +1,6 @@
 /** Implements `quorate serve`: runs the cluster in a thread until a signal or failure. */
 
-import { loadServed, type ServedScenario } from '../../../interactive/load-served.ts';
+import { loadServedScenario, type ServedScenario } from '../../../interactive/load-served.ts';
 import { checkOutput } from '../../../output/outputs.ts';
 import { formatNote } from '../../../report/style.ts';
 import type { ScenarioResult, StepResult } from '../../../scenario/result.ts';
@@ -48,7 +48,7 @@ export async function serveCommand(file: string, flags: ServeFlags): Promise<num
     const { timeline, start, seed, param: params = {}, record } = flags;
     const timelineFile = timeline === undefined ? undefined : { name: timeline };
     const options = { timeline: timelineFile, start, seed, params, cwd: process.cwd() };
-    const loaded = await loadServed({ name: file }, options);
+    const loaded = await loadServedScenario({ name: file }, options);
     if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
     if (record !== undefined) checkOutput(record);
     const wanted = { ...flags, ...flags.port, doors: flags.door, neighbours: flags.neighbour };

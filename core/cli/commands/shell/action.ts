@@ -3,7 +3,7 @@
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { promptAfterFailure } from '../../../interactive/shell/after-failure.ts';
 import { LiveSession } from '../../../interactive/shell/live-session.ts';
-import { loadBase } from '../../../interactive/shell/load-base.ts';
+import { loadBaseScenario } from '../../../interactive/shell/load-base.ts';
 import { writeScenario } from '../../../interactive/shell/save.ts';
 import { formatSession, type SessionOrigin } from '../../../interactive/shell/session-text.ts';
 import type { ShellIO } from '../../../interactive/shell/shell-io.ts';
@@ -39,7 +39,7 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
   try {
     const choices = { start: flags.start, seed: flags.seed };
     const options = { ...choices, flag: '`quorate shell`', params: flags.param ?? {} };
-    const { scenario, files, file, source } = await loadBase(path, options);
+    const { scenario, files, file, source } = await loadBaseScenario(path, options);
     if (!scenario) return await page.rejectFiles(files);
     const registry = files.registries.get(scenario.cluster)!;
     const session = new Session(scenario, registry, { file, source, choices }, page.style);

@@ -3,7 +3,7 @@
 import { render } from '../../../errors/message.ts';
 import type { EventRef } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
-import { fillOptions } from '../../../plugin/bound-options.ts';
+import { expandOptionPlaceholders } from '../../../plugin/bound-options.ts';
 import type {
   BoundValues,
   ExpectationDefinition,
@@ -57,7 +57,7 @@ export class CheckRun {
     private readonly world: StepWorld,
   ) {
     for (const leaf of leaves(checks)) {
-      const filled = fillOptions(leaf.options as Values<Options>, world.names.text);
+      const filled = expandOptionPlaceholders(leaf.options as Values<Options>, world.names.text);
       const { definition, plugin } = context.registry.expectations.get(leaf.expectation)!;
       const options = bindMatchers(definition.options, filled, world);
       const own = world.forPlugin(plugin);

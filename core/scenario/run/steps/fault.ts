@@ -3,7 +3,7 @@
 import { createMessage, msg, type Text } from '../../../errors/message.ts';
 import type { HostCommand } from '../../../machine/control.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
-import { fillOptions } from '../../../plugin/bound-options.ts';
+import { expandOptionPlaceholders } from '../../../plugin/bound-options.ts';
 import { type FaultDefinition, faultLasts } from '../../../plugin/define.ts';
 import { bindMatchers } from '../../../plugin/verdict.ts';
 import type { Step } from '../../model.ts';
@@ -81,7 +81,11 @@ export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
 }
 
 function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: FaultInjector) {
-  return bindMatchers(definition.options, fillOptions(step.options, world.names.text), world);
+  return bindMatchers(
+    definition.options,
+    expandOptionPlaceholders(step.options, world.names.text),
+    world,
+  );
 }
 
 /** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */

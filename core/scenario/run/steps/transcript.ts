@@ -6,7 +6,7 @@
 import { msg } from '../../../errors/message.ts';
 import { matchText, trimmedLines } from '../../../plugin/pattern.ts';
 import { expandPlaceholders } from '../../../plugin/placeholders.ts';
-import { firstDifference, rewriteScreen } from '../../../plugin/screen-text.ts';
+import { firstDifference, updateExpectedScreen } from '../../../plugin/screen-text.ts';
 import type { CommandResult } from '../../result.ts';
 import type { PastedCommand, PastedLine } from '../../verbs/transcript.ts';
 import {
@@ -82,7 +82,7 @@ function compare(
   if (captures) return scope.names.bindCaptures(captures);
   if (context.commands.rewrites && step.rewritable) {
     const blank = expected.length - trimmedLines(expected.join('\n')).length;
-    const fresh = rewriteScreen(expected, seen, scope.names.text);
+    const fresh = updateExpectedScreen(expected, seen, scope.names.text);
     // Preserve the blank lines that the transcript has before the next prompt.
     const after = [...fresh, ...Array<string>(blank).fill('')];
     const { file, line, column } = at;

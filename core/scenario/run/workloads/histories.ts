@@ -34,7 +34,7 @@ interface History {
   readonly operations: Map<string, Recorded>;
 }
 
-export class Histories {
+export class WorkloadHistories {
   /** The results by workload name, filled in by {@link check}. */
   private readonly results = new Map<string, HistoryResult>();
   private readonly histories = new Map<string, History>();

@@ -12,7 +12,7 @@ import { msg } from '../../../../core/plugin/internal.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import { exceptionOf, withLock } from '../../async-helpers.ts';
 import type { RpcCall } from '../../ipc/types.ts';
-import { limitFor } from '../call-limits.ts';
+import { haCallTimeout } from '../call-limits.ts';
 import { ActiveStandbyElector } from '../elector/active-standby-elector.ts';
 import type { ElectorSettings } from '../elector/session.ts';
 import type { HAContext } from '../ha-context.ts';
@@ -217,8 +217,8 @@ export class Candidate implements HealthListener {
     const { conf } = this.context;
     return exceptionOf(() =>
       state === 'active'
-        ? this.target.proxy(limitFor(conf, 'activation')).transitionToActive(BY_CONTROLLER)
-        : this.target.proxy(limitFor(conf, 'stepDown')).transitionToStandby(BY_CONTROLLER),
+        ? this.target.proxy(haCallTimeout(conf, 'activation')).transitionToActive(BY_CONTROLLER)
+        : this.target.proxy(haCallTimeout(conf, 'stepDown')).transitionToStandby(BY_CONTROLLER),
     );
   }
 

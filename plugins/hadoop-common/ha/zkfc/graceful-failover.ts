@@ -5,7 +5,7 @@
  */
 
 import { JAVA, JavaException } from '../../../../core/java/index.ts';
-import { limitFor } from '../call-limits.ts';
+import { haCallTimeout } from '../call-limits.ts';
 import type { HAContext } from '../ha-context.ts';
 import { sameAddress } from '../ha-service-target.ts';
 import type { Candidate, Takeover } from './candidate.ts';
@@ -28,9 +28,9 @@ export async function gracefulFailover(context: HAContext, candidate: Candidate)
     return log.info(ZKFC_LOG, text);
   }
 
-  const { timeoutMs, key } = limitFor(conf, 'stepDown');
+  const { timeoutMs, key } = haCallTimeout(conf, 'stepDown');
   const banMs = 2 * timeoutMs;
-  const patienceMs = banMs + limitFor(conf, 'activation').timeoutMs;
+  const patienceMs = banMs + haCallTimeout(conf, 'activation').timeoutMs;
   const endMs = sys.clock.monotonic() + patienceMs;
   const standbys = candidate.service.rivals().filter((rival) => !sameAddress(rival, active));
   const rivals = [...standbys, active];

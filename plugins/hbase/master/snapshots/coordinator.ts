@@ -8,7 +8,7 @@ import { textOfBytes } from '../../protocols/bytes.ts';
 import { hbaseException } from '../../protocols/exceptions.ts';
 import type { ServerName } from '../../protocols/regions.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../../protocols/servers.ts';
-import { type SnapshotDescription, snapshotContent } from '../../protocols/snapshots.ts';
+import { encodeSnapshotZnode, type SnapshotDescription } from '../../protocols/snapshots.ts';
 import type { HBaseServer } from '../../server/hbase-server.ts';
 import { ignoreJava } from '../../server/remote-error.ts';
 import { ProcedureNodes } from '../../zookeeper/procedure-nodes.ts';
@@ -55,7 +55,7 @@ export class Coordinator {
       log.info('procedure.Procedure', `Starting procedure '${snapshot.name}'`);
       // Clear any znodes left by a master that died during a snapshot of the same name.
       if (await nodes.exists(nodes.acquired)) await nodes.clear();
-      await zk.create(nodes.acquired, snapshotContent(snapshot));
+      await zk.create(nodes.acquired, encodeSnapshotZnode(snapshot));
       for (const member of members) void this.invite(member);
       await this.until(nodes.acquired, (present) => {
         for (const member of present) if (waiting.delete(member)) inBarrier.add(member);

@@ -16,7 +16,7 @@ import { procedures } from './procedures.ts';
 import { quotas } from './quotas.ts';
 import { regions } from './regions.ts';
 import { snapshots } from './snapshots.ts';
-import { switchedOff } from './switched-off.ts';
+import { disabledFeatureCommands } from './switched-off.ts';
 import { tableReplication } from './table-replication.ts';
 import { tools } from './tools.ts';
 
@@ -33,7 +33,7 @@ export const modelledCommands: CommandGroup = {
   ...decommission,
   ...compaction,
   ...cleaners,
-  ...switchedOff,
+  ...disabledFeatureCommands,
   ...quotas,
   ...peers,
   ...tableReplication,

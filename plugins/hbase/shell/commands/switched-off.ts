@@ -33,7 +33,7 @@ function emptyBuffer(name: string, key: string): ShellCommand {
 const security = disabled('Security features are', 'Permissions');
 const labels = disabled('Visibility labels feature is', 'Visibility labels');
 
-export const switchedOff: CommandGroup = {
+export const disabledFeatureCommands: CommandGroup = {
   grant: security,
   revoke: security,
   user_permission: {

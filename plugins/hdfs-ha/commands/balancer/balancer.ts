@@ -5,8 +5,14 @@ import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { BALANCER_LOG, dateColumn, elapsedText } from './format.ts';
-import { type BalancerRun, EXIT, exceptionText, isIoException, iterate } from './iteration.ts';
-import { endOnSignals, pauseMs, withConnectors } from './lifetime.ts';
+import {
+  type BalancerRun,
+  EXIT,
+  exceptionText,
+  isIoException,
+  runBalancerIteration,
+} from './iteration.ts';
+import { cleanUpOnSignals, iterationPauseMs, withConnectors } from './lifetime.ts';
 import { parseParameters, USAGE } from './parameters.ts';
 
 export const balancer = hdfsTool({
@@ -43,7 +49,7 @@ async function serve(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   if (!parameters.isService) return balance(run);
   // Installs signal handlers now, because with `-asService` a round can fail before it connects and then sleep.
-  endOnSignals(sys, []);
+  cleanUpOnSignals(sys, []);
   const intervalMs = conf.read(hdfsKeys['dfs.balancer.service.interval']);
   const retries = conf.read(hdfsKeys['dfs.balancer.service.retries.on.exception']);
   for (let failures = 0; ; ) {
@@ -84,13 +90,13 @@ async function balance(run: BalancerRun): Promise<number> {
         if (blockPools.size > 0 && !blockPools.has(connector.poolId)) {
           say(`Skipping blockpool ${connector.poolId}`);
         } else {
-          const exit = await iterate(run, connector, iteration);
+          const exit = await runBalancerIteration(run, connector, iteration);
           if (exit === EXIT.inProgress) isDone = false;
           else if (exit !== EXIT.success) return exit;
         }
         if (isDone) sys.print('The cluster is balanced. Exiting...');
       }
-      if (!isDone) await sys.sleep(pauseMs(conf));
+      if (!isDone) await sys.sleep(iterationPauseMs(conf));
     }
     return EXIT.success;
   });

@@ -13,7 +13,7 @@ import { Dispatcher } from './dispatcher.ts';
 import { BALANCER_LOG, byteDesc, dateColumn } from './format.ts';
 import type { NameNodeConnector } from './name-node-connector.ts';
 import type { BalancerParameters } from './parameters.ts';
-import { isAmong, MovePlan } from './plan.ts';
+import { isDataNodeListed, MovePlan } from './plan.ts';
 
 export interface BalancerRun extends Pick<HadoopProcess, 'sys' | 'conf' | 'log'> {
   readonly parameters: BalancerParameters;
@@ -51,7 +51,7 @@ const LIMITS = [
 ] as const;
 
 /** @returns an exit code from {@link EXIT}. @throws JavaException if a numeric key is invalid */
-export async function iterate(
+export async function runBalancerIteration(
   run: BalancerRun,
   connector: NameNodeConnector,
   number: number,
@@ -112,8 +112,8 @@ async function planFor(run: BalancerRun, { client }: NameNodeConnector): Promise
   const { excluded, included } = parameters;
   const reports = await client.namenode.getDatanodeStorageReport({ type: 'LIVE' });
   const used = reports.filter(({ datanode }) => {
-    const isIncluded = included.size === 0 || isAmong(included, datanode);
-    return datanode.adminState === 'Normal' && isIncluded && !isAmong(excluded, datanode);
+    const isIncluded = included.size === 0 || isDataNodeListed(included, datanode);
+    return datanode.adminState === 'Normal' && isIncluded && !isDataNodeListed(excluded, datanode);
   });
   const shuffled = sys.random('Balancer').shuffle(used);
   for (const { datanode } of shuffled) {

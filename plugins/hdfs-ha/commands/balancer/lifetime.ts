@@ -11,7 +11,7 @@ const FIRST_CALLS_MS = 1_500;
 const SHUTDOWN_MS = 30_000;
 
 /** Like Hadoop's shutdown hook: after a signal, the process has some time to delete its id files. */
-export function endOnSignals(sys: System, connectors: Iterable<NameNodeConnector>): void {
+export function cleanUpOnSignals(sys: System, connectors: Iterable<NameNodeConnector>): void {
   for (const signal of ['TERM', 'HUP', 'INT'] as const) {
     sys.onSignal(signal, () => {
       const deleted = Promise.all([...connectors].map((connector) => connector.deleteIdFile()));
@@ -29,7 +29,7 @@ export async function withConnectors(
   body: (connectors: Set<NameNodeConnector>) => Promise<number>,
 ): Promise<number> {
   const connectors = new Set<NameNodeConnector>();
-  endOnSignals(sys, connectors);
+  cleanUpOnSignals(sys, connectors);
   try {
     for (const uri of uris) {
       connectors.add(await NameNodeConnector.open(sys, conf, uri, maxIdleIterations, tool));
@@ -43,7 +43,7 @@ export async function withConnectors(
 }
 
 /** The pause between iterations: two heartbeats and one deletion round, so that reports reflect the moves. */
-export function pauseMs(conf: Configuration): number {
+export function iterationPauseMs(conf: Configuration): number {
   const heartbeatMs = conf.read(hdfsKeys['dfs.heartbeat.interval']);
   return 2 * heartbeatMs + conf.read(hdfsKeys['dfs.namenode.redundancy.interval.seconds']);
 }

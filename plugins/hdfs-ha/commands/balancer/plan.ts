@@ -69,7 +69,7 @@ export class MovePlan {
       const { type } = node;
       const average = averages.get(type)!;
       const own = utilization([node]);
-      if (own >= average && sources.size > 0 && !isAmong(sources, node.datanode)) {
+      if (own >= average && sources.size > 0 && !isDataNodeListed(sources, node.datanode)) {
         const name = `DDatanode:${xferAddress(node.datanode)}[${type}]`;
         const level = `utilization=${doubleText(own)} >= average=${doubleText(average)}`;
         this.say(`${name} has ${level} but it is not specified as a source; skipping it.`);
@@ -138,7 +138,7 @@ export class MovePlan {
 }
 
 /** `Util.isIn`: whether `hosts` lists the DataNode by name or address, with or without its data transfer port. */
-export function isAmong(
+export function isDataNodeListed(
   hosts: ReadonlySet<string>,
   { hostName, address, xferPort }: DatanodeInfo,
 ): boolean {

@@ -46,7 +46,7 @@ export function allNameNodes({ sys, conf, client }: AdminContext): NameNodeProxy
 }
 
 /** Calls every NameNode of the nameservice. Failures are collected, and thrown after the last call. */
-export async function onAll<T>(
+export async function onAllNameNodes<T>(
   context: AdminContext,
   action: string,
   call: (proxy: Remote<ClientProtocol>) => Promise<T>,

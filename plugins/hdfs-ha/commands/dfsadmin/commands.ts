@@ -10,7 +10,7 @@ import {
 import { hdfsKeys } from '../../keys/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import { absolutePath } from '../fs/path-data.ts';
-import { type AdminCommand, allNameNodes, onAll, throwAll } from './admin.ts';
+import { type AdminCommand, allNameNodes, onAllNameNodes, throwAll } from './admin.ts';
 import { dataNodeCommands } from './datanodes.ts';
 import { fetchImage } from './fetch-image.ts';
 import { helpOf } from './help.ts';
@@ -37,7 +37,7 @@ const saveNamespace: AdminCommand = {
         `Do checkpoint if necessary before stopping namenode. The time window is ${timeWindow} seconds, and the transaction gap is ${txGap}`,
       );
     }
-    await onAll(
+    await onAllNameNodes(
       context,
       'Save namespace',
       (proxy) => proxy.saveNamespace({ timeWindow, txGap }),
@@ -61,7 +61,7 @@ const restoreFailedStorage: AdminCommand = {
     if (arg !== 'true' && arg !== 'false' && arg !== 'check') {
       return context.sys.fail(FAILED, 'restoreFailedStorage valid args are true|false|check');
     }
-    await onAll(
+    await onAllNameNodes(
       context,
       'restoreFailedStorage',
       (proxy) => proxy.restoreFailedStorage({ arg }),
@@ -133,13 +133,14 @@ export const ADMIN_COMMANDS: Readonly<Record<string, AdminCommand>> = {
   restoreFailedStorage,
   refreshNodes: {
     arity: [0, 0],
-    run: (context) => onAll(context, 'Refresh nodes', (proxy) => proxy.refreshNodes({})),
+    run: (context) => onAllNameNodes(context, 'Refresh nodes', (proxy) => proxy.refreshNodes({})),
   },
   reconfig,
   fetchImage,
   finalizeUpgrade: {
     arity: [0, 0],
-    run: (context) => onAll(context, 'Finalize upgrade', (proxy) => proxy.finalizeUpgrade({})),
+    run: (context) =>
+      onAllNameNodes(context, 'Finalize upgrade', (proxy) => proxy.finalizeUpgrade({})),
   },
   metasave,
   printTopology,

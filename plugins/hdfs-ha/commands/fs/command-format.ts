@@ -2,7 +2,7 @@
 
 import { illegalArgument } from '../../../../core/java/index.ts';
 
-export interface Parsed {
+export interface ParsedFsArguments {
   readonly options: ReadonlySet<string>;
   readonly values: ReadonlyMap<string, string>;
   readonly args: readonly string[];
@@ -19,7 +19,7 @@ export function parseOptions(
   { min, max = Number.MAX_SAFE_INTEGER }: Arity,
   flags: readonly string[],
   valued: readonly string[] = [],
-): Parsed {
+): ParsedFsArguments {
   const options = new Set<string>();
   const values = new Map<string, string>();
   let at = 0;

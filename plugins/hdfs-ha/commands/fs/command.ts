@@ -8,7 +8,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import type { Text } from '../../../../core/plugin/internal.ts';
 import { exceptionOf, type JavaException, type Logger } from '../../../hadoop-common/api.ts';
 import type { FileStatus } from '../../protocols/client-protocol.ts';
-import type { Arity, Parsed } from './command-format.ts';
+import type { Arity, ParsedFsArguments } from './command-format.ts';
 import type { FileSystems } from './file-systems.ts';
 import { PathData } from './path-data.ts';
 import { notFound } from './path-exception.ts';
@@ -31,9 +31,9 @@ export interface FsCommand extends Partial<Arity> {
   /** Options that the simulation ignores, each with the caveat to show to the user. */
   readonly ignored?: Readonly<Record<string, Text>>;
   /** A custom parser, for a command whose options do not all precede its operands. */
-  parse?(words: readonly string[]): Parsed;
+  parse?(words: readonly string[]): ParsedFsArguments;
   /** @throws IllegalArgumentException for invalid arguments */
-  run(call: Call): unknown;
+  run(call: FsInvocation): unknown;
 }
 
 /** How an argument is resolved: as a glob pattern, as a literal path, or as a path on the local disk. */
@@ -41,7 +41,7 @@ type Reading = 'pattern' | 'plain' | 'local';
 
 export type Visit = (item: PathData, status: FileStatus) => unknown;
 
-export class Call {
+export class FsInvocation {
   readonly sys: System;
   readonly args: readonly string[];
   exitCode = 0;
@@ -50,7 +50,7 @@ export class Call {
   constructor(
     readonly context: ShellContext,
     readonly name: string,
-    readonly line: Parsed,
+    readonly line: ParsedFsArguments,
   ) {
     this.sys = context.sys;
     this.args = line.args;

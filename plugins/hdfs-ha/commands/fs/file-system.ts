@@ -58,7 +58,7 @@ export interface FileSystem {
 /** The read buffer size. It is large because each read from HDFS opens a new connection. */
 const BUFFER_BYTES = 4 * 1024 * 1024;
 
-export async function readThrough(
+export async function streamFile(
   reader: FileReader,
   take: (bytes: Uint8Array) => void | Promise<void>,
   from = 0,

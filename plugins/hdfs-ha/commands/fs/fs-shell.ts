@@ -13,7 +13,7 @@ import {
 import { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
-import { Call, type ShellContext } from './command.ts';
+import { FsInvocation, type ShellContext } from './command.ts';
 import { parseOptions } from './command-format.ts';
 import { COMMANDS } from './command-table.ts';
 import { FileSystems } from './file-systems.ts';
@@ -58,7 +58,7 @@ async function run(process: HadoopProcess, [word, ...words]: readonly string[]):
     const context = contextOf(process);
     const { min = 1, flags = [], valued } = command;
     const line = command.parse?.(words) ?? parseOptions(words, { ...command, min }, flags, valued);
-    const call = new Call(context, name, line);
+    const call = new FsInvocation(context, name, line);
     for (const [flag, what] of Object.entries(command.ignored ?? {})) {
       if (call.has(flag)) sys.caveat({ notModelled: `hdfs dfs ${word} -${flag}`, what });
     }

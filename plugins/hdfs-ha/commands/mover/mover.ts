@@ -5,7 +5,7 @@ import { hdfsKeys } from '../../keys/index.ts';
 import { nameserviceUris } from '../../nameservices.ts';
 import { dateColumn } from '../balancer/format.ts';
 import { EXIT, exceptionText, isIoException } from '../balancer/iteration.ts';
-import { pauseMs, withConnectors } from '../balancer/lifetime.ts';
+import { iterationPauseMs, withConnectors } from '../balancer/lifetime.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { MOVER_LOG } from './files-below.ts';
 import { Migration } from './migration.ts';
@@ -81,7 +81,7 @@ function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
           return sys.fail(EXIT.noMoveBlock, "Some blocks can't be moved. Exiting...");
         }
       }
-      await sys.sleep(pauseMs(conf));
+      await sys.sleep(iterationPauseMs(conf));
     }
     return EXIT.success;
   });

@@ -130,7 +130,7 @@ function chooseNodes(
 }
 
 /** `chooseReplicaToDelete`: picks the hinted DataNode or else the fullest, while keeping the block in two racks. */
-export function chooseExcess(
+export function chooseReplicaToDelete(
   candidates: readonly DatanodeDescriptor[],
   hint: DatanodeDescriptor | undefined,
   added?: DatanodeDescriptor,

@@ -12,7 +12,7 @@ import {
   type StorageInfo,
 } from './block-info.ts';
 import type { BlockManagerContext } from './block-manager-context.ts';
-import { chooseExcess } from './placement.ts';
+import { chooseReplicaToDelete } from './placement.ts';
 import {
   LowRedundancyBlocks,
   PendingReconstructionBlocks,
@@ -90,7 +90,7 @@ export class Redundancy {
       const existing = good.map(({ type }) => type);
       const types = excessTypes(policy, expected, existing);
       const candidates = good.filter(({ type }) => types.includes(type)).map(({ node }) => node);
-      const node = chooseExcess(candidates, left === surplus ? hint : undefined, added);
+      const node = chooseReplicaToDelete(candidates, left === surplus ? hint : undefined, added);
       good = good.filter((storage) => storage.node !== node);
       this.excess.add(block, node);
       this.invalidates.add(block, node);

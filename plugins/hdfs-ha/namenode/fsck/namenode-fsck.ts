@@ -7,7 +7,7 @@ import {
   type HttpResponse,
   JavaException,
   type RpcCall,
-  type Served,
+  type RpcImplementation,
 } from '../../../hadoop-common/api.ts';
 import type { DistributedFileSystem } from '../../client/distributed-file-system.ts';
 import { childOf } from '../../commands/fs/path.ts';
@@ -24,7 +24,7 @@ import { blockLine, describeBlock } from './replicas.ts';
 import { StoragePolicySummary } from './storage-policy-summary.ts';
 
 export interface FsckContext {
-  readonly clientProtocol: Served<ClientProtocol>;
+  readonly clientProtocol: RpcImplementation<ClientProtocol>;
   /** `dfs.namenode.replication.min` */
   readonly minReplication: number;
   readonly blocks: BlockManager;
@@ -43,7 +43,7 @@ export async function serveFsck(
 class NamenodeFsck {
   private readonly call: RpcCall;
   private readonly options: HttpRequest['query'];
-  private readonly protocol: Served<ClientProtocol>;
+  private readonly protocol: RpcImplementation<ClientProtocol>;
   private dirs = 0;
   private readonly replicated: FsckResult;
   private readonly striped: FsckResult;

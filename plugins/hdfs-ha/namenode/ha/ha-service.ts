@@ -8,7 +8,7 @@ import {
   JavaException,
   type RequestSource,
   type RpcCall,
-  type Served,
+  type RpcImplementation,
   withLock,
 } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
@@ -16,7 +16,7 @@ import type { NameNodeCore } from '../server/core.ts';
 import { hasAvailableDiskSpace } from '../server/resource-checker.ts';
 import type { HAContext, ServingState } from './ha-context.ts';
 
-export class HAService implements Served<HAServiceProtocol> {
+export class HAService implements RpcImplementation<HAServiceProtocol> {
   private readonly monitor: Lock;
 
   constructor(

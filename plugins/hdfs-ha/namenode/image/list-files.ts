@@ -5,7 +5,11 @@ import { pathOf, walk } from '../namesystem/inode.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { md5Of } from './md5-file.ts';
 
-export function observeFiles({ sys, dir }: Namesystem, namespaceId: number, txid: number): void {
+export function traceNamespaceDigest(
+  { sys, dir }: Namesystem,
+  namespaceId: number,
+  txid: number,
+): void {
   const files = Array.from(walk(dir.root), (inode) => `${inode.id} ${pathOf(inode)}`);
   const digest = md5Of(encodeUtf8(files.join('\n')));
   sys.observe('files-listed', { namespaceId, txid, digest });

@@ -5,7 +5,7 @@ import { msg } from '../../../../core/plugin/internal.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';
 
-export function serveAdministrators(ns: Namesystem) {
+export function createAdminHandlers(ns: Namesystem) {
   return {
     async setBalancerBandwidth({ bytesPerSecond }, call) {
       ns.checkOperation('WRITE');

@@ -1,27 +1,27 @@
 /** The methods of `NameNodeRpcServer` for clients and administrators. */
 
 import { ioError } from '../../../../core/java/index.ts';
-import type { Served } from '../../../hadoop-common/api.ts';
+import type { RpcImplementation } from '../../../hadoop-common/api.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { serveAcls } from '../acls/acl-protocol.ts';
 import { serveTokens } from '../security/token-protocol.ts';
 import { serveSnapshots } from '../snapshots/snapshot-protocol.ts';
 import { serveStoragePolicies } from '../storage-policies/storage-policy-protocol.ts';
 import { serveXAttrs } from '../xattrs/xattr-protocol.ts';
-import { serveAdministrators } from './admin-protocol.ts';
+import { createAdminHandlers } from './admin-protocol.ts';
 import { mkdirs, remove, rename, setReplication, setTimes } from './directory-operations.ts';
 import { serveErasureCoding } from './erasure-protocol.ts';
 import { applyOwner } from './file-changes.ts';
 import { append, create, truncate } from './file-operations.ts';
-import { serveWriters } from './file-writing.ts';
+import { createWriteHandlers } from './file-writing.ts';
 import { recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 import { isPathTooLong, PATH_TOO_LONG_MESSAGE } from './path.ts';
 import { checkAccess, checkNewOwner, checkOwner, checkSuperuser } from './permission-checker.ts';
 import { initialQuota, QUOTA_RESET } from './quotas.ts';
-import { serveReaders } from './reads.ts';
+import { createReadHandlers } from './reads.ts';
 
-export function serveClients(ns: Namesystem): Served<ClientProtocol> {
+export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> {
   return {
     async create(params, call) {
       checkLength('create', params.src);
@@ -119,9 +119,9 @@ export function serveClients(ns: Namesystem): Served<ClientProtocol> {
         mkdirs(ns, call, src, modes, createParent),
       );
     },
-    ...serveWriters(ns),
-    ...serveReaders(ns),
-    ...serveAdministrators(ns),
+    ...createWriteHandlers(ns),
+    ...createReadHandlers(ns),
+    ...createAdminHandlers(ns),
     ...serveSnapshots(ns),
     ...serveTokens(ns),
     ...serveAcls(ns),

@@ -5,7 +5,7 @@ import {
   DEFAULT_RACK,
   JavaException,
   type RackMapping,
-  type Served,
+  type RpcImplementation,
   VERSION,
 } from '../../../hadoop-common/api.ts';
 import type {
@@ -27,7 +27,7 @@ import type { Namesystem } from './namesystem.ts';
 
 const REGISTER: DatanodeCommand = { action: 'register' };
 
-export function serveDatanodes(ns: Namesystem): Served<DatanodeProtocol> {
+export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtocol> {
   const { blocks, log } = ns;
   return {
     versionRequest: async () => versionInfo(ns),

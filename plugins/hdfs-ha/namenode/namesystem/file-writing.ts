@@ -30,7 +30,7 @@ import { spaceOfBlock, verifyQuota } from './quotas.ts';
 
 type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
-export function serveWriters(ns: Namesystem) {
+export function createWriteHandlers(ns: Namesystem) {
   return {
     async addBlock(params, call) {
       return ns.mutate('addBlock', `Cannot add block to ${params.src}`, () =>

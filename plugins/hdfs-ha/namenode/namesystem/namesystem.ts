@@ -7,7 +7,7 @@ import {
   JavaException,
   kerberosUserOf,
   type RpcCall,
-  type Served,
+  type RpcImplementation,
 } from '../../../hadoop-common/api.ts';
 import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
 import { isMutantOn } from '../../mutants.ts';
@@ -34,7 +34,7 @@ const LAST_RESERVED_STAMP = 1_000;
 export type OperationCategory = 'READ' | 'WRITE' | 'JOURNAL';
 
 /** A subset of the `ClientProtocol` handlers. `serveClients` combines the subsets. */
-export type ClientMethods = Partial<Served<ClientProtocol>>;
+export type ClientMethods = Partial<RpcImplementation<ClientProtocol>>;
 
 export class Namesystem {
   readonly log: NamesystemLog;

@@ -13,7 +13,7 @@ import { childNames } from './inode.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
-export function serveReaders(ns: Namesystem) {
+export function createReadHandlers(ns: Namesystem) {
   const { settings } = ns;
   return {
     async getServerDefaults() {

@@ -1,11 +1,11 @@
 /** `NamenodeProtocol` as served to other NameNodes and to the balancer. */
 
-import { JavaException, type Served } from '../../../hadoop-common/api.ts';
+import { JavaException, type RpcImplementation } from '../../../hadoop-common/api.ts';
 import { remoteEditLogs } from '../../../journalnode/api.ts';
 import type { NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 import { blocksWithLocations } from '../blocks/blocks-with-locations.ts';
 import type { HAContext } from '../ha/ha-context.ts';
-import { observeFiles } from '../image/list-files.ts';
+import { traceNamespaceDigest } from '../image/list-files.ts';
 import { versionInfo } from '../namesystem/datanode-protocol.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { type OperationCategory, standbyException } from '../namesystem/namesystem.ts';
@@ -13,7 +13,10 @@ import { checkSuperuser } from '../namesystem/permission-checker.ts';
 import { NNStorage } from '../storage/nn-storage.ts';
 import type { NameNodeCore } from './core.ts';
 
-export function serveNameNodes(core: NameNodeCore, context: HAContext): Served<NamenodeProtocol> {
+export function serveNameNodes(
+  core: NameNodeCore,
+  context: HAContext,
+): RpcImplementation<NamenodeProtocol> {
   const { sys, log, node, image, namesystem } = core;
   const { editLog, storage } = image;
   const checkActive = (category: OperationCategory) => {
@@ -44,7 +47,7 @@ export function serveNameNodes(core: NameNodeCore, context: HAContext): Served<N
       const curSegmentTxId = await context.rollEditLog();
       const isUnchanged = editLog.lastWrittenTxId === curSegmentTxId;
       if (isUnchanged && !node.haEnabled) {
-        observeFiles(namesystem, storage.namespaceInfo.namespaceId, curSegmentTxId - 1);
+        traceNamespaceDigest(namesystem, storage.namespaceInfo.namespaceId, curSegmentTxId - 1);
       }
       const mostRecentCheckpointTxId = storage.mostRecentCheckpoint.txid;
       return { ...storage.namespaceInfo, mostRecentCheckpointTxId, curSegmentTxId };

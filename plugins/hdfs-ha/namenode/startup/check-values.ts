@@ -7,19 +7,22 @@ import {
   type HadoopProcess,
   isNotNegative,
   isPositive,
-  type Range,
+  type NumberConstraint,
 } from '../../../hadoop-common/api.ts';
 import type { NodeConf } from './node-conf.ts';
 
 const KEYS =
   /^(fs\.trash|dfs\.(namenode|ha\.(log|tail)|qjournal|replication|block(size|\.)|heartbeat|ls|bytes-per|client-write))/;
 
-const POSITIVE: Range = [isPositive, (name) => `${name} must be a positive integer.`];
-const NOT_NEGATIVE: Range = [isNotNegative, (name) => `Cannot set a negative value for ${name}`];
+const POSITIVE: NumberConstraint = [isPositive, (name) => `${name} must be a positive integer.`];
+const NOT_NEGATIVE: NumberConstraint = [
+  isNotNegative,
+  (name) => `Cannot set a negative value for ${name}`,
+];
 const invalid = (right: string) => (name: string, value: string) =>
   `${name} = '${value}' is invalid. It should be a ${right}.`;
 
-const RANGES: Readonly<Record<string, Range>> = {
+const RANGES: Readonly<Record<string, NumberConstraint>> = {
   'dfs.namenode.handler.count': HANDLER_COUNT,
   'dfs.namenode.list.openfiles.num.responses': POSITIVE,
   'dfs.namenode.block.deletion.increment': POSITIVE,

@@ -3,7 +3,7 @@
 import {
   type ApplicationReport,
   addressOfRM,
-  lookForResourceTypes,
+  logResourceTypesLookup,
   printRow,
   resourceManagerIds,
   YarnClient,
@@ -37,7 +37,7 @@ export async function listJobs(client: JobClient, [all]: readonly string[]): Pro
   const { sys } = client;
   client.requireYarn();
   const applications = await new YarnClient(client).list(['MAPREDUCE']);
-  if (applications.length > 0) lookForResourceTypes(client);
+  if (applications.length > 0) logResourceTypesLookup(client);
   const shown = applications.filter(
     (application) => all !== undefined || ['PREP', 'RUNNING'].includes(jobStateOf(application)),
   );

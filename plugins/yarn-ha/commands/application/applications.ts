@@ -13,7 +13,7 @@ import {
 } from '../../records/application.ts';
 import { parseApplicationId } from '../../records/ids.ts';
 import {
-  lookForResourceTypes,
+  logResourceTypesLookup,
   notModelled,
   percent,
   printReport,
@@ -96,7 +96,7 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
     sys.print(`Application with id '${applicationId}' doesn't exist in RM or Timeline Server.`);
     return FAILED;
   }
-  lookForResourceTypes(context);
+  logResourceTypesLookup(context);
   const { memorySeconds, vcoreSeconds } = report.usage;
   printReport(sys, 'Application Report : ', {
     'Application-Id': applicationId,

@@ -2,7 +2,7 @@
 
 import { FAILED, isJava } from '../../../hadoop-common/api.ts';
 import { clientProxy } from '../../client/proxies.ts';
-import { YARN } from '../../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../../protocols/exceptions.ts';
 import { applicationIdText, parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import { printReport, printRow, type ToolContext } from '../cli/tool.ts';
 import type { Action } from './applications.ts';
@@ -44,8 +44,8 @@ async function status(context: ToolContext, attemptId: string): Promise<number> 
     });
     return 0;
   } catch (error) {
-    const isApplication = isJava(error, YARN.applicationNotFound);
-    if (!isApplication && !isJava(error, YARN.attemptNotFound)) throw error;
+    const isApplication = isJava(error, YARN_EXCEPTIONS.applicationNotFound);
+    if (!isApplication && !isJava(error, YARN_EXCEPTIONS.attemptNotFound)) throw error;
     const what = isApplication ? 'Application for AppAttempt' : 'Application Attempt';
     sys.print(`${what} with id '${attemptId}' doesn't exist in RM or Timeline Server.`);
     return FAILED;

@@ -2,7 +2,7 @@
 
 import { FAILED, isJava } from '../../../hadoop-common/api.ts';
 import { clientProxy } from '../../client/proxies.ts';
-import { YARN } from '../../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../../protocols/exceptions.ts';
 import type { ContainerReport } from '../../records/container.ts';
 import { parseAttemptId, parseContainerId } from '../../records/ids.ts';
 import { timeText } from '../../web/times.ts';
@@ -64,9 +64,9 @@ async function status(context: ToolContext, containerId: string): Promise<number
 }
 
 const NOT_FOUND = [
-  [YARN.applicationNotFound, 'Application for Container'],
-  [YARN.attemptNotFound, 'Application Attempt for Container'],
-  [YARN.containerNotFound, 'Container'],
+  [YARN_EXCEPTIONS.applicationNotFound, 'Application for Container'],
+  [YARN_EXCEPTIONS.attemptNotFound, 'Application Attempt for Container'],
+  [YARN_EXCEPTIONS.containerNotFound, 'Container'],
 ] as const;
 
 function logUrl({ container, user }: ContainerReport): string {

@@ -113,7 +113,7 @@ export function printReport(
 }
 
 /** Logs what Java logs when it first uses `Resource` and finds no `resource-types.xml`. */
-export function lookForResourceTypes({ log }: ToolContext): void {
+export function logResourceTypesLookup({ log }: ToolContext): void {
   log.info('conf.Configuration', 'resource-types.xml not found');
   log.info('resource.ResourceUtils', "Unable to find 'resource-types.xml'.");
 }

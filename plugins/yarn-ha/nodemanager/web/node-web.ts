@@ -13,7 +13,7 @@ import {
 } from '../../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../../absent.ts';
 import { yarnKeys } from '../../keys/index.ts';
-import { logText } from '../../records/container-log.ts';
+import { formatContainerLog } from '../../records/container-log.ts';
 import { applicationIdText, parseContainerId } from '../../records/ids.ts';
 import type { Resource } from '../../records/resource.ts';
 import { buildInfo } from '../../web/build-info.ts';
@@ -112,7 +112,11 @@ function logsPage({ sys }: DaemonProcess, view: NodeView, request: HttpRequest):
     if (isLink) return plainText(sys, 200, text);
     const { nodeId } = view;
     const { modifiedMs } = found.stat;
-    return plainText(sys, 200, logText({ containerId, nodeId, name, modifiedMs, text }, true));
+    return plainText(
+      sys,
+      200,
+      formatContainerLog({ containerId, nodeId, name, modifiedMs, text }, true),
+    );
   }
   if (isLink) {
     const lines = files.map(

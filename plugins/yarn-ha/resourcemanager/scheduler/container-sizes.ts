@@ -2,7 +2,7 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
-import { YARN } from '../../protocols/exceptions.ts';
+import { YARN_EXCEPTIONS } from '../../protocols/exceptions.ts';
 import { type Resource, resourceText } from '../../records/resource.ts';
 import type { SchedulerNode } from './scheduler-node.ts';
 
@@ -47,7 +47,7 @@ export class ContainerSizes {
     if (kind) {
       const asked = resourceText({ memoryMb, vcores });
       const message = `Invalid resource request! Cannot allocate containers as requested resource is greater than maximum allowed allocation. Requested resource type=[${kind}], Requested resource=${asked}, maximum allowed allocation=${resourceText(most)}, please note that maximum allowed allocation is calculated by scheduler based on maximum resource of registered NodeManagers, which might be less than configured maximum allocation=${resourceText(maximum)}`;
-      throw new JavaException(YARN.invalidResourceRequest, message);
+      throw new JavaException(YARN_EXCEPTIONS.invalidResourceRequest, message);
     }
     const step = minimum.memoryMb;
     return {

@@ -11,7 +11,7 @@ import {
 import { addressOfRM } from '../../client/rm-addresses.ts';
 import type { NodeReport } from '../../records/node.ts';
 import { NO_RESOURCES } from '../../records/resource.ts';
-import { isPresent } from '../nodes.ts';
+import { isNodeLive } from '../nodes.ts';
 import type { ClusterView } from './cluster-view.ts';
 
 import { queueBeans } from './queue-beans.ts';
@@ -33,7 +33,7 @@ export function resourceManagerBeans(process: DaemonProcess, view: ClusterView):
     ),
     ...queueBeans(sys.host.name, view.settings.queues, scheduler),
     info('RMNMInfo', () => {
-      const live = nodesOf(view).filter(isPresent);
+      const live = nodesOf(view).filter(isNodeLive);
       return { LiveNodeManagers: json(live.map(liveNode)) };
     }),
     info('RMInfo', () => {

@@ -6,7 +6,7 @@ import type { ApplicationReport, AttemptReport } from '../../records/application
 import { parseApplicationId, parseAttemptId } from '../../records/ids.ts';
 import type { NodeReport } from '../../records/node.ts';
 import { type Resource, subtractResources } from '../../records/resource.ts';
-import { isPresent } from '../nodes.ts';
+import { isNodeLive } from '../nodes.ts';
 
 export function resourceInfo({ memoryMb, vcores }: Resource): object {
   const type = (name: string, units: string, value: number) => ({
@@ -130,7 +130,7 @@ export function nodeInfo(node: NodeReport): object {
     state,
     id: nodeId,
     nodeHostName: nodeId.slice(0, nodeId.indexOf(':')),
-    nodeHTTPAddress: isPresent(node) ? node.httpAddress : '',
+    nodeHTTPAddress: isNodeLive(node) ? node.httpAddress : '',
     lastHealthUpdate: node.lastHealthUpdate,
     version: VERSION,
     healthReport: node.healthReport,

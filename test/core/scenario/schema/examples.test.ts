@@ -8,14 +8,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BUILT_IN_PLUGINS } from '../../../../core/plugin/registry.ts';
-import { CLUSTER_WORDS, HOST_WORDS } from '../../../../core/scenario/grammar/cluster-words.ts';
-import { CLUSTER_KEYS, SCENARIO_KEYS } from '../../../../core/scenario/grammar/index.ts';
-import { SCENARIO_WORDS } from '../../../../core/scenario/grammar/scenario-words.ts';
-import { STEPS_FILE_WORDS } from '../../../../core/scenario/grammar/steps-file-words.ts';
 import {
-  COMBINATOR_WORDS,
-  MATCHER_WORDS,
-  RESULT_WORDS,
+  CLUSTER_KEYWORDS,
+  HOST_KEYWORDS,
+} from '../../../../core/scenario/grammar/cluster-words.ts';
+import { CLUSTER_KEYS, SCENARIO_KEYS } from '../../../../core/scenario/grammar/index.ts';
+import { SCENARIO_KEYWORDS } from '../../../../core/scenario/grammar/scenario-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../../../../core/scenario/grammar/steps-file-words.ts';
+import {
+  COMBINATOR_KEYWORDS,
+  MATCHER_KEYWORDS,
+  RESULT_KEYWORDS,
 } from '../../../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
@@ -96,7 +99,7 @@ function entries(
 /** Other keys that the example of a scenario key needs. */
 const WITH: Readonly<Record<string, readonly string[]>> = {
   fails: ['fails: { by: zookeeper/agreement }'],
-  exercise: [SCENARIO_WORDS.exercise.example, 'eventually: { znode: /a, exists: true }'],
+  exercise: [SCENARIO_KEYWORDS.exercise.example, 'eventually: { znode: /a, exists: true }'],
 };
 
 /** Steps that an example needs. */
@@ -105,25 +108,25 @@ const STEPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe('keys of a scenario', () => {
-  test.each(entries(SCENARIO_WORDS, SCENARIO_KEYS))('%s', async (name, { example }) => {
+  test.each(entries(SCENARIO_KEYWORDS, SCENARIO_KEYS))('%s', async (name, { example }) => {
     await isRight(scenario(WITH[name] ?? [example], STEPS[name] ?? []));
   });
 });
 
 describe('keys of a cluster', () => {
-  test.each(entries(CLUSTER_WORDS, CLUSTER_KEYS))('%s', async (name, { example }) => {
+  test.each(entries(CLUSTER_KEYWORDS, CLUSTER_KEYS))('%s', async (name, { example }) => {
     const own = ['hosts', 'extends'].includes(name) ? [] : ['hosts: { m1: {}, m2: {} }'];
     if (name === 'programs') own.push('plugins: node');
     const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
     await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
   });
-  test.each(entries(HOST_WORDS))('of a host: %s', async (_, { example }) => {
+  test.each(entries(HOST_KEYWORDS))('of a host: %s', async (_, { example }) => {
     await isRight(`hosts: { m1: {}, m2: { ${example} } }\n`);
   });
 });
 
 describe('keys of a file of steps', () => {
-  test.each(entries(STEPS_FILE_WORDS))('%s', async (name, { example }) => {
+  test.each(entries(STEPS_FILE_KEYWORDS))('%s', async (name, { example }) => {
     const own = name === 'steps' ? 'params: { pause: 5s }' : 'steps: [{ wait: 1s }]';
     await isRight(`${own}\n${example}\n`);
   });
@@ -171,13 +174,13 @@ function beside(verb: Verb, name: string, example: string): string {
 }
 
 describe('keys inside values', () => {
-  test.each(entries(MATCHER_WORDS))('matcher: %s', async (_, { example }) => {
+  test.each(entries(MATCHER_KEYWORDS))('matcher: %s', async (_, { example }) => {
     await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
   });
-  test.each(entries(RESULT_WORDS))('result: %s', async (_, { example }) => {
+  test.each(entries(RESULT_KEYWORDS))('result: %s', async (_, { example }) => {
     await isRight(scenario([], [`{ host: m1, run: jps, expect: { ${example} } }`]));
   });
-  test.each(entries(COMBINATOR_WORDS))('check: %s', async (_, { example }) => {
+  test.each(entries(COMBINATOR_KEYWORDS))('check: %s', async (_, { example }) => {
     await isRight(scenario([], [`{ expect: { ${example} } }`]));
   });
 });

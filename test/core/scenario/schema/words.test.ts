@@ -7,31 +7,34 @@ import {
   LIMITS_OPTIONS,
   NETWORK_OPTIONS,
 } from '../../../../core/scenario/check/sections.ts';
-import { CLUSTER_WORDS, HOST_WORDS } from '../../../../core/scenario/grammar/cluster-words.ts';
-import { SCENARIO_WORDS } from '../../../../core/scenario/grammar/scenario-words.ts';
-import { STEPS_FILE_WORDS } from '../../../../core/scenario/grammar/steps-file-words.ts';
 import {
-  COMBINATOR_WORDS,
-  MATCHER_WORDS,
-  RESULT_WORDS,
+  CLUSTER_KEYWORDS,
+  HOST_KEYWORDS,
+} from '../../../../core/scenario/grammar/cluster-words.ts';
+import { SCENARIO_KEYWORDS } from '../../../../core/scenario/grammar/scenario-words.ts';
+import { STEPS_FILE_KEYWORDS } from '../../../../core/scenario/grammar/steps-file-words.ts';
+import {
+  COMBINATOR_KEYWORDS,
+  MATCHER_KEYWORDS,
+  RESULT_KEYWORDS,
 } from '../../../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.ts';
 import { shapesWithoutDefinition } from '../../../../core/scenario/schema/index.ts';
 import { VERB_NAMES, VERBS, verbModifiers } from '../../../../core/scenario/verbs/index.ts';
-import { TRIGGER_WORDS } from '../../../../core/scenario/verbs/trigger.ts';
+import { TRIGGER_KEYWORDS } from '../../../../core/scenario/verbs/trigger.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 
 const TABLES: Readonly<Record<string, Keywords>> = {
-  scenario: SCENARIO_WORDS,
-  cluster: CLUSTER_WORDS,
-  host: HOST_WORDS,
-  'file of steps': STEPS_FILE_WORDS,
+  scenario: SCENARIO_KEYWORDS,
+  cluster: CLUSTER_KEYWORDS,
+  host: HOST_KEYWORDS,
+  'file of steps': STEPS_FILE_KEYWORDS,
   verb: VERBS,
-  trigger: TRIGGER_WORDS,
+  trigger: TRIGGER_KEYWORDS,
   ...Object.fromEntries(VERB_NAMES.map((verb) => [`beside ${verb}`, verbModifiers(verb)])),
-  matcher: MATCHER_WORDS,
-  result: RESULT_WORDS,
-  combinator: COMBINATOR_WORDS,
+  matcher: MATCHER_KEYWORDS,
+  result: RESULT_KEYWORDS,
+  combinator: COMBINATOR_KEYWORDS,
 };
 
 const words = Object.entries(TABLES).flatMap(([table, entries]) =>

@@ -6,7 +6,7 @@ import { RandomStream } from '../../../../core/kernel/random.ts';
 import { play } from '../../../../core/play/index.ts';
 import { DatanodeDescriptor } from '../../../../plugins/hdfs-ha/namenode/blocks/block-info.ts';
 import {
-  chooseExcess,
+  chooseReplicaToDelete,
   chooseTargets,
 } from '../../../../plugins/hdfs-ha/namenode/blocks/placement.ts';
 
@@ -47,7 +47,7 @@ test('a new block is on the writer, in two racks, and in no rack with all its re
       expect(targets[1]!.rack).toBe(targets[2]!.rack);
     }
     if (targets.length > 2) {
-      const excess = chooseExcess(targets, undefined);
+      const excess = chooseReplicaToDelete(targets, undefined);
       const left = targets.filter((node) => node !== excess);
       const leftIn = new Set(left.map(({ rack }) => rack)).size;
       expect(leftIn).toBeGreaterThanOrEqual(Math.min(2, used));

@@ -12,8 +12,8 @@ import {
   encodeXAttrValue,
   type XAttrCodec,
 } from '../../../protocols/xattr.ts';
-import type { Call, FsCommand } from '../command.ts';
-import type { Parsed } from '../command-format.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
+import type { ParsedFsArguments } from '../command-format.ts';
 import { namenodeOf } from '../namenode.ts';
 
 const CODECS: readonly string[] = ['TEXT', 'HEX', 'BASE64'] satisfies XAttrCodec[];
@@ -61,7 +61,7 @@ export const setfattr: FsCommand = {
   },
 };
 
-function onePath({ args }: Call): readonly string[] {
+function onePath({ args }: FsInvocation): readonly string[] {
   if (args.length === 1) return args;
   throw hadoopIllegalArgument(args.length === 0 ? '<path> is missing.' : 'Too many arguments.');
 }
@@ -71,7 +71,7 @@ function popOptions(
   words: readonly string[],
   flags: readonly string[],
   valued: readonly string[],
-): Parsed {
+): ParsedFsArguments {
   const options = new Set<string>();
   const values = new Map<string, string>();
   const args: string[] = [];

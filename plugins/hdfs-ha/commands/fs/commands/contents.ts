@@ -3,8 +3,8 @@
 import { illegalArgument } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
 import { fileChecksum } from '../../../client/file-checksum.ts';
-import type { Call, FsCommand } from '../command.ts';
-import { type FileReader, readThrough } from '../file-system.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
+import { type FileReader, streamFile } from '../file-system.ts';
 import type { PathData } from '../path-data.ts';
 import { isDirectory, pathIO } from '../path-exception.ts';
 
@@ -132,7 +132,7 @@ export const setrep: FsCommand = {
 };
 
 /** @throws IllegalArgumentException */
-function leadingNumber(call: Call, what: string, least: 0 | 1): number {
+function leadingNumber(call: FsInvocation, what: string, least: 0 | 1): number {
   const [word = ''] = call.args;
   if (!/^[+-]?\d+$/.test(word)) {
     call.warn(`Illegal ${what}, a ${least ? 'positive' : 'non-negative'} integer expected`);
@@ -148,6 +148,6 @@ function open(item: PathData): Promise<FileReader> {
 }
 
 /** Prints a file from the offset `from`, and returns the number of bytes printed. */
-async function show({ sys }: Call, item: PathData, from: number): Promise<number> {
-  return readThrough(await open(item), (bytes) => sys.stdout.write(bytes), from);
+async function show({ sys }: FsInvocation, item: PathData, from: number): Promise<number> {
+  return streamFile(await open(item), (bytes) => sys.stdout.write(bytes), from);
 }

@@ -10,9 +10,9 @@ import { hadoopIllegalArgument, ioError } from '../../../../../core/java/index.t
 import { msg } from '../../../../../core/plugin/internal.ts';
 import { exceptionOf, JavaException } from '../../../../hadoop-common/api.ts';
 import { fullAclEntries } from '../../../protocols/acl.ts';
-import type { Call, FsCommand } from '../command.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
 import { parseOptions } from '../command-format.ts';
-import { type FileReader, type FileWriter, readThrough } from '../file-system.ts';
+import { type FileReader, type FileWriter, streamFile } from '../file-system.ts';
 import { namenodeOf } from '../namenode.ts';
 import { childOf } from '../path.ts';
 import { PathData } from '../path-data.ts';
@@ -27,7 +27,7 @@ const THREADS = ['t', 'q'];
 const USUALLY_KEPT = 'top';
 
 /** Reads all of stdin before writing. The real client streams its input, so slow input triggers a caveat. */
-async function readInput({ sys }: Call, minBytesForNote: number): Promise<Uint8Array> {
+async function readInput({ sys }: FsInvocation, minBytesForNote: number): Promise<Uint8Array> {
   const startMs = sys.clock.monotonic();
   const content = await sys.stdin.readAll();
   if (sys.clock.monotonic() - startMs >= SLOW_INPUT_MS && content.length >= minBytesForNote) {
@@ -154,12 +154,12 @@ export const getmerge: FsCommand = {
 };
 
 /** Splits the arguments into sources and a destination. A single argument is a source. */
-function split({ args }: Call): [sources: readonly string[], destination?: string] {
+function split({ args }: FsInvocation): [sources: readonly string[], destination?: string] {
   return args.length < 2 ? [args] : [args.slice(0, -1), args.at(-1)!];
 }
 
 /** Looks up the sources and the destination, which is the home directory by default. */
-async function findOperands(call: Call, reading: 'local' | 'pattern') {
+async function findOperands(call: FsInvocation, reading: 'local' | 'pattern') {
   const { systems } = call.context;
   const [words, last] = split(call);
   const matches =
@@ -169,7 +169,7 @@ async function findOperands(call: Call, reading: 'local' | 'pattern') {
 }
 
 async function transferAll(
-  call: Call,
+  call: FsInvocation,
   sources: readonly PathData[],
   destination: PathData,
   transfer = (source: PathData) => copyTree(call, source, destination),
@@ -198,7 +198,11 @@ async function targetOf(source: PathData, destination: PathData): Promise<PathDa
   return destination.isDirectory ? destination.child(source.name) : destination;
 }
 
-async function copyTree(call: Call, source: PathData, destination: PathData): Promise<void> {
+async function copyTree(
+  call: FsInvocation,
+  source: PathData,
+  destination: PathData,
+): Promise<void> {
   let target = await targetOf(source, destination);
   if (source.isDirectory) {
     // Looks the target up a second time, as the real shell does, so that the NameNode's counters match.
@@ -215,7 +219,7 @@ async function copyTree(call: Call, source: PathData, destination: PathData): Pr
   if (call.name === 'moveFromLocal') await source.fs.delete(source.path, false);
 }
 
-async function writeCopy(call: Call, reader: FileReader, target: PathData): Promise<void> {
+async function writeCopy(call: FsInvocation, reader: FileReader, target: PathData): Promise<void> {
   const { fs, path, text, status } = target;
   if (status && (status.isDirectory || !call.has('f'))) throw exists(text);
   const fill = async (file: string) => {
@@ -241,10 +245,14 @@ async function writeCopy(call: Call, reader: FileReader, target: PathData): Prom
 }
 
 function copyBytes(reader: FileReader, writer: FileWriter): Promise<number> {
-  return readThrough(reader, (bytes) => writer.write(bytes));
+  return streamFile(reader, (bytes) => writer.write(bytes));
 }
 
-async function keepAttributes(call: Call, source: PathData, target: PathData): Promise<void> {
+async function keepAttributes(
+  call: FsInvocation,
+  source: PathData,
+  target: PathData,
+): Promise<void> {
   const kept = call.has('p') ? USUALLY_KEPT : (call.line.values.get('p') ?? '');
   const { modificationTime, accessTime, owner, group, permission, hasAcl } = source.status!;
   const { fs, path } = target;

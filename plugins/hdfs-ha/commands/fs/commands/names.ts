@@ -2,7 +2,7 @@
 
 import { illegalArgument } from '../../../../../core/java/index.ts';
 import { confirmPrompt } from '../../../../hadoop-common/api.ts';
-import type { Call, FsCommand } from '../command.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
 import { parseTimestamp } from '../format.ts';
 import { type NameNode, namenodeOf } from '../namenode.ts';
 import { parentOf } from '../path.ts';
@@ -43,7 +43,10 @@ export const rm: FsCommand = {
   },
 };
 
-async function isConfirmed({ context, sys }: Call, { fs, path }: PathData): Promise<boolean> {
+async function isConfirmed(
+  { context, sys }: FsInvocation,
+  { fs, path }: PathData,
+): Promise<boolean> {
   if (context.safeFiles <= 0) return true;
   const { fileCount } = await fs.contentSummary(path);
   if (fileCount <= context.safeFiles) return true;
@@ -134,7 +137,7 @@ export const renameSnapshot: FsCommand = {
 
 /** Runs `change` on the directory named by the first of `count` arguments, and prints its result. */
 function inDirectory(
-  call: Call,
+  call: FsInvocation,
   count: number,
   change: (namenode: NameNode, src: string, qualified: string) => Promise<string>,
 ): Promise<void> {

@@ -2,7 +2,7 @@
 
 import { illegalArgument, ioError } from '../../../../../core/java/index.ts';
 import { exceptionOf } from '../../../../hadoop-common/api.ts';
-import type { Call, FsCommand } from '../command.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
 import { changedMode, parseMode } from '../permission.ts';
 
 const NAME = '[-_./@a-zA-Z0-9]+';
@@ -56,7 +56,7 @@ export const chgrp: FsCommand = {
 };
 
 function changeOwner(
-  call: Call,
+  call: FsInvocation,
   user: string | undefined,
   team: string | undefined,
 ): Promise<void> {

@@ -1,7 +1,7 @@
 /** `-du`, `-df` and `-count`: used and free space, and numbers of files. */
 
 import { ecPolicyName } from '../../../erasure/policies.ts';
-import type { Call, FsCommand } from '../command.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
 import { binaryPrefix, percent } from '../format.ts';
 import { table } from '../table.ts';
 
@@ -71,6 +71,6 @@ export const count: FsCommand = {
   },
 };
 
-function size(call: Call, count: number): string {
+function size(call: FsInvocation, count: number): string {
   return call.has('h') ? binaryPrefix(count, '', 1) : String(count);
 }
