@@ -95,7 +95,7 @@ export class HostsMailbox extends Mailbox {
 
   /** Returns the next request, or undefined at the end of the run. */
   next(): Uint8Array | undefined {
-    // Loop to handle spurious wake-ups, as in `RunMailbox.answer`.
+    // Loop to handle spurious wake-ups, as in `CoordinatorMailbox.answer`.
     while (Atomics.load(this.words, WORD.turn) === TURN.run && !this.isClosed()) {
       Atomics.wait(this.words, WORD.turn, TURN.run);
     }
