@@ -20,7 +20,7 @@ export function hasKnownFormat(name: string): boolean {
   return PROPERTIES.test(name);
 }
 
-/** Returns the full declaration of a file, with defaults for the short form. */
+/** Expands a spec to a full `ConfigurationFile`. A spec that lists only keys becomes a properties file. */
 export function expandConfigurationSpec(
   plugin: string,
   name: string,

@@ -79,7 +79,7 @@ export interface DaemonHints {
   readonly names: readonly string[];
   /** Where the daemon's hosts are normally listed, such as "the file `workers`". Reports ask the user to supply it. */
   readonly namedIn?: string;
-  /** Chooses the daemon's hosts if neither the configuration files nor the deployment source determine them. */
+  /** Corrects or completes the hosts found in the files and the deployment source. Undefined keeps them. */
   place?(cluster: DraftCluster): Placement | undefined;
 }
 

@@ -13,7 +13,7 @@ export interface ServiceDefinition {
    */
   workload?(cluster: ClusterPlan): Readonly<Record<string, unknown>> | undefined;
   /**
-   * Replaces `workload` in half of the runs in which the host `lost` fails. Returns similar clients, with options
+   * Replaces `workload` in half of the runs that power off or cut off `lost`. Returns similar clients, with options
    * that provoke a rare worst case, or undefined if the cluster has no such case.
    */
   worstCaseWorkload?(

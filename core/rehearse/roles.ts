@@ -12,7 +12,7 @@ import type { Plain } from '../trials/yaml-text.ts';
 import type { Daemon } from './plan.ts';
 
 /** A check times out after this long plus the startup time of the slowest daemon. */
-const PATIENCE_MS = 600_000;
+const STEP_TIMEOUT_MS = 600_000;
 
 export function formatMillis(ms: number): string {
   return formatDuration(Math.round(ms) * 1_000);
@@ -43,7 +43,7 @@ export class RoleCatalog {
       changes.flatMap(({ key, restart }) => (restart ? [[key, restart]] : [])),
     );
     const startsMs = Object.values(model.restartTimes ?? {}).map(({ maxMs }) => maxMs);
-    this.patience = formatMillis(PATIENCE_MS + Math.max(0, ...startsMs));
+    this.patience = formatMillis(STEP_TIMEOUT_MS + Math.max(0, ...startsMs));
   }
 
   procedureOf(role: string): Procedure | undefined {

@@ -53,7 +53,7 @@ export const DEFAULT_NEMESIS: Nemesis = {
   accept: [],
 };
 
-/** Whether a selector's result does not depend on process states. `targets` and `spare` accept only such selectors. */
+/** Whether a selector is a host name, or a role without a state. `targets` and `spare` accept only such selectors. */
 export function isStaticSelector(selector: Selector): boolean {
   return selector.kind === 'host' || (selector.kind === 'role' && selector.state === undefined);
 }

@@ -76,7 +76,7 @@ export function idsOn(host: HostPlan, { key }: IdList): readonly string[] {
 }
 
 /** Returns the edits that make `host` list exactly these ids, copying the keys of any new id from `source`. */
-export function listIds(
+export function editsToSetIds(
   host: HostPlan,
   list: IdList,
   ids: readonly string[],
@@ -96,13 +96,13 @@ export function listIds(
 }
 
 /** Returns the edits that make `host` list the masters of `peer` plus the new master `id`, defined on `added`. */
-export function listMaster(
+export function editsToAddMaster(
   host: HostPlan,
   list: IdList,
   id: string,
   { peer, added }: { readonly peer: HostPlan; readonly added: HostPlan },
 ): SettingEdit[] {
-  const edits = listIds(host, list, [...new Set([...idsOn(peer, list), id])], peer);
+  const edits = editsToSetIds(host, list, [...new Set([...idsOn(peer, list), id])], peer);
   return edits.length > 0 ? [...edits, ...keysOfId(added, list, id)] : [];
 }
 
@@ -119,7 +119,7 @@ export function addMasterToClient(
     ...edit,
     key: edit.key!.slice(0, -list.suffixOf(id).length) + list.suffixOf(free),
   }));
-  return [...listIds(client, list, [...present, free], client), ...keys];
+  return [...editsToSetIds(client, list, [...present, free], client), ...keys];
 }
 
 function keysOfId(host: HostPlan, list: IdList, id: string): SettingEdit[] {

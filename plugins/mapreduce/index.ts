@@ -41,7 +41,7 @@ export default definePlugin({
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES) },
   running: historyServerStartSteps,
-  // Not assessed itself: this definition only supplies the jobs that `assess` runs as YARN's client workload.
+  // MapReduce has no column in `assess`, since its jobs are YARN's workload. The empty values turn off the defaults.
   service: { name: 'YARN', masters: {}, workload: () => undefined },
   failureModes,
   procedures,

@@ -10,12 +10,12 @@ import type {
 import {
   addMasterToClient,
   allowWorker,
+  editsToAddMaster,
+  editsToSetIds,
   hostsWith,
   type IdList,
   idsOn,
   isHostList,
-  listIds,
-  listMaster,
   listWorker,
   plannedKeys,
   plannedPort,
@@ -84,7 +84,7 @@ const manager: Procedure = {
     if (ids.length < 2) rollout.refuse(`the last ${MANAGER} must stop to run without a standby`);
     retire(host, rollout);
     rollout.edit(`Take ${host.name} out of the ${MANAGER}s`, (other) =>
-      listIds(other, IDS, ids, other),
+      editsToSetIds(other, IDS, ids, other),
     );
   },
   move(from, to, rollout) {
@@ -122,7 +122,7 @@ function addManager(host: HostPlan, rollout: Rollout): void {
     addMasterToClient(client, IDS, id, host),
   );
   rollout.edit(`List ${host.name} among the ${MANAGER}s`, (other) =>
-    listMaster(other, IDS, id, { peer, added: host }),
+    editsToAddMaster(other, IDS, id, { peer, added: host }),
   );
   rollout.update(NODE);
   start(host, MANAGER, rollout);

@@ -7,19 +7,19 @@ import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 
-/** Returns the text, and the result with the command line that reproduces its failure. */
+/** Renders a run's text report. Also returns the result, with `failure.replay` set to the command that repeats it. */
 export async function renderRunReport(
   { scenarios, sources }: Pick<LoadedFiles, 'scenarios' | 'sources'>,
   scenario: ScenarioModel,
-  played: ScenarioResult,
+  runResult: ScenarioResult,
 ): Promise<{ readonly result: ScenarioResult; readonly text: string }> {
   const others = scenarios.filter((model) => model.file === scenario.file && model !== scenario);
   const otherNames = others.map(({ name }) => name);
   const nameFlag = uniqueNameFilter(scenario.name, otherNames);
-  const { seed, failure, wallTimeMs } = played;
+  const { seed, failure, wallTimeMs } = runResult;
   const play = { scenario, seed, cut: undefined, nameFlag, flags: [] };
   const replay = failure && replayCommand(play, failure.at);
-  const result = replay ? { ...played, failure: { ...failure, replay } } : played;
+  const result = replay ? { ...runResult, failure: { ...failure, replay } } : runResult;
   let text = '';
   const reporter = prettyReporter({
     write: (more) => {

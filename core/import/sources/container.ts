@@ -23,7 +23,7 @@ export interface Variable {
 }
 
 export interface ContainerSpec {
-  /** The names of the container's host, followed by the container's own name. */
+  /** All names of the container. The first, that of its Compose service or pod, names the simulated host. */
   readonly names: readonly string[];
   readonly image: string;
   /** The container's argv: its entry point followed by its command. */

@@ -86,7 +86,7 @@ function courseAt(path: string, sources: Sources): [string, string][] {
   if (!read || !('text' in read)) return [];
   const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
   if (has('timeline|hosts|cluster|extends|steps')) return [];
-  // Require `chapters` in a `course.yaml` that the user did not name explicitly, since it may belong to another tool.
+  // A `course.yaml` given by its path is a course. Other files need `chapters`, as they may belong to another tool.
   const isCourse = has('chapters') || (!isFolder && basename(name) === 'course.yaml');
   return isCourse ? [[name, read.text]] : [];
 }

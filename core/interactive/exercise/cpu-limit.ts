@@ -1,7 +1,7 @@
 /** Limits the CPU time of grading an answer. A wall-clock limit would fail answers on a busy machine. */
 
 /** The limit for unattended grading, where no user can press Ctrl-C. */
-export const ANSWER_LIMIT_MS = 30_000;
+export const GRADING_CPU_LIMIT_MS = 30_000;
 
 const POLL_INTERVAL_MS = 100;
 

@@ -23,8 +23,8 @@ export class SeedSampler {
   }
 
   /**
-   * Samples a value from successive seeds until the values agree with the real run. Returns the values if they
-   * never agree, and undefined if they agree or the first seed has no such value.
+   * Simulates more seeds, up to `MAX_SEEDS`, until `agree` accepts the values read so far. Returns the values if it
+   * still rejects them, and undefined if it accepts them or the first run has no such value.
    */
   async disagreeingValues<T>(
     read: (outcome: Outcome) => T | undefined,

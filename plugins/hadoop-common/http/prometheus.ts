@@ -13,7 +13,7 @@ const PER_USER = 'numopenconnectionsperuser';
 /** A metric family: one value per set of tags. A later value with the same tags replaces the earlier value. */
 interface Family {
   readonly type: 'gauge' | 'counter';
-  /** The `# HELP` text: always the metric's bean name, although Hadoop prints a description for some metrics. */
+  /** The `# HELP` text: always the bean attribute's name, although Hadoop prints a description for some metrics. */
   readonly help: string;
   readonly values: Map<string, unknown>;
 }

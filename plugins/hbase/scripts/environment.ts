@@ -12,7 +12,7 @@ import {
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
 import { HBASE_SITE } from '../conf/places.ts';
 
-export interface HBaseScript {
+export interface HBaseScriptContext {
   readonly sys: System;
   readonly variables: ScriptVariables;
   readonly home: string;
@@ -25,7 +25,9 @@ export interface HBaseScript {
 
 /** Defines a script that begins by running `hbase-config.sh`. */
 export function hbaseScript(
-  definition: Omit<CommandDefinition, 'main'> & { run(script: HBaseScript): Promise<number> },
+  definition: Omit<CommandDefinition, 'main'> & {
+    run(script: HBaseScriptContext): Promise<number>;
+  },
 ): CommandDefinition {
   const { run, ...command } = definition;
   return {
@@ -39,7 +41,7 @@ export function hbaseScript(
 }
 
 /** @returns the prepared script, or its exit code */
-async function hbaseConfig(sys: System): Promise<HBaseScript | number> {
+async function hbaseConfig(sys: System): Promise<HBaseScriptContext | number> {
   const variables = new ScriptVariables(sys.env);
   const [script = '', ...given] = sys.argv;
   const home = resolvePath(resolvePath(sys.cwd, dirname(script)), '..');
@@ -75,13 +77,16 @@ export function readTextIfExists(sys: System, path: string): string | undefined 
 }
 
 /** @param file an absolute path, or a path relative to the configuration folder */
-export function readHostList({ sys, confDir }: HBaseScript, file: string): readonly string[] {
+export function readHostList(
+  { sys, confDir }: HBaseScriptContext,
+  file: string,
+): readonly string[] {
   return hostsIn(readTextIfExists(sys, resolvePath(confDir, file)) ?? '');
 }
 
 /** Runs `hbase-daemon.sh` over ssh, and prefixes each output line with the host name. */
 export function runDaemonScriptOn(
-  { sys, home, confDir }: HBaseScript,
+  { sys, home, confDir }: HBaseScriptContext,
   host: string,
   args: readonly string[],
 ): Promise<void> {
@@ -91,7 +96,7 @@ export function runDaemonScriptOn(
 
 /** Runs `hbase-daemon.sh` on all hosts of a file at the same time. */
 export async function runDaemonScriptOnAll(
-  script: HBaseScript,
+  script: HBaseScriptContext,
   file: string,
   args: readonly string[],
 ): Promise<void> {
@@ -100,7 +105,7 @@ export async function runDaemonScriptOnAll(
   );
 }
 
-export function loadScriptConfiguration({ sys, variables }: HBaseScript): Configuration {
+export function loadScriptConfiguration({ sys, variables }: HBaseScriptContext): Configuration {
   for (const [name, value] of variables.environment()) sys.env.set(name, value);
   return Configuration.load(sys, HBASE_SITE);
 }

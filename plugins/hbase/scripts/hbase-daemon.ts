@@ -4,7 +4,7 @@
  */
 
 import { refuse } from '../../../core/plugin/internal.ts';
-import { type HBaseScript, hbaseScript, readTextIfExists } from './environment.ts';
+import { type HBaseScriptContext, hbaseScript, readTextIfExists } from './environment.ts';
 
 const USAGE =
   'Usage: hbase-daemon.sh [--config <conf-dir>] (start|stop|restart|foreground_start) <hbase-command> <args...>';
@@ -17,7 +17,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 };
 
 interface Daemon {
-  readonly script: HBaseScript;
+  readonly script: HBaseScriptContext;
   readonly command: string;
   readonly args: readonly string[];
   readonly pid: string;
@@ -53,7 +53,7 @@ const ACTIONS: Readonly<Record<string, (daemon: Daemon) => Promise<number>>> = {
   },
 };
 
-function daemonOf(script: HBaseScript, command: string, args: readonly string[]): Daemon {
+function daemonOf(script: HBaseScriptContext, command: string, args: readonly string[]): Daemon {
   const { sys, variables } = script;
   const ident = variables.get('HBASE_IDENT_STRING');
   const log = `${variables.get('HBASE_LOG_DIR')}/hbase-${ident}-${command}-${sys.host.name}`;

@@ -6,7 +6,7 @@ import { ABSENT_TOOLS } from '../absent.ts';
 import { tools } from '../tools/index.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import { VERSION_INFO } from '../zookeeper/znode-contents.ts';
-import { type HBaseScript, hbaseScript, loadScriptConfiguration } from './environment.ts';
+import { type HBaseScriptContext, hbaseScript, loadScriptConfiguration } from './environment.ts';
 
 interface Command {
   readonly about: string;
@@ -92,7 +92,7 @@ function toolNamed(name: string): string | undefined {
   return Object.hasOwn(tools, simpleName) ? simpleName : undefined;
 }
 
-function snapshotTool(script: HBaseScript, [name = '', ...args]: readonly string[]) {
+function snapshotTool(script: HBaseScriptContext, [name = '', ...args]: readonly string[]) {
   const program = Object.hasOwn(SNAPSHOT_TOOLS, name) ? SNAPSHOT_TOOLS[name] : undefined;
   if (program) return runProgram(script, program, args);
   const subcommands = `Subcommands:
@@ -107,7 +107,7 @@ function snapshotTool(script: HBaseScript, [name = '', ...args]: readonly string
 
 /** Runs the program as a child process and forwards signals to it. The real script uses `exec`. */
 async function runProgram(
-  { sys, variables }: HBaseScript,
+  { sys, variables }: HBaseScriptContext,
   program: string,
   args: readonly string[],
 ): Promise<number> {

@@ -7,7 +7,7 @@
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { bytesOf } from '../protocols/bytes.ts';
-import type { HBaseScript } from './environment.ts';
+import type { HBaseScriptContext } from './environment.ts';
 import {
   hbaseScript,
   loadScriptConfiguration,
@@ -37,7 +37,7 @@ const FOR_MOVER: Readonly<Record<string, string>> = {
 };
 const MASTER_PAUSE_MS = 60_000;
 
-interface ScriptCall extends HBaseScript {
+interface ScriptCall extends HBaseScriptContext {
   readonly flags: readonly string[];
   readonly forMover: readonly string[];
 }

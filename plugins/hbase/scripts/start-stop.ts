@@ -3,7 +3,7 @@
 import { recordRefusal } from '../../../core/plugin/internal.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import {
-  type HBaseScript,
+  type HBaseScriptContext,
   hbaseScript,
   loadScriptConfiguration,
   runDaemonScriptOnAll,
@@ -75,7 +75,7 @@ export const hbaseDaemons = hbaseScript({
 });
 
 /** @returns the refusal message if HBase is configured in a way that is not modelled */
-function refusedSetup(script: HBaseScript): string | undefined {
+function refusedSetup(script: HBaseScriptContext): string | undefined {
   const refused = (feature: string, hint: string) =>
     recordRefusal(script.sys, 'start-hbase.sh', feature, hint);
   if (!loadScriptConfiguration(script).read(hbaseKeys['hbase.cluster.distributed'])) {

@@ -13,7 +13,7 @@ import { oneIdentity } from './one-identity.ts';
 import { sameHistory } from './same-history.ts';
 import { staleWritesRefused } from './stale-writes-refused.ts';
 import { standbyServesNothing } from './standby-serves-nothing.ts';
-import { zookeeperElectsOnly } from './zookeeper-elects-only.ts';
+import { onlyZkfcUsesZooKeeper } from './zookeeper-elects-only.ts';
 
 /** All invariants by name. Scenarios use these names to disable an invariant. */
 export const invariants: Readonly<Record<string, InvariantDefinition>> = {
@@ -26,5 +26,5 @@ export const invariants: Readonly<Record<string, InvariantDefinition>> = {
   'newest-claim-obeyed': newestClaimObeyed,
   'last-replica-kept': lastReplicaKept,
   'one-identity': oneIdentity,
-  'zookeeper-elects-only': zookeeperElectsOnly,
+  'zookeeper-elects-only': onlyZkfcUsesZooKeeper,
 };

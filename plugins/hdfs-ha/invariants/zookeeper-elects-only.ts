@@ -5,7 +5,7 @@ import { msg } from '../../../core/plugin/internal.ts';
 
 const OTHERS: readonly string[] = ['NameNode', 'DataNode', 'JournalNode'];
 
-export const zookeeperElectsOnly = defineInvariant({
+export const onlyZkfcUsesZooKeeper = defineInvariant({
   summary: 'failover controllers are the only daemons of HDFS that use ZooKeeper',
   start: () => undefined,
   on: {

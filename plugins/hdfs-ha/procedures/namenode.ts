@@ -11,12 +11,12 @@ import type {
 import {
   addMasterToClient,
   dropsDirectory,
+  editsToAddMaster,
+  editsToSetIds,
   hostsWith,
   type IdList,
   idsOn,
   isHostList,
-  listIds,
-  listMaster,
   plannedKeys,
   refuseKeys,
   settingsReadBy,
@@ -119,7 +119,7 @@ function add(host: HostPlan, rollout: Rollout): void {
     addMasterToClient(client, list, id, host),
   );
   rollout.edit(`List ${name} among the NameNodes`, (other) =>
-    listMaster(other, list, id, { peer, added: host }),
+    editsToAddMaster(other, list, id, { peer, added: host }),
   );
   const run = 'hdfs namenode -bootstrapStandby -nonInteractive &> /dev/null';
   rollout.step(`Start ${ROLE} on ${name}`, [{ host: name, run }, rollout.start(name, ROLE)]);
@@ -142,7 +142,7 @@ function remove(host: HostPlan, rollout: Rollout): void {
   if (ids.length < 2) rollout.refuse('the last NameNode must stop to run without a standby');
   retire(host, rollout);
   rollout.edit(`Take ${host.name} out of the NameNodes`, (other) =>
-    listIds(other, list, ids, other),
+    editsToSetIds(other, list, ids, other),
   );
 }
 

@@ -47,7 +47,7 @@ export const CLIENT_INVARIANTS: Readonly<Record<string, InvariantDefinition>> = 
   'session-ends': sessionEnds,
 };
 
-/** By name. Scenarios can disable them by these names. */
+/** All ZooKeeper invariants, keyed by the name that a scenario uses to disable them. */
 export const invariants: Readonly<Record<string, InvariantDefinition>> = {
   ...ZAB_INVARIANTS,
   ...CLIENT_INVARIANTS,

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { basename, resolve, sep } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { exerciseName } from '../../../interactive/exercise/answer.ts';
-import { ANSWER_LIMIT_MS } from '../../../interactive/exercise/cpu-limit.ts';
+import { GRADING_CPU_LIMIT_MS } from '../../../interactive/exercise/cpu-limit.ts';
 import { decodeSubmittedText } from '../../../interactive/exercise/submission.ts';
 import { sum } from '../../../interactive/exercise/tutor.ts';
 import { stripControlChars } from '../../../interactive/shell/shell-io.ts';
@@ -54,7 +54,7 @@ export async function gradeCommand(
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
   const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
   const jobs = Math.min(flags.jobs ?? availableParallelism(), files.length);
-  const timeoutMs = flags.timeout === undefined ? ANSWER_LIMIT_MS : flags.timeout / 1_000;
+  const timeoutMs = flags.timeout === undefined ? GRADING_CPU_LIMIT_MS : flags.timeout / 1_000;
   const pool = new RunPool(jobs, 'inline');
   const graded: GradedAnswer[] = [];
   const begin = (at: number) => gradeAnswer(files[at]!, { exercises, pool, timeoutMs });

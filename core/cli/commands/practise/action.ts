@@ -1,7 +1,7 @@
 /** Implements `quorate practise`: the user repairs a cluster that does not work. */
 
 import { QuorateError } from '../../../errors/quorate-error.ts';
-import { ANSWER_LIMIT_MS, CpuLimit } from '../../../interactive/exercise/cpu-limit.ts';
+import { CpuLimit, GRADING_CPU_LIMIT_MS } from '../../../interactive/exercise/cpu-limit.ts';
 import { exerciseBreakpoints } from '../../../interactive/exercise/rules.ts';
 import { collectSolutions } from '../../../interactive/exercise/solutions.ts';
 import { type Language, languageForLocale } from '../../../interactive/exercise/texts.ts';
@@ -49,7 +49,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   const io: ShellIO = isTerminal
     ? new TerminalIO(() => live)
     : pipedSubmissionIO(seed, exercise.registry);
-  const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : ANSWER_LIMIT_MS);
+  const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : GRADING_CPU_LIMIT_MS);
   let startedAt = performance.now();
   const solved = () => {
     const took = humanDuration(performance.now() - startedAt);

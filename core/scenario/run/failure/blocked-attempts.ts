@@ -16,7 +16,7 @@ const MAX_ATTEMPT_EVENTS = 20;
 
 /** How many of the last events are searched for the source of a livelock. */
 const LIVELOCK_WINDOW = 200;
-/** A process is blamed for a livelock only if its last event is at most this long before the run hit its limit. */
+/** The busiest process is blamed for a livelock only if its last event is less than this long before the limit. */
 const MAX_LIVELOCK_GAP_US = 100_000;
 
 /** Returns the blocked attempts, oldest first. `since` is in microseconds. */

@@ -22,7 +22,7 @@ export function messageSignature(message: string): string {
   return shortenMessage(message).replace(/\d+/g, '#');
 }
 
-export interface KeySources {
+export interface ConfLookupContext {
   readonly registry: Registry;
   readonly cluster: ClusterPlan;
 }
@@ -31,7 +31,7 @@ export interface KeySources {
 export function confKeyInMessage(
   message: string,
   record: TraceRecord,
-  sources: KeySources,
+  sources: ConfLookupContext,
 ): string | undefined {
   const found = findConfKey(message.match(/[a-z][\w-]*(?:\.[\w-]+){2,}/g) ?? [], record, sources);
   return found?.value === undefined ? found?.key : `${found.key} = ${found.value}`;
@@ -41,7 +41,7 @@ export function confKeyInMessage(
 export function findConfKey(
   words: readonly string[],
   { lane }: TraceRecord,
-  { registry, cluster }: KeySources,
+  { registry, cluster }: ConfLookupContext,
 ): { readonly key: string; readonly value: string | undefined } | undefined {
   const host = cluster.hosts[lane - 1];
   for (const [name, { definition }] of registry.configurationFiles) {

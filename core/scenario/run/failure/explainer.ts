@@ -24,9 +24,9 @@ import { translatableTitle } from '../../step-parts.ts';
 import { WORKLOAD_KIND } from '../workloads/operations.ts';
 import { condenseCauseChain } from './condense.ts';
 import {
+  type ConfLookupContext,
   confKeyInMessage,
   findConfKey,
-  type KeySources,
   messageSignature,
   shortenMessage,
 } from './error-messages.ts';
@@ -320,7 +320,7 @@ function sampleEvenly<T>(items: readonly T[], maxItems: number): readonly T[] {
 }
 
 /** Formats the key of a time-out with its value: `syncLimit * tickTime = 10000 ms`. */
-function describeTimeoutKey(record: TraceRecord, sources: KeySources): string | undefined {
+function describeTimeoutKey(record: TraceRecord, sources: ConfLookupContext): string | undefined {
   const { key } = record.data;
   if (typeof key !== 'string' || key === '') return undefined;
   if (record.data.ms === undefined) return key;

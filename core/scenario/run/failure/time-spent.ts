@@ -21,7 +21,7 @@ interface Wait extends Period, Omit<TimeSpent, 'ms'> {
 const RANK = { beforeRecovery: 3, ofClient: 2, ofService: 1 } as const;
 /** Microseconds. Shorter waits are not listed. */
 const MIN_WAIT_US = 1_000_000;
-/** The approximate interval, in microseconds, at which a wait without a time-out is recorded in the trace. */
+/** A call without a time-out emits a trace event about this often while it waits, in microseconds. */
 const PING_INTERVAL = 60_000_000;
 
 export function explainOutage(

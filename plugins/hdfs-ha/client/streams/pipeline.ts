@@ -112,7 +112,7 @@ export class Pipeline {
     throw ioError('Unable to create new block.');
   }
 
-  /** Recovers the pipeline without the failed DataNode. Returns a fatal error, if any. @throws JavaException */
+  /** Drops the failed DataNode. Returns an error if none is left. @throws JavaException if a call fails */
   async rebuild(): Promise<JavaException | undefined> {
     const { clientName, namenode } = this.client;
     const { block: oldBlock, nodes, suspect } = this;

@@ -130,7 +130,7 @@ export class EditLogTailer {
     return count;
   }
 
-  /** Asks the active NameNode to roll its edit log. Returns false on a time-out, without cancelling the call. */
+  /** Asks the active NameNode to roll its edit log. False on failure or time-out; a late call is not cancelled. */
   private async askForRoll(): Promise<boolean> {
     const { sys, log, node } = this.core;
     log.info(LOGGER, 'Triggering log roll on remote NameNode');
