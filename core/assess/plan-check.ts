@@ -21,7 +21,7 @@ export class KeyChangeVerifier {
   }
 
   /**
-   * Returns the rows whose outage exceeds its target. Reruns the failed runs first, and stops if one is still too slow.
+   * Returns the rows that miss an outage target or newly lose data. Reruns failed runs first, and stops if one misses.
    * @throws Interrupted
    */
   async missedRows(): Promise<FailingRow[]> {

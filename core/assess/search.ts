@@ -258,7 +258,7 @@ export class KeyChangeSearch {
 
 type RowGroup = readonly [FailingRow, ...FailingRow[]];
 
-/** Groups rows that match the same failure modes. Such rows behave alike, so only each group's worst row is run. */
+/** Groups rows that match the same failure modes. They mostly behave alike, so only each group's worst row is run. */
 function groupSimilar(rows: readonly FailingRow[]): RowGroup[] {
   const signatureOf = ({ matches, fixable }: FailingRow) =>
     JSON.stringify([

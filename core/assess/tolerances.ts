@@ -122,7 +122,7 @@ async function tolerance(
   return { value: values[at] ?? 0, unit, isLowerBound: at === values.length - 1 };
 }
 
-/** For a worker role, narrows the trial to that worker's service, since no other clients are affected. */
+/** Narrows the trial to the services that depend on the role. For a worker role, that is only its own service. */
 function settingFor(role: string, setting: TrialConfig): TrialConfig {
   const { registry, services } = setting;
   const own = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));

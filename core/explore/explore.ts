@@ -172,7 +172,7 @@ class Explorer {
     }
     for (const diagnosis of diagnoses) {
       const group = await this.findings.add(diagnosis, number);
-      // Apply the fix to later storms, unless the user has accepted this cause and runs the cluster unfixed.
+      // Apply a fix that worked to later storms. An accepted cause gets none, since the user runs the cluster unfixed.
       if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
       const { lasting } = diagnosis.trial.storm;
       if (lasting && diagnosis.trial.symptom!.detail === RECOVERY_DURING_FAULT_STEP)

@@ -8,7 +8,7 @@ import { QuorateError } from '../../errors/quorate-error.ts';
 
 const IS_WINDOWS = process.platform === 'win32';
 
-/** Returns the edited text, or undefined if it is unchanged. @throws QuorateError shell/no-editor */
+/** Returns the new text, or undefined if it is unchanged or the editor fails. @throws QuorateError shell/no-editor */
 export function editText(name: string, text: string, fallbackEditor: string): string | undefined {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-edit-'));
   try {

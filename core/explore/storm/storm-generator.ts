@@ -25,14 +25,14 @@ interface InjectionPoint {
   /** How many storms have injected a fault at it. */
   tried: number;
   readonly isState: boolean;
-  /** The shortest storm that reached this point, keyed by the kind of the preceding fault. */
+  /** The storm that reached this point in the fewest steps, keyed by the kind of the preceding fault. */
   readonly reachedBy: Map<string | undefined, { storm: Storm; moment: EventAfterStep }>;
 }
 
 const HEALING: StormAction = { step: { heal: 'everything' } };
 const MAX_CORPUS = 500;
 const MAX_FAILURES = 2;
-/** After this many generated storms violate `nemesis.spare`, a storm without faults is run instead. */
+/** After this many draws with no fault, too many faults or a `nemesis.spare` violation, the base storm is run. */
 const MAX_DRAWS = 200;
 /** Events later than this after a fault are not used as injection points, since the faults would not overlap. */
 const MAX_DELAY_MS = 120_000;

@@ -10,8 +10,8 @@ import { IF_POSSIBLE, type StormAction, type Victim } from './storm.ts';
 import type { FaultTargets } from './storm-random.ts';
 
 /**
- * Finds the hosts, roles and ports that faults may target. Excludes `clients`, the workloads' hosts, which must stay
- * up to report results. `reach` is the coverage of the fault-free run.
+ * Finds the hosts, roles and ports that faults may target. `hosts` omits `clients`, the workloads' hosts, which must
+ * stay up to report results. `reach` is the coverage of the fault-free run.
  */
 export function findFaultTargets(
   { hosts }: ClusterPlan,

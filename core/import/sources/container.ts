@@ -23,7 +23,7 @@ export interface Variable {
 }
 
 export interface ContainerSpec {
-  /** All names of the container. The first, that of its Compose service or pod, names the simulated host. */
+  /** The name of the Compose service or Kubernetes workload, followed by the container's own names and aliases. */
   readonly names: readonly string[];
   readonly image: string;
   /** The container's argv: its entry point followed by its command. */

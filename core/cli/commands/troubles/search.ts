@@ -20,7 +20,7 @@ const STOP_WORDS =
   /\b(?:java|javax|org|apache|hadoop|zookeeper|io|ipc|ioexception|remoteexception|exception|error|warn|info|fatal)\b/g;
 
 export interface TroubleResult extends Trouble {
-  /** True if the match is ambiguous, because the query lacks the context that would confirm it. */
+  /** True if the query does not confirm this trouble: it lacks the needed context, or resembles several troubles. */
   readonly isCandidate: boolean;
 }
 

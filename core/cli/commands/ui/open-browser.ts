@@ -7,7 +7,7 @@ const PROGRAMS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** Opens the link with the platform's launcher, such as `xdg-open`. Returns false if the launcher is missing. */
+/** Opens the link with the platform's launcher, such as `xdg-open`. Returns false if the launcher cannot start. */
 export function openBrowser(link: string): Promise<boolean> {
   const [program = 'xdg-open', ...before] = PROGRAMS[process.platform] ?? [];
   return new Promise((resolve) => {

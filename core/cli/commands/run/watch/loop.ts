@@ -65,7 +65,7 @@ class Watch {
     return this.exitCode;
   }
 
-  /** Resolves when a file change or a key press requests a rerun. */
+  /** Resolves when a file change or a key press requests a rerun, or when the user quits. */
   private idle(): Promise<void> {
     this.printStatus(`watching ${pluralize(this.files.count, 'file')}   ${KEYS}`);
     return new Promise((resolve) => {
