@@ -12,7 +12,7 @@ export interface EventRef {
 
 /** The event that caused another, with an optional earlier event that explains a failure. */
 export interface Cause extends EventRef {
-  /** Explains a failure, e.g. the listener's exit for a refused connection. Kept until the next trace event. */
+  /** An explanatory event, e.g. the listener's exit for a refused connection. Kept until the next trace event. */
   readonly reason?: EventRef;
 }
 

@@ -19,7 +19,7 @@ export interface NotModelled {
   readonly notModelled: Text;
   /** What the simulation does instead, or cannot determine, as a clause. */
   readonly what: Text;
-  /** True if the program fails because the feature is missing. Such a failure never counts as an expected failure. */
+  /** True if the program fails because the feature is missing. A step that expects just any failure rejects this. */
   readonly isRefused?: boolean;
 }
 
@@ -43,7 +43,7 @@ export function describeCaveat(caveat: Caveat): readonly [string, string, Text] 
   ];
 }
 
-/** Part of every error message about an unmodelled feature. A step passes on such an error only if it expects this. */
+/** Part of every error message about an unmodelled feature. A step that expects such an error must match this text. */
 export const NOT_MODELLED = 'not modelled';
 
 const REFUSED_EXIT_CODE = 2;

@@ -1,6 +1,6 @@
 /**
- * The disk interface of a process. Every operation is a system call that runs with the permissions of the
- * process's user. Asynchronous operations wake the process when they complete.
+ * The disk interface of a process. It checks the permissions of the process's user, and operations that change the
+ * disk count as system calls. Asynchronous operations wake the process when they complete.
  */
 
 import { DiskAccess, ROOT } from './disk/access.ts';

@@ -383,7 +383,7 @@ export interface SpawnOptions {
   readonly stdout?: StreamTarget;
   /** The target of its standard error. */
   readonly stderr?: StreamTarget;
-  /** The user to run the child as. Only root may set it. */
+  /** The user to run the child as. Only a privileged process (root or setuid) may choose another user. */
   readonly user?: string;
   /**
    * The `java` command and its options, as `ps` shows them before the main class. The options have no effect, except

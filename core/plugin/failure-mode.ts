@@ -4,7 +4,7 @@ import type { ClusterPlan } from './cluster-plan.ts';
 
 /**
  * A failure mode explains a failed run if `matches` returns true and applying `change` prevents that failure.
- * For a mode without `change`, the run must instead pass once the faults that `needs` selects are removed.
+ * In `explore`, a mode without `change` instead requires the run to pass without the faults that `needs` selects.
  */
 export interface FailureMode {
   /** Whether a failure looks like this mode. */

@@ -41,7 +41,7 @@ export interface ImportSource {
   readonly listed: readonly {
     readonly names: readonly string[];
     readonly shown: readonly string[];
-    /** True if the container image is recognized, so the host runs exactly these roles. */
+    /** True if the source determines the host's roles, e.g. by a known image or an Ambari blueprint. */
     readonly isExact?: boolean | undefined;
     /** The environment variables of the host's container. */
     readonly variables?: ReadonlyMap<string, string> | undefined;

@@ -158,7 +158,7 @@ export function oneOrManySchema(inner: JsonSchema): JsonSchema {
   return { ...inner, type: [inner.type, 'array'].flat(), allOf: [{ items: inner }] };
 }
 
-/** Converts a default value from text to a boolean or number, if YAML would parse it as such. */
+/** Converts a default value from text to a boolean or an integer, if it is one. Returns other text unchanged. */
 export function toYamlScalar(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   return /^(0|-?[1-9]\d{0,14})$/.test(text) ? Number(text) : text;

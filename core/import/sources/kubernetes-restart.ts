@@ -31,7 +31,7 @@ export function readPod(
 ): Pod {
   const kind = owner.get('kind').text;
   const spec = kind === 'Pod' ? owner.get('spec') : owner.get('spec', 'template', 'spec');
-  // Count a Kubernetes Service as used if the files name it, or if it is the `serviceName` of a pod that they name.
+  // A Kubernetes Service is used if the files name it, or if they name a pod whose StatefulSet has it as `serviceName`.
   const isUsed = (service: string) =>
     words.has(service) || (words.has(name) && service === owner.get('spec', 'serviceName').text);
   const services = selecting.filter((service) => isUsed(nameOf(service)));

@@ -82,7 +82,7 @@ function rebasePaths(head: YAMLMap, from: string, to: string): void {
   }
 }
 
-/** Rewrites the file paths under `conf:` for a new folder. Any single-line string there is a path. */
+/** Rewrites the file paths under `conf:` for a new folder. A path is a single-line string, alone or in a list. */
 function rebaseConfPaths(conf: unknown, from: string, to: string): void {
   for (const { value } of isMap(conf) ? conf.items : []) {
     for (const layer of isSeq(value) ? value.items : [value]) {

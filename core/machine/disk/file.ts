@@ -28,7 +28,7 @@ export class File {
   owner = 'root';
   group = 'root';
   mode = 0o644;
-  /** True for an operating system binary, whose size does not count towards disk usage. */
+  /** True for an OS binary, `/etc/passwd` or `/etc/group`, whose own size does not count towards disk usage. */
   isSystem = false;
   modifiedMs = 0;
   /** A counter that is incremented whenever the content changes. */

@@ -53,7 +53,7 @@ export class HostNames {
     if (peer.lane === this.self.lane) this.self = peer;
   }
 
-  /** Whether `address` is a former address of this host. */
+  /** Whether `address`, the destination of a packet routed to this host, is one that the host no longer has. */
   isFormer(address: string): boolean {
     return (
       this.moved.byLane.has(this.self.lane) && (this.hostAt(address) ?? this.self) !== this.self
