@@ -46,7 +46,7 @@ export class ConfFileReducer {
   /** Keys that are referenced only from unread or secret values. */
   private readonly mentioned = new Set<string>();
 
-  /** @param steps the text of the user's scenario steps. Keys and variables that they mention count as read */
+  /** @param steps the text of the user's steps. Names that they use in `$x`, `${x}` or `-confKey x` count as read */
   constructor(
     clusters: readonly LoadedCluster[],
     private readonly secrets: Secrets,
@@ -139,7 +139,7 @@ export class ConfFileReducer {
     return interpreter + this.secrets.inText(reduced);
   }
 
-  /** Returns the value, or a placeholder if it is unread or secret. `name` is the file that has the key, if any. */
+  /** Returns the value or, for most unread or secret values, a placeholder. `name` is the key's file, if any. */
   reduceValue(name: string | undefined, writtenKey: string, value: string): string {
     const file = this.declared.get(name ?? '')?.definition;
     const key =

@@ -148,7 +148,7 @@ export class FaultTrials {
       waiting.includes(service) ||
       outages.some((outage) => outage.service === service.name && outage.ms > context.limitMs);
     const stopped = held.services.filter(isStopped).map((service) => service.name);
-    // If the run fails, repeat it with a repair at the end, because blocked clients cannot verify their data.
+    // Blocked clients cannot verify their data, so repeat a failed run with a repair, unless an invariant broke.
     const repair = [
       { wait: formatMillis(context.limitMs) },
       ...(isWholeHost ? [{ heal: 'all' }] : []),

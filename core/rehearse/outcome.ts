@@ -208,7 +208,7 @@ function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
     const output = clipped(
       outputLines(command).filter((line) => line && !/\bINFO\b|^\s+at /.test(line)),
     );
-    // If the command printed nothing, quote the failure's log lines, but only if they are from the same host.
+    // If no output is left after filtering, quote the failure's log lines, but only if they are from the same host.
     const lines = output.length > 0 || quote?.host !== command.host ? output : log;
     return { step: current?.number, kind: 'command', reason, log: lines };
   }

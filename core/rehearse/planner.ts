@@ -115,7 +115,7 @@ export class Planner implements Rollout {
       'Do so on each host with clients, and restart those that run. They read their files only once.';
     const added = this.steps.splice(count).map((step) => ({ ...step, why, preparesClients: true }));
     const position = this.steps.filter((step) => step.preparesClients).length;
-    // Record no states: the added steps change no daemon, so the rollback has nothing to undo.
+    // Record no states: the added steps change no daemon, so the rollback does not need them.
     this.steps.splice(position, 0, ...added.map((step) => ({ ...step, states: [] })));
   }
 

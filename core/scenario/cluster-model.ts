@@ -13,7 +13,7 @@ export type Systemd = Values<typeof SYSTEMD_OPTIONS>;
 
 export interface ClusterModel extends ClusterPlan {
   readonly file: string;
-  /** The plugins listed in the cluster file, resolved to absolute paths or built-in names. */
+  /** All loaded plugins, including required and implied ones, as absolute paths or built-in names. */
   readonly plugins: readonly string[];
   /** The scripts that run as roles; undefined if there are none. */
   readonly programs?: readonly ProgramPlan[];
@@ -29,7 +29,7 @@ export interface ClusterModel extends ClusterPlan {
     readonly unreachable: 'silent' | 'neighbour';
   };
   readonly disk: { readonly fsync: Micros; readonly capacityBytes: number };
-  /** The systemd settings. If undefined, nothing starts or restarts daemons except the scenario's steps. */
+  /** The systemd settings. If undefined, daemons start only at the request of a step, such as `run` or `heal`. */
   readonly systemd?: Systemd;
   /** The simulated clock at the start of the run, in epoch milliseconds. */
   readonly epochMs: number;

@@ -34,7 +34,7 @@ export interface ScenarioResult {
   readonly without: readonly { readonly invariant: string; readonly because: string }[];
   /** The scenario's `sometimes` checks, and whether each held in this run. */
   readonly sightings: readonly Sighting[];
-  /** Checks that held vacuously, because the process or event that they refer to never existed. */
+  /** Checks that held vacuously, because there was no process, event or operation output to check. */
   readonly vacuous: readonly VacuousCheck[];
   /** Points at which the real software may behave differently, earliest first. Absent if none. */
   readonly caveats?: readonly CaveatResult[];
@@ -43,7 +43,7 @@ export interface ScenarioResult {
   readonly workloads: readonly WorkloadResult[];
   /** Measures that plugins define, such as `zookeeper.without-leader`. */
   readonly measures: Readonly<Record<string, MeasureResult>>;
-  /** The failovers in this run: each time that a role moved from one host to another. */
+  /** The last failover of each role that a plugin's measure tracks, if it began during the timeline. */
   readonly takeovers?: readonly TakeoverResult[];
   /** With `-u`: the updates to write to the expected output in the scenario file. */
   readonly rewrites?: readonly Rewrite[] | undefined;
@@ -248,7 +248,7 @@ export interface Failure extends Translatable {
   readonly log?: LogQuote | undefined;
   /** `m1 QuorumPeerMain leader`: the state of the affected processes. */
   readonly state: readonly string[];
-  /** The CLI's exit code for this failure: 1 for a failed check, 3 for a defect in code. */
+  /** The CLI's exit code for this failure: 1 for an ordinary failure, 3 for a defect in code. */
   readonly exit: 1 | 2 | 3;
   readonly cure: string | undefined;
   /** A JavaScript stack, if a program threw. */

@@ -9,7 +9,7 @@ import { flattenChecks } from '../unsupported.ts';
 import { type Difference, type Duration, type Outcome, parseMeasuredDuration } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
 
-/** Compares measures strictly, with no allowance for a slow machine, because users base decisions on these figures. */
+/** Compares measures without adding the slack for slow machines, because users base decisions on these figures. */
 export async function compareMeasures(
   scenario: ScenarioModel,
   registry: Registry,

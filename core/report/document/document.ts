@@ -129,7 +129,7 @@ export function isAlarming({ tone }: Field): boolean {
 export interface Check {
   readonly name: string;
   readonly failure?: { readonly message: string; readonly blocks: readonly Block[] } | undefined;
-  /** The reason why the check was skipped, if it was. */
+  /** Why the check is reported as skipped: it did not run, or its failure does not count. */
   readonly skipped?: string | undefined;
 }
 

@@ -87,7 +87,7 @@ export class Supervisor {
     await Promise.all(hosts.map((host) => this.start(host, isWanted)));
   }
 
-  /** Turns automatic restarts on or off. Needed after `heal`, when daemons exit on finding that they were replaced. */
+  /** Turns on or off the restarts after `heal: everything`, when daemons exit on finding that they were replaced. */
   keepRunning(isOn: boolean): void {
     this.isHealing = isOn;
     if (isOn) this.restarts.clear();

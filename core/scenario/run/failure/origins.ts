@@ -27,7 +27,7 @@ interface Node {
   /** The condition that made the event fail: a silent peer, a closed port, a full disk. */
   readonly obstacle: Node | undefined;
   readonly reacts: boolean;
-  /** Whether the event or any ancestor is a disturbance: a fault, a power loss, or a paused or dead process. */
+  /** Whether the event or any ancestor is a disturbance: a fault, a power loss, a pause or a daemon's non-zero exit. */
   readonly isBroken: boolean;
 }
 
