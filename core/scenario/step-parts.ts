@@ -67,7 +67,7 @@ export interface TimeLimit {
 }
 
 export interface ExpectedResult extends RunExpectation {
-  /** The expected exit code. If undefined, a command that exits must return 0. */
+  /** The expected exit code. If undefined, a `run` command that exits must return 0. */
   readonly exit: ExitMatcher | undefined;
   readonly at: Span | undefined;
 }

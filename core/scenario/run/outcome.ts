@@ -60,7 +60,7 @@ export interface StepScope {
   readonly path: string;
   readonly depth: number;
   readonly setup: boolean;
-  /** True inside a branch of `parallel`. */
+  /** True if the step runs concurrently with others: in a branch of `parallel`, or requested by an external client. */
   readonly beside?: boolean;
   /** True for a step that was entered interactively. The failure of such a step does not end the run. */
   readonly byHand?: boolean;

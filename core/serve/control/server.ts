@@ -20,7 +20,7 @@ export interface ControlServer {
   close(): Promise<void>;
 }
 
-/** The HTTP status for each error code. Codes that are not listed get 400. */
+/** The HTTP status for each error code. Any other `QuorateError` gets 400, and an unexpected exception gets 500. */
 const STATUS: Partial<Record<ErrorCode, number>> = {
   'serve/no-token': 401,
   'serve/foreign-host': 403,

@@ -5,7 +5,7 @@
  */
 import type { AwaitedPeer, System, Timer } from '../../machine/system.ts';
 
-/** Pings are sent at least every 10 s, and up to 1 s early so that a second ping fits before the read time-out. */
+/** Pings are sent at least every 10 s, and up to 1 s early so that the second ping is not missed. */
 const PING_INTERVAL_MAX_MS = 10_000;
 const PING_MARGIN_MS = 1000;
 /**

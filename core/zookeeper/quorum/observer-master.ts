@@ -34,7 +34,7 @@ interface ObserversServer {
 
 export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerReports {
   readonly isForObserversOnly = true;
-  /** Unused, since followers do not count ticks. A silent observer is detected by the syncLimit read time-out. */
+  /** Has no effect, since followers do not count ticks. The syncLimit read time-out detects a silent observer. */
   readonly nextAckDeadline = 0;
   private readonly handlers = new Set<LearnerHandler>();
   /** The last committed transactions, for synchronizing observers. */

@@ -14,7 +14,7 @@ export interface SaslClient extends SaslMechanism {
 }
 
 /**
- * Starts the client's SASL login. Returns undefined if the JVM has no JAAS file.
+ * Starts the client's SASL login. Returns undefined if the JVM has no JAAS file or `zookeeper.sasl.client` is false.
  * @throws LoginError or JaasError if the file has no usable login. The Java client then continues unauthenticated
  */
 export function clientLogin(

@@ -64,7 +64,7 @@ export class CommitMetrics {
     this.issued(this.sys.clock.monotonic() - read.queuedMs);
   }
 
-  /** Records a finished commit. `reads` counts the reads that it unblocked, or is undefined if none were queued. */
+  /** Records a finished commit. `reads` counts the reads that it unblocked, and is undefined for a remote commit. */
   done(reads: number | undefined): void {
     const { metrics } = this;
     if (reads !== undefined) metrics.reads_after_write_in_session_queue.add(reads);

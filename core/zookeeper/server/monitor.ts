@@ -7,7 +7,7 @@ import type { ConnectedClients } from './connected-clients.ts';
 import { quotaSums } from './quota-gauges.ts';
 import type { ZooKeeperServer } from './server.ts';
 
-/** The file descriptor gauges are not simulated. They report a typical open count and a typical limit. */
+/** File descriptors are not simulated. The gauges report this count plus one per connection, and a fixed limit. */
 const OPEN_FILES = 48;
 const MAX_OPEN_FILES = 20_000;
 

@@ -70,7 +70,7 @@ export function formatSessionDump(server: ZooKeeperServer, clients: ConnectedCli
   ].join('');
 }
 
-/** Formats the local sessions, then the global sessions. The "Global" heading appears only if both are listed. */
+/** Formats the local sessions, then the global ones. A global expiry queue says "Global" only after a local queue. */
 function sessionsText(server: ZooKeeperServer): string {
   const { db } = server;
   const { queues } = server.sessions;

@@ -56,7 +56,7 @@ export class Database {
   tree = DataTree.fresh();
   /** Negotiated time-outs in ms, by session id. */
   sessions = new Map<bigint, number>();
-  /** True if the server found no data on disk and created an empty database. The caller must write a snapshot. */
+  /** True if the server found no data on disk and is allowed to start empty. The caller must write a first snapshot. */
   isNew = false;
   readonly log: TxnLog;
   readonly snapshotDirectory: string;

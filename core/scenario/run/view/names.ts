@@ -31,7 +31,7 @@ export class BoundNames {
     private readonly faults: StepHandle[] = [],
   ) {}
 
-  /** Copies names into an inner scope: all names for a loop (`closed`), or the listed names for an included file. */
+  /** Copies names into an inner scope: all for `closed` (a loop or `choose`), or those listed for an included file. */
   inner(seen: 'closed' | readonly string[]): BoundNames {
     const copy = this.branch();
     if (seen === 'closed') return copy;

@@ -1,4 +1,4 @@
-/** Resolves selectors to hosts and running processes. Processes are ordered by the rank that they report. */
+/** Resolves selectors to hosts and running processes. To pick one process in a state, takes the highest-ranked one. */
 
 import { concat, msg, type Text, TranslatableError } from '../../../errors/message.ts';
 import type { ProcessView } from '../../../plugin/define.ts';

@@ -145,7 +145,7 @@ class ProcessOperations implements Operations {
   }
 }
 
-/** Serializes to JSON, including `Map`s. Plain `JSON.stringify` yields `{}` for them, hiding different responses. */
+/** Serializes to JSON. Throws for a `Map` or the like, which would become `{}` and make different responses equal. */
 function toJson(data: unknown): string {
   return JSON.stringify(data ?? null, (_, value: unknown) => {
     const type = Object.prototype.toString.call(value);
