@@ -18,7 +18,7 @@ const COMMON_FILES = ['core-site.xml', 'hdfs-site.xml', 'hadoop-env.sh'];
 const HBASE = ['HMaster', 'HRegionServer'];
 const HDFS_CLIENTS = ['ResourceManager', 'NodeManager', 'JobHistoryServer', ...HBASE];
 
-/** Maps key patterns to the roles that read them; the first match wins. Other keys are read by every role. */
+/** Maps key patterns to the roles that read them (first match wins). Other keys: every role that loads the file. */
 const READERS: readonly (readonly [RegExp, readonly string[] | 'all'])[] = [
   [/kerberos|keytab/, 'all'],
   [/^(ha\.(zookeeper\.quorum|health-monitor)|dfs\.ha\.fencing)/, ['DFSZKFailoverController']],

@@ -1,4 +1,4 @@
-/** Configuration checks that warn about clusters in which HBase would not start. */
+/** Configuration checks that warn about clusters in which HBase would not start or keep working. */
 
 import type { Advice, AdviceDefinition } from '../../core/plugin/index.ts';
 import {

@@ -30,7 +30,7 @@ export function encodeMessage(message: TlsMessage): Uint8Array {
 
 /**
  * Reads the first TLS record. Returns undefined if it is incomplete, and `plain` if the bytes are not TLS.
- * `message` is undefined if the record comes from a real TLS implementation rather than a simulated program.
+ * `message` is undefined if no simulated program wrote the record, as in a real TLS handshake.
  */
 export function readMessage(
   bytes: Uint8Array,

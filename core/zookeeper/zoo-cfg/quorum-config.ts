@@ -105,7 +105,7 @@ export interface QuorumConfig {
   /** The complete text of `zoo.cfg` as read at start-up. */
   readonly initialConfig?: string;
   readonly snapCount: number;
-  /** The number of bytes written to the transaction log that triggers a snapshot. */
+  /** A snapshot is taken after a random number of logged bytes between half of this limit and the limit. */
   readonly snapSizeLimitBytes: number;
   /** Maximum size of a log file in bytes; below 1: no limit. */
   readonly txnLogSizeLimitBytes: number;

@@ -1,5 +1,5 @@
 /**
- * Validates all numeric keys when a simulated daemon starts, as a real daemon does, including keys that
+ * Validates the configured numeric keys that a real daemon parses at start-up, including keys that
  * Quorate reads later or never. Records a caveat for a value that the real daemon might reject.
  */
 

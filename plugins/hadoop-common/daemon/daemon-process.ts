@@ -51,7 +51,7 @@ export class DaemonProcess extends HadoopProcess {
     }
   }
 
-  /** Adds a JVM shutdown hook, which runs on every exit except SIGKILL. */
+  /** Adds a JVM shutdown hook. It runs on an orderly exit, but not if the process is killed or halts. */
   atExit(hook: () => void): void {
     this.hooks.push(hook);
   }

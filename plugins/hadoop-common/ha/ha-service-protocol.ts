@@ -22,7 +22,7 @@ export interface HAServiceProtocol {
 }
 
 export interface ZKFCProtocol {
-  /** Releases the lock and stays out of the election for `millisToCede`. With -1, rejoins immediately. */
+  /** Releases the lock and stays out of the election for `millisToCede`. With -1, only lifts an earlier ban. */
   cedeActive(params: { millisToCede: number }): null;
   /** Makes the local service active if possible. @throws ServiceFailedException */
   gracefulFailover(params: Record<string, never>): null;

@@ -15,7 +15,7 @@ const LENGTH_BYTES = 4;
 
 /** The type tag for signed integers, which extends core's codec. */
 const SIGNED = 11;
-/** The largest magnitude for zigzag encoding, which doubles the number and must stay exact. */
+/** Only smaller magnitudes are zigzag-encoded, because the encoding doubles the number and must stay exact. */
 const SIGNED_LIMIT = 2 ** 51;
 
 /** Encodes like protocol buffers: each message is self-contained, omits unset fields and zigzags integers. */

@@ -29,7 +29,7 @@ hadoop_add_classpath() {
 
 /**
  * Runs an environment file with the variables of a script; a missing one is ignored.
- * @returns the exit code, if the file calls `exit`
+ * @returns the exit code, if the file ends the script, for example with `exit`
  */
 export async function runEnvFile(
   sys: System,

@@ -35,7 +35,7 @@ export function tokenFor(identifier: TokenIdentifier, service: string): Token {
   return { identifier, password: passwordOf(identifier), service };
 }
 
-/** Creates the `ClientToAMToken` that the ResourceManager issues for calls to an ApplicationMaster. */
+/** Creates a `ClientToAMToken` for calls to an ApplicationMaster. In YARN, the ResourceManager issues this token. */
 export function tokenForMaster(owner: string): Token {
   const none = { renewer: '', issuedMs: 0, maxMs: Number.MAX_SAFE_INTEGER, sequence: 0 };
   return tokenFor({ kind: 'YARN_CLIENT_TOKEN', owner, ...none }, '');

@@ -73,7 +73,7 @@ export class EditLog {
   private async switchTo(path: string, file: DFSOutputStream): Promise<void> {
     const old = this.file;
     this.path = path;
-    // Roll an idle WAL as soon as it loses a replica, as HBase does, instead of waiting for the next edit.
+    // Roll an idle WAL as soon as a failed DataNode cannot be replaced, instead of waiting for the next edit.
     file.onBroken?.(({ message }) => {
       const isIdle = this.file === file && !this.isWriting;
       if (isIdle && message.includes('Failed to replace a bad datanode')) void this.mark();
@@ -142,7 +142,7 @@ export class EditLog {
     }
   }
 
-  /** Writes to the current file. Returns false if it is broken. @throws JavaException if no DataNode is available */
+  /** Writes to the current file. Returns false if it is broken. @throws JavaException if a new file gets no DataNode */
   private async tryStore(bytes: Uint8Array): Promise<boolean> {
     try {
       await this.file?.write(bytes);

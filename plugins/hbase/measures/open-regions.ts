@@ -11,7 +11,7 @@ interface Region {
   readonly table: string;
   /** The processes (`host pid`) that have the region open. */
   readonly on: Set<string>;
-  /** Since when no server has had the region open, in microseconds. Undefined while the region is open. */
+  /** Since when no server has had the region open, in microseconds. Undefined if it is open or closed on purpose. */
   closedSince: number | undefined;
 }
 

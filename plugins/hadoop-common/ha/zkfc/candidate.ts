@@ -89,7 +89,7 @@ export class Candidate implements HealthListener {
     });
   }
 
-  /** Gives up the active role and leaves the election for `banMs`. With 0 or less, rejoins the election. */
+  /** Gives up the active role and leaves the election for `banMs`. With 0 or less, only lifts an earlier ban. */
   async cede(banMs: number, { user, address }: RpcCall): Promise<void> {
     await this.withBothLocks(async () => {
       if (banMs <= 0) {

@@ -21,7 +21,7 @@ interface Transit {
   readonly target?: ServerName;
   /** For a `MOVE`: the server that the region leaves. */
   readonly from?: ServerName;
-  /** Set if the region's server died during the close. The region must then be reopened and closed again. */
+  /** For an `UNASSIGN`: set if the server died during the close. The region must then be reopened and closed again. */
   readonly mustReopen?: boolean;
 }
 
