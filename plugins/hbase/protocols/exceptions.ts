@@ -40,7 +40,7 @@ export const HBASE_EXCEPTION = {
   serverStopped: 'org.apache.hadoop.hbase.regionserver.RegionServerStoppedException',
   serverNotRunningYet: 'org.apache.hadoop.hbase.ipc.ServerNotRunningYetException',
 
-  // After these, the client waits and retries.
+  // After these, the client waits and retries. Only `retriesExhausted` is final.
   pleaseHold: 'org.apache.hadoop.hbase.PleaseHoldException',
   masterNotRunning: 'org.apache.hadoop.hbase.MasterNotRunningException',
   regionTooBusy: 'org.apache.hadoop.hbase.RegionTooBusyException',

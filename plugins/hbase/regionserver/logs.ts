@@ -15,7 +15,7 @@ const ROLL_BYTES = 134_217_728;
 export class WalManager {
   private readonly main: EditLog;
   private meta: EditLog | undefined;
-  /** Rolled WAL files that are not archived yet, each with the highest sequence id per region in it. */
+  /** Rolled WAL files that are not archived yet, each with the highest sequence id per region at its roll. */
   private old: { readonly path: string; readonly last: ReadonlyMap<string, number> }[] = [];
   /** The highest sequence id per region, across all WAL files. */
   private readonly last = new Map<string, number>();

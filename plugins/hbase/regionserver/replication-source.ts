@@ -17,7 +17,7 @@ import type { WalEntry } from './store-file.ts';
 
 const LOG = 'regionserver.ReplicationSource';
 const REPLICATION_EXCEPTION = 'org.apache.hadoop.hbase.replication.ReplicationException';
-/** The number of WAL entries between updates of the position in ZooKeeper. */
+/** The maximum number of WAL entries between updates of the position in ZooKeeper. */
 const BATCH = 100;
 const RETRY_MS = 1_000;
 

@@ -130,7 +130,7 @@ export class HBaseServer {
     this.sys.exit(1);
   }
 
-  /** Writes this server's znode to `HBASE_ZNODE_FILE`, so that the scripts can delete the znode after a crash. */
+  /** Writes the znode's path (for a master, its server name) to `HBASE_ZNODE_FILE`, for clean-up after a crash. */
   rememberZnode(text: string): void {
     const path = this.sys.env.get('HBASE_ZNODE_FILE');
     if (path !== undefined) this.sys.disk.write(path, text);

@@ -107,7 +107,7 @@ export class ZKWatcher {
     await this.retrying((zk) => unless('nodeExists', zk.create(path, rawBytes(content))));
   }
 
-  /** Sets the data of a znode. A missing znode is created first, in a separate write. */
+  /** Sets the data of a znode. If that fails because the znode is missing, creates it with this data. */
   async set(path: string, content: Bytes): Promise<void> {
     this.wrote(path);
     const data = this.dataOf(content);

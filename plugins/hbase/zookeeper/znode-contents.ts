@@ -50,7 +50,7 @@ export const VERSION_INFO = {
 export const regionServerContent = (infoPort: number): Bytes =>
   encodeWithMagic(RegionServerInfoSchema, { infoPort, versionInfo: VERSION_INFO });
 
-/** Encodes a znode in `/hbase/namespace`. Unlike other znodes, it has no `PBUF` magic prefix. */
+/** Encodes a znode in `/hbase/namespace`, which has no `PBUF` magic prefix. */
 export function namespaceContent({ name, configuration }: NamespaceDescriptor): Bytes {
   const message = create(NamespaceDescriptorSchema, {
     name: rawBytes(bytesOfText(name)),

@@ -62,7 +62,7 @@ export const dataNode = daemon({
   failed: ({ log }, why) => log.error(DATANODE_LOG, 'Exception in secureMain', why),
 });
 
-/** Whether a host runs a DataNode: it is listed in `workers` or, without that file, has a nameservice configured. */
+/** Whether a host runs a DataNode: it is in `workers` or, without that file, has a nameservice or a NameNode. */
 function runsOn(host: Omit<HostPlan, 'roles'>): boolean {
   const hasOnlyYarn = host.conf['yarn-site.xml'] && !host.conf['hdfs-site.xml'];
   if (hasOnlyYarn) return false;

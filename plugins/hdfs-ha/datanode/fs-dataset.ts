@@ -23,7 +23,7 @@ export const DATASET_LOG = 'impl.FsDatasetImpl';
 const EMPTY_POOL_BYTES = 6 * 4096;
 
 interface CreateOptions {
-  /** Whether the new replica is a transferred copy, which may replace an older replica. */
+  /** Whether this is a copy for a write pipeline (a `TRANSFER_` stage), which may replace any older replica. */
   readonly isTransfer?: boolean;
   readonly type?: StorageType | undefined;
 }

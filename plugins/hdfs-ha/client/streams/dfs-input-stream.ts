@@ -1,6 +1,6 @@
 /**
  * Reads a file. Each block is read from the first DataNode that works, and failed DataNodes are skipped
- * from then on. When all have failed, the reader backs off and asks the NameNode for new block
+ * until all have failed. The reader then backs off and asks the NameNode for new block
  * locations.
  */
 

@@ -112,7 +112,7 @@ export class Pipeline {
     throw ioError('Unable to create new block.');
   }
 
-  /** Drops the failed DataNode. Returns an error if none is left. @throws JavaException if a call fails */
+  /** Reconnects without the failed DataNode, if any. Returns a fatal error, if there is one. @throws JavaException */
   async rebuild(): Promise<JavaException | undefined> {
     const { clientName, namenode } = this.client;
     const { block: oldBlock, nodes, suspect } = this;

@@ -8,7 +8,7 @@ import { PathData } from './path-data.ts';
 
 const ONLY_OWNER = 0o700;
 
-/** Moves a path to the trash. Returns false if the trash is disabled or the path is already inside it. */
+/** Moves a path to the trash. Returns false if the trash is disabled, the path is inside it, or the rename fails. */
 export async function moveToTrash(context: ShellContext, item: PathData): Promise<boolean> {
   if (context.trashIntervalMs <= 0) return false;
   const { fs, path } = item;

@@ -14,7 +14,7 @@ import { PendingDatanodeMessages, type ReportedReplica } from './pending-message
 import type { Redundancy } from './redundancy.ts';
 
 export class BlockReports {
-  /** Whether to queue reports about unknown blocks, which may be in edits that are not applied yet. */
+  /** Whether to queue reports that look corrupt or have a future generation stamp, as edits may be unapplied. */
   postponing = true;
   private readonly queued: PendingDatanodeMessages;
 

@@ -59,7 +59,7 @@ export class Redundancy {
     this.needed.update(block, needed, urgency ?? replicationPriority(count, expected));
   }
 
-  /** Whether the good replicas span at least two racks. Always true in a single-rack cluster. */
+  /** Whether the good replicas span enough racks. Always true in a single-rack cluster, and for internal blocks. */
   isSpread(block: BlockInfo): boolean {
     if (!this.blocks.datanodes.hadRacks || block.group) return true;
     const nodes = [...block.storages].map(({ node }) => node);

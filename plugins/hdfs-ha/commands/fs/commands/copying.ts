@@ -1,7 +1,7 @@
 /**
  * Commands with sources and a destination, which is their last argument.
  *
- * With several sources, the destination must be a directory. A file is written under a temporary
+ * With several sources, the destination must be a directory. Without `-d`, a file is written under a temporary
  * name and then renamed, so that readers never see a partial file. An existing file is overwritten
  * only with `-f`.
  */

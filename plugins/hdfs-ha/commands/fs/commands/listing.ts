@@ -9,7 +9,7 @@ import { globPattern } from '../glob-pattern.ts';
 import type { PathData } from '../path-data.ts';
 import { mayAccess } from '../permission.ts';
 
-/** `-ls`. Column widths only grow from one directory to the next; only the EC policy column is resized. */
+/** `-ls`. Column widths only grow during a call, except that the EC policy column is sized for each directory. */
 export const ls: FsCommand = {
   min: 0,
   flags: ['C', 'd', 'h', 'q', 'R', 't', 'S', 'r', 'u', 'e'],
