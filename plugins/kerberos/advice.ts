@@ -1,4 +1,4 @@
-/** Warns if a `krb5.conf` does not point to any KDC in the cluster. */
+/** Warns about each KDC in a `krb5.conf` whose name matches no host of the cluster. */
 
 import { type AdviceDefinition, isNamed } from '../../core/plugin/index.ts';
 import { namedKdcs } from './named-kdcs.ts';

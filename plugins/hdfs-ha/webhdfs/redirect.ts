@@ -17,7 +17,7 @@ import { fileNotFound } from './remote-exception.ts';
 interface Redirected {
   /** Parameters that the DataNode gets, and their defaults. */
   readonly passes: Readonly<Record<string, string | undefined>>;
-  /** Whether the operation reads data, so that a DataNode with a replica is preferred. */
+  /** Whether a DataNode with a replica of the file is preferred, as for reads and appends. */
   readonly reads: boolean;
 }
 

@@ -61,7 +61,7 @@ export function checkSizeLimit(limit: SizeLimit, count: number): void {
   if (past !== undefined) throw new NotModelled(past);
 }
 
-/** Reports a caveat for each given option that has no effect. @param lacks what is missing, by option letter */
+/** Reports a caveat for each given option that has no effect. @param lacks the caveat's text, by option letter */
 export function reportIgnoredOptions(
   sys: System,
   command: string,

@@ -7,7 +7,7 @@ export abstract class Jump extends Error {
   }
 }
 
-/** Thrown by `exit`. */
+/** Makes the shell exit: `exit`, a failure under `set -e`, or a failed expansion in a non-interactive shell. */
 export class ExitShell extends Jump {}
 
 /** Ctrl-C, or a failed expansion in an interactive shell: skips the remaining commands. */

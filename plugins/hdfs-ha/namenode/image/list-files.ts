@@ -1,4 +1,4 @@
-/** Emits a trace event with a digest of the namespace at a transaction, for the invariant `checkpoints-match`. */
+/** Emits a trace event with a digest of all inode ids and paths at a txid, for the invariant `checkpoints-match`. */
 
 import { encodeUtf8 } from '../../../../core/plugin/internal.ts';
 import { pathOf, walk } from '../namesystem/inode.ts';

@@ -105,7 +105,7 @@ function listing(ns: Namesystem, src: string, startAfter: string) {
   };
 }
 
-/** Fails in safe mode if a block has no location yet, so it is not taken for lost. @throws SafeModeException */
+/** In safe mode or on an observer, fails if a block has no location, as it may be unreported. @throws JavaException */
 function checkLocated(ns: Namesystem, src: string, { blocks }: LocatedBlocks): void {
   if (blocks.every(({ locations }) => locations.length > 0)) return;
   if (ns.inSafeMode) ns.checkSafeMode(`Zero blocklocations for ${src}`);

@@ -76,7 +76,7 @@ export class NamesystemSafeMode {
     });
   }
 
-  /** Throws in safe mode; retriably on an active HA NameNode. @throws SafeModeException, RetriableException */
+  /** @throws SafeModeException in safe mode, or RetriableException in an active HA NameNode's startup safe mode */
   check(refusal: string, isHAActive: boolean): void {
     if (!this.on) return;
     const text = `${refusal}. Name node is in safe mode.\n${this.tip} NamenodeHostName:${this.sys.host.name}`;
