@@ -100,7 +100,7 @@ const assumed: AdviceDefinition = {
   },
 };
 
-/** The host name in each `server.N` line, paired with the line's key. */
+/** The key and host name of each `server.N` line, except lines with a loopback or wildcard address. */
 export function namedServers(host: HostPlan): [key: string, name: string][] {
   return serverEntries(host).flatMap(([key, value]) => {
     const name = value.split(':')[0]?.trim() ?? '';

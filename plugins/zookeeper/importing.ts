@@ -108,7 +108,7 @@ export const importing: ImportHints = {
     if (image === BITNAMI) return image.keys[key]?.[0] ?? `ZOO_CFG_${key.replaceAll('.', '_')}`;
     return image?.keys[key]?.[0];
   },
-  // Models these probe scripts as `ruok`, which a server answers as soon as it listens, even without a quorum.
+  // Models these scripts as a port check: they send `ruok`, which a listening server answers even without a quorum.
   probeCommand(command) {
     const [script, port = '2181'] =
       /^\S*\b(?:zookeeper-ready|zkOk\.sh)(?: (\d+))?$/.exec(command) ?? [];
@@ -254,7 +254,7 @@ function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
   return [{ why, conf: { [FILE]: Object.fromEntries(own) } }];
 }
 
-/** Replaces `0.0.0.0` in a server's own `server.N` line with its host name, if another imported file names it. */
+/** Replaces `0.0.0.0` in a server's own `server.N` line with a name from another imported file, or `zookeeperN`. */
 function ownAddress(host: HostPlan, named: readonly NamedHost[]): MissingConf[] {
   const short = (name: string) => (/^[\d.]+$/.test(name) ? name : name.split('.')[0]);
   const others = namedServers(host).map(([, name]) => short(name));

@@ -58,7 +58,7 @@ function add(host: HostPlan, rollout: Rollout): void {
   rollout.update(ROLE);
 }
 
-/** Stops the server before reconfiguring: if it stayed leader, peers that no longer list it could not follow it. */
+/** Stops the server before editing `zoo.cfg`: if it stayed leader, peers that no longer list it could not follow. */
 function remove(host: HostPlan, rollout: Rollout): void {
   const peers = peersOf(host, rollout);
   const edits = (other: HostPlan) =>
@@ -109,7 +109,7 @@ function listing(added: HostPlan, peers: readonly HostPlan[]) {
   return (host: HostPlan, wanted: HostPlan): SettingEdit[] => {
     if (![added, ...peers].some(({ name }) => name === host.name)) return [];
     return [...new Set([...members, ...serverKeys(host)])].map((key) => {
-      // Copies a server's line from another host's file, because its own file may have 0.0.0.0 as the address.
+      // Prefers the host's own version of each line, because a server may list itself as 0.0.0.0.
       const sources = key === keyOf(added) ? [wanted, added] : [host, ...peers];
       const lines = sources.flatMap((source) => zooCfgKeys(source)[key] ?? []);
       return { file: FILE, key, after: members.has(key) ? lines[0] : undefined };

@@ -30,7 +30,7 @@ import type {
 import { type Enqueue, LocalReplay } from './replay.ts';
 import { type FinishedRun, runAndCollect } from './run.ts';
 
-/** Caps the trace at about 0.5 GB of memory. A busy ZooKeeper emits far fewer events in ten minutes. */
+/** The most events that the page inspects (0.5 GB of memory). A busy ZooKeeper emits far fewer in ten minutes. */
 const MAX_EVENTS = 1_000_000;
 
 export function openEngine(): Engine {

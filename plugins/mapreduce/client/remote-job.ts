@@ -1,7 +1,7 @@
 /**
  * The client's proxy for a job. Calls go to the ApplicationMaster while the application runs, and to the
  * JobHistoryServer if it has finished or is unknown. Otherwise they are answered from the application report.
- * After a failure, the server is looked up again: without limit for an ApplicationMaster, else up to three times.
+ * A failed call is retried after a new lookup: without limit for an ApplicationMaster, else up to three attempts.
  */
 
 import {

@@ -9,7 +9,7 @@ import { serializeWritable } from '../io/writable.ts';
 import type { AnyJobType, TaskContext } from '../jobs/job-type.ts';
 import type { TaskProcess } from './task-process.ts';
 
-/** The map function's share of a map task's progress. Sorting the output accounts for the remainder. */
+/** The map function's share of a map task's progress if the job has reduce tasks. Sorting accounts for the rest. */
 const MAP_PHASE = 0.667;
 
 type Value = unknown;

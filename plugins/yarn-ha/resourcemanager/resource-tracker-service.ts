@@ -179,7 +179,7 @@ export class ResourceTrackerService implements Protocol {
     if (node) this.remove(node, 'LOST');
   }
 
-  /** `-refreshNodes`: decommissions newly excluded nodes, either at once or gracefully. */
+  /** `-refreshNodes`: decommissions the nodes that the host lists do not allow, either at once or gracefully. */
   refreshNodes(graceful: GracefulTimeout | undefined): void {
     const { nodes, process } = this.context;
     this.decommissioning.recommission();

@@ -18,7 +18,7 @@ export interface CliCommand extends Partial<Omit<CommandSyntax, 'parser'>> {
   readonly usage: string;
   /** The minimum number of arguments, counting the command name. With fewer, the usage is printed. */
   readonly arity: number;
-  /** Describes the deprecated syntax `name path [watch]`, whose last argument has been replaced by `-w`. */
+  /** A deprecated syntax whose last argument is now an option. With `watch`, that argument is treated as `-w`. */
   readonly deprecated?: { readonly old: string; readonly now: string; readonly watch: boolean };
   run(context: CliContext, options: CommandLine): Promise<void>;
 }

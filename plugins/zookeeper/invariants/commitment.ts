@@ -1,6 +1,6 @@
 /**
- * Commitment: a server applies and serves only transactions that a leader has committed or that are in its initial
- * history. A follower or observer serves clients only in an epoch whose leader is established.
+ * Commitment: a server applies and serves only transactions that a leader has committed or began its epoch
+ * with. A follower or observer serves clients only in an epoch whose leader is established.
  */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';

@@ -69,7 +69,7 @@ export class MembershipHistory {
     this.reported.set(server, [...(this.reported.get(server) ?? []), version]);
   }
 
-  /** Clears a server's reported memberships when it starts or stops leading or following. */
+  /** Clears a server's reported memberships at startup, and when it stops leading or following. */
   recovered(event: TraceEvent): void {
     this.servers.recordId(event);
     this.reported.delete(this.servers.keyOf(event));

@@ -1,6 +1,6 @@
 /**
  * Quorum: a leader commits only what a quorum of voters has on disk (`logged`). A reconfiguration needs quorums
- * of both the old and the new membership. Without one, the quorum size comes from the `established` event.
+ * of both the old and the new membership. If no membership is known, `established` gives the quorum size.
  */
 
 import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';

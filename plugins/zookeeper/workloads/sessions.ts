@@ -77,7 +77,7 @@ export class RandomSession {
     await zk.close();
   }
 
-  /** Runs one random operation. An error counts as completion, because only the correctness of replies is checked. */
+  /** Runs one random operation. A `KeeperException` is recorded as an unknown or failed outcome, not thrown. */
   private async operation(reports: Reports, zk: Client, random: Random): Promise<void> {
     const operation = reports.begin('a random operation', `session ${this.options.label}`);
     try {

@@ -46,7 +46,7 @@ export class LocalLab implements Lab {
   private startMs: number | undefined;
   private hasPaused = false;
   private isClosed = false;
-  /** Restarts the run without its last step. Defined only after the run has ended. */
+  /** Resumes the loop in `run`, which restarts the run unless the lab is closed. Set only after the run has ended. */
   private restart: (() => void) | undefined;
   private readonly waiting: (() => void)[] = [];
 
