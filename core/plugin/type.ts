@@ -83,7 +83,7 @@ export interface TypeSpec {
 export type Declared<T, S> = Type<S extends { readonly optional: true } ? T | undefined : T>;
 
 /** The parser and JSON Schema of a type. */
-export interface TypeParser<T> {
+export interface Reading<T> {
   readonly kind: string;
   read(node: SourceNode, context: ReadContext): T | undefined;
   schema(): Readonly<Record<string, unknown>>;
@@ -92,7 +92,7 @@ export interface TypeParser<T> {
 /** Creates a type from its settings and its parser. */
 export function declare<T, const S extends TypeSpec>(
   spec: S | undefined,
-  { kind, read, schema }: TypeParser<T>,
+  { kind, read, schema }: Reading<T>,
 ): Declared<T, S> {
   const about = spec?.about ?? '';
   const type: Type<T> = {
@@ -113,6 +113,6 @@ export function declare<T, const S extends TypeSpec>(
 }
 
 /** Returns a `t.*` function for a type that has no parameters other than its settings. */
-export function declares<T>(reading: TypeParser<T>) {
+export function declares<T>(reading: Reading<T>) {
   return <const S extends TypeSpec = TypeSpec>(spec?: S): Declared<T, S> => declare(spec, reading);
 }
