@@ -32,6 +32,4 @@ export const EVENT_KIND = {
   answered: 'probe/answered',
   /** `{ id }`: an armed fault fired. */
   fired: 'fault/fired',
-  /** `{ what }`: a timeline command changed this host's links, disk or clock. */
-  altered: 'host/altered',
 } as const;
