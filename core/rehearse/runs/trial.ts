@@ -134,7 +134,6 @@ function scenarioOf(
   const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
   const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
-  // The first field rules out most events, once and for all.
   const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
   const clients = {
     services,

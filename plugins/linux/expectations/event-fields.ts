@@ -11,7 +11,13 @@ interface Scan {
   count: number;
 }
 
-const scans = new WeakMap<Matcher, Scan>();
+const scans = new WeakMap<Fields, Scan>();
+
+export function hasFields({ data }: TraceEvent, fields: Fields, world: CheckWorld): boolean {
+  return world.testAll(
+    Object.entries(fields).map(([name, matcher]) => [matcher, data[name] ?? null]),
+  );
+}
 
 /** Returns a part of `all` that includes each event with these fields. */
 export function narrowByFields(
@@ -19,17 +25,16 @@ export function narrowByFields(
   fields: Fields,
   world: CheckWorld,
 ): readonly TraceEvent[] {
-  const [[name, matcher] = []] = Object.entries(fields);
-  if (name === undefined || matcher === undefined) return all;
-  let scan = scans.get(matcher);
+  if (Object.keys(fields).length === 0) return all;
+  let scan = scans.get(fields);
   if (!scan || scan.first !== all[0]) {
     // The value of a placeholder can change, and a test that captures must not come before the others.
-    if (/\$\{\{|\sas\s|\(\?</.test(JSON.stringify(matcher))) return all;
+    if (/\$\{\{|\sas\s|\(\?</.test(JSON.stringify(fields))) return all;
     scan = { first: all[0], found: [], count: 0 };
-    scans.set(matcher, scan);
+    scans.set(fields, scan);
   }
   for (const event of all.slice(scan.count))
-    if (world.test(matcher, event.data[name] ?? null)) scan.found.push(event);
+    if (hasFields(event, fields, world)) scan.found.push(event);
   scan.count = all.length;
   return scan.found;
 }

@@ -9,7 +9,7 @@ import {
   t,
 } from '../../../core/plugin/index.ts';
 import { concat, matcherToMessage, msg, render, type Text } from '../../../core/plugin/internal.ts';
-import { narrowByFields } from './event-fields.ts';
+import { hasFields, narrowByFields } from './event-fields.ts';
 import { candidates } from './hosts.ts';
 
 interface EventFilter {
@@ -37,7 +37,8 @@ export const event = defineExpectation({
     const { event: kind, times } = options;
     const { fields = {} } = options as EventFilter;
     const from = options.since === undefined ? world.windowStart : world.endOf(options.since);
-    const all = narrowByFields(world.events(kind), fields, world);
+    const ofKind = world.events(kind);
+    const all = narrowByFields(ofKind, fields, world);
     const found = all.filter((one) => one.time >= from && matchesFilter(one, options, world));
     const last = found.at(-1);
     const before = last
@@ -49,7 +50,7 @@ export const event = defineExpectation({
       : before &&
         msg`[before-window] ; the one at ${seconds(before.time)} s came before the window`;
     const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
-    const never = narrowed !== undefined && world.events(kind).length === 0;
+    const never = narrowed !== undefined && ofKind.length === 0;
     const holds = world.test(times, found.length);
     // Omits the expected count if the check holds. Such a result is reported only under `never`.
     const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
@@ -75,7 +76,5 @@ function howOften(times: number): Text {
 function matchesFilter(event: TraceEvent, filter: EventFilter, world: CheckWorld): boolean {
   const { host, fields = {} } = filter;
   if (host && !world.hosts(filterOf(host)).includes(event.host)) return false;
-  return world.testAll(
-    Object.entries(fields).map(([name, matcher]) => [matcher, event.data[name] ?? null]),
-  );
+  return hasFields(event, fields, world);
 }

@@ -183,7 +183,9 @@ export class StepWorld implements CheckWorld, SelectorContext {
 
   events(kind: string): readonly TraceEvent[] {
     const all = this.eventsOfRun(kind);
-    return this.since === 0 ? all : all.filter(({ time }) => time >= this.since);
+    if (this.since === 0) return all;
+    const first = all.findIndex(({ time }) => time >= this.since);
+    return first < 0 ? [] : all.slice(first);
   }
 
   /**
