@@ -1,16 +1,22 @@
 /**
  * Subshells: `( … )`, `$(…)`, parts of pipelines and background lists. There is no `fork`, so each
  * is a new `bash` process. It receives variables, parameters, `$?`, `$$` and the parsed command in
- * an environment variable, which it removes at start.
+ * environment variables, which it removes at start.
  */
 
-import type { Child } from '../../../core/plugin/index.ts';
+import { type Child, remembered } from '../../../core/plugin/index.ts';
+import { memoize } from '../../../core/plugin/internal.ts';
 import { type Command, literalCommand, type Script } from './ast.ts';
 import type { Shell, ShellOption } from './shell.ts';
 import { childStreams, type Streams } from './streams.ts';
 import type { VariableSnapshot } from './variables.ts';
 
 const STATE_VARIABLE = 'QUORATE_FORKED_SHELL';
+/** Functions are large and seldom change, so they are apart from the rest, and are written and parsed only once. */
+const FUNCTIONS_VARIABLE = 'QUORATE_FORKED_FUNCTIONS';
+
+const bodyText = memoize((body: Command) => JSON.stringify(body));
+const parseFunctions = remembered((text): ForkedState['functions'] => JSON.parse(text));
 
 type PlainField = 'name' | 'positional' | 'status' | 'shellPid' | 'lastBackgroundPid' | 'sources';
 
@@ -29,11 +35,10 @@ export function fork(
   streams: Streams,
   exitsOnError = shell.runner.endsOnFailure,
 ): Child {
-  const state: ForkedState = {
+  const state: Omit<ForkedState, 'functions'> = {
     name: shell.name,
     positional: shell.positional,
     variables: shell.variables.snapshot(),
-    functions: [...shell.functions],
     status: shell.status,
     shellPid: shell.shellPid,
     lastBackgroundPid: shell.lastBackgroundPid,
@@ -45,7 +50,11 @@ export function fork(
     body,
   };
   const env = shell.variables.environment();
+  const functions = [...shell.functions].map(
+    ([name, code]) => `[${JSON.stringify(name)},${bodyText(code)}]`,
+  );
   env.set(STATE_VARIABLE, JSON.stringify(state));
+  env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
   return shell.sys.spawnProgram('bash', shell.sys.argv, {
     env,
     cwd: shell.sys.cwd,
@@ -61,6 +70,9 @@ export function forkFailure(shell: Shell, code: number, streams: Streams): Child
 /** Removes the state of a forked shell from its environment. @returns undefined if not forked */
 export function takeForkedState(env: Map<string, string>): ForkedState | undefined {
   const text = env.get(STATE_VARIABLE);
+  const functions = env.get(FUNCTIONS_VARIABLE) ?? '[]';
   env.delete(STATE_VARIABLE);
-  return text === undefined ? undefined : (JSON.parse(text) as ForkedState);
+  env.delete(FUNCTIONS_VARIABLE);
+  if (text === undefined) return undefined;
+  return { ...JSON.parse(text), functions: parseFunctions(functions) };
 }
