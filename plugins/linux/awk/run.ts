@@ -14,10 +14,9 @@ import {
   type Value,
 } from './values.ts';
 
-class Jump extends Error {
-  constructor(readonly to: 'next' | 'break' | 'continue' | 'exit') {
-    super(to);
-  }
+/** Thrown, but no `Error`: a stack for each `continue` would take longer than the loop. */
+class Jump {
+  constructor(readonly to: 'next' | 'break' | 'continue' | 'exit') {}
 }
 
 export class AwkRun implements Evaluator {

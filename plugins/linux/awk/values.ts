@@ -1,5 +1,6 @@
 /** The values of awk, which convert freely between strings and numbers. */
 
+import { remembered } from '../../../core/plugin/index.ts';
 import { translateRegex } from '../lib/posix-regex.ts';
 
 /** A field stays a string, but is compared as a number if it looks like one. */
@@ -31,9 +32,9 @@ export function looksNumeric(value: Value): boolean {
   );
 }
 
-export function compileAwkRegex(pattern: string): RegExp {
+export const compileAwkRegex = remembered((pattern: string): RegExp => {
   // Unlike grep, awk knows the escapes of control characters, also in brackets, and its dot matches a line end.
   const controls: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
   const written = pattern.replace(/\\(.)/g, (whole, letter) => controls[letter] ?? whole);
   return new RegExp(translateRegex(written, 'extended'), 'su');
-}
+});
