@@ -9,6 +9,8 @@ export type { Daemon };
 export interface TypedCommand {
   /** Where it is typed. Empty for the machine that has `kubectl` or `docker`. */
   readonly hosts: readonly string[];
+  /** Set if `hosts` has those with clients, whose names are not known: the hosts on which it must not be typed. */
+  readonly otherHosts?: readonly string[];
   /** Undefined for something that the operator does by other means, as `note` says. */
   readonly run?: string;
   /** Set if the simulation ran the command with another address. */

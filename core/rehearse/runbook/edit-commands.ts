@@ -256,11 +256,24 @@ export class FileEditor {
       const hosts = [...names, ...alike, ...(names.length < group.length ? [CLIENT_HOSTS] : [])];
       const loop = isLooped(group[0]!) && { from: roles.adminHost, names, alike, isOnEach: true };
       if (lines.length === 0) return [{ hosts, note }];
-      return lines.map((run) => ({ hosts, run, ...(loop && { loop }) }));
+      const otherHosts = hosts.includes(CLIENT_HOSTS) ? this.hostsWithout(lines, all) : [];
+      const place = { hosts, ...(loop && { loop }), ...(otherHosts.length > 0 && { otherHosts }) };
+      return lines.map((run) => ({ ...place, run }));
     });
     // A runbook's only edit brings its own functions, so that a host with clients needs nothing else.
     const { added, removed } = daemonChanges(subject);
     const isOnly = typed.length === 1 && !typed[0]!.loop && added.length + removed.length === 0;
     return pasted(isOnly ? [{ ...typed[0]!, isSelfContained: true }] : typed, subject);
+  }
+
+  /** Returns the hosts with daemons that do not get these commands. `localhost` would match every host. */
+  private hostsWithout(lines: readonly string[], all: readonly FileCommands[]): string[] {
+    const { cluster, client } = this.subject;
+    const isSame = (one: FileCommands) => String(one.lines) === String(lines);
+    const names = cluster.model.hosts
+      .map(({ name }) => name)
+      .filter((name) => name !== client && name !== 'localhost')
+      .filter((name) => !all.some((one) => one.host === name && isSame(one)));
+    return [...names, ...hostsLike(this.subject, names)];
   }
 }

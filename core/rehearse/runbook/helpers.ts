@@ -19,6 +19,9 @@ const ON_HOST = `on_host() { # NAME...: goes on only on one of these hosts. If y
     [[ \${own,,} == *" \${name,,} "* ]] || { ip=$(getent hosts "$name") && [[ $own == *" \${ip%% *} "* ]]; } && return
   done; echo "STOP: this is $(hostname), but the block is for $*"; return 1; }`;
 
+const NOT_ON_HOST = `not_on_host() { # NAME...: goes on only on another host than these
+  ! on_host "$@" > /dev/null || { echo "STOP: this is $(hostname), for which the block is not meant."; return 1; }; }`;
+
 /** It prints while it waits, and before it goes on. That ends it on a host whose `ssh` was interrupted. */
 const AWAIT = `await() { # SECONDS WHAT COMMAND [ADVICE]: repeats the command until it succeeds
   printf 'Waiting until %s: ' "$2"; local usual='${USUAL_ADVICE}'
@@ -91,6 +94,7 @@ const RESTORE = `restore_file() { # FILE ID: puts the backup back, unless the fi
 export function coreHelpers(variables: readonly string[] = []): Helpers {
   return {
     on_host: ON_HOST,
+    not_on_host: NOT_ON_HOST,
     await: AWAIT,
     run_on: runOn(variables),
     edit_file: EDIT,

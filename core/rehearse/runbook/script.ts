@@ -90,15 +90,22 @@ function blocksOf(commands: readonly TypedCommand[], namesOf: NamesOf): ScriptBl
       isSelfContained ? helpersFor(run, coreHelpers()) : [],
     );
     body.unshift(...own.map((definition) => definition.replace(/^/gm, INDENT)));
-    const isKnown = hosts.length > 0 && !hosts.includes(CLIENT_HOSTS);
+    const check = hostCheck(hosts, run[0]!.otherHosts);
     const first = compact([
-      (isKnown || helpersFor(body.join('\n'), coreHelpers()).length > 0) && 'eval "${HELPERS:?}"',
-      isKnown && `on_host ${hosts.map(quoted).join(' ')}`,
+      (check || helpersFor(body.join('\n'), coreHelpers()).length > 0) && 'eval "${HELPERS:?}"',
+      check,
     ]);
     const opening = first.length > 0 ? `( ${first.join(' && ')} || exit` : '(';
     const lines = [...place, folded(opening, COLUMNS, INDENT.repeat(2)), ...body, BLOCK_END];
     return { hosts, lines };
   });
+}
+
+function hostCheck(hosts: readonly string[], others: readonly string[] = []): string | undefined {
+  const [helper, names] = hosts.includes(CLIENT_HOSTS)
+    ? ['not_on_host', others]
+    : ['on_host', hosts];
+  return names.length > 0 ? `${helper} ${names.map(quoted).join(' ')}` : undefined;
 }
 
 function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
