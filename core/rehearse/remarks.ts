@@ -53,7 +53,7 @@ export function listRehearsalAssumptions(
     ),
     isGenerated &&
       pods.size > 0 &&
-      `A pod or container is back after ${humanDuration(POD_DOWN_MS)}.`,
+      `\`kubectl\` and \`docker\` are not simulated. The runs replace a pod or container by one with the new files, which is back after ${humanDuration(POD_DOWN_MS)}.`,
     isGenerated &&
       unplanned.length > 0 &&
       `${joinNames(unplanned)} is not restarted: its plugin has no procedure.`,
