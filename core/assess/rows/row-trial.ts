@@ -3,7 +3,7 @@
 import { describeHarm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
 import { countLosses } from '../../trials/readings.ts';
-import { groupBy } from '../../util/lists.ts';
+import { compact, groupBy } from '../../util/lists.ts';
 import type { Cell, Outcome, Row } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { explainRow } from './explain.ts';
@@ -107,7 +107,7 @@ export class RowTrial {
   decide(): Promise<this> {
     this.deciding ??= (async () => {
       await this.similar?.decide();
-      while (this.allPass && (await this.runNext()));
+      while (this.allPass && (await this.runNext(1)));
       return this;
     })();
     return this.deciding;
@@ -138,7 +138,7 @@ export class RowTrial {
       // The worst run comes first, and tells whether the others must be cut short.
       await this.run(...this.queued.slice(0, 1));
       await Promise.all([this.run(...this.queued.slice(1)), this.similar?.sampleAll()]);
-      while (await this.runNext());
+      while (await this.runNext(Number.POSITIVE_INFINITY));
       this.shortSamples = this.samples;
     })();
     return this.sampling;
@@ -165,29 +165,42 @@ export class RowTrial {
     return this.samples.find(({ attempt }) => attempt.number === number);
   }
 
-  /** Runs the next attempt. Returns false if no more runs are needed. */
-  private async runNext(): Promise<boolean> {
-    const attempt =
+  /** Runs up to `limit` of the attempts that the runs so far call for. Returns false if there are none. */
+  private async runNext(limit: number): Promise<boolean> {
+    const attempts =
       this.similar && this.endsLike(this.similar)
-        ? this.nextAttemptLike(this.similar)
-        : this.nextNewAttempt();
-    if (attempt) await this.run(attempt);
-    return attempt !== undefined;
+        ? compact([this.nextAttemptLike(this.similar)])
+        : this.newAttempts(limit);
+    await this.run(...attempts);
+    return attempts.length > 0;
   }
 
-  private nextNewAttempt(): Attempt | undefined {
+  private newAttempts(limit: number): Attempt[] {
+    const all = this.samples.map(({ attempt }) => attempt);
+    // The first run tells whether the others must be cut short.
+    const end = all.length === 0 ? 1 : all.length + limit;
+    while (all.length < end) {
+      const next = this.attemptAfter(all);
+      if (!next) break;
+      all.push(next);
+    }
+    return all.slice(this.samples.length);
+  }
+
+  private attemptAfter(earlier: readonly Attempt[]): Attempt | undefined {
     const { injections } = this.failure;
+    const countOf = (one: Injection) => earlier.filter(({ injection }) => injection === one).length;
     const injection =
-      injections.find((candidate) => this.samplesOf(candidate).length === 0) ??
+      injections.find((candidate) => countOf(candidate) === 0) ??
       injections.find((candidate) => {
         const samples = this.samplesOf(candidate);
         const needed = Math.max(1 + this.momentsOf(candidate).length, this.runsNeeded(samples));
-        return this.samples.length < MIN_RUNS || samples.length < needed;
+        return earlier.length < MIN_RUNS || countOf(candidate) < needed;
       });
     if (!injection) return undefined;
     let number = 0;
-    while (this.sampleNumbered(number)) number++;
-    const done = this.samplesOf(injection).length;
+    while (earlier.some((attempt) => attempt.number === number)) number++;
+    const done = countOf(injection);
     const momentOf = this.momentsOf(injection)[done - 1];
     return { injection, number, isWorstCase: done % 2 === 0, momentOf };
   }
