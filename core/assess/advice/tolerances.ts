@@ -29,7 +29,7 @@ const USUAL_TIMEOUT_MS = 10_000;
 interface Scale {
   readonly values: readonly number[];
   readonly unit: Tolerance['unit'];
-  /** An estimate of the tolerance. The search starts at the largest candidate below it. */
+  /** An estimate of the tolerance. The search starts at the largest candidate that is not above it. */
   readonly guess: number;
   /** Returns the fault step and its duration. `host` is undefined for a role that runs only inside jobs. */
   fault(value: number, host: string | undefined): { step: Plain; forMs: number };
@@ -115,7 +115,7 @@ async function tolerance(
     wasInjected ||= faultTimeMs(run.result) !== undefined;
     return isUnharmed(run, role, setting, only);
   };
-  const first = values.findLastIndex((value) => value < guess);
+  const first = values.findLastIndex((value) => value <= guess);
   let at = await findLastPassingIndex(values.length, first, (index) => survives(index, 0));
   for (let number = 1; number < MOMENTS; number++)
     while (at >= 0 && !(await survives(at, number))) at--;
