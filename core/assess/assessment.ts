@@ -194,7 +194,13 @@ export interface Change {
   /** What happens without it. */
   readonly why?: string;
   /** The longest wait that it shortens, in the runs of the table and of the search. */
-  readonly shortens?: { readonly service: string; readonly fault: string; readonly ms: number };
+  readonly shortens?: {
+    readonly service: string;
+    readonly fault: string;
+    readonly ms: number;
+    /** True if no run has shown a wait for its keys. Then `ms` is the whole outage that it is proposed for. */
+    readonly isWholeOutage?: boolean;
+  };
   /** The id of its failure mode: `hdfs-ha/slow-health-check`. */
   readonly id?: string;
   /** The longest pause that each affected role tolerates, without and with all changes. */

@@ -207,7 +207,7 @@ function longestWait(mode: ResolvedFailureMode, { rows }: Proposal): Change['sho
     (outage?.spent ?? []).flatMap(({ key, ms }) => (isOwn(key) ? { service, fault, ms } : [])),
   );
   const outages = cells.flatMap(({ service, fault = '', outageMs: ms = 0, lost }) =>
-    !hasLoss({ lost }) ? { service, fault, ms } : [],
+    !hasLoss({ lost }) ? { service, fault, ms, isWholeOutage: true } : [],
   );
   return maxBy(waits.length > 0 ? waits : outages, ({ ms }) => ms);
 }

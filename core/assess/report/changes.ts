@@ -89,10 +89,11 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
 }
 
 function describeGain({ why, shortens }: Change): string {
-  const wait =
-    shortens &&
-    `It shortens a wait of ${formatWholeDuration(shortens.ms, Math.round)} for ${shortens.service}, when ${shortens.fault}.`;
-  return compact([why, wait]).join(' ');
+  if (!shortens) return why ?? '';
+  const { service, fault, ms, isWholeOutage } = shortens;
+  const what = isWholeOutage ? 'a part of an outage' : 'a wait';
+  const gain = `It shortens ${what} of ${formatWholeDuration(ms, Math.round)} for ${service}, when ${fault}.`;
+  return compact([why, gain]).join(' ');
 }
 
 function lowersLimits({ set }: Change): boolean {

@@ -230,6 +230,10 @@ test.each(['pretty', 'markdown', 'html'])('%s shows all of the advice', async (f
         shortens: { service: 'HDFS', fault: 'ash pauses', ms: 180_000 },
         pauses: [{ role: 'NameNode', before: seconds(45), after: seconds(30.9) }],
       },
+      {
+        ...change('a.fence'),
+        shortens: { service: 'YARN', fault: 'ash pauses', ms: 240_000, isWholeOutage: true },
+      },
     ],
     decisions: [{ ...change('a.risky.key'), alternative: 'Cut the power.', rows: [] }],
     bestLimitMs: 95_000,
@@ -246,6 +250,7 @@ test.each(['pretty', 'markdown', 'html'])('%s shows all of the advice', async (f
       '30 s instead of 45 s',
     ],
     ...['a wait of 180 s for HDFS, when ash pauses', 'An empty cluster cannot vouch'],
+    'a part of an outage of 240 s for YARN',
     ...['a.risky.key', 'Cut the power.', '--limit HDFS=1m35s', '≥ 9 s', '500 ms'],
   ];
   expect(expected.filter((part) => !text.includes(part))).toEqual([]);
