@@ -29,7 +29,11 @@ export const ASSESS_ERRORS = {
   },
   'assess/bad-old-report': {
     message: 'cannot compare with {path}: {why}',
-    hint: 'Use the same flags as for that report, or pass the old files to `--against`.',
+    hint: 'Pass the old files to `--against`, or write their report again with the flags of this run.',
+  },
+  'assess/only-a-copy': {
+    message: '{old} has configuration files, but {path} has none any more',
+    hint: '{copy} may have older copies of them. If it is what you mean, name it on both sides.',
   },
   'assess/folder-in-use': {
     message: '{path} contains files that Quorate did not write',

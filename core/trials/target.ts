@@ -45,6 +45,8 @@ export interface UserCluster extends DetectedCluster {
   readonly guesses: readonly Guess[];
   /** Commands that save the pages of a running cluster. Empty unless one could not be read. */
   readonly saveCommands: readonly string[];
+  /** True if the folder that was named has no configuration files, so that its `cluster.yaml` was read. */
+  readonly isFallback?: boolean;
   /** By host name. Empty unless the source is Kubernetes or Compose. */
   readonly pods: ReadonlyMap<string, Pod>;
   /** The texts of the user's files, by their paths from the source's folder. They may contain secrets. */
@@ -60,12 +62,12 @@ export async function readUserCluster(
   software?: Versions,
   options: Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'> = {},
 ): Promise<UserCluster | ImportProblems> {
-  const read = await readSource(path, software, options).catch((error: unknown) => {
+  const read = await readSource(path, software, options).catch(async (error: unknown) => {
     // A project that `init --conf` has written has no configuration files but those that imports skip.
     const own = join(path, CLUSTER_FILE);
     const isEmpty = error instanceof QuorateError && error.code === 'command-line/no-conf-files';
-    if (isEmpty && existsSync(own)) return readSource(own, software, options);
-    throw error;
+    if (!isEmpty || !existsSync(own)) throw error;
+    return { ...(await readSource(own, software, options)), isFallback: true };
   });
   if ('problems' in read) return read;
   const { registry, model } = read.cluster;

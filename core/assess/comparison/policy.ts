@@ -54,6 +54,14 @@ export function waitBeyond(
   return Math.max(waitMs, LATE_OUTAGE_MS + Math.max(limitMs, ...Object.values(serviceLimitsMs)));
 }
 
+/** Returns a wait in which an outage can also exceed each accepted length. */
+export function waitBeyondRisks(risks: readonly Acceptance[], waitMs: number): number {
+  return Math.max(
+    waitMs,
+    ...risks.flatMap(({ limitMs }) => (limitMs ? LATE_OUTAGE_MS + limitMs : [])),
+  );
+}
+
 /** Spells the names as the cluster does. @throws QuorateError assess/no-such-risk, assess/no-such-service */
 export function resolveRisks(
   given: readonly AcceptedRisk[],
@@ -80,6 +88,8 @@ export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
   const isIntact = row.cells.every((cell) => cell.lost && !hasLoss(cell));
   if (!isIntact || row.problems.length > 0 || row.harms?.length)
     return refused('only an outage can be, and only if the data is intact');
+  if (row.cells.some((cell) => cell.unknown && !isUnlimitedFor(cell.service, acceptances)))
+    return refused('its outage is not known, and only `limit: none` covers that');
   if (!isCovered(row, acceptances))
     return refused('an outage is longer than the accepted one, or is that of another service');
   return {
@@ -97,6 +107,10 @@ export function isWithinStatedLength(row: Row): boolean {
 
 export function neverRecovers({ cells, singlePoints }: Row): boolean {
   return singlePoints.length > 0 || cells.some(({ needsOperator }) => needsOperator);
+}
+
+function isUnlimitedFor(name: string, acceptances: readonly Acceptance[]): boolean {
+  return acceptances.some(({ service = name, isUnlimited }) => service === name && isUnlimited);
 }
 
 function isCovered({ cells, singlePoints }: Row, acceptances: readonly Acceptance[]): boolean {

@@ -52,6 +52,8 @@ test.each<[Partial<Acceptance>, Partial<Cell>, boolean]>([
   [{ service: 'HDFS' }, {}, false],
   [{ limitMs: 300_000 }, { needsOperator: true }, false],
   [{ limitMs: 300_000 }, { unknown: 'A guess.' }, false],
+  [{}, { unknown: 'A guess.' }, false],
+  [{ isUnlimited: true }, { unknown: 'A guess.' }, true],
   [{ isUnlimited: true }, { needsOperator: true }, true],
 ])('the risk %j covers an outage of 120 s with %j: %s', (risk, cell, covers) => {
   expect(acceptedBy(risk, cell) !== undefined).toBe(covers);
@@ -80,6 +82,13 @@ test('the file gives a service its own limit, with a reason, and a flag replaces
   expect(code).toBe(0);
   expect(stdout).toMatch(/5 min for Desks: Nobody waits\..*above 10 s \(Desks: 5 min\)/s);
   expect((await assess('--limit', 'desks=100s')).code).toBe(1);
+});
+
+test('the runs wait as long as an accepted risk allows', async () => {
+  const assess = desks(
+    'acceptedRisks: { one Desk pauses: { limit: 5m, reason: New desks come. } }',
+  );
+  expect((await assess('--wait', '10s', '--limit', '10s')).code).toBe(0);
 });
 
 test('an accepted risk passes, and stays in the report with its service, length and reason', async () => {

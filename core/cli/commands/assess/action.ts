@@ -10,10 +10,12 @@ import {
   type GivenLimit,
   resolveLimits,
   waitBeyond,
+  waitBeyondRisks,
 } from '../../../assess/comparison/policy.ts';
 import { comparisonDocument } from '../../../assess/report/against.ts';
 import { assessmentDocument } from '../../../assess/report/document.ts';
 import { deployedServices } from '../../../assess/scope.ts';
+import { QuorateError } from '../../../errors/quorate-error.ts';
 import { checkOutputFolder, writeOutputFolder } from '../../../output/folder.ts';
 import { openOutput } from '../../../output/outputs.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
@@ -79,6 +81,8 @@ export async function assessCommand(
       : await readSourceArgument([flags.against], flags);
   if (oldFiles && 'problems' in oldFiles)
     return new CommandOutput(flags.color).rejectFiles(oldFiles, { hidesValues: true });
+  if (target.isFallback && oldFiles && !oldFiles.isFallback)
+    throw new QuorateError('assess/only-a-copy', { path, old: flags.against!, copy: target.path });
   const startTimes = resolveStartTimes(target.cluster.model, flags.startup ?? {});
   const given = [...(flags.limits ?? []), ...(flags.limit ?? [])];
   const limits = resolveLimits(given, deployedServices(target.cluster));
@@ -88,10 +92,12 @@ export async function assessCommand(
   const output = ignoreConfiguredReporters(command, flags);
   const hasJson = output.reporter?.some(({ name }) => name === 'json') ?? false;
   const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
-  const waitMs = flags.wait === undefined ? defaultWaitMs : flags.wait / 1_000;
+  const waitMs = waitBeyond(limits, flags.wait === undefined ? defaultWaitMs : flags.wait / 1_000);
+  // Both sides must wait alike, and an old report may be from before a risk was accepted.
+  const keepsWait = oldReport && waitBeyond(oldReport, oldReport.waitMs) === waitMs;
   const options = {
     ...limits,
-    waitMs: waitBeyond(limits, waitMs),
+    waitMs: keepsWait ? waitMs : waitBeyondRisks(flags.acceptedRisks ?? [], waitMs),
     sessionsMs: flags.session,
     seed: flags.seed ?? oldReport?.seed ?? 1,
     startTimes,
