@@ -28,6 +28,8 @@ export interface MeasuredOutage {
   readonly limitMs: number;
   /** The clients had not recovered, so `ms` is a lower bound. */
   readonly isOpen: boolean;
+  /** The time-outs that it went to, by their keys. They tell whether an open outage would have ended later. */
+  readonly timeOutsMs?: Readonly<Record<string, number>>;
 }
 
 export type Trend = 'worse' | 'unknown' | 'better' | 'same';
@@ -96,6 +98,7 @@ function outageDifference(service: string, old: Measurement, now: Measurement): 
   if (!before) return holds ? [] : found('worse', false);
   if (!isKnown(before) || old.isUnfinished) return found('unknown', holds || 'unknown');
   if (isClearlyLonger(after, before)) return found('worse', holds);
+  if (!holds && mayEndLater(after, before)) return found('unknown', 'unknown');
   return isClearlyLonger(before, after) ? found('better', true) : [];
 }
 
@@ -107,6 +110,12 @@ function isKnown(outage: MeasuredOutage): outage is KnownOutage {
 
 function isOverLimit({ ms, limitMs }: KnownOutage): boolean {
   return ms > limitMs;
+}
+
+/** Two lower bounds cannot show that a longer time-out makes no difference. */
+function mayEndLater(one: KnownOutage, other: KnownOutage): boolean {
+  const isLonger = ([key, ms]: [string, number]) => ms > (other.timeOutsMs?.[key] ?? Infinity);
+  return one.isOpen && other.isOpen && Object.entries(one.timeOutsMs ?? {}).some(isLonger);
 }
 
 function isClearlyLonger(one: KnownOutage, other: KnownOutage): boolean {

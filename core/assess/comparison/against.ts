@@ -7,7 +7,7 @@ import { describeHarm, isCoveredBy } from '../../trials/harm.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import { compact, unique } from '../../util/lists.ts';
 import { every, type Truth } from '../../util/truth.ts';
-import type { Assessment, Row } from '../assessment.ts';
+import type { Assessment, Cell, Row } from '../assessment.ts';
 import { truthOfOutcome } from '../rows/outcome.ts';
 import { matchRows, withoutPlaces } from './match-rows.ts';
 import { isWithinStatedLength, neverRecovers } from './policy.ts';
@@ -57,10 +57,11 @@ export function compareAssessments(
   ) as [Row[], Row[]];
   const isComplete = !now.only && !now.interrupted && now.broken.length === 0;
   const differences = matchRows({ ...old, rows: oldRows }, { ...now, rows: newRows }).flatMap(
-    ({ before, after }): RowDifference[] => {
+    ({ before, after, isNoLongerTried }): RowDifference[] => {
       if (after) return compareRows(before, after, old, now);
+      const isAcceptable = !isNoLongerTried || 'unknown';
       return isComplete
-        ? [{ name: before!.name, change: 'gone', isAcceptable: true, before, after }]
+        ? [{ name: before!.name, change: 'gone', isAcceptable, before, after }]
         : [];
     },
   );
@@ -77,6 +78,12 @@ export function compareAssessments(
   const doubts = compact([
     (old.interrupted || now.interrupted) && 'the run was interrupted',
     now.rows.length === 0 && 'no failure was tried',
+    ...differences.map(
+      ({ name, change, isAcceptable }) =>
+        change === 'gone' &&
+        isAcceptable !== true &&
+        `no failure like \`${name}\` is tried any more`,
+    ),
     ...services.doubts,
     now.unfinishedRuns?.length && 'the simulator ended a run',
   ]);
@@ -93,8 +100,20 @@ export function compareAssessments(
     undecided: unique(differences.filter(isUndecided).map(({ name }) => name)),
     problems,
     doubts,
-    notes,
+    notes: [...notes, ...newRemarks(old, now).map((text) => `New: ${text}`)],
   };
+}
+
+/** The warnings about the files, and the notes on what is not modelled, that OLD lacks. */
+function newRemarks(old: Assessment, now: Assessment): string[] {
+  const remarksOf = ({ warnings, withoutFault }: Assessment) => [
+    ...warnings,
+    ...(withoutFault?.notes ?? []),
+  ];
+  // Stored reports have only the texts, in which the paths and lines differ between the sides.
+  const withoutLines = (text: string) => text.replace(/^.*?:\d+: | \(also .*\)$/g, '');
+  const known = new Set(remarksOf(old).map(withoutLines));
+  return remarksOf(now).filter((text) => !known.has(withoutLines(text)));
 }
 
 function compareServices(old: Assessment, now: Assessment) {
@@ -159,12 +178,13 @@ function measurementOf(row: Row, assessment: Assessment): Measurement {
     ...singlePoints.map(() => 'a single point of failure'),
   ].sort();
   return {
-    outages: cells.map(({ service, unknown, outageMs, range, limitMs, needsOperator }) => ({
-      service,
-      ms: unknown ? undefined : outageMs,
-      minMs: range?.minMs,
-      limitMs: limitMs ?? assessment.limitMs,
-      isOpen: needsOperator,
+    outages: cells.map((cell) => ({
+      service: cell.service,
+      ms: cell.unknown ? undefined : cell.outageMs,
+      minMs: cell.range?.minMs,
+      limitMs: cell.limitMs ?? assessment.limitMs,
+      isOpen: cell.needsOperator,
+      timeOutsMs: timeOutsOf(cell),
     })),
     harms,
     problems: compact([
@@ -177,6 +197,15 @@ function measurementOf(row: Row, assessment: Assessment): Measurement {
     ]),
     isUnfinished,
   };
+}
+
+/** None if the outage has a cause that no time-out ends. A time-out of 0 has no limit. */
+function timeOutsOf({ outage, singlePoints, stoppedBy }: Cell): Record<string, number> {
+  const spent = singlePoints || stoppedBy ? [] : (outage?.spent ?? []);
+  const longestLast = spent
+    .flatMap(({ key, limitMs }) => (key ? [[key, limitMs || Infinity] as const] : []))
+    .sort(([, a], [, b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(longestLast);
 }
 
 function keyDifferences({ settings: old }: Assessment, { settings: now }: Assessment) {

@@ -9,6 +9,8 @@ import type { Assessment, Row } from '../assessment.ts';
 export interface RowPair {
   readonly before: Row | undefined;
   readonly after: Row | undefined;
+  /** True if `before` is the failure of a host or a rack, and no row has such a failure any more. */
+  readonly isNoLongerTried?: boolean;
 }
 
 type Side = Pick<Assessment, 'rows' | 'hosts'>;
@@ -41,6 +43,11 @@ export function matchRows(old: Side, now: Side): RowPair[] {
   // Hosts that gained or lost a daemon.
   const unpaired = new Set([...olds, ...news].filter((one) => !isPaired(one)));
   pairUp((a, b) => sharePlace(a, b) && (unpaired.has(a) || unpaired.has(b)));
+  // Renamed hosts whose rows have merged. The worst new row comes first.
+  const oldPlaces = new Set(olds.flatMap(({ places }) => places));
+  const isRenamed = ({ places }: Identity) => places.some((place) => !oldPlaces.has(place));
+  pairUp((a, b) => a.daemons === b.daemons && !isPaired(a) && isRenamed(b));
+  const gone = olds.filter((before) => !isPaired(before));
   return [
     ...news.flatMap((after): RowPair[] => {
       const befores = pairs.flatMap((pair) => (pair[1] === after ? pair[0].row : []));
@@ -49,7 +56,11 @@ export function matchRows(old: Side, now: Side): RowPair[] {
         after: after.row,
       }));
     }),
-    ...olds.flatMap((before) => (isPaired(before) ? [] : { before: before.row, after: undefined })),
+    ...gone.map(({ row, failure }) => ({
+      before: row,
+      after: undefined,
+      isNoLongerTried: failure.includes('?') && !news.some((after) => after.failure === failure),
+    })),
   ];
 }
 

@@ -126,7 +126,10 @@ function verdictOf(
 
 function doubtsOf({ cells }: Row): string[] {
   const texts = cells.flatMap(({ unknown }) => unknown ?? []);
-  return texts.length > 0 ? texts : ['A side has no figure for it.'];
+  if (texts.length > 0) return texts;
+  return cells.some(({ needsOperator }) => needsOperator)
+    ? ['Its outage outlasts the runs, so it may have grown. Try a longer `--wait`.']
+    : ['A side has no figure for it.'];
 }
 
 function keyText({ setting, before, after }: KeyDifference): string {

@@ -26,7 +26,8 @@ function row(seconds: number, more: Partial<Cell> = {}, losses = 0): Row {
 function assessment(only: Row | undefined): Assessment {
   const rows = [{ ...row(1), name: 'one Desk is killed' }, ...(only ? [only] : [])];
   const hosts = hostsOf({ d1: 'Desk', d2: 'Desk' });
-  return { rows, hosts, services: ['Desks'], broken: [], limitMs: 90_000 } as unknown as Assessment;
+  const usual = { services: ['Desks'], broken: [], warnings: [], limitMs: 90_000 };
+  return { rows, hosts, ...usual } as unknown as Assessment;
 }
 
 function hostsOf(roles: Readonly<Record<string, string>>) {
@@ -38,6 +39,10 @@ function hostsOf(roles: Readonly<Record<string, string>>) {
 
 const HANGS = { needsOperator: true };
 const NO_FIGURE = { outageMs: undefined };
+const waitsFor = (limitMs: number, more: Partial<Cell> = {}) => {
+  const outage = { spent: [{ ms: 200_000, what: '', key: 'patience', limitMs }] };
+  return row(200, { ...HANGS, outage, ...more } as Partial<Cell>);
+};
 const ENDED = { ...row(200), isUnfinished: true };
 
 test.each<[string, Row | undefined, Row | undefined, string | undefined, string]>([
@@ -82,7 +87,8 @@ test.each<[string, Row | undefined, Row | undefined, string | undefined, string]
   ],
   ['is fixed', row(1_200, HANGS), row(10), 'better', 'pass'],
   ['is new, and fails', undefined, row(200), 'new', 'fail'],
-  ['is gone', row(200), undefined, 'gone', 'pass'],
+  ['is gone, with all rows of its kind', row(10), undefined, 'gone', 'unknown'],
+  ['is gone with its daemon', { ...row(200), name: 'one Till pauses' }, undefined, 'gone', 'pass'],
 ])('a row that %s', (_, before, after, change, status) => {
   const found = compareAssessments(assessment(before), assessment(after), {
     path: 'old',
@@ -109,6 +115,22 @@ test.each<[string, Row | undefined, Row, string | undefined, string]>([
   ['is slower by no more than the noise', row(200), row(255), undefined, 'pass'],
   ['is slower by just more than the noise', row(200), row(256), 'worse', 'fail'],
   ['hangs as before', row(200, HANGS), row(1_200, HANGS), undefined, 'pass'],
+  ['still waits for the same time-out', waitsFor(300_000), waitsFor(300_000), undefined, 'pass'],
+  [
+    'still waits, for a longer time-out',
+    waitsFor(300_000),
+    waitsFor(900_000),
+    'unknown',
+    'unknown',
+  ],
+  ['still waits, now without a time-out', waitsFor(300_000), waitsFor(0), 'unknown', 'unknown'],
+  [
+    'has no standby, and its clients wait longer',
+    waitsFor(1_000, { singlePoints: ['d1'] }),
+    waitsFor(2_000, { singlePoints: ['d1'] }),
+    undefined,
+    'pass',
+  ],
   ['no longer hangs, but still fails', row(200, HANGS), row(900), 'better', 'pass'],
   ['is known to fail now', row(10, { unknown: 'A guess.' }), row(91), 'worse', 'fail'],
   ['has another problem', row(200), { ...row(200), problems: ['it jams'] }, 'worse', 'fail'],
@@ -213,6 +235,18 @@ test.each<[string, Side, Side, string[]]>([
     ['a fails → a fails', 'b fails → a fails'],
   ],
   [
+    'renamed and made alike',
+    [{ a: 'Z', b: 'Z' }, 'a fails', 'b fails'],
+    [{ c: 'Z', d: 'Z' }, 'c fails|d'],
+    ['a fails → c fails', 'b fails → c fails'],
+  ],
+  [
+    'removed',
+    [{ a: 'Z', b: 'Z' }, 'a fails', 'b fails'],
+    [{ a: 'Z' }, 'a fails'],
+    ['a fails → a fails', 'b fails → –'],
+  ],
+  [
     'given their own files',
     [{ a: 'Z' }, 'one Z pauses'],
     [{ a: 'Z' }, 'one Z on a pauses'],
@@ -285,6 +319,19 @@ test('a service that newly does not work, and new harm in other runs, fail the c
     status: 'fail',
     problems: ['Stores does not work: it jams', '`b` is 1'],
   });
+});
+
+test('the warnings and notes that only NEW has are shown', () => {
+  const side = (warnings: string[], notes: string[]) => ({
+    warnings,
+    withoutFault: { ...row(1), name: 'no fault', notes },
+  });
+  const old = side(['old/a:1: It is odd (also old/b:1)'], ['A is not modelled.']);
+  const now = side(
+    ['new/a:2: It is odd', 'new/a:3: It jams'],
+    ['A is not modelled.', 'B neither.'],
+  );
+  expect(compare(old, now).notes).toEqual(['New: new/a:3: It jams', 'New: B neither.']);
 });
 
 test('keys are compared if both sides have theirs', () => {
