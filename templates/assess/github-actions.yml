@@ -31,9 +31,13 @@ jobs:
           key: quorate-runs-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: quorate-runs-
       - run: |
-          test -e own-base || { echo '::warning::The base branch lacks the files, so nothing is compared.'; exit 0; }
-          npx quorate assess own-files --against own-base \
-            --reporter pretty --reporter markdown=comment.md
+          # If the base branch lacks the files, as after a move, each failure must be survived or accepted.
+          if test -e own-base; then
+            npx quorate assess own-files --against own-base \
+              --reporter pretty --reporter markdown=comment.md
+          else
+            npx quorate assess own-files --no-advice --reporter pretty --reporter markdown=comment.md
+          fi
       - if: always()
         uses: actions/cache/save@v5
         with:

@@ -28,10 +28,22 @@ test.each<[string, Record<string, string>, string, string[]]>([
     const { on, jobs } = parse(here.read(WORKFLOW));
     const commands = jobs.assess.steps.map(({ run = '' }) => run).join('\n');
     expect(commands).toContain(`quorate assess ${words}`);
+    expect(commands).not.toContain('exit 0');
     expect(commands.includes('mv base ..')).toBe(source === '.');
     expect(on.pull_request.paths).toEqual(expect.arrayContaining([...paths, 'quorate.config.*']));
   },
 );
+
+test('does not take the copies in a project for files that a change has deleted', async () => {
+  const here = project({ 'base/zoo.cfg': ZOO, 'own/zoo.cfg': ZOO });
+  await here.run('init', 'now', '--conf', 'own');
+  expect(await here.run('assess', 'now', '--against', 'base', '--only', 'is killed')).toMatchObject(
+    {
+      code: 2,
+      stderr: expect.stringContaining('has none any more'),
+    },
+  );
+});
 
 test('is left out, with a note, if the source is outside the project', async () => {
   const here = project({ 'etc/zoo.cfg': ZOO });
