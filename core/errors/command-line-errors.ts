@@ -25,7 +25,7 @@ export const COMMAND_LINE_ERRORS = {
   },
   'command-line/bad-report': {
     message: '`{file}` cannot be merged: {why}',
-    hint: 'Write the reports with `quorate run --reporter json=FILE`.',
+    hint: 'Write the reports with `--reporter json=FILE`, of `quorate run` or `quorate explore`.',
   },
   'command-line/other-sweep': {
     message: '`{first}` and `{second}` are reports of different sweeps: {why}',

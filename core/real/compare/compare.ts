@@ -51,8 +51,20 @@ export function isExplainedBySlowMachine({ what, real, isLate = false }: Differe
   return what === 'result' ? / within [\d.]+ s$|^it came too late$/.test(real[0]!) : isLate;
 }
 
+/** A saved outcome may have lost steps, and would then agree with whatever the simulation does in them. */
+function missingSteps(simulated: Outcome, real: Outcome): Difference[] {
+  const missing = simulated.steps.find(
+    ({ path }) => !real.steps.some((step) => step.path === path),
+  );
+  if (!missing) return [];
+  return [
+    { step: missing.path, what: 'result', simulated: ['passed'], real: ['has no such step'] },
+  ];
+}
+
 function compareResults(simulated: Outcome, real: Outcome): Difference[] {
-  if (simulated.passed === real.passed && simulated.failure?.step === real.failure?.step) return [];
+  if (simulated.passed === real.passed && simulated.failure?.step === real.failure?.step)
+    return real.failure ? [] : missingSteps(simulated, real);
   const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
   const step = (first ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
   const messages = ({ failure }: Outcome) => (failure?.step === step ? failure.said : ['passed']);

@@ -85,7 +85,8 @@ export function readSaved(file: string): readonly SavedOutcome[] {
   try {
     const saved: SavedOutcomes = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
     if (saved?.format > FORMAT) throw new Error('a newer Quorate wrote it');
-    if (saved?.format !== FORMAT) throw new Error('it is not a file of `quorate compare --save`');
+    if (saved?.format !== FORMAT && !saved?.scenarios)
+      throw new Error('it is not a file of `quorate compare --save`');
     const damage = describeDamage('saved-outcomes', saved) ?? describeMissingSteps(saved);
     if (damage) throw new Error(`it is damaged: ${damage}`);
     return saved.scenarios;

@@ -55,6 +55,13 @@ describe('the reports of earlier releases open', () => {
   test.each(stored('assess'))('%s', (file) => {
     expect(readOldReport(join(REPORTS, file))?.rows).toMatchObject([{ holds: false }]);
   });
+
+  test('also with their keys in another order', () => {
+    const { schema, ...rest } = read('4fefedae/assess.json');
+    const file = join(folder, 'sorted.json');
+    writeFileSync(file, JSON.stringify({ ...rest, schema }));
+    expect(readOldReport(file)?.rows).toHaveLength(1);
+  });
 });
 
 describe('a damaged file is refused', () => {
@@ -62,6 +69,10 @@ describe('a damaged file is refused', () => {
     ['run', { 'scenarios.0.passed': 'false' }, '`scenarios[0].passed` must be of type boolean'],
     ['run', { 'scenarios.0.failure.at': undefined }, '`scenarios[0].failure.at` is missing'],
     ['run', { scenarios: undefined, errors: 0 }, '`scenarios` is missing; `errors` must be'],
+    ['run', { scenarios: [] }, '`passed` is false, but no scenario has failed'],
+    ['run', { schemaVersion: undefined }, '`schemaVersion` is missing'],
+    ['run', { mode: 3 }, '`mode` '],
+    ['explore', { shard: { index: 1, count: 0 } }, '`shard.index` must be from 1 to `shard.count`'],
     ['explore', { findings: [null] }, '`findings[0]` must be of type object'],
   ])('by merge-reports: %s with %j', async (name, values, message) => {
     const file = damaged(`4fefedae/${name}.json`, values);
@@ -79,6 +90,7 @@ describe('a damaged file is refused', () => {
 
   test.each([
     [{ 'scenarios.0.outcome.steps.1.endMs': null }, '`scenarios[0].outcome.steps[1].endMs` must'],
+    [{ format: undefined }, '`format` is missing'],
     [{ 'scenarios.0.outcome.steps': [] }, '`scenarios[0].outcome.steps` is empty'],
   ])('as a saved outcome: %j', (values, message) => {
     const file = damaged(resolve('clusters/zk-ensemble/real/leader-killed.json'), values);

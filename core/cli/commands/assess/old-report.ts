@@ -24,22 +24,20 @@ export interface OldReport extends Assessment {
 export function readOldReport(path: string): OldReport | undefined {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return undefined;
   const text = readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
-  if (!/^\s*\{\s*"schema":\s*"quorate-/.test(text)) return undefined;
   const refusal = (why: string) => new QuorateError('assess/bad-old-report', { path, why });
-  let stored: { readonly schema: string };
+  // A tool may have sorted the keys, or cut the file off.
+  const isOurs = /^\s*\{/.test(text) && /"(schema":\s*"quorate-|withoutFault":)/.test(text);
+  if (!isOurs) return undefined;
+  let stored: { readonly schema?: string };
   try {
     stored = JSON.parse(text);
   } catch {
     throw refusal('it is not valid JSON');
   }
-  if (stored.schema !== ASSESSMENT_SCHEMA) throw refusal('it is no report of `assess`');
+  const { schema = ASSESSMENT_SCHEMA } = stored;
+  if (schema !== ASSESSMENT_SCHEMA) throw refusal('it is no report of `assess`');
   const damage = describeDamage('assessment', stored);
-  if (damage)
-    throw new QuorateError(
-      'assess/bad-old-report',
-      { path, why: `it is damaged: ${damage}` },
-      'write the report again, or pass the old files to `--against`',
-    );
+  if (damage) throw refusal(`it is damaged: ${damage}`);
   const report: OldReport = JSON.parse(text, (_, value) => value ?? undefined);
   if (report.interrupted) throw refusal('its run was interrupted');
   return report;

@@ -6,6 +6,7 @@ import { describeFileError } from '../../../errors/file-reason.ts';
 import { QuorateError, throwAll } from '../../../errors/quorate-error.ts';
 import { EXPLORATION_SCHEMA, type Exploration } from '../../../explore/exploration.ts';
 import { registerInputFile } from '../../../output/inputs.ts';
+import { exitCodeForRun } from '../../../report/exit-code.ts';
 import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../report/json.ts';
 import { describeDamage } from '../../../scenario/schema/published.ts';
 
@@ -51,22 +52,39 @@ function filesOf(path: string): readonly string[] {
 function readReport(file: string): ReportFile {
   registerInputFile(file);
   const text = readFileSync(file, 'utf8');
-  let report: { schema?: unknown; mode?: unknown; schemaVersion?: unknown } | null;
+  let report: Readonly<Record<string, unknown>> | null;
   try {
     report = JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch {
     throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
   }
-  const { schema, schemaVersion, mode } = report ?? {};
+  const { schema, schemaVersion = JSON_SCHEMA_VERSION, mode, scenarios } = report ?? {};
   const isExploration = schema === EXPLORATION_SCHEMA;
-  if (!isExploration && mode !== 'run')
+  const isRun = typeof mode === 'string' ? mode === 'run' : scenarios && 'exitCode' in report!;
+  if (!isExploration && !isRun)
     throw new InvalidReport('it is not a report of a run or an exploration');
   if (!isExploration && schemaVersion !== JSON_SCHEMA_VERSION) {
     throw new InvalidReport(
       `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,
     );
   }
-  const damage = describeDamage(isExploration ? 'exploration' : 'run-report', report);
+  const read = { ...report, file } as ReportFile;
+  const damage =
+    describeDamage(isExploration ? 'exploration' : 'run-report', report) ??
+    describeContradiction(read);
   if (damage) throw new InvalidReport(`it is damaged: ${damage}`);
-  return { ...report, file } as ReportFile;
+  return read;
+}
+
+/** What a schema cannot see, and what would make a merged report pass. */
+function describeContradiction(report: ReportFile): string | undefined {
+  const { index = 1, count = 1 } = report.shard ?? {};
+  if (index < 1 || index > count) return '`shard.index` must be from 1 to `shard.count`';
+  if (!('scenarios' in report) || report.passed || report.interrupted) return undefined;
+  const exitCode = exitCodeForRun(
+    report.scenarios,
+    [...report.problems, ...report.errors],
+    undefined,
+  );
+  return exitCode === 0 ? '`passed` is false, but no scenario has failed' : undefined;
 }

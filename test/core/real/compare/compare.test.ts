@@ -49,6 +49,16 @@ describe('a saved outcome', () => {
     expect(code).toBe(1);
   });
 
+  it('that has lost steps is not the same', async () => {
+    edit(SAVED, (text) => {
+      const saved = JSON.parse(text);
+      saved.scenarios[0].outcome.steps.length = 2;
+      return JSON.stringify(saved);
+    });
+    const { code, stdout } = await compareSaved();
+    expect([code, stdout.includes(' SAME ')]).toEqual([1, false]);
+  });
+
   it('differs from a simulation with another time-out, even one that passes', async () => {
     const load = async () => (await loadScenarios([join(folder, FILE)])).scenarios[0]!;
     const saved = findSavedOutcome(await load()) as SavedOutcome;
