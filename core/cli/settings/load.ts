@@ -99,13 +99,13 @@ class ConfigReader {
     this.texts.set(name, text);
     const isPackage = basename(file) === 'package.json';
     const { root, problems } = readYaml(name, text);
-    if (isPackage) {
-      const own = root?.kind === 'map' && root.entries.find(({ key }) => key === 'quorate');
-      return own ? { quorate: own.value } : {};
-    }
+    const own = root?.kind === 'map' && root.entries.find(({ key }) => key === 'quorate');
+    // The errors of a package.json are not ours, unless it has settings for us.
+    if (isPackage && !own && !/"quorate"\s*:\s*\{/.test(text)) return {};
     const errors: readonly Problem[] = problems.filter(({ code }) => code !== 'yaml/empty');
     if (errors.length > 0) throw new ConfigProblems(errors, this.texts);
-    return root;
+    if (!isPackage) return root;
+    return own ? { quorate: own.value } : {};
   }
 
   private async code(file: string, load: (file: string) => Promise<unknown>): Promise<unknown> {

@@ -123,6 +123,7 @@ reporter: [json, tap]
     'code that throws': ['quorate.config.mjs', "throw new Error('boom');\n"],
     'code without a default': ['quorate.config.mjs', 'export const seed = 3;\n'],
     package: ['package.json', '{\n  "quorate": { "sed": 3 }\n}\n'],
+    'broken package': ['package.json', '{"quorate":{"seed":7}'],
   };
   test.each(Object.entries(files))('%s', async (name, [file, text]) => {
     write(file, text);
