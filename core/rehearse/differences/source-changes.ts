@@ -5,7 +5,7 @@ import { isClusterName } from '../../scenario/named-clusters.ts';
 import type { UserCluster } from '../../trials/target.ts';
 import { uniqueBy } from '../../util/lists.ts';
 import { toPosixPath } from '../../util/paths.ts';
-import { isManifestPath, SourceSplitter, type SourceValue } from './source-values.ts';
+import { DOT_ENV, isManifestPath, SourceSplitter, type SourceValue } from './source-values.ts';
 
 export interface ValueChange extends Omit<SourceValue, 'value'> {
   readonly before: string | undefined;
@@ -53,6 +53,11 @@ export function compareSources(old: UserCluster, next: UserCluster): SourceChang
     );
     return { oldName, newName, isManifest: isManifestPath(path) };
   });
+  // A variable that Compose fills in counts where it is used, but `.env` is the file that has changed.
+  const [oldEnv, newEnv] = [old, next].map((side) => side.sourceTexts().get(DOT_ENV));
+  const nameIf = (text: string | undefined) => (text === undefined ? undefined : DOT_ENV);
+  if (oldEnv !== newEnv && values.some(({ path }) => path[0] === 'services'))
+    files.push({ oldName: nameIf(oldEnv), newName: nameIf(newEnv), isManifest: false });
   const templates = values.flatMap(({ path, owner }) =>
     isManifestPath(path) && path[2] === 'template' ? owner! : [],
   );

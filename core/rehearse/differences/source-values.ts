@@ -24,6 +24,7 @@ export interface SourceValue {
 
 type Place = Pick<SourceValue, 'file' | 'path'>;
 
+export const DOT_ENV = '.env';
 const SCRIPT = /(\.sh|^java\.env|\.bashrc|^profile)$/;
 const ENV_FILE = /(\.env|^config)$/;
 const ASSIGNMENT = /^([A-Za-z_][\w.-]*)\+?=(.*)$/s;
@@ -52,14 +53,14 @@ export class SourceSplitter {
     private readonly texts: ReadonlyMap<string, string>,
     private readonly registry: Registry,
   ) {
-    this.dotEnv = new Map(envLines(texts.get('.env') ?? ''));
+    this.dotEnv = new Map(envLines(texts.get(DOT_ENV) ?? ''));
   }
 
   values(): SourceValue[] {
     const all = [...this.texts].flatMap(([file, text]) =>
       this.ofFile(posix.basename(file), text, { file, path: [] }),
     );
-    return all.filter(({ file, name }) => file !== '.env' || !this.filledIn.has(name));
+    return all.filter(({ file, name }) => file !== DOT_ENV || !this.filledIn.has(name));
   }
 
   private ofFile(conf: string, text: string, place: Place): SourceValue[] {

@@ -3,11 +3,11 @@
 import { type Pod, podReplacementFault, type Workload } from '../../import/index.ts';
 import type { SettingChange, ShellCommand } from '../../plugin/declarations/procedure.ts';
 import { UNUSED_VALUE } from '../../plugin/keys/configuration-keys.ts';
-import { quoted, singleQuoted } from '../../plugin/values/shell-words.ts';
+import { quoted } from '../../plugin/values/shell-words.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { compact, groupBy } from '../../util/lists.ts';
 import { changesBetween, type FilesByHost } from '../differences/settings.ts';
-import { ANY } from '../runbook/helpers.ts';
+import { deployCommands } from '../runbook/deploy-commands.ts';
 import { CHANGED_UNUSED_VALUE, type RolloutClusters } from '../subject.ts';
 import type { Commands, TypedCommand } from './plan.ts';
 import { formatMillis } from './roles.ts';
@@ -72,7 +72,7 @@ export function podReplacementStep(
   const seconds = Math.ceil(patienceMs / 1_000);
   const own = rollout
     ? rolloutCommands(workload, rollout, seconds * count)
-    : replaceCommands(host, workload, seconds, isBuilt(subject, workload));
+    : replaceCommands(host, workload, seconds);
   const gate = readiness
     ? 'its readiness probe passes'
     : 'it has started, since it has no readiness probe';
@@ -98,22 +98,10 @@ function rolloutCommands(
   ]);
 }
 
-/** Whether Compose builds the image, which may then have the changed files. `up` alone keeps an image that exists. */
-function isBuilt({ sourceChanges }: RolloutClusters, { name }: Workload): boolean {
-  return [...sourceChanges.next, ...sourceChanges.values].some(
-    ({ path }) => path[0] === 'services' && path[1] === name && path[2] === 'build',
-  );
-}
-
-function replaceCommands(
-  host: string,
-  workload: Workload,
-  seconds: number,
-  builds: boolean,
-): TypedCommand[] {
+function replaceCommands(host: string, workload: Workload, seconds: number): TypedCommand[] {
   if (workload.kind === 'service') {
-    const options = `-d --no-deps --force-recreate${builds ? ' --build' : ''}`;
-    return [{ hosts: [], run: `docker compose up ${options} ${quoted(workload.name)}` }];
+    const run = `docker compose up -d --no-deps --force-recreate ${quoted(workload.name)}`;
+    return [{ hosts: [], run }];
   }
   const otherwise = `Read \`${cli(workload)} describe pod ${host}\`. If it cannot be repaired, take the way back.`;
   return [
@@ -160,47 +148,10 @@ export function podEditCommands(
   after: FilesByHost,
   backupId: string,
 ): Record<'change' | 'undo', Commands> {
-  const { files } = subject.sourceChanges;
-  const [first] = subject.pods.values();
-  const typed = (side: 'OLD' | 'NEW') =>
-    files.flatMap(({ oldName, newName, isManifest }): TypedCommand[] => {
-      const [name, other] = side === 'NEW' ? [newName, oldName] : [oldName, newName];
-      if (name === undefined) return [];
-      const source = `"\${${side}:?}"/${quoted(name)}`;
-      if (first!.kind === 'pod') {
-        if (isManifest)
-          return [
-            applyCommand(
-              source,
-              (side === 'NEW' ? subject.next! : subject.old).sourceTexts().get(name),
-            ),
-          ];
-        return [
-          { hosts: [], note: `Build what is made from ${name} again, with the file of ${side}.` },
-        ];
-      }
-      const path = quoted(oldName ?? name);
-      const filter = singleQuoted(`take_file ${ANY} ${source}`);
-      const lines =
-        side === 'OLD'
-          ? [`restore_file ${path} ${backupId}`]
-          : [other ? `edit_file ${path} ${backupId} ${filter}` : `cp ${source} ${path}`];
-      return lines.map((run) => ({ hosts: [], run }));
-    });
+  const { change, undo } = deployCommands(subject, backupId);
   return {
-    change: { commands: simulatedEdits(subject, before, after), typed: typed('NEW') },
-    undo: { commands: simulatedEdits(subject, after, before), typed: typed('OLD') },
-  };
-}
-
-/** What `kubectl get` has printed names a version of each object, and is refused once the object has changed. */
-function applyCommand(file: string, text = ''): TypedCommand {
-  if (!/\bresourceVersion"?:/.test(text)) return { hosts: [], run: `kubectl apply -f ${file}` };
-  const patch = singleQuoted('{"metadata":{"resourceVersion":null}}');
-  return {
-    hosts: [],
-    note: 'The API server would refuse the old resourceVersion.',
-    run: `objects=$(kubectl patch --local -f ${file} --type merge -p ${patch} -o json) && echo "$objects" | kubectl apply -f -`,
+    change: { commands: simulatedEdits(subject, before, after), typed: change },
+    undo: { commands: simulatedEdits(subject, after, before), typed: undo },
   };
 }
 
@@ -218,7 +169,7 @@ export function podPreparation({ pods, next, old }: RolloutClusters): string {
   }
   return compact([
     `Paste each block into bash in the folder of the running project. If \`docker compose\` does not find ${old.source} by itself, export \`COMPOSE_FILE\`.`,
-    next && "Export the folder of NEW's files as `NEW`.",
+    next && "Export the folder of NEW's files as `NEW`, and a copy of OLD's as `OLD`.",
     tools,
   ]).join(' ');
 }

@@ -209,7 +209,7 @@ test('Compose gets the new file, and one container after another', async () => {
   const { script } = await planned(compose(['ZOO_SYNC_LIMIT=4']), compose(['ZOO_SYNC_LIMIT=5']));
   expect(script).toMatch(/edit_file compose.yaml .*"\$\{NEW:\?\}"\/compose.yaml/s);
   expect(script).toMatch(/exec -T z2 .*exec -T z3 .*up -d --no-deps --force-recreate z1/s);
-  expect(script).not.toMatch(/zoo.cfg|--build/);
+  expect(script).not.toMatch(/zoo.cfg|build/);
 });
 
 test('Compose builds an image that has the changed file', async () => {
@@ -218,7 +218,22 @@ test('Compose builds an image that has the changed file', async () => {
     Dockerfile: 'FROM zookeeper:3.8.4\nCOPY zoo.cfg /conf/\n',
     'zoo.cfg': zooCfg(['z1', 'z2', 'z3'], `syncLimit=${syncLimit}`),
   });
-  expect((await planned(built(5), built(8))).script).toContain('--force-recreate --build z1');
+  const { plan } = await planned(built(5), built(8));
+  // Before any container is replaced, since one service may build the image of all.
+  for (const [step] of [plan.steps, plan.ways[0]!.back])
+    expect(step!.typed.at(-1)!.run).toBe('docker compose build');
+});
+
+test('OLD is applied first if NEW lacks one of its values, which `apply` would else keep', async () => {
+  const env = (list: string) => statefulSet({ container: `env: [${list}]` });
+  const [a, b] = ['{ name: A, value: x }', '{ name: B, value: x }'];
+  const applied = async (...files: Parameters<typeof planned>) =>
+    (await planned(...files)).script.match(/(?<=apply -f "\$\{)\w+/g);
+  const flags = '--sync_limit=8';
+  expect(
+    await applied(env(`${a}, ${b}`), statefulSet({ flags, container: `env: [${a}]` })),
+  ).toEqual(['OLD', 'NEW']);
+  expect(await applied(env(a), statefulSet({ flags, container: `env: [${a}]` }))).toEqual(['NEW']);
 });
 
 test('a dump of the API server is applied without its versions', async () => {
