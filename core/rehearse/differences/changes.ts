@@ -1,6 +1,8 @@
 /** Lists the differences between the old and the new cluster, and rejects changes that no plan can roll out. */
 
+import { posix } from 'node:path';
 import { QuorateError, throwAll } from '../../errors/quorate-error.ts';
+import type { Setting } from '../../plugin/declarations/procedure.ts';
 import { keyCatalogue } from '../../plugin/keys/key-catalogue.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { ignoredKeys } from '../../trials/user-keys.ts';
@@ -114,7 +116,12 @@ export function listAccounts({ settings, others }: Changes): { name: string; acc
 export function refuseUnplannable(subject: RolloutClusters, roles: RoleCatalog): void {
   const { registry } = roles;
   const refusals = new Map<string, { what: string; why: string }>();
-  for (const { change, staying } of changesOnHosts(subject)) {
+  for (const { change, host, staying } of changesOnHosts(subject)) {
+    const name = change.key === undefined ? change.file : `\`${change.key}\` in ${change.file}`;
+    const refuse = (why: string) =>
+      refusals.set(settingId(change), { what: `the change of ${name}`, why });
+    const included = includeWith(change, host.name, subject);
+    if (included) refuse(`it is set in ${included}, and the runbook edits no included file`);
     const owner = registry.configurationFiles.get(change.file)?.plugin;
     for (const role of staying) {
       const procedure = roles.procedureOf(role);
@@ -122,8 +129,7 @@ export function refuseUnplannable(subject: RolloutClusters, roles: RoleCatalog):
       const why = isOwn
         ? `the plugin has no procedure to restart ${role}`
         : procedure?.refuses?.(change);
-      const name = change.key === undefined ? change.file : `\`${change.key}\` in ${change.file}`;
-      if (why) refusals.set(settingId(change), { what: `the change of ${name}`, why });
+      if (why) refuse(why);
     }
   }
   const before = new Set(subject.cluster.model.hosts.flatMap((host) => host.roles));
@@ -133,4 +139,18 @@ export function refuseUnplannable(subject: RolloutClusters, roles: RoleCatalog):
     refusals.set(role, { what, why: 'only the number of daemons of a running role can change' });
   }
   throwUnsupported([...refusals.values()]);
+}
+
+/** Returns the name of an included file that sets the key, in OLD or in NEW. Pods get the user's files whole. */
+function includeWith(
+  { file, key }: Setting,
+  host: string,
+  subject: RolloutClusters,
+): string | undefined {
+  if (key === undefined || subject.pods.size > 0) return undefined;
+  const includes = [subject.variant.draft, subject.nextDraft].flatMap(({ hosts }) =>
+    Object.entries(hostNamed(hosts, host)?.conf[file]?.includes ?? {}),
+  );
+  const [path] = includes.find(([, text]) => text.split(/[\s<>]+/).includes(key)) ?? [];
+  return path && posix.basename(path);
 }

@@ -1,7 +1,7 @@
 /** What `quorate rehearse` refuses before it runs anything. */
 
 import { expect, test } from 'vitest';
-import { zooCfg } from '../assess/project.ts';
+import { PLAIN_HDFS, zooCfg } from '../assess/project.ts';
 import { change } from './project.ts';
 
 const ENSEMBLE = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3']) };
@@ -14,6 +14,22 @@ test('a change that no restart can roll out is refused by name', async () => {
   expect(await change(ENSEMBLE, moved).run('rehearse', 'old', 'new')).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('the change of `dataLogDir` in zoo.cfg cannot be planned'),
+  });
+});
+
+test('a key that an included file sets is refused, since an edit of the main file may have no effect', async () => {
+  const site = (inner: string) =>
+    `<configuration xmlns:xi="http://www.w3.org/2001/XInclude">${inner}</configuration>`;
+  const tuning = (count: number) => ({
+    'etc/tuning.xml': site(
+      `<property><name>dfs.namenode.handler.count</name><value>${count}</value></property>`,
+    ),
+  });
+  const main = { 'etc/hdfs-site.xml': site('<xi:include href="tuning.xml"/>') };
+  const here = change({ ...PLAIN_HDFS, ...main, ...tuning(20) }, tuning(30));
+  expect(await here.run('rehearse', 'old', 'new', '--no-faults')).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/is\s+set\s+in\s+tuning.xml/),
   });
 });
 
