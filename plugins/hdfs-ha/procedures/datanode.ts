@@ -122,8 +122,11 @@ function isExcluded(host: HostPlan, cluster: ClusterPlan): boolean {
 /** Asks the DataNode itself where possible: a NameNode lists a stopped DataNode as live for ten minutes. */
 function checks(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
   const { name } = host;
-  if (isBeforeHadoop3(host))
-    return [asAdmin(sh`${reportOf(host)} | grep -q "^Last contact"`, host, cluster)];
+  if (isBeforeHadoop3(host)) {
+    const contact = sh`${reportOf(host)} | grep "^Last contact"`;
+    const moves = sh`first=$(${contact}) && sleep 10 && ${contact} | grep -qvxF "$first"`;
+    return [asAdmin(moves, host, cluster)];
+  }
   const line = (read: ReadBean) => {
     const info = read(webServerOf(host), 'DataNodeInfo');
     const links = sh`"$(${info} | grep -o "ActorState[^,]*RUNNING" | wc -l)"`;

@@ -107,8 +107,9 @@ function checks(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
       const line = sh`${roll(journal, cluster)} && test -e ${segment}"$(printf %019d "$txid")"`;
       return { ...asAdmin(line, host, cluster), shows };
     }
-    // The roll is typed on another host. The JournalNode wrote its lock file when it started.
-    const run = sh`test "$(ls ${segment}* | grep -v stale | tail -1)" -nt ${folder}/in_use.lock`;
+    // The roll is typed on another host. The JournalNode has its lock file from its start to its stop.
+    const lock = `${folder}/in_use.lock`;
+    const run = sh`test -e ${lock} && test "$(ls ${segment}* | grep -v stale | tail -1)" -nt ${lock}`;
     return [
       { ...asAdmin(roll(journal, cluster), host, cluster), shows: 'the edit log is rolled' },
       { host: host.name, run: String(run), shows },

@@ -88,7 +88,8 @@ export const nameNode: Procedure = {
       return asAdmin(sh`hdfs dfsadmin -fs hdfs://${address} -refreshNodes`, host, cluster);
     if (!HDFS_SITE.keys[change.key ?? '']?.isLive || isBeforeHadoop3(host)) return undefined;
     const reconfig = sh`hdfs dfsadmin -reconfig namenode ${address}`;
-    const line = sh`${reconfig} start && sleep 5 && ${reconfig} status | grep -q SUCCESS`;
+    const hasWorked = sh`[[ $status == *SUCCESS* && $status != *FAILED* ]]`;
+    const line = sh`${reconfig} start && sleep 5 && status=$(${reconfig} status) && ${hasWorked}`;
     return asAdmin(line, host, cluster);
   },
   checksBeforeStop: (host, cluster) => [
