@@ -109,7 +109,7 @@ export class FileEditor {
     const isNew = host !== client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
     const restore = compact([
       isNew && `rm -f ${path}.after-${backupId}.bak`,
-      `restore_file ${path} ${backupId}`,
+      `${before[file] ? '' : `test ! -e ${path} || `}restore_file ${path} ${backupId}`,
     ]);
     return [
       { host, note: '', lines },

@@ -22,11 +22,14 @@ const ON_HOST = `on_host() { # NAME...: goes on only on one of these hosts. If y
 const NOT_ON_HOST = `not_on_host() { # NAME...: goes on only on another host than these
   ! on_host "$@" > /dev/null || { echo "STOP: this is $(hostname), for which the block is not meant."; return 1; }; }`;
 
-/** It prints while it waits, and before it goes on. That ends it on a host whose `ssh` was interrupted. */
+/**
+ * It prints while it waits, and before it goes on. That ends it on a host whose `ssh` was interrupted.
+ * The command is no argument of bash, where `pgrep -f` would find it.
+ */
 const AWAIT = `await() { # SECONDS WHAT COMMAND [ADVICE]: repeats the command until it succeeds
   printf 'Waiting until %s: ' "$2"; local usual='${USUAL_ADVICE}'
-  HELPERS=$HELPERS host=\${host:-} timeout --foreground "$1" bash -c \\
-    'eval "$HELPERS"; until (eval "$0"); do printf . && sleep ${POLL_SECONDS} || exit; done' "$3" && echo '- done' && return
+  HELPERS=$HELPERS host=\${host:-} CHECK=$3 timeout --foreground "$1" bash -c \\
+    'eval "$HELPERS"; until (eval "$CHECK"); do printf . && sleep ${POLL_SECONDS} || exit; done' && echo '- done' && return
   printf '\\nSTOP: waited %s s in vain until %s. %s\\n' "$1" "$2" "\${4:-$usual}"; return 1; }`;
 
 /** `variables` are passed on if they are set. */
@@ -51,10 +54,12 @@ const SET_XML = `set_xml() { # KEY OLD NEW: changes a key in a site file. It fai
       if (tag == "<configuration/") { out[k] = "<configuration>" eol; out[root = ++k] = "</configuration>" eol }
       if (tag ~ /^<\\//) bad += open[depth--] != "<" substr(tag, 3)
       else if (item !~ /^<[!?]|^[^>]*\\/>/) { bad += root; open[++depth] = tag }
-      if (tag == "<property") { first = k; name = value = at = "" } else if (tag == "<name") name = body
-      if (tag == "<value") { value = body; at = k } else if (tag ~ /^<\\// && depth == 0) root = k
+      if (tag == "<property") { first = k; name = value = at = last = "" } else if (tag == "<name") name = body
+      if (tag == "<value") at = k; else if (tag == "</value") last = k; else if (tag ~ /^<\\// && ! depth) root = k
+      if (at && ! last) { gsub(/^<(value[^>]*>|!--.*-->|!\\[CDATA\\[)|]]>/, "", item); value = value item }
       if (tag != "</property" || name != ENVIRON["key"]) continue
-      was = value; if (new != "${UNSET}" && at) out[done = at] = "<value>" new
+      was = last ? value : ""; gsub(/^[ \\t\\r\\n]+|[ \\t\\r\\n]+$/, "", was)
+      if (new != "${UNSET}" && last) { for (j = at; j < last; j++) out[j] = ""; out[done = at] = "<value>" new }
       else { for (j = first; j < k; j++) out[j] = ""; sub(/^[^>]*>/, "", out[k]) } }
     add = "  <property><name>" ENVIRON["key"] "</name><value>" new "</value></property>" eol
     if (new != "${UNSET}" && ! done) out[root] = add out[root]
@@ -86,7 +91,8 @@ const EDIT = `edit_file() { # FILE ID FILTER...: passes the file through the fil
   $with cp -p "$1" "$1.before-$2" && $with tee "$1" <<< "$text" > /dev/null && $with cp -p "$1" "$1.after-$2.bak"; }`;
 
 const RESTORE = `restore_file() { # FILE ID: puts the backup back, unless the file has changed since the edit
-  [[ -e $1.before-$2 ]] || return 0; ${SUDO}
+  [[ -e $1.before-$2 ]] || { echo "$1 has no backup."; ls "$1" > /dev/null; return; }
+  ${SUDO}
   [[ ! -e $1.after-$2.bak ]] || diff "$1.after-$2.bak" "$1" ||
     { echo "STOP: $1 has changed as shown. Undo the edit by hand, and delete $1.before-$2."; return 1; }
   diff "$1" "$1.before-$2"; $with cp "$1.before-$2" "$1" && $with rm -f "$1.before-$2" "$1.after-$2.bak"; }`;
@@ -124,7 +130,8 @@ export function withHelpers(run: string, helpers: Helpers): string {
 
 /** Returns the block that keeps the definitions in a variable. So they can be sent to other hosts, too. */
 export function helperBlock(definitions: readonly string[]): string[] {
-  return ["read -rd '' HELPERS << 'EOF'; echo OK", TRAP, ...definitions, 'EOF']
+  // At a prompt, bash would drop a line that has a `!` in double quotes.
+  return ["set +H; read -rd '' HELPERS << 'EOF'; echo OK", TRAP, ...definitions, 'EOF']
     .join('\n')
     .split('\n');
 }

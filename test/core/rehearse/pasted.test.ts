@@ -4,10 +4,22 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, cpSync, existsSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readHadoopXml } from '../../../core/formats/hadoop-xml.ts';
+import type { TypedCommand } from '../../../core/rehearse/plan/plan.ts';
+import { coreHelpers, helperBlock } from '../../../core/rehearse/runbook/helpers.ts';
 import { scriptBlocks } from '../../../core/rehearse/runbook/script.ts';
 import { HA, HA_CORE, HA_HDFS, PLAIN_HDFS, zooCfg } from '../assess/project.ts';
 import { compose, planned, statefulSet } from './planned.ts';
@@ -30,7 +42,7 @@ async function operator(...files: Parameters<typeof planned>) {
   const { here, plan } = all;
   const conf = join(here.folder, 'conf');
   const [old, next] = ['old', 'new'].map((side) =>
-    join(here.folder, side, 'zoo.cfg' in files[0] ? '' : 'etc'),
+    join(here.folder, side, 'etc/core-site.xml' in files[0] ? 'etc' : ''),
   );
   cpSync(old!, conf, { recursive: true });
   const stub = (stubs: Record<string, string>) => {
@@ -48,7 +60,8 @@ async function operator(...files: Parameters<typeof planned>) {
     const text = [...plan.helpers!, ...scriptBlocks(stepOf(title).typed)[block]!].join('\n');
     const PATH = `${here.folder}/bin:${process.env.PATH}`;
     const folders = { HADOOP_CONF_DIR: conf, ZOOCFGDIR: conf, OLD: old, NEW: next };
-    const options = { cwd: here.folder, env: { PATH, NAME, HOME: here.folder, ...folders } };
+    const cwd = 'compose.yaml' in files[0] ? conf : here.folder;
+    const options = { cwd, env: { PATH, NAME, HOME: here.folder, ...folders } };
     return [['--norc', '-c', text.replace(/await \d+/g, `await ${seconds}`)], options] as const;
   };
   const paste = (...how: Parameters<typeof call>) => {
@@ -145,6 +158,125 @@ describe.skipIf(process.platform !== 'linux')('under the real bash', () => {
       expect(stdout).toMatch(/OK\n$/);
     },
   );
+
+  /** Types the helpers and the block of one command, as at a prompt. */
+  function typed(command: TypedCommand): string {
+    const lines = [...helperBlock(Object.values(coreHelpers())), ...scriptBlocks([command])[0]!];
+    const options = { input: `${lines.join('\n')}\n`, env: { PATH: process.env.PATH } };
+    return String(spawnSync('bash', ['--norc', '-i'], options).stdout);
+  }
+
+  test("a plugin's command with `!` is run at a prompt", () => {
+    expect(typed({ hosts: [], run: 'echo "starting!now"' })).toContain('starting!now');
+  });
+
+  test('a check that looks at the command lines of processes does not find itself', () => {
+    const repeat = { seconds: 1, otherwise: 'Start it.' };
+    const run = 'cat /proc/$$/cmdline | grep -qa AbsentDaemon';
+    expect(typed({ hosts: [], run, repeat })).toContain('STOP');
+  });
+
+  test('a block for the hosts with clients stops on a host that gets other commands', async () => {
+    const third = {
+      ...HA_HDFS,
+      'dfs.ha.namenodes.prod': 'nn1,nn2,nn3',
+      'dfs.namenode.rpc-address.prod.nn3': 'oak:8020',
+    };
+    const { paste } = await operator(HA, { 'etc/hdfs-site.xml': third });
+    expect(paste('Give the clients', 'w2').stdout).toContain('STOP: this is w2');
+    expect(paste('Give the clients', 'edge').status).toBe(0);
+  });
+
+  test('an edit and a restore call `sudo` only for a file that may not be written', async () => {
+    const { call, stub, here } = await operator(zoo('syncLimit=5'), zoo('syncLimit=7'));
+    stub({ sudo: 'echo "$1" >> sudo.log; exec "$@"' });
+    for (const title of ['Change', 'Restore']) {
+      // The tests may run as root, who can write everything.
+      const [args, options] = call(title, 'z1');
+      const text = args[2].replaceAll('-w $1', '-w /nowhere');
+      expect(spawnSync('bash', ['--norc', '-c', text], options).status).toBe(0);
+    }
+    expect(here.read('sudo.log').split('\n')).toEqual(['cp', 'tee', 'cp', 'cp', 'rm', '']);
+    expect(here.read('conf/zoo.cfg')).toBe(here.read('old/zoo.cfg'));
+  });
+
+  const filled = compose(['ZOO_SYNC_LIMIT=${SYNC:-5}']);
+  const override = 'services: { z1: { environment: [ZOO_SYNC_LIMIT=8] } }\n';
+  test.each<[string, Record<string, string>]>([
+    ['a changed .env', { 'old/.env': 'SYNC=5\n', 'new/.env': 'SYNC=8\n' }],
+    ['a new .env', { 'new/.env': 'SYNC=8\n' }],
+    ['a new file', { 'new/compose.override.yaml': override }],
+    ['a removed file', { 'old/compose.override.yaml': override }],
+  ])('Compose gets %s, and the way back undoes that', async (_, files) => {
+    const { paste, here } = await operator(filled, {}, files);
+    const filesOf = (side: string) =>
+      here
+        .files()
+        .filter((name) => name.startsWith(`${side}/`) && !/\.(before|after)-/.test(name))
+        .map((name) => [name.slice(side.length), here.read(name)]);
+    expect([paste('Change', '').status, filesOf('conf')]).toEqual([0, filesOf('new')]);
+    expect([paste('Restore', '').status, filesOf('conf')]).toEqual([0, filesOf('old')]);
+  });
+
+  test('Compose keeps what others have changed, and a way back stops in another folder', async () => {
+    const { paste, here } = await operator(...CHANGES.Compose!);
+    here.write('conf/compose.yaml', `${here.read('old/compose.yaml')}# theirs\n`);
+    expect(paste('Change', '').stdout).toContain('is not as in OLD');
+    rmSync(join(here.folder, 'conf/compose.yaml'));
+    expect(paste('Restore', '').status).toBe(2);
+  });
+
+  test.each(['/d1,<!-- /d2, broken -->/d3', '<!-- was /d2 -->/d1,/d3', '<![CDATA[/d1,/d3]]>'])(
+    'an edit of XML replaces the whole value %s',
+    async (value) => {
+      const site = (text: string) => ({
+        'etc/hdfs-site.xml': `<configuration><property><name>dfs.datanode.data.dir</name><value>${text}</value></property></configuration>\n`,
+      });
+      const { paste, here } = await operator(
+        { ...PLAIN_HDFS, ...site(value) },
+        site('/d1,/d3,/d4'),
+      );
+      expect([paste('Change', 'ash').status, here.read('conf/hdfs-site.xml')]).toEqual([
+        0,
+        here.read('new/etc/hdfs-site.xml'),
+      ]);
+    },
+  );
+
+  test('a refresh fails if one of its keys does', async () => {
+    const { stub, paste } = await operator(HA, {
+      'etc/hdfs-site.xml': { ...HA_HDFS, 'dfs.namenode.heartbeat.recheck-interval': '200000' },
+    });
+    const statusWith = (lines: string) => {
+      stub({ hdfs: `echo 'SUCCESS: Changed property a, OFF${lines}'` });
+      return paste('Refresh NameNode on ash', 'ash').status;
+    };
+    expect([statusWith(''), statusWith('\nFAILED: Change property b')]).toEqual([0, 2]);
+  });
+
+  test('a DataNode of Hadoop 2 is back only once its last contact moves', async () => {
+    const { 'etc/workers': slaves, ...rest } = PLAIN_HDFS;
+    const { stub, check } = await operator({ ...rest, 'etc/slaves': slaves });
+    const statusWith = (time: string) => {
+      stub({ hdfs: `echo Hostname: ash; echo "Last contact: ${time}"` });
+      return check('Restart DataNode', /is ready/);
+    };
+    expect([statusWith('noon'), statusWith('$$')]).toEqual([1, 0]);
+  });
+
+  test('with Kerberos, a JournalNode that has stopped does not count as getting edits', async () => {
+    const edits = mkdtempSync(join(tmpdir(), 'quorate-edits-'));
+    const keys = { ...EVERYTHING['etc/hdfs-site.xml'], 'dfs.journalnode.edits.dir': edits };
+    const { 'etc/yarn-site.xml': _, 'etc/hbase-site.xml': __, ...hdfs } = EVERYTHING;
+    const { check } = await operator({ ...hdfs, 'etc/workers': 'w1\n', 'etc/hdfs-site.xml': keys });
+    mkdirSync(join(edits, 'prod/current'), { recursive: true });
+    writeFileSync(join(edits, 'prod/current/edits_inprogress_1'), '');
+    const stopped = check('Restart JournalNode on oak', /gets the edits/);
+    writeFileSync(join(edits, 'prod/in_use.lock'), '');
+    utimesSync(join(edits, 'prod/in_use.lock'), 1, 1);
+    expect([stopped, check('Restart JournalNode on oak', /gets the edits/)]).toEqual([1, 0]);
+    rmSync(edits, { recursive: true });
+  });
 
   test('a block stops on another host, and on a shell without the helpers', async () => {
     const { paste, stub, call, here } = await operator(zoo('syncLimit=5'));
