@@ -4,6 +4,7 @@
  * Other text in angle brackets is literal.
  */
 
+import { remembered } from '../../formats/remembered.ts';
 import { expandPlaceholders } from '../values/placeholders.ts';
 
 /** Wildcard -> regular expression. */
@@ -115,6 +116,13 @@ function literalLine(line: string): LinePattern {
 }
 
 function compileLine(line: string, value: NameResolver): LinePattern {
+  return line.includes('$') ? compileFilledLine(line, value) : compileFixedLine(line);
+}
+
+/** A check under `never` meets the same line at each event. */
+const compileFixedLine = remembered((line) => compileFilledLine(line, () => ''));
+
+function compileFilledLine(line: string, value: NameResolver): LinePattern {
   const captures: string[] = [];
   const literal = (text: string) => escapeRegExp(expandPlaceholders(text, value));
   let source = '';
