@@ -291,7 +291,7 @@ export class Planner implements Rollout {
       limitMs: BEFORE_STOP_LIMIT_MS,
       ...check,
       isRepeated: true,
-      otherwise: `This step has changed nothing. ${check.otherwise ?? 'Repair the cluster first.'}`,
+      otherwise: `This step is not done. ${check.otherwise ?? 'Repair the cluster first.'}`,
     }));
   }
 

@@ -130,14 +130,18 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
     const command = line && folded(indent + asOneCommand(line, indent) + end, COLUMNS, deeper);
     return [...commentLines(note ?? '', indent), ...compact([command])];
   }
-  const room = COLUMNS - deeper.length - end.length - 3;
-  const sentence = (text: string) => quotedSentence(text, room, deeper, loop !== undefined);
+  const hasAdvice = repeat.otherwise !== USUAL_ADVICE;
+  // Each word has two quotes, and is followed by ` \\` or by the end.
+  const roomOf = (isLast: boolean) => COLUMNS - deeper.length - 3 - (isLast ? end.length : 2);
+  const sentence = (text: string, isLast: boolean) =>
+    quotedSentence(text, roomOf(isLast), deeper, loop !== undefined);
+  const room = roomOf(!hasAdvice);
   // Each quote in the command takes four columns.
   const width = Math.max(room / 2, room - 3 * (line.split("'").length - 1));
   const words = compact([
-    sentence(note ?? 'the command succeeds'),
+    sentence(note ?? 'the command succeeds', false),
     singleQuoted(folded(line, Math.floor(width), `${deeper} `)),
-    repeat.otherwise !== USUAL_ADVICE && sentence(repeat.otherwise),
+    hasAdvice && sentence(repeat.otherwise, true),
   ]);
   const lines = [`${indent}await ${repeat.seconds}`];
   for (const word of words) {

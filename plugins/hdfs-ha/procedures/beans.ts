@@ -39,6 +39,7 @@ export const SITE_FILES = ['hdfs-site.xml', 'core-site.xml'];
 const WEB_HELPERS = {
   bean: `bean() { curl -fsS -m 10 "\${@:4}" "$1/jmx?qry=Hadoop:service=$2,name=$3"; } # URL SERVICE NAME [OPTION]...`,
   of_live: `of_live() { grep LiveNodes | grep -oE "$1..:[0-9]+" | cut -d: -f2; } # FIELD: prints it for each live DataNode`,
+  is_recent: `is_recent() { test "$(grep "$1" | tr -dc 0-9)" -gt $(($(date +%s) - $2))000; } # FIELD SECONDS`,
   has_keys: `has_keys() { # [KEY VALUE]...: whether the page /conf in the input has these values
   local page; page=$(cat); [[ $page == *'</configuration>'* ]] || return
   while (($#)); do case $(grep -F "<name>$1</name>" <<< "$page") in

@@ -143,14 +143,12 @@ function checkpointIsRecent(host: HostPlan, cluster: ClusterPlan): ShellCommand 
   const seconds = Math.max(MAX_CHECKPOINT_AGE_SECONDS, 2 * periodSeconds);
   const line = (read: ReadBean) => {
     const bean = read(webServerOf(asLoaded(host, ROLE)), 'FSNamesystem');
-    const writtenMs = sh`"$(${bean} | grep LastCheckpointTime | tr -dc 0-9)"`;
-    return sh`test ${writtenMs} -gt $(($(date +%s) - ${seconds}))000`;
+    return sh`${bean} | is_recent LastCheckpointTime ${seconds}`;
   };
   return {
     ...readingBeans(line, host, cluster),
     shows: `the checkpoint on ${host.name} is less than ${Math.round(seconds / 3_600)} hours old`,
-    otherwise:
-      'Find out why no checkpoints are made, or make one with `hdfs dfsadmin -saveNamespace` in safe mode.',
+    otherwise: 'Repair the checkpoints, or run `hdfs dfsadmin -saveNamespace` in safe mode.',
   };
 }
 
@@ -309,7 +307,7 @@ function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
     isRepeated: true,
     limitMs: FAILOVER_LIMIT_MS,
     shows: `${ROLE} on ${host.name} is not the active one`,
-    otherwise: `Check with \`${haadmin} -getServiceState\` that a ${ROLE} is active, and read the logs of the controllers.`,
+    otherwise: `Check that a ${ROLE} is active, and read the logs of the controllers.`,
   };
   return [{ ...asAdmin(line, host, cluster), ...(hasControllers && retry) }];
 }
