@@ -25,6 +25,12 @@ const FENCING = hdfsKeys['dfs.ha.fencing.methods'];
 const FENCE_WITHOUT_HOST =
   'Add a fencing method that works without the host, such as a `shell(…)` that cuts its power.';
 const RPC_TIMEOUT = 'ipc.client.rpc-timeout.ms';
+const SSH_TIMEOUT = commonKeys['dfs.ha.fencing.ssh.connect-timeout'];
+/**
+ * Before a method that stops nothing, the wait of `sshfence` is all that keeps two NameNodes from answering reads.
+ * One that is cut off ends when its write to the journal times out, after 20 s.
+ */
+const SAFE_SSH_TIMEOUT_MS = 25_000;
 
 export const failoverModes: Readonly<Record<string, FailureMode>> = {
   'safe-mode-after-full-disk': {
@@ -96,11 +102,16 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     ),
   },
   'slow-sshfence': {
-    matches: delayedBy('dfs.ha.fencing.ssh.connect-timeout'),
+    matches: delayedBy(SSH_TIMEOUT.name),
     why: 'The next fencing method runs only when `sshfence` has given up on the silent host.',
     fix: 'Let `sshfence` give up sooner.',
     cost: '`sshfence` gives up on a host that is slow to answer.',
-    change: lowerLimits(commonKeys['dfs.ha.fencing.ssh.connect-timeout']),
+    change(cluster) {
+      const changes = new KeyChanges(cluster);
+      const methods = changes.valueOf(FENCING) ?? '';
+      if (!methods.includes('sshfence')) return [];
+      return alwaysFences(methods) ? safeSshTimeout(changes) : changes.lower(SSH_TIMEOUT);
+    },
   },
   'long-session': {
     matches: delayedBy('ha.zookeeper.session-timeout.ms'),
@@ -123,9 +134,14 @@ function sshfenceFirst(cluster: ClusterPlan): KeyChange[] {
   const methods = changes.valueOf(FENCING) ?? '';
   const keyFiles = commonKeys['dfs.ha.fencing.ssh.private-key-files'];
   if (!alwaysFences(methods) || methods.includes('sshfence')) return [];
-  const fencing = changes.to(FENCING, `sshfence\n${methods}`);
+  const fencing = [...changes.to(FENCING, `sshfence\n${methods}`), ...safeSshTimeout(changes)];
   if (changes.valueOf(keyFiles)?.length) return fencing;
   return [...fencing, ...changes.to(keyFiles, '/root/.ssh/id_rsa')];
+}
+
+function safeSshTimeout(changes: KeyChanges): KeyChange[] {
+  const isLonger = (changes.valueOf(SSH_TIMEOUT) ?? 0) > SAFE_SSH_TIMEOUT_MS;
+  return isLonger ? changes.to(SSH_TIMEOUT, String(SAFE_SSH_TIMEOUT_MS)) : [];
 }
 
 function automaticFailover(cluster: ClusterPlan): KeyChange[] {

@@ -30,6 +30,8 @@ export interface Destination {
   readonly port: number;
   /** `ConnectTimeout`, for the connection and the greeting together. */
   readonly timeoutMs: number | undefined;
+  /** The key that sets `timeoutMs`, if the client is not OpenSSH. */
+  readonly timeoutKey?: string;
 }
 
 /** Parses `user@host`. The user defaults to the caller. */
@@ -60,8 +62,8 @@ export class SshChannel {
 
   /** Connects and waits for the greeting. @throws SshFailure */
   static async open(sys: System, destination: Destination): Promise<SshChannel> {
-    const { host, port, timeoutMs } = destination;
-    const limit = timeoutMs === undefined ? {} : { timeoutMs, timeoutKey: 'ConnectTimeout' };
+    const { host, port, timeoutMs, timeoutKey = 'ConnectTimeout' } = destination;
+    const limit = timeoutMs === undefined ? {} : { timeoutMs, timeoutKey };
     const connection = sys.net.connect(host, port, limit);
     const channel = new SshChannel(sys, connection);
     const reader = new FrameReader();
@@ -78,7 +80,7 @@ export class SshChannel {
       const lost = `Read from remote host ${host}: ${ERRNO_TEXT[error.code]}`;
       channel.fail(isOpen ? lost : connectFailure(host, port, error));
     };
-    const origin = { label: 'no answer from sshd', key: 'ConnectTimeout', awaits: connection };
+    const origin = { label: 'no answer from sshd', key: timeoutKey, awaits: connection };
     const timeOut = () => channel.timeOut(port);
     const timer = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
     channel.greeting = new TextDecoder().decode((await channel.receive()).payload).split(' ');

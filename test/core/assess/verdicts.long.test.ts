@@ -154,6 +154,34 @@ test('fencing that stops nothing stays out of the patch', async () => {
   expect(cellOf(found.rows[0], 'HDFS')?.stoppedBy).toEqual([expect.stringContaining('`sshfence`')]);
 });
 
+test('the wait of `sshfence` is known by its key, and is shortened no further than is safe', async () => {
+  const keys = {
+    'dfs.ha.fencing.methods': 'sshfence\nshell(/bin/true)',
+    'dfs.ha.fencing.ssh.private-key-files': '/root/.ssh/id_rsa',
+    'dfs.ha.fencing.ssh.connect-timeout': '120000',
+    'ipc.client.rpc-timeout.ms': '20000',
+    'dfs.replication': '1',
+  };
+  const here = project({
+    ...HA,
+    'etc/workers': 'w1\n',
+    'etc/hdfs-site.xml': { ...HA_HDFS, ...keys },
+  });
+  const { stdout } = await here.run(
+    'assess',
+    'etc',
+    '--only',
+    'ash loses',
+    '--limit',
+    '2m',
+    '-j',
+    '1',
+  );
+  expect(stdout).toMatch(
+    /`dfs.ha.fencing.ssh.connect-timeout` in hdfs-site.xml: `120000` → `25000`/,
+  );
+});
+
 test('a client times out three times on a paused HMaster, although few moments lead to that', async () => {
   const cluster = resolve('clusters/hbase/cluster.yaml');
   const { rows } = await project({}).assess(cluster, '--only', 'HMaster pauses', '--no-advice');

@@ -21,6 +21,7 @@ export interface SshLogin {
   readonly host: string;
   readonly port: number;
   readonly timeoutMs: number;
+  readonly timeoutKey: string;
   readonly keys: readonly SshKey[];
 }
 

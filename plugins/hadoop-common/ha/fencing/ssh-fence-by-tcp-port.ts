@@ -32,8 +32,9 @@ export const sshFence: FenceMethod = (argument = '') => {
     }
     log.info(LOGGER, `Connecting to ${host}...`);
     const session = await resultOrException(() => {
-      const timeoutMs = conf.read(commonKeys['dfs.ha.fencing.ssh.connect-timeout']);
-      return JSchSession.connect(sys, { user, host, port: Number(digits), timeoutMs, keys });
+      const key = commonKeys['dfs.ha.fencing.ssh.connect-timeout'];
+      const limit = { timeoutMs: conf.read(key), timeoutKey: key.name };
+      return JSchSession.connect(sys, { user, host, port: Number(digits), ...limit, keys });
     });
     if (session instanceof JavaException) {
       log.warn(LOGGER, `Unable to connect to ${host} as user ${user}`, session);
