@@ -14,7 +14,7 @@ const LAB = 'clusters/ha-hdfs/lab.yaml';
 const NODE_PROGRAMS = 'test/fixtures/node/every-node.yaml';
 /** The first scenarios of this folder, in order of their names. */
 const FOLDER = 'clusters/zk-ensemble';
-const MOST = 3;
+const MOST = 1;
 
 const files = readdirSync(FOLDER)
   .filter((name) => name.endsWith('.yaml') && name !== 'cluster.yaml')

@@ -12,5 +12,6 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the output in your-cluster.md matches a real run', async () => {
   expect(blocksOf(PAGE).length).toBeGreaterThan(10);
-  expect(await playPage(PAGE, folder)).toEqual([]);
+  const environment = { QUORATE_EXECUTOR: 'inline' };
+  expect(await playPage(PAGE, folder, { environment })).toEqual([]);
 }, 600_000);

@@ -74,7 +74,7 @@ test('the margins of an ensemble follow its keys', async () => {
 describe('each service has its own explanation', () => {
   test('the only DataNode is a single point', async () => {
     const here = project({ ...PLAIN_HDFS, 'etc/workers': 'w1\n' });
-    const { rows } = await here.assess('etc', '--only', 'w1 loses', '--wait', '2m');
+    const { rows } = await here.assess('etc', '--only', 'w1 loses', '--wait', '2m', '--no-advice');
     expect(rows[0]?.singlePoints).toEqual([expect.stringContaining('w1 has the only DataNode')]);
   });
 
@@ -121,7 +121,14 @@ test('a single point that is only our guess leaves the cell unknown', async () =
       'hbase.zookeeper.quorum': 'ash,elm,oak',
     },
   });
-  const { code, rows } = await here.assess('etc', '--only', 'HMaster is killed', '--wait', '2m');
+  const { code, rows } = await here.assess(
+    'etc',
+    '--only',
+    'HMaster is killed',
+    '--wait',
+    '2m',
+    '--no-advice',
+  );
   expect(cellOf(rows[0], 'HBase')).toMatchObject({
     holds: false,
     unknown: expect.stringContaining('Supply'),

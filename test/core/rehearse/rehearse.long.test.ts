@@ -107,8 +107,10 @@ describe('HDFS', { timeout: 600_000 }, () => {
     'dfs.ha.log-roll.period': '15',
     'dfs.ha.tail-edits.period': '5',
     'dfs.namenode.safemode.extension': '5000',
+    'dfs.replication': '1',
   };
-  const old = { ...HA, 'etc/hdfs-site.xml': keys, 'etc/workers': 'w1\nw2\nw3\n' };
+  // Each worker adds steps and ways back. printed.long.test.ts has several.
+  const old = { ...HA, 'etc/hdfs-site.xml': keys, 'etc/workers': 'w1\n' };
   const replacing = (pattern: RegExp, text: string) => ({
     'etc/hdfs-site.xml': Object.fromEntries(
       Object.entries(keys).map(([key, value]) => [key, value.replace(pattern, text)]),
@@ -149,7 +151,7 @@ describe('HDFS', { timeout: 600_000 }, () => {
       { host, run: restart('journalnode') },
       { wait: '5s' },
     ]);
-    const here = change({ ...old, 'etc/hdfs-site.xml': HA_HDFS }, {}, plan(...steps));
+    const here = change({ ...HA, 'etc/workers': 'w1\nw2\nw3\n' }, {}, plan(...steps));
     expect(await here.rehearse('old', '--plan', 'plan.yaml')).toMatchObject({
       code: 1,
       problems: [{ step: 3, kind: 'crash' }],

@@ -88,7 +88,7 @@ test.each([
 });
 
 describe('an assessment of a paused NameNode', () => {
-  const only = ['--only', 'active NameNode pauses', '--limit', '3m', '--wait', '4m'];
+  const only = ['--only', 'active NameNode pauses', '--limit', '3m', '--wait', '4m', '--no-advice'];
   const files = { ...HA, 'etc/workers': 'ash\nelm\noak\n' };
 
   test('names the assumed release, and marks the row that a newer one changes', async () => {
