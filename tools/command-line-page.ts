@@ -27,7 +27,7 @@ const EXITS = `## Exit codes
 | 0 | everything passed |
 | 1 | a check failed, or an invariant was broken |
 | 2 | invalid input: flags, files, or nothing matched |
-| 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a limit was reached |
+| 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, with 1 |
 | 130, 143 | stopped by Ctrl-C or SIGTERM; the report has the results until then |
 
 If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C stops at once.

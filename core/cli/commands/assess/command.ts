@@ -25,7 +25,7 @@ Exit codes:
   0  all failures are survived
   1  at least one is not
   2  invalid input
-  3  an error in code, or a limit was reached
+  3  an error in code
 `;
 
 export const addAssess: AddCommand = (program, lazy) =>

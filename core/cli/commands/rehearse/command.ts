@@ -21,7 +21,7 @@ Exit codes:
   0  the plan works
   1  it fails, or that is not known
   2  invalid input, or a change that cannot be planned
-  3  an error in code, or a limit was reached
+  3  an error in code
 `;
 
 export const addRehearse: AddCommand = (program, lazy) =>
