@@ -107,7 +107,7 @@ export class RowTrial {
   decide(): Promise<this> {
     this.deciding ??= (async () => {
       await this.similar?.decide();
-      while (this.allPass && (await this.runNext(1)));
+      while (this.allPass && (await this.runNext()));
       return this;
     })();
     return this.deciding;
@@ -138,7 +138,7 @@ export class RowTrial {
       // The worst run comes first, and tells whether the others must be cut short.
       await this.run(...this.queued.slice(0, 1));
       await Promise.all([this.run(...this.queued.slice(1)), this.similar?.sampleAll()]);
-      while (await this.runNext(Number.POSITIVE_INFINITY));
+      while (await this.runNext());
       this.shortSamples = this.samples;
     })();
     return this.sampling;
@@ -165,24 +165,22 @@ export class RowTrial {
     return this.samples.find(({ attempt }) => attempt.number === number);
   }
 
-  /** Runs up to `limit` of the attempts that the runs so far call for. Returns false if there are none. */
-  private async runNext(limit: number): Promise<boolean> {
+  /** Runs the attempts that the runs so far call for. Returns false if there are none. */
+  private async runNext(): Promise<boolean> {
     const attempts =
       this.similar && this.endsLike(this.similar)
         ? compact([this.nextAttemptLike(this.similar)])
-        : this.newAttempts(limit);
+        : this.newAttempts();
     await this.run(...attempts);
     return attempts.length > 0;
   }
 
-  private newAttempts(limit: number): Attempt[] {
+  /** One at a time while the row passes, since it needs fewer runs once it fails. Then all at once. */
+  private newAttempts(): Attempt[] {
     const all = this.samples.map(({ attempt }) => attempt);
-    // The first run tells whether the others must be cut short.
-    const end = all.length === 0 ? 1 : all.length + limit;
-    while (all.length < end) {
-      const next = this.attemptAfter(all);
-      if (!next) break;
+    for (let next = this.attemptAfter(all); next; next = this.attemptAfter(all)) {
       all.push(next);
+      if (this.allPass) break;
     }
     return all.slice(this.samples.length);
   }

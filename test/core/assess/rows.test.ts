@@ -106,6 +106,19 @@ describe('a row', () => {
     });
   });
 
+  test('that fails starts its further runs before any of them has ended', async () => {
+    const { baseline } = desks(() => outage(100));
+    const { run } = baseline.variant;
+    const others: number[] = [];
+    let running = 0;
+    baseline.variant.run = async (...given) => {
+      others.push(running++);
+      return run(...given).finally(() => running--);
+    };
+    await new RowTrial(POWER_OFF, baseline, undefined).finish();
+    expect(others).toEqual([0, 0, 1]);
+  });
+
   test('follows its first long outage to the end at once, and cuts the later ones short', async () => {
     const { row, scenarios } = desks(() => outage(900));
     await row();
@@ -624,10 +637,10 @@ describe('a tolerance', () => {
     expect(new Set(scenarios.map(({ seed }) => seed)).size).toBe(3);
   });
 
-  test('is sought from just below the shortest time-out, and is missing if the fault never came', async () => {
+  test('is sought from the shortest time-out, and is missing if the fault never came', async () => {
     const { baseline, scenarios } = desks(() => ({ steps: [] }));
     expect(await measurePauseTolerance('Desk', baseline, [60_000, 2_000])).toBeUndefined();
-    expect(faultOf(scenarios[0]!).for).toMatch(/^1(s|500ms)$/);
+    expect(faultOf(scenarios[0]!).for).toBe('2s');
     expect(await measureMargins(baseline)).toEqual([]);
   });
 });
