@@ -138,7 +138,7 @@ export class Planner implements Rollout {
     const { change, undo } =
       this.subject.pods.size === 0
         ? edit
-        : podEditCommands(this.subject, before.files, files, this.editor.backupId);
+        : podEditCommands(this.subject, before, files, this.editor.backupId);
     const history = [...before.history, { before, undo, isLive: false }];
     const after = { ...before, files, history };
     // Where the edit starts the rollout of pods, the checks before a stop come first.

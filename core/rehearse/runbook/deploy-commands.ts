@@ -14,16 +14,18 @@ interface Deployment<T> {
   readonly undo: readonly T[];
 }
 
+/** `isFirst`: no earlier step has deployed NEW. */
 export function deployCommands(
   subject: RolloutClusters,
   backupId: string,
+  isFirst: boolean,
 ): Deployment<TypedCommand> {
   const { files, next, values } = subject.sourceChanges;
   const [first] = subject.pods.values();
   if (first!.kind === 'pod')
     return {
       change: files.flatMap((file) => [
-        ...recordOldCommands(file, subject),
+        ...(isFirst ? recordOldCommands(file, subject) : []),
         ...applyCommands(file, 'NEW', subject),
       ]),
       undo: files.flatMap((file) => applyCommands(file, 'OLD', subject)),

@@ -236,6 +236,16 @@ test('OLD is applied first if NEW lacks one of its values, which `apply` would e
   expect(await applied(env(a), statefulSet({ flags, container: `env: [${a}]` }))).toEqual(['NEW']);
 });
 
+test('OLD is not applied again by a later edit', async () => {
+  const old = statefulSet({ container: 'env: [{ name: A, value: x }]' });
+  const grown = statefulSet({ flags: '--sync_limit=8' })['zk.yaml']!.replace(
+    /(replicas: |servers=)3/g,
+    '$14',
+  );
+  const { script } = await planned(old, { 'zk.yaml': grown });
+  expect(String(script.match(/(?<=apply -f "\$\{)\w+/g))).toMatch(/^OLD,NEW(,NEW)+$/);
+});
+
 test('a dump of the API server is applied without its versions', async () => {
   const dump = (flags: string) => ({
     'zk.yaml': statefulSet({ flags })['zk.yaml']!.replace(
