@@ -2,6 +2,7 @@
 
 import type { Status } from '../../report/document/document.ts';
 import { messageSignature } from '../../scenario/run/failure/error-messages.ts';
+import { packageVersion } from '../../scenario/version.ts';
 import { compareMeasurements, type Measurement } from '../../trials/compare.ts';
 import { describeHarm, isCoveredBy } from '../../trials/harm.ts';
 import { statusOf } from '../../trials/verdict.ts';
@@ -47,8 +48,11 @@ export interface RowDifference {
   readonly after: Row | undefined;
 }
 
+/** `quorate` is the version that wrote it, if it is a stored report. */
+type OldAssessment = Assessment & { readonly quorate?: string };
+
 export function compareAssessments(
-  old: Assessment,
+  old: OldAssessment,
   now: Assessment,
   { path, notes }: { readonly path: string; readonly notes: readonly string[] },
 ): Comparison {
@@ -85,6 +89,9 @@ export function compareAssessments(
         `no failure like \`${name}\` is tried any more`,
     ),
     ...services.doubts,
+    ...keysLeftOut(old, now).map(
+      (key) => `\`${key}\` has changed, and its effect is not simulated`,
+    ),
     now.unfinishedRuns?.length && 'the simulator ended a run',
   ]);
   const holds = every([
@@ -102,6 +109,22 @@ export function compareAssessments(
     doubts,
     notes: [...notes, ...newRemarks(old, now).map((text) => `New: ${text}`)],
   };
+}
+
+/** The changed keys that a run has noted as not modelled, and those that bear on recovery and only one side has. */
+function keysLeftOut(old: OldAssessment, now: Assessment): string[] {
+  const noted = new Set(now.withoutFault?.notes.flatMap((note) => note.match(/[\w.-]*\w/g) ?? []));
+  const changed = (keyDifferences(old, now) ?? []).map(({ setting }) => setting.split(' ').at(-1)!);
+  const [before, after] = [old, now].map(({ ignoredKeys }) =>
+    ignoredKeys.ofRecovery.map(({ key }) => key),
+  ) as [string[], string[]];
+  // Another version may ignore other keys.
+  const ignored =
+    (old.quorate ?? packageVersion()) === packageVersion() ? [...before, ...after] : [];
+  return unique([
+    ...changed.filter((key) => noted.has(key)),
+    ...ignored.filter((key) => before.includes(key) !== after.includes(key)),
+  ]);
 }
 
 /** The warnings about the files, and the notes on what is not modelled, that OLD lacks. */

@@ -26,7 +26,13 @@ function row(seconds: number, more: Partial<Cell> = {}, losses = 0): Row {
 function assessment(only: Row | undefined): Assessment {
   const rows = [{ ...row(1), name: 'one Desk is killed' }, ...(only ? [only] : [])];
   const hosts = hostsOf({ d1: 'Desk', d2: 'Desk' });
-  const usual = { services: ['Desks'], broken: [], warnings: [], limitMs: 90_000 };
+  const usual = {
+    services: ['Desks'],
+    broken: [],
+    warnings: [],
+    limitMs: 90_000,
+    ignoredKeys: { ofRecovery: [] },
+  };
   return { rows, hosts, ...usual } as unknown as Assessment;
 }
 
@@ -332,6 +338,26 @@ test('the warnings and notes that only NEW has are shown', () => {
     ['A is not modelled.', 'B neither.'],
   );
   expect(compare(old, now).notes).toEqual(['New: new/a:3: It jams', 'New: B neither.']);
+});
+
+test('a change that the simulation leaves out does not pass', () => {
+  const noting = (note: string, value: string) => ({
+    settings: { 'desk.properties lock': value },
+    withoutFault: { ...row(1), name: 'no fault', notes: [note] },
+  });
+  const ignoring = { ignoredKeys: { ofRecovery: [{ key: 'retries' }] } };
+  const old = noting('', 'off');
+  const statuses = [
+    compare(old, noting('lock is not modelled.', 'on')),
+    compare(old, noting('lock is not modelled.', 'off')),
+    compare(old, noting('clock is not modelled.', 'on')),
+    compare({}, ignoring),
+    compare(ignoring, {}),
+    compare(ignoring, ignoring),
+    // Another version may ignore other keys.
+    compare({ quorate: '0.1.0' }, ignoring),
+  ].map(({ status }) => status);
+  expect(statuses).toEqual(['unknown', 'pass', 'pass', 'unknown', 'unknown', 'pass', 'pass']);
 });
 
 test('keys are compared if both sides have theirs', () => {
