@@ -33,9 +33,9 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   },
   assess: {
     sources: [
-      'core/assess/*/{against,claims,evidence,explain,failing-row,known-bugs,match-rows,outcome,policy,row-trial,sample,tolerances}.ts',
+      'core/assess/{advice,comparison,rows}/{against,claims,evidence,explain,failing-row,known-bugs,match-rows,outcome,policy,row-trial,sample,tolerances}.ts',
     ],
-    tests: ['test/core/assess/{against,outcome,plan,policy,rows}.test.ts'],
+    tests: ['test/core/assess/{against,explain,outcome,plan,policy,rows}.test.ts'],
   },
   rehearse: {
     sources: [
@@ -55,14 +55,14 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'core/plugin/keys/{amounts,change-rules,key-catalogue}.ts',
       'plugins/{hadoop-common/conf,zookeeper}/key-rules.ts',
     ],
-    tests: ['test/core/rehearse/{key-rules,judge-settings}.test.ts'],
+    tests: ['test/core/rehearse/{key-rules,key-answers,judge-settings,differences}.test.ts'],
   },
   differences: {
     sources: [
       'core/rehearse/differences/{differences,java-options,gc-logging,log-settings,sizes}.ts',
       'core/rehearse/remarks.ts',
     ],
-    tests: ['test/core/rehearse/{differences,java-options}.test.ts'],
+    tests: ['test/core/rehearse/{differences,java-options,key-rules,runbook}.test.ts'],
   },
   runbook: {
     sources: [

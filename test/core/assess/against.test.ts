@@ -298,6 +298,19 @@ test.each<[string, object, object, string, string]>([
   ]);
 });
 
+test('the row of one rack may go, but not that of the last', () => {
+  const side = (...racks: string[]) => ({
+    hosts: racks.map((rack, at) => ({ name: `d${at}`, rack, daemons: [{ role: `Desk${rack}` }] })),
+    rows: [
+      row(1),
+      ...racks.slice(1).map((rack) => ({ ...row(1), name: `the rack ${rack} fails` })),
+    ],
+  });
+  const old = side('/a', '/b', '/c');
+  const statuses = [side('/a', '/b'), side('/a')].map((now) => compare(old, now).status);
+  expect(statuses).toEqual(['pass', 'unknown']);
+});
+
 test('no row is gone from a part of an assessment', () => {
   const old = { ...assessment({ ...row(200), name: 'other' }), withoutFault: row(1) };
   const changes = (now: object) =>

@@ -6,6 +6,7 @@ import type { Acceptance, Cell, Row } from '../../../core/assess/assessment.ts';
 import {
   resolveLimits,
   waitBeyond,
+  waitBeyondRisks,
   withAcceptance,
 } from '../../../core/assess/comparison/policy.ts';
 import { harm } from '../trials/scripted.ts';
@@ -26,6 +27,8 @@ test('the last limit of each service counts, in any letter case, and the wait ou
     limitReasons: [{ limitMs: 30_000, reason: 'Our promise.' }],
   });
   expect([60_000, 3_600_000].map((ms) => waitBeyond(limits, ms))).toEqual([1_230_000, 3_600_000]);
+  const risks = [{ reason: '' }, { reason: '', limitMs: 300_000 }];
+  expect([60_000, 600_000].map((ms) => waitBeyondRisks(risks, ms))).toEqual([330_000, 600_000]);
 });
 
 test.each<[string, Partial<Cell>, Partial<Row>, string | undefined]>([
@@ -54,6 +57,7 @@ test.each<[Partial<Acceptance>, Partial<Cell>, boolean]>([
   [{ limitMs: 300_000 }, { unknown: 'A guess.' }, false],
   [{}, { unknown: 'A guess.' }, false],
   [{ isUnlimited: true }, { unknown: 'A guess.' }, true],
+  [{ service: 'HDFS', isUnlimited: true }, { unknown: 'A guess.' }, false],
   [{ isUnlimited: true }, { needsOperator: true }, true],
 ])('the risk %j covers an outage of 120 s with %j: %s', (risk, cell, covers) => {
   expect(acceptedBy(risk, cell) !== undefined).toBe(covers);

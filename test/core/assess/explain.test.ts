@@ -1,0 +1,106 @@
+/** When a cell is blamed on a single point of failure, and when it rests on a guess of the import. */
+
+import { expect, test } from 'vitest';
+import type { Cell, Outcome } from '../../../core/assess/assessment.ts';
+import type { Baseline } from '../../../core/assess/rows/baseline.ts';
+import { explainRow } from '../../../core/assess/rows/explain.ts';
+import type { SingleFailure } from '../../../core/assess/rows/failures.ts';
+import type { Guess } from '../../../core/import/index.ts';
+import type { Evidence } from '../../../core/trials/failure-modes.ts';
+
+const HANGS = { holds: false, needsOperator: true, outageMs: 1_200_000 };
+const guessOf = (kind: Guess['kind'], more: Partial<Guess> = {}): Guess => ({
+  ...{ kind, roles: ['Desk'], hosts: [], keys: [], supply: 'the file' },
+  ...more,
+});
+const PATIENCE = guessOf('keys', { keys: [{ file: 'desk.properties', key: 'patience' }] });
+
+interface Given {
+  readonly desks?: number;
+  readonly fault?: string;
+  readonly guesses?: readonly Guess[];
+  readonly assumed?: readonly object[];
+  readonly modes?: readonly object[];
+  readonly keys?: Readonly<Record<string, string>>;
+  /** False if the service has no clients. */
+  readonly isMeasured?: boolean;
+}
+
+/** Explains the failure of d1. By default it is hardly noticed. */
+function explained(cell: Partial<Cell>, given: Given = {}) {
+  const { desks = 2, fault = 'power-off', keys = {}, isMeasured = true } = given;
+  const { guesses = [], assumed = [], modes = [] } = given;
+  const hosts = Array.from({ length: desks }, (_, at) => ({
+    name: `d${at + 1}`,
+    roles: ['Desk'],
+    conf: { 'desk.properties': { keys } },
+  }));
+  const service = { name: 'Desks', masters: { Desk: 'one' } };
+  const plugin = { name: 'desk', roles: { Desk: {} }, service };
+  const services = isMeasured ? [{ name: 'Desks', plugin }] : [];
+  const cluster = { cluster: { hosts }, registry: { plugins: [plugin] }, services };
+  const baseline = { modes, setting: { ...cluster, guesses, assumed, limitMs: 90_000 } };
+  const injections = [{ hosts: [hosts[0]], fault: { fault }, leads: [] }];
+  const cells = services.map(() => ({ service: 'Desks', holds: true, outageMs: 1_000, ...cell }));
+  return explainRow(
+    { name: 'd1 fails', alike: [], injections } as unknown as SingleFailure,
+    { holds: cells.every(({ holds }) => holds), cells, problems: [] } as unknown as Outcome,
+    [{ facts: { timeouts: ['patience'] } } as unknown as Evidence],
+    baseline as unknown as Baseline,
+  );
+}
+
+/** An outage of 200 s, of which `seconds` went to this time-out. */
+const waited = (seconds: number, key = 'patience * 2') =>
+  ({ holds: false, outageMs: 200_000, outage: { spent: [{ key, ms: seconds * 1e3 }] } }) as never;
+
+test.each<[string, Partial<Cell>, Given, number]>([
+  ['the only master is lost', HANGS, { desks: 1 }, 1],
+  ['one of two is lost', HANGS, {}, 0],
+  ['the clients of the only master recover', {}, { desks: 1 }, 0],
+  ['the only master has no clients', {}, { desks: 1, isMeasured: false }, 1],
+  ['only its disk fails', {}, { desks: 1, isMeasured: false, fault: 'disk' }, 0],
+])('single points if %s', (_, cell, given, count) => {
+  const { singlePoints, holds } = explained(cell, given);
+  expect([singlePoints.length, holds]).toEqual([count, count === 0 && cell !== HANGS]);
+});
+
+const SECOND_HOST = { guesses: [guessOf('hosts', { hosts: ['d1', 'd2'] })] };
+const DEFAULTS = { assumed: [{ why: 'Keys are missing.', affects: { verdicts: 'defaults' } }] };
+
+test.each<[string, Partial<Cell>, Given, string | undefined]>([
+  ['passes thanks to a guessed host', {}, SECOND_HOST, 'number of Desks'],
+  ['passes, and a known host is left', {}, { ...SECOND_HOST, desks: 3 }, undefined],
+  ['passes a fault of the disk', {}, { ...SECOND_HOST, fault: 'disk' }, undefined],
+  ['fails for a guessed single point', HANGS, { desks: 1, guesses: [guessOf('place')] }, 'number'],
+  ['fails for a known single point', HANGS, { desks: 1, guesses: [PATIENCE] }, undefined],
+  ['passes narrowly with guessed keys', { outageMs: 31_000 }, { guesses: [PATIENCE] }, 'time-outs'],
+  ['passes widely with guessed keys', { outageMs: 30_000 }, { guesses: [PATIENCE] }, undefined],
+  ['fails only for a guessed key', waited(110), { guesses: [PATIENCE] }, '`patience * 2`'],
+  ['fails without the guessed key too', waited(109), { guesses: [PATIENCE] }, undefined],
+  ['fails for another key', waited(150, 'other'), { guesses: [PATIENCE] }, undefined],
+  ['fails for a default that is assumed', waited(150), DEFAULTS, 'Keys are missing.'],
+  ['fails for a key of the files', waited(150), { ...DEFAULTS, keys: { patience: '' } }, undefined],
+  ['fails for a single point, whatever the keys', HANGS, { ...DEFAULTS, desks: 1 }, undefined],
+])('a cell that %s', (_, cell, given, doubt) => {
+  const [{ unknown, holds }] = explained(cell, given).cells as [Cell];
+  expect(unknown).toEqual(doubt && expect.stringContaining(doubt));
+  expect(holds).toBe(doubt === undefined && cell.holds !== false);
+});
+
+test('an outage without an end names the causes that need no time-out', () => {
+  const modeOf = (id: string, needsTimeout: boolean, more = {}) => ({
+    ...{ id, why: `${id}.`, fix: 'Mend it.', ...more },
+    matches: ({ facts }: Evidence) => !needsTimeout || facts.timeouts.length > 0,
+  });
+  const modes = [
+    modeOf('jam', false),
+    modeOf('wait', true),
+    modeOf('slow', false, { set: [{ floor: {} }] }),
+  ];
+  const cellOf = (cell: Partial<Cell>, desks = 2) => explained(cell, { modes, desks }).cells[0]!;
+  expect(cellOf(HANGS).stoppedBy).toEqual(['jam. Mend it.']);
+  expect(cellOf(HANGS).modes?.map(({ id }) => id)).toEqual(['jam', 'wait']);
+  expect(cellOf(waited(150)).stoppedBy).toBeUndefined();
+  expect([cellOf(HANGS, 1).modes, cellOf({}).modes]).toEqual([undefined, undefined]);
+});
