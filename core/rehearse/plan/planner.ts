@@ -135,10 +135,11 @@ export class Planner implements Rollout {
     const files = this.editedFiles(edits);
     const edit = this.editor.edit(before.files, files);
     if (edit.changed.length === 0) return;
+    const place = { backupId: this.editor.backupId, isFirst: before.history.length === 0 };
     const { change, undo } =
       this.subject.pods.size === 0
         ? edit
-        : podEditCommands(this.subject, before, files, this.editor.backupId);
+        : podEditCommands(this.subject, before.files, files, place);
     const history = [...before.history, { before, undo, isLive: false }];
     const after = { ...before, files, history };
     // Where the edit starts the rollout of pods, the checks before a stop come first.

@@ -7,9 +7,8 @@ import { quoted } from '../../plugin/values/shell-words.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { compact, groupBy } from '../../util/lists.ts';
 import { changesBetween, type FilesByHost } from '../differences/settings.ts';
-import { deployCommands } from '../runbook/deploy-commands.ts';
+import { deployCommands, type EditPlace } from '../runbook/deploy-commands.ts';
 import { CHANGED_UNUSED_VALUE, type RolloutClusters } from '../subject.ts';
-import type { ClusterState } from './cluster-state.ts';
 import type { Commands, TypedCommand } from './plan.ts';
 import { formatMillis } from './roles.ts';
 
@@ -145,11 +144,11 @@ export function typedInPod(
 /** The simulation edits the files that the images would write. The operator deploys the user's changed files. */
 export function podEditCommands(
   subject: RolloutClusters,
-  { files: before, history }: ClusterState,
+  before: FilesByHost,
   after: FilesByHost,
-  backupId: string,
+  edit: EditPlace,
 ): Record<'change' | 'undo', Commands> {
-  const { change, undo } = deployCommands(subject, backupId, history.length === 0);
+  const { change, undo } = deployCommands(subject, edit);
   return {
     change: { commands: simulatedEdits(subject, before, after), typed: change },
     undo: { commands: simulatedEdits(subject, after, before), typed: undo },

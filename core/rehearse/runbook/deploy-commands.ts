@@ -14,11 +14,15 @@ interface Deployment<T> {
   readonly undo: readonly T[];
 }
 
-/** `isFirst`: no earlier step has deployed NEW. */
+export interface EditPlace {
+  readonly backupId: string;
+  /** True if no earlier step has deployed NEW. */
+  readonly isFirst: boolean;
+}
+
 export function deployCommands(
   subject: RolloutClusters,
-  backupId: string,
-  isFirst: boolean,
+  { backupId, isFirst }: EditPlace,
 ): Deployment<TypedCommand> {
   const { files, next, values } = subject.sourceChanges;
   const [first] = subject.pods.values();
