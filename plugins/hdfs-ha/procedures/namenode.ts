@@ -19,7 +19,6 @@ import {
   hostsWith,
   type IdList,
   idsOn,
-  ifActive,
   isBeforeHadoop3,
   isHostList,
   judgeHadoopChange,
@@ -28,15 +27,7 @@ import {
   settingsReadBy,
 } from '../../hadoop-common/api.ts';
 import { HDFS_SITE } from '../keys/index.ts';
-import {
-  hasAutomaticFailover,
-  nameNodeAddress,
-  nameNodeHttpAddress,
-  nameNodeIds,
-  orUnsuffixed,
-  ownNameserviceIds,
-  plannedHostMatcher,
-} from '../nameservices.ts';
+import { nameNodeHttpAddress } from '../nameservices.ts';
 import { zkfc } from '../zkfc/zkfc.ts';
 import { asAdmin, loginNeeds } from './admin.ts';
 import {
@@ -49,13 +40,11 @@ import {
   SITE_FILES,
   type WebServer,
 } from './beans.ts';
+import { failoverFrom } from './failover.ts';
+import { CONTROLLER, identityOf, peersOf, ROLE } from './peers.ts';
 
-const ROLE = 'NameNode';
-const CONTROLLER = 'DFSZKFailoverController';
 export const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'] as const;
 const MAX_CHECKPOINT_AGE_SECONDS = 12 * 3_600;
-/** Each try of a failover can make the active NameNode step down, so it is not retried for long. */
-const FAILOVER_LIMIT_MS = 60_000;
 /** Counts the ages below 100, in seconds or minutes. */
 const COUNT_RECENT = sh`grep -cxE "[0-9]{1,2}"`;
 const COUNT_LIMIT_MS = 60_000;
@@ -277,61 +266,6 @@ function retire(host: HostPlan, rollout: Rollout): void {
   ]);
 }
 
-/** Commands that fail over from `host` to another NameNode; empty if no NameNode can take over. */
-function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
-  const { id = '', nameservice } = identityOf(host);
-  const keys = plannedKeys(host);
-  const hasControllers = hasAutomaticFailover(keys, nameservice);
-  const peers = peersOf(host, cluster).filter(
-    ({ roles }) => !hasControllers || roles.includes(CONTROLLER),
-  );
-  if (peers.length === 0) return [];
-  const haadmin =
-    ownNameserviceIds(keys).length > 1 ? sh`hdfs haadmin -ns ${nameservice!}` : sh`hdfs haadmin`;
-  const stateOf = (other: string) => sh`${haadmin} -getServiceState ${other}`;
-  const handOvers = peers.map((peer) => {
-    const peerId = identityOf(peer).id!;
-    // Without ZKFCs, uses manual transitions: `-failover` needs a fencing method, which may not be configured.
-    const line = hasControllers
-      ? sh`${haadmin} -failover ${id} ${peerId}`
-      : sh`${haadmin} -transitionToStandby ${id} && ${haadmin} -transitionToActive ${peerId}`;
-    // Of several peers, one may be an observer, which cannot take over.
-    return peers.length > 1 ? sh`{ ${stateOf(peerId)} | grep -q standby && ${line}; }` : line;
-  });
-  const line = ifActive(
-    stateOf(id),
-    handOvers.reduce((first, next) => sh`${first} || ${next}`),
-  );
-  // Retried, because a newly started ZKFC refuses a failover until it has seen its NameNode healthy.
-  const retry = {
-    isRepeated: true,
-    limitMs: FAILOVER_LIMIT_MS,
-    shows: `${ROLE} on ${host.name} is not the active one`,
-    otherwise: `Check that a ${ROLE} is active, and read the logs of the controllers.`,
-  };
-  return [{ ...asAdmin(line, host, cluster), ...(hasControllers && retry) }];
-}
-
-function peersOf(host: HostPlan, cluster: ClusterPlan): HostPlan[] {
-  const { nameservice } = identityOf(host);
-  return hostsWith(ROLE, cluster).filter(
-    (other) => other.name !== host.name && identityOf(other).nameservice === nameservice,
-  );
-}
-
 function idListOf(nameservice: string | undefined): IdList {
   return { key: `dfs.ha.namenodes.${nameservice}`, suffixOf: (id) => `.${nameservice}.${id}` };
-}
-
-/** The ids and RPC address of the host's NameNode, according to that host's configuration. */
-function identityOf(host: HostPlan) {
-  const keys = plannedKeys(host);
-  const places = orUnsuffixed(ownNameserviceIds(keys)).flatMap((nameservice) =>
-    orUnsuffixed(nameNodeIds(keys, nameservice)).flatMap((id) => {
-      const address = nameNodeAddress(keys, nameservice, id);
-      const isOwn = address && plannedHostMatcher(host)(address.host);
-      return isOwn ? { nameservice, id, address: `${address.host}:${address.port}` } : [];
-    }),
-  );
-  return places[0] ?? { nameservice: undefined, id: undefined, address: host.name };
 }
