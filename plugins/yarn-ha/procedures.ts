@@ -83,6 +83,7 @@ const manager: Procedure = {
         ...check,
         otherwise: `Repair that ${MANAGER} first: it must take over.`,
       })),
+  handOver: (host, cluster) => failoverFrom(host, cluster, true),
   lostByStop: (host) =>
     isOn(host, 'yarn.resourcemanager.recovery.enabled')
       ? undefined
@@ -240,15 +241,15 @@ function retire(host: HostPlan, rollout: Rollout): void {
 }
 
 /** The commands for a manual failover. Empty with automatic failover, where stopping the active daemon suffices. */
-function failoverFrom(host: HostPlan, cluster: ClusterPlan): ShellCommand[] {
+function failoverFrom(host: HostPlan, cluster: ClusterPlan, mayBeDown = false): ShellCommand[] {
   const peer = hostsWith(MANAGER, cluster).find(({ name }) => name !== host.name);
   const automatic = plannedKeys(host).get('yarn.resourcemanager.ha.automatic-failover.enabled');
   if (!peer || automatic !== 'false') return [];
   const [from = '', to = ''] = [host, peer].map((other) => plannedManagerOn(other)?.id);
-  const line = ifActive(
-    sh`yarn rmadmin -getServiceState ${from}`,
-    sh`yarn rmadmin -transitionToStandby ${from} && yarn rmadmin -transitionToActive ${to}`,
-  );
+  const failover = sh`yarn rmadmin -transitionToStandby ${from} && yarn rmadmin -transitionToActive ${to}`;
+  const line = mayBeDown
+    ? sh`yarn rmadmin -getServiceState ${to} | grep -qx active || { ${failover}; }`
+    : ifActive(sh`yarn rmadmin -getServiceState ${from}`, failover);
   return [{ host: host.name, run: asAdmin(line, host, cluster) }];
 }
 

@@ -27,6 +27,8 @@ export interface Procedure {
   ): string | ShellCommand | undefined;
   /** Commands that succeed if the cluster can do without this daemon. They come first in each step that stops it. */
   checksBeforeStop?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
+  /** Commands that pass the daemon's work to a peer before a way back stops it. The daemon may be down already. */
+  handOver?(host: HostPlan, cluster: ClusterPlan): readonly ShellCommand[];
   /** Returns a sentence on the work that is lost when the daemon stops, or undefined if none is. */
   lostByStop?(host: HostPlan, cluster: ClusterPlan): string | undefined;
   /** Commands that succeed once the daemon on this host is back in service. */

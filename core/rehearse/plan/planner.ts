@@ -80,6 +80,12 @@ export class Planner implements Rollout {
     return this.known.cluster;
   }
 
+  /** The cluster without the daemons that no check has seen in service. */
+  private get settled(): ClusterPlan {
+    const daemons = this.state.daemons.filter(({ isUnchecked }) => !isUnchecked);
+    return clusterIn({ ...this.state, daemons }, this.subject.cluster.model);
+  }
+
   host(name: string): HostPlan {
     return hostNamed(this.cluster.hosts, name)!;
   }
@@ -110,6 +116,12 @@ export class Planner implements Rollout {
         ),
       ]);
     this.steps.push({ ...this.steps.pop()!, isRevival: true });
+  }
+
+  /** Appends the step of a way back that stops a daemon which the plan has added. */
+  retire({ host, role }: Daemon): void {
+    const handOver = this.roles.procedureOf(role)?.handOver?.(this.host(host), this.settled) ?? [];
+    this.step(`Stop ${role} on ${host}`, [...handOver, this.stop(host, role)]);
   }
 
   start(host: string, role: string): ShellCommand {
@@ -275,8 +287,7 @@ export class Planner implements Rollout {
 
   private checksBeforeStop(daemons: readonly Daemon[]): ShellCommand[] {
     if (daemons.length === 0) return [];
-    const checked = this.state.daemons.filter(({ isUnchecked }) => !isUnchecked);
-    const settled = clusterIn({ ...this.state, daemons: checked }, this.subject.cluster.model);
+    const { settled } = this;
     const quorums = masterRoleQuorums(this.roles.registry.plugins);
     const checks = daemons.flatMap(({ host, role }) => {
       const procedure = this.roles.procedureOf(role);

@@ -63,8 +63,8 @@ export function planRollback(
     const members = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons).filter(
       ({ role }) => quorums.get(role) === 'majority',
     );
-    for (const { host, role } of roles.sorted(subtractDaemons(surplus, members)).toReversed())
-      planner.step(`Stop ${role} on ${host}`, [planner.stop(host, role)]);
+    for (const daemon of roles.sorted(subtractDaemons(surplus, members)).toReversed())
+      planner.retire(daemon);
     if (revision) planner.undo(revision);
     const stillDown = intersectDaemons(down, planner.state.daemons);
     for (const own of groupBy(stillDown, ({ host }) => host)) planner.revive(own);

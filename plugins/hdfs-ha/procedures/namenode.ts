@@ -40,7 +40,7 @@ import {
   SITE_FILES,
   type WebServer,
 } from './beans.ts';
-import { failoverFrom } from './failover.ts';
+import { failoverFrom, handOver, hasControllers, hasTakenOver } from './failover.ts';
 import { CONTROLLER, identityOf, peersOf, ROLE } from './peers.ts';
 
 export const HOST_LISTS = ['dfs.hosts', 'dfs.hosts.exclude'] as const;
@@ -85,6 +85,7 @@ export const nameNode: Procedure = {
     ...peersAreUp(host, cluster),
     checkpointIsRecent(host, cluster),
   ],
+  handOver: (host, cluster) => (hasControllers(host) ? [] : handOver(host, cluster)),
   checks: (host, cluster) => [hasLeftSafeMode(host, host, cluster)],
   group: (host) => identityOf(host).nameservice,
   restart: (host, rollout) => restart(host, ROLE, rollout),
@@ -99,7 +100,11 @@ export const nameNode: Procedure = {
 export const controller: Procedure = {
   ...hadoopDaemon('hdfs', 'zkfc'),
   reads: settingsReadBy(CONTROLLER, 'hdfs_jaas.conf'),
-  checksBeforeStop: peersAreUp,
+  checksBeforeStop: (host, cluster) => [
+    ...peersAreUp(host, cluster),
+    ...hasTakenOver(host, cluster),
+  ],
+  handOver,
   checks: (host) => [{ host: host.name, run: String(sh`nc -z ${host.name} ${zkfc.port!(host)!}`) }],
   group: nameNode.group!,
   restart: (host, rollout) => restart(host, CONTROLLER, rollout),
@@ -193,9 +198,9 @@ function webServerOf(host: HostPlan): WebServer {
 /** If both the NameNode and its controller need a restart, one step does both, which saves a failover. */
 function restart(host: HostPlan, due: string, rollout: Rollout): void {
   const { name } = host;
-  const handOver = failoverFrom(host, rollout.cluster);
+  const failover = failoverFrom(host, rollout.cluster);
   const roles = [ROLE, CONTROLLER].filter(
-    (role) => role === due || (handOver.length > 0 && rollout.isOutdated(name, role)),
+    (role) => role === due || (failover.length > 0 && rollout.isOutdated(name, role)),
   );
   const { cluster } = rollout;
   const [peer = host] = peersOf(host, cluster);
@@ -204,12 +209,12 @@ function restart(host: HostPlan, due: string, rollout: Rollout): void {
     `Restart ${roles.join(' and ')} on ${name}`,
     [
       ...(awaitsReports ? [countDataNodes(peer, host, cluster)] : []),
-      ...handOver,
+      ...failover,
       ...roles.toReversed().map((role) => rollout.stop(name, role)),
       ...roles.flatMap((role) => [rollout.start(name, role), ...rollout.checks(name, role)]),
       ...(awaitsReports ? [dataNodesHaveReported(host, cluster)] : []),
     ],
-    handOver.length > 0
+    failover.length > 0
       ? 'If this NameNode is active, it first hands over to a standby.'
       : undefined,
   );

@@ -1,0 +1,57 @@
+/** The ways back of a plan that moves or adds a master. */
+
+import { expect, test } from 'vitest';
+import type { PlanStep } from '../../../core/rehearse/plan/plan.ts';
+import { HA, HA_HDFS } from '../assess/project.ts';
+import { planned } from './planned.ts';
+
+const MOVED = { 'dfs.namenode.rpc-address.prod.nn2': 'fir:8020' };
+const MANUAL = { 'dfs.ha.automatic-failover.enabled': 'false' };
+const YARN = {
+  'yarn.resourcemanager.ha.enabled': 'true',
+  'yarn.resourcemanager.ha.automatic-failover.enabled': 'false',
+  'yarn.resourcemanager.cluster-id': 'prod',
+  'yarn.resourcemanager.ha.rm-ids': 'rm1,rm2',
+  'yarn.resourcemanager.hostname.rm1': 'ash',
+  'yarn.resourcemanager.hostname.rm2': 'elm',
+};
+
+async function waysOf(file: string, old: object, changed: object) {
+  const path = `etc/${file}-site.xml`;
+  const files = { ...HA, 'etc/workers': 'w1\n', [path]: { ...old } };
+  return (await planned(files, { [path]: { ...old, ...changed } })).plan.ways;
+}
+
+const movedNameNode = (keys = {}) => waysOf('hdfs', { ...HA_HDFS, ...keys }, MOVED);
+const movedManager = () => waysOf('yarn', YARN, { 'yarn.resourcemanager.hostname.rm2': 'fir' });
+
+function scriptOf(steps: readonly PlanStep[], title: string): string {
+  const { typed = [] } = steps.find((step) => step.title === title)!;
+  return typed.map(({ run }) => run).join('\n');
+}
+
+test.each([
+  ['DFSZKFailoverController', movedNameNode, /-failover nn2 nn1.*stop zkfc/s],
+  ['NameNode', () => movedNameNode(MANUAL), /-transitionToActive nn1.*stop namenode/s],
+  ['ResourceManager', movedManager, /-transitionToActive rm1.*stop resourcemanager/s],
+])('a new %s hands over before it stops', async (role, ways, commands) => {
+  expect(scriptOf((await ways())[0]!.back, `Stop ${role} on fir`)).toMatch(commands);
+});
+
+test('a controller forgets a NameNode only after another has taken over', async () => {
+  const [last] = await movedNameNode();
+  expect(scriptOf(last!.back, 'Restart DFSZKFailoverController on ash')).toMatch(
+    /-getServiceState nn1 \| grep -qx active.*stop zkfc/s,
+  );
+});
+
+test('no graceful failover goes to a controller that would ask one that has stopped', async () => {
+  const [last] = await waysOf('hdfs', HA_HDFS, {
+    'dfs.ha.namenodes.prod': 'nn1,nn2,nn3',
+    'dfs.namenode.rpc-address.prod.nn3': 'fir:8020',
+  });
+  const commands = last!.back.flatMap(({ typed }) => typed).map(({ run = '' }) => run);
+  const [newOne, firstOld] = commands.flatMap((run, at) => (run.includes('stop zkfc') ? at : []));
+  expect(commands.slice(newOne, firstOld).join()).not.toContain('-failover');
+  expect(commands.slice(firstOld).join()).toContain('-failover');
+});
