@@ -120,8 +120,15 @@ export class Planner implements Rollout {
 
   /** Appends the step of a way back that stops a daemon which the plan has added. */
   retire({ host, role }: Daemon): void {
-    const handOver = this.roles.procedureOf(role)?.handOver?.(this.host(host), this.settled) ?? [];
-    this.step(`Stop ${role} on ${host}`, [...handOver, this.stop(host, role)]);
+    const { settled } = this;
+    const handOver = this.roles.procedureOf(role)?.handOver?.(this.host(host), settled) ?? [];
+    const hasPeer = ({ hosts }: ClusterPlan) =>
+      hosts.some(({ name, roles }) => name !== host && roles.includes(role));
+    const why =
+      hasPeer(this.cluster) && !hasPeer(settled)
+        ? `No other ${role} is known to work, so clients may wait until one is back. If you can, repair that one instead.`
+        : undefined;
+    this.step(`Stop ${role} on ${host}`, [...handOver, this.stop(host, role)], why);
   }
 
   start(host: string, role: string): ShellCommand {

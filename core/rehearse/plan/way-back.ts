@@ -59,9 +59,15 @@ export function planRollback(
   for (const [at, revision] of revisions.entries()) {
     const { daemons } = revision?.before ?? initial;
     const surplus = subtractDaemons(planner.state.daemons, daemons);
+    const stopped = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons);
     // A member of a quorum that had stopped before the edit is back before its peers count it again.
-    const members = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons).filter(
-      ({ role }) => quorums.get(role) === 'majority',
+    const members = stopped.filter(({ role }) => quorums.get(role) === 'majority');
+    const masters = roles.sorted(stopped.filter(({ role }) => quorums.get(role) === 'one'));
+    // The peer of a master that has moved restarts last, when that master is back and can take over.
+    const peers = planner.state.daemons.filter(
+      ({ role }) =>
+        roles.procedureOf(role)?.move &&
+        [masters, surplus].every((list) => list.some((other) => other.role === role)),
     );
     for (const daemon of roles.sorted(subtractDaemons(surplus, members)).toReversed())
       planner.retire(daemon);
@@ -81,13 +87,24 @@ export function planRollback(
     planner.updateAll(planner.state.daemons.filter(isRolledOut));
     // The reverse of the order on the way there, so that the same daemons run together as they did then.
     const latest = (revisions[at - 1]?.before ?? state).daemons;
-    for (const daemon of [...latest.toReversed(), ...planner.state.daemons])
+    for (const daemon of subtractDaemons([...latest.toReversed(), ...planner.state.daemons], peers))
       planner.updateDaemon(daemon);
     for (const { host, role } of subtractDaemons(started, joined))
       planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
+    updateAfterStart(planner, peers, masters);
   }
   planner.readBack(subject.target);
   return planner.steps.filter(({ commands }) => commands.length > 0);
+}
+
+/** If one of `peers` is outdated, starts `masters`, waits until they are ready, and then updates the peers. */
+function updateAfterStart(planner: Planner, peers: readonly Daemon[], masters: readonly Daemon[]) {
+  if (!peers.some(({ host, role }) => planner.isOutdated(host, role))) return;
+  for (const { host, role } of masters)
+    planner.step(`Start ${role} on ${host}`, [planner.start(host, role)]);
+  for (const { host, role } of masters)
+    planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
+  planner.updateAll(peers);
 }
 
 /** Lists the ways back, from the last step to the first. A step that cannot be taken back has none. */

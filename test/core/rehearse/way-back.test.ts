@@ -55,3 +55,23 @@ test('no graceful failover goes to a controller that would ask one that has stop
   expect(commands.slice(newOne, firstOld).join()).not.toContain('-failover');
   expect(commands.slice(firstOld).join()).toContain('-failover');
 });
+
+test.each([
+  ['NameNode', movedNameNode],
+  ['ResourceManager', movedManager],
+])('a %s that has moved is back before its peer restarts', async (role, ways) => {
+  const titles = (await ways())[0]!.back.map(({ title }) => title);
+  expect(titles.filter((title) => title.includes(`${role} on`))).toEqual([
+    `Stop ${role} on fir`,
+    `Start ${role} on elm`,
+    `Check ${role} on elm`,
+    `Restart ${role} on ash`,
+  ]);
+});
+
+test('a step says so if it stops the last master that works', async () => {
+  const [after, ifDown] = (await movedNameNode()).map(
+    ({ back }) => back.find(({ title }) => title === 'Stop NameNode on fir')?.why,
+  );
+  expect([after, ifDown]).toEqual([undefined, expect.stringContaining('No other NameNode')]);
+});
