@@ -89,7 +89,7 @@ export class WayBackTrials {
         outcomes.set(known, { blocked, scenario: result.scenario });
     }
     const failures = results.flatMap(({ problems }) => problems);
-    return { waysBack: this.report(outcomes), wayBack: results[0], failures };
+    return { waysBack: reportWays(plan, outcomes), wayBack: results[0], failures };
   }
 
   /** The ways for the same case and role, which are likely to fail alike. */
@@ -118,30 +118,30 @@ export class WayBackTrials {
     const name = 'the way back';
     return runTrial(context, { name, plan, ...splitAtClientStart(steps), ending, seed });
   }
+}
 
-  /** Numbers the steps of all ways in one list. */
-  private report(outcomes: ReadonlyMap<Way, Outcome>): WaysBack {
-    const ways = this.ways.toSorted(
-      (a, b) => Number(Boolean(a.stopped)) - Number(Boolean(b.stopped)),
-    );
-    const { items, positions } = mergeWays(
-      ways.map(({ back }) => back),
-      stepId,
-    );
-    const numbersOf = (way: Way) => positions[ways.indexOf(way)]!.map((at) => at + 1);
-    const from = this.plan.steps.map((_, at): WayBack => {
-      const [after, ifDown] = this.ways.filter(({ step }) => step === at + 1);
-      const { blocked, scenario } = after
-        ? outcomes.get(after)!
-        : { blocked: NO_COMMAND, scenario: undefined };
-      if (blocked) return { after: [], ifDown: undefined, blocked, scenario };
-      const ofDown = ifDown && outcomes.get(ifDown)!;
-      const way = { after: numbersOf(after!), ifDown: ifDown && numbersOf(ifDown) };
-      if (!ofDown?.blocked) return { ...way, blocked, scenario };
-      return { ...way, ...ofDown, blocked: `if its daemon stays down: ${ofDown.blocked}` };
-    });
-    return { steps: stepReports(items, []), from };
-  }
+/** Numbers the steps of all ways in one list. */
+export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outcome>): WaysBack {
+  const ways = plan.ways.toSorted(
+    (a, b) => Number(Boolean(a.stopped)) - Number(Boolean(b.stopped)),
+  );
+  const { items, positions } = mergeWays(
+    ways.map(({ back }) => back),
+    stepId,
+  );
+  const numbersOf = (way: Way) => positions[ways.indexOf(way)]!.map((at) => at + 1);
+  const from = plan.steps.map((_, at): WayBack => {
+    const [after, ifDown] = plan.ways.filter(({ step }) => step === at + 1);
+    const { blocked, scenario } = after
+      ? outcomes.get(after)!
+      : { blocked: NO_COMMAND, scenario: undefined };
+    if (blocked) return { after: [], ifDown: undefined, blocked, scenario };
+    const ofDown = ifDown && outcomes.get(ifDown)!;
+    const way = { after: numbersOf(after!), ifDown: ifDown && numbersOf(ifDown) };
+    if (!ofDown?.blocked) return { ...way, blocked, scenario };
+    return { ...way, ...ofDown, blocked: `if its daemon stays down: ${ofDown.blocked}` };
+  });
+  return { steps: stepReports(items, []), from };
 }
 
 /** Runs the plan up to its first problem, then rolls back to the old cluster. */
