@@ -120,11 +120,12 @@ export class WayBackTrials {
   }
 }
 
-/** Numbers the steps of all ways in one list. */
+/** Numbers the steps of the ways in one list, without the ways from a step that cannot be undone. */
 export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outcome>): WaysBack {
-  const ways = plan.ways.toSorted(
-    (a, b) => Number(Boolean(a.stopped)) - Number(Boolean(b.stopped)),
-  );
+  const failed = plan.ways.filter((way) => !way.stopped && outcomes.get(way)!.blocked);
+  const ways = plan.ways
+    .filter((way) => !failed.some(({ step }) => step === way.step))
+    .toSorted((a, b) => Number(Boolean(a.stopped)) - Number(Boolean(b.stopped)));
   const { items, positions } = mergeWays(
     ways.map(({ back }) => back),
     stepId,

@@ -1,8 +1,9 @@
-/** The ways back of a plan that moves or adds a master. */
+/** The steps of the ways back, mostly of plans that move or add a master. */
 
 import { expect, test } from 'vitest';
 import type { PlanStep } from '../../../core/rehearse/plan/plan.ts';
-import { HA, HA_HDFS } from '../assess/project.ts';
+import { reportWays } from '../../../core/rehearse/runs/way-back-trials.ts';
+import { HA, HA_HDFS, zooCfg } from '../assess/project.ts';
 import { planned } from './planned.ts';
 
 const MOVED = { 'dfs.namenode.rpc-address.prod.nn2': 'fir:8020' };
@@ -74,4 +75,19 @@ test('a step says so if it stops the last master that works', async () => {
     ({ back }) => back.find(({ title }) => title === 'Stop NameNode on fir')?.why,
   );
   expect([after, ifDown]).toEqual([undefined, expect.stringContaining('No other NameNode')]);
+});
+
+test('the list has no step that only a failed way takes', async () => {
+  const zoo = (more: string) => ({ 'zoo.cfg': zooCfg(['z1', 'z2', 'z3'], more) });
+  const { plan } = await planned(zoo('syncLimit=5'), zoo('syncLimit=7'));
+  const hostsIfBlocked = (step: number) => {
+    const outcomes = plan.ways.map((way) => {
+      const blocked = way.step === step && !way.stopped ? 'it fails' : undefined;
+      return [way, { blocked, scenario: undefined }] as const;
+    });
+    const { steps } = reportWays(plan, new Map(outcomes));
+    return new Set(steps.flatMap(({ title }) => title.match(/z\d/) ?? []));
+  };
+  expect(hostsIfBlocked(3)).toEqual(new Set(['z1', 'z2', 'z3']));
+  expect(hostsIfBlocked(4)).toEqual(new Set(['z1', 'z2']));
 });
