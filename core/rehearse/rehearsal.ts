@@ -144,7 +144,7 @@ export interface Problem {
 
 export interface RollbackResult {
   readonly steps: readonly StepReport[];
-  /** The longest outage of each service, from the start of the plan to the end of the rollback. */
+  /** The longest outage of each service, from the start of the plan to the end of the rollback. With `waysBack`, of all ways that work. */
   readonly outages: readonly Outage[];
   /** Empty if the rollback succeeds. */
   readonly problems: readonly Problem[];

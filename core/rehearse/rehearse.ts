@@ -232,7 +232,7 @@ async function* findings(
     yield { culprit, wayBack, claim: { ...claimOf(wayBack?.problems ?? [], false), holds: true } };
   } else if (ways) {
     progress.onPhase('takes the ways back');
-    const { failures, ...found } = await ways.runAll();
+    const { failures, ...found } = await ways.runAll(steps.flatMap(({ outages }) => outages));
     yield { ...found, claim: { ...claimOf(failures, false), holds: true } };
   }
   const evidence = { trial, problems, hasNewClients: after?.hasNewClients ?? true };

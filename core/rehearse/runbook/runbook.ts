@@ -169,7 +169,7 @@ export function withShortLines(markdown: string): string {
     .join('');
 }
 
-/** Says what was simulated, and which steps cannot be undone. `last` is the run from the latest step. */
+/** Says what was simulated, and which steps cannot be undone. `last` has the outages. */
 export function describeWaysBack({ from }: WaysBack, last: RollbackResult | undefined): Block[] {
   const numbered = from.map((way, at) => ({ ...way, step: at + 1 }));
   const run = numbered.flatMap(({ blocked, step }) => (blocked ? [] : step));

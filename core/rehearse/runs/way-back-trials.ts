@@ -13,7 +13,7 @@ import {
   type Way,
 } from '../plan/way-back.ts';
 import { mergeWays } from '../plan/way-list.ts';
-import type { Problem, RollbackResult, WayBack, WaysBack } from '../rehearsal.ts';
+import type { Outage, Problem, RollbackResult, WayBack, WaysBack } from '../rehearsal.ts';
 import { commandStoppedAt } from '../runbook/script.ts';
 import { pasted } from '../runbook/shell-commands.ts';
 import { stepReports } from './diagnose.ts';
@@ -62,7 +62,7 @@ export class WayBackTrials {
   }
 
   /** Takes each way. One that fails in a shared run is blamed only if it fails in a run of its own too. */
-  async runAll() {
+  async runAll(outagesOfPlan: readonly Outage[]) {
     const { context, plan } = this;
     const outcomes = new Map<Way, Outcome>();
     const results: RollbackResult[] = [];
@@ -89,7 +89,12 @@ export class WayBackTrials {
         outcomes.set(known, { blocked, scenario: result.scenario });
     }
     const failures = results.flatMap(({ problems }) => problems);
-    return { waysBack: reportWays(plan, outcomes), wayBack: results[0], failures };
+    const outages = longestOutagePerService([
+      ...outagesOfPlan,
+      ...results.flatMap((result) => (result.problems.length === 0 ? result.outages : [])),
+    ]);
+    const wayBack = results[0] && { ...results[0], outages };
+    return { waysBack: reportWays(plan, outcomes), wayBack, failures };
   }
 
   /** The ways for the same case and role, which are likely to fail alike. */

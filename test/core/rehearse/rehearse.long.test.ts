@@ -133,6 +133,15 @@ describe('HDFS', { timeout: 600_000 }, () => {
     expect(failovers.map(({ problem }) => problem)).toEqual([null, null, null, null]);
   });
 
+  test('each way back from a moved NameNode works, and the worst gives the outage', async () => {
+    const here = change(old, replacing(/elm(?=:8020)/, 'fir'));
+    const flags = ['--no-faults', '--startup', 'NameNode=100s'];
+    const { code, wayBack, waysBack } = await here.rehearse('old', 'new', ...flags);
+    expect([code, waysBack?.from.filter(({ blocked }) => blocked)]).toEqual([0, []]);
+    // If the other NameNode stays down, clients wait for its start.
+    expect(wayBack?.outages.find(({ service }) => service === 'HDFS')?.ms).toBeGreaterThan(100_000);
+  });
+
   test('a mistyped journal id is named, and the way back works', async () => {
     const { 'etc/hdfs-site.xml': mistyped } = replacing(/(?<=8485\/)\w+/, 'typo');
     const here = change(old, {
