@@ -23,7 +23,9 @@ export default {
       first: 'initializing',
       states: {
         active: /Successfully transitioned .* to active state/,
-        standby: /ZKFailoverController: Successfully transitioned .* to standby state$/,
+        // It is in the election even if this call fails, as on an old connection to a restarted NameNode.
+        standby:
+          /ZKFailoverController: (Successfully transitioned|Couldn't transition) .* to standby state$/,
         withdrawn: /Quitting master election for/,
       },
       events: [

@@ -20,3 +20,14 @@ test.each([
     .map(({ data }) => data.state);
   expect(states).toEqual(['registered', 'serving']);
 });
+
+test('a controller is back in the election although its call to the restarted NameNode has failed', () => {
+  const program = 'DFSZKFailoverController';
+  const daemons = new DaemonStates(new Map([[program, hdfs.roles[program]]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  const statesAfter = (line: string) =>
+    daemons.handleLogLine(1, `ha.ZKFailoverController: ${line}`).map(({ data }) => data.state);
+  expect(statesAfter('Quitting master election for NameNode at m1')).toEqual(['withdrawn']);
+  expect(statesAfter("Couldn't make NameNode at m1 active")).toEqual([]);
+  expect(statesAfter("Couldn't transition NameNode at m1 to standby state")).toEqual(['standby']);
+});
