@@ -23,7 +23,10 @@ test.each([
 
 test('a controller is back in the election although its call to the restarted NameNode has failed', () => {
   const program = 'DFSZKFailoverController';
-  const daemons = new DaemonStates(new Map([[program, hdfs.roles[program]]]), () => 0);
+  const daemons = new DaemonStates(
+    new Map([[program, { ...hdfs.roles[program], events: [] }]]),
+    () => 0,
+  );
   daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
   const statesAfter = (line: string) =>
     daemons.handleLogLine(1, `ha.ZKFailoverController: ${line}`).map(({ data }) => data.state);
