@@ -117,6 +117,10 @@ const CHANGES: Record<string, Parameters<typeof planned>> = {
       },
     },
   ],
+  'a NameNode that moves': [
+    HA,
+    { 'etc/hdfs-site.xml': { ...HA_HDFS, 'dfs.namenode.rpc-address.prod.nn2': 'fir:8020' } },
+  ],
   Compose: [compose(['ZOO_TICK_TIME=2000']), compose(['ZOO_TICK_TIME=2500'])],
   Kubernetes: [
     statefulSet({ spec: 'updateStrategy: { type: OnDelete }' }),
