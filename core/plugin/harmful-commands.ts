@@ -24,6 +24,19 @@ const endsService = has(
 );
 const namesPowerTarget = has(/^(reboot|poweroff|halt|kexec)\.target$/);
 
+const operandsOf = (args: readonly string[]) => args.filter((word) => /^\w/.test(word));
+
+/** `ip` accepts each beginning of a verb, as in `ip r d default`. */
+function changesWithIp(args: readonly string[]): boolean {
+  const verbs = ['add', 'delete', 'flush', 'change', 'replace'];
+  const [, typed] = operandsOf(args);
+  if (typed !== undefined && verbs.some((verb) => verb.startsWith(typed))) return true;
+  return args.some((word) => [...verbs, 'del', 'down', 'mtu'].includes(word));
+}
+
+/** A write to this file is a command to the kernel, such as `b` for a reboot without a sync. */
+export const SYSRQ_TRIGGER = '/proc/sysrq-trigger';
+
 /** The words after which another command may follow, behind their own options. */
 const RUNS_ANOTHER =
   /^(sudo|su|ssh|bash|sh|nohup|nice|setsid|flock|timeout|exec|env|xargs|time|if|then|else|do|while|until|!|\{|\w+=.*)$/;
@@ -70,11 +83,25 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     changes: (args) => args.length > 0,
   },
   {
-    names: ['ip', 'ifconfig'],
+    names: ['ip'],
     subject: 'changes of the network',
     faults: ['partition', 'replace'],
-    changes: has(/^(down|add|del|delete|flush|change|replace|mtu)$/),
+    changes: changesWithIp,
     modelled: 'listings',
+  },
+  {
+    names: ['ifconfig'],
+    subject: 'changes of the network',
+    faults: ['partition', 'replace'],
+    changes: (args) => operandsOf(args).some((word, at) => at > 0 && word !== 'up'),
+    modelled: 'listings',
+  },
+  {
+    names: [SYSRQ_TRIGGER],
+    subject: 'requests to the kernel',
+    faults: ['power-off', 'reboot'],
+    changes: () => true,
+    modelled: 'some',
   },
   {
     names: ['mount'],

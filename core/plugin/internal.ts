@@ -51,7 +51,13 @@ export {
 } from './declarations/releases.ts';
 export type { Membership, Quorum, QuorumWorld } from './declarations/role.ts';
 export { NO_WRITES } from './declarations/writes.ts';
-export { faultsInstead, HARMFUL_COMMANDS, harmOf, harmOfRefused } from './harmful-commands.ts';
+export {
+  faultsInstead,
+  HARMFUL_COMMANDS,
+  harmOf,
+  harmOfRefused,
+  SYSRQ_TRIGGER,
+} from './harmful-commands.ts';
 export { combinedLimit, MAX_FACTOR } from './keys/amounts.ts';
 export * from './keys/change-rules.ts';
 export { isMissingClass } from './keys/class-names.ts';

@@ -2,6 +2,7 @@
 
 import type { FileHandle } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
+import { BareError, refuseKernelRequest } from '../lib/errors.ts';
 import { forEachPath } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
@@ -16,6 +17,8 @@ export const tee = command({
     const code = await forEachPath(sys, options.operands, failure, (path) => {
       const absolute = resolvePath(sys.cwd, path);
       if (absolute === '/dev/null') return;
+      const refusal = refuseKernelRequest(sys, absolute);
+      if (refusal) throw new BareError(refusal, 2);
       if (options.has('a')) sys.disk.append(absolute, '');
       else sys.disk.write(absolute, '');
       open.push(sys.disk.open(absolute));

@@ -8,8 +8,11 @@ import {
   SystemError,
 } from '../../../core/plugin/index.ts';
 import {
+  faultsInstead,
+  harmOf,
   harmOfRefused,
   recordRefusal,
+  SYSRQ_TRIGGER,
   splitList,
   type Text,
 } from '../../../core/plugin/internal.ts';
@@ -97,4 +100,12 @@ export function refuseAbsentProgram(
 ): string | undefined {
   if (!splitList(ABSENT_PROGRAMS).includes(word)) return undefined;
   return recordRefusal(sys, word, 'this program', undefined, harmOfRefused(word, args)?.command);
+}
+
+/** If a write to `path` would be a request to the kernel, records its refusal and returns the message. */
+export function refuseKernelRequest(sys: System, path: string): string | undefined {
+  const harm = path === SYSRQ_TRIGGER && harmOf(path, []);
+  return harm
+    ? recordRefusal(sys, path, harm.subject, `use ${faultsInstead(harm)}`, path)
+    : undefined;
 }

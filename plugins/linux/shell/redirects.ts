@@ -2,7 +2,7 @@
 
 import { SystemError } from '../../../core/plugin/index.ts';
 import { recordLack } from '../../../core/plugin/internal.ts';
-import { strerror } from '../lib/errors.ts';
+import { refuseKernelRequest, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Redirect, Word } from './ast.ts';
 import type { Expander } from './expander.ts';
@@ -70,6 +70,8 @@ function openSink(shell: Shell, target: string, append: boolean, open: Streams):
   if (path === '/dev/null') return { to: 'null' };
   if (path === '/dev/stdout') return open.stdout;
   if (path === '/dev/stderr') return open.stderr;
+  const refusal = refuseKernelRequest(shell.sys, path);
+  if (refusal) throw new RedirectFailure(refusal);
   try {
     if (target.endsWith('/') && target !== '/') throw new SystemError('EISDIR', target);
     if (append) disk.append(path, '');

@@ -34,6 +34,11 @@ test.each([
   'systemctl start reboot.target',
   'systemctl soft-reboot',
   'service network stop',
+  'ip r d default',
+  'ip -4 a f dev eth0',
+  'ifconfig eth0 10.9.9.9',
+  'echo b > /proc/sysrq-trigger',
+  'echo o | sudo tee /proc/sysrq-trigger',
 ])('`%s || true` fails --strict', async (line) => {
   expect((await strictFailure({ host: 'm1', run: `${line} || true` }))?.by).toBe(CODE);
 });
@@ -75,6 +80,7 @@ test('a line of a script that goes on in the background fails --strict', async (
 test.each([
   { run: 'iptables -L -n || true' },
   { run: 'iptables -F || true' },
+  { run: 'ip r s dev eth0; ip a s; ifconfig eth0; ifconfig eth0 up; true' },
   { run: 'ssh -t m2 sudo iptables -L; nice mount; systemctl status reboot.target; true' },
   { run: 'false && tc qdisc add dev eth0 root netem; true' },
   { run: 'sysctl -w vm.swappiness=1 || true' },
