@@ -1,4 +1,4 @@
-/** Which file may import which: see the layers in docs/architecture.md. */
+/** Which file may import which: see the layers in docs/contributing/architecture.md. */
 
 /** Folders of core, from the lowest layer to the highest. */
 const LAYERS = [

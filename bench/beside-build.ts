@@ -39,7 +39,7 @@ const sweep = (name: string, yaml: string, seeds: number): Command => ({
   ...{ flags: ['--seeds', `1..${seeds}`], repeats: 1 },
 });
 
-/** The commands that docs/performance.md lists. */
+/** The commands that docs/evidence/performance.md lists. */
 export const SHOWN_COMMANDS: readonly Command[] = [
   sweep('failover.yaml', 'ha-hdfs/failover.yaml', 200),
   sweep('random-faults.yaml', 'full-stack/random-faults.yaml', 10),

@@ -1,4 +1,4 @@
-/** The figures that docs/performance.md shows: a title, and the names of the cases in its columns. */
+/** The figures that docs/evidence/performance.md shows: a title, and the names of the cases in its columns. */
 
 export type Row = readonly [title: string, ...names: string[]];
 

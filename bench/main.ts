@@ -3,7 +3,7 @@
  * figures in `bench/figures.json`; a later run prints its ratio to them. `--save` replaces what was
  * measured. `--beside-others` measures only turmoil and Hadoop's test cluster, `--beside-real` only
  * `quorate serve` beside Apache's server, and `--only <pattern>` the cases whose names match it,
- * also those that take minutes. `--documented` measures the cases of docs/performance.md.
+ * also those that take minutes. `--documented` measures the cases of docs/evidence/performance.md.
  * `--beside-software` measures only scenarios on the real ZooKeeper, Hadoop and HBase.
  * `--beside-build <dist>` only compares CPU time and memory with another build.
  * `--worst-cases <seeds>` checks the cells of `assess`, for `--cluster <path>` or two of ours. Nothing here is a test:

@@ -98,7 +98,7 @@ describe('the error table', () => {
   });
 
   test('is documented whole', () => {
-    const page = textOf('docs/errors.md');
+    const page = textOf('docs/reference/errors.md');
     expect(codes.filter((code) => !page.includes(`\`${code}\``))).toEqual([]);
   });
 

@@ -21,7 +21,7 @@ export const CONFIG_ERRORS = {
   },
   'config/unknown-key': {
     message: 'unknown key `{key}` in `{file}`',
-    hint: 'See docs/command-line.md for the keys.',
+    hint: 'See docs/reference/command-line.md for the keys.',
   },
   'config/wrong-type': {
     message: '`{key}` in `{file}` must be {wanted}, not {got}',

@@ -1,6 +1,6 @@
 /**
  * Limits on the size of input. Quorate rejects larger input up front, since it would exhaust time or memory.
- * docs/limits.md is generated from this table. Limits of the real software are in its plugins.
+ * docs/reference/limits.md is generated from this table. Limits of the real software are in its plugins.
  */
 
 const MIB = 1_048_576;

@@ -86,7 +86,7 @@ export const SERVE_ERRORS = {
   },
   'serve/wrong-step': {
     message: 'the step is not valid: {why}',
-    hint: 'Write the step as in a timeline. See `docs/language.md`.',
+    hint: 'Write the step as in a timeline. See `docs/reference/language.md`.',
   },
   'serve/step-failed': {
     message: '`{step}` failed: {why}',

@@ -81,7 +81,8 @@ function publicModules(): Record<string, unknown> {
     has: (_, id: string) => id === 'quorate/plugin' || id.startsWith('quorate/plugin/'),
     get(_, id: string) {
       if (!(id in PUBLIC_MODULES)) {
-        const hint = didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/plugin-api.md';
+        const hint =
+          didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/reference/plugin-api.md';
         throw new Error(`there is no module \`${id}\`; ${hint}`);
       }
       if (!imported.has(id)) throw new NotImported(id);

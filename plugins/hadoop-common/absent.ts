@@ -1,4 +1,4 @@
-/** Files of `bin` and `sbin` of Hadoop 3.3.6 that are refused as not modelled. docs/fidelity/hdfs.md lists them. */
+/** Files of `bin` and `sbin` of Hadoop 3.3.6 that are refused as not modelled. docs/evidence/fidelity/hdfs.md lists them. */
 
 import type { AbsentScripts } from './scripts/absent-scripts.ts';
 

@@ -1,4 +1,4 @@
-/** Options and routes of HBase 2.5.13 that are refused as not modelled. docs/fidelity/hbase.md lists them. */
+/** Options and routes of HBase 2.5.13 that are refused as not modelled. docs/evidence/fidelity/hbase.md lists them. */
 
 import type { UnmodelledOptions } from '../../core/plugin/internal.ts';
 import {

@@ -1,4 +1,4 @@
-/** Command options and HTTP routes of HDFS 3.3.6 that are not modelled. docs/fidelity/hdfs.md lists them. */
+/** Command options and HTTP routes of HDFS 3.3.6 that are not modelled. docs/evidence/fidelity/hdfs.md lists them. */
 
 import type { UnmodelledOptions } from '../../core/plugin/internal.ts';
 import { type AbsentRoutes, COMMON_ABSENT_ROUTES } from '../hadoop-common/api.ts';

@@ -1,4 +1,4 @@
-/** Routes of a real JournalNode that are refused as not modelled. docs/fidelity/hdfs.md lists them. */
+/** Routes of a real JournalNode that are refused as not modelled. docs/evidence/fidelity/hdfs.md lists them. */
 
 import { COMMON_ABSENT_ROUTES } from '../hadoop-common/api.ts';
 

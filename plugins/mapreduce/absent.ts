@@ -1,4 +1,4 @@
-/** Options and routes of MapReduce 3.3.6 that are refused as not modelled. docs/fidelity/yarn.md lists them. */
+/** Options and routes of MapReduce 3.3.6 that are refused as not modelled. docs/evidence/fidelity/yarn.md lists them. */
 
 import type { UnmodelledOptions } from '../../core/plugin/internal.ts';
 import { type AbsentRoutes, COMMON_ABSENT_ROUTES } from '../hadoop-common/api.ts';

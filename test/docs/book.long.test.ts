@@ -1,4 +1,4 @@
-/** The book can be typed into `quorate shell`, with only the corrections of docs/claims.md. */
+/** The book can be typed into `quorate shell`, with only the corrections of docs/course/claims.md. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

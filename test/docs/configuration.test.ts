@@ -7,7 +7,7 @@ import { afterAll, expect, test } from 'vitest';
 import { NO_BASH } from '../support/system.ts';
 import { blocksOf, playPage } from './pages.ts';
 
-const PAGE = resolve('docs/configuration.md');
+const PAGE = resolve('docs/reference/configuration.md');
 const folder = mkdtempSync(join(tmpdir(), 'quorate-configuration-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -24,7 +24,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe.each(Object.entries(PAGES))('the tutorial %s', (name, blocks) => {
-  const page = resolve(`docs/${name}.md`);
+  const page = resolve(`docs/course/${name}.md`);
 
   test('has the output of a real run', async () => {
     expect(blocksOf(page).length).toBeGreaterThanOrEqual(blocks);
@@ -39,6 +39,6 @@ describe.each(Object.entries(PAGES))('the tutorial %s', (name, blocks) => {
 
   test('has the same files, commands and output in Chinese', () => {
     const played = (of: string) => blocksOf(of).map(({ line, ...block }: Block) => block);
-    expect(played(resolve(`docs/${name}.zh.md`))).toEqual(played(page));
+    expect(played(resolve(`docs/course/${name}.zh.md`))).toEqual(played(page));
   });
 });

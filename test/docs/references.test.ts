@@ -28,15 +28,16 @@ import { builtInRegistry } from '../support/built-in.ts';
 import { brokenLinksIn } from './links.ts';
 
 const PAGES = ['README.md', 'CONTRIBUTING.md', ...globSync('docs/**/*.md').sort()];
-const language = readFileSync('docs/language.md', 'utf8');
+const language = readFileSync('docs/reference/language.md', 'utf8');
 const read = (pattern: string) =>
   globSync(pattern)
     .sort()
     .map((page) => readFileSync(page, 'utf8'));
-const roles = read('docs/roles/*.md');
-const plugins = [...read('docs/plugin{s-reference,-api}.md'), ...read('docs/plugins/*.md')].join(
-  '\n',
-);
+const roles = read('docs/reference/roles/*.md');
+const plugins = [
+  ...read('docs/reference/plugin{s,-api}.md'),
+  ...read('docs/reference/plugins/*.md'),
+].join('\n');
 /** Events and keys of daemons with a page of their own are on that page. */
 const everything = [plugins, ...roles].join('\n');
 const registry = await builtInRegistry();
@@ -139,7 +140,7 @@ describe('the pages of plugins', () => {
   });
 
   test('describes every member of the API', () => {
-    const api = readFileSync('docs/plugin-api.md', 'utf8');
+    const api = readFileSync('docs/reference/plugin-api.md', 'utf8');
     const silent = api.split('\n').filter((line) => /^- \*\*.*`\.$/.test(line));
     expect(silent.filter((line) => !line.includes(': '))).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { makeProgram } from '../../core/cli/program.ts';
 import { ServedCluster } from '../../core/play/index.ts';
 import { HELP } from '../../core/serve/control/help.ts';
 
-const PAGE = readFileSync('docs/serve.md', 'utf8');
+const PAGE = readFileSync('docs/reference/serve.md', 'utf8');
 
 test('its example is the test that is run', () => {
   const source = readFileSync('test/core/serve/example.test.ts', 'utf8');

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { play } from '../../core/play/index.ts';
 
-const PAGE = 'docs/zookeeper-in-hadoop';
+const PAGE = 'docs/course/zookeeper-in-hadoop';
 
 function blocksOf(page: string): string[] {
   const text = readFileSync(page, 'utf8');

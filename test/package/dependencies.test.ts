@@ -1,4 +1,4 @@
-/** docs/dependencies.md lists exactly the runtime dependencies of the package. */
+/** docs/reference/dependencies.md lists exactly the runtime dependencies of the package. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -9,7 +9,7 @@ test('every runtime dependency has its exact version, its size and a reason', ()
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8')) as {
     dependencies: Record<string, string>;
   };
-  const page = readFileSync('docs/dependencies.md', 'utf8');
+  const page = readFileSync('docs/reference/dependencies.md', 'utf8');
   const rows = [...page.matchAll(ROW)];
   expect(Object.fromEntries(rows.map(([, name, version]) => [name, version]))).toEqual(
     dependencies,

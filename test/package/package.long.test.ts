@@ -53,7 +53,7 @@ test('it is small, and contains only files that are used', () => {
   const needed = [
     'schemas/scenario.json',
     'schemas/cluster.json',
-    'docs/errors.md',
+    'docs/reference/errors.md',
     'CHANGELOG.md',
     'LICENSE',
     'NOTICE',
@@ -66,7 +66,7 @@ test('the links of its pages lead to files and headings that it has', () => {
   const broken = pages.flatMap((page) =>
     brokenLinksIn(join(project, 'node_modules/quorate', page)).map((link) => `${page}: ${link}`),
   );
-  expect(pages).toContain('docs/proof.md');
+  expect(pages).toContain('docs/evidence/proof.md');
   expect(broken).toEqual([]);
 });
 

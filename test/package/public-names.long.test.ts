@@ -57,7 +57,7 @@ test.each(sources)('%s still exports every name', async (name, source) => {
 });
 
 test.each(sources)('each value of %s is in the docs, or deprecated', async (_, source) => {
-  const docs = globSync('docs/*.md')
+  const docs = globSync('docs/{,reference/}*.md')
     .map((page) => readFileSync(page, 'utf8'))
     .join('');
   const checker = program.getTypeChecker();

@@ -1,4 +1,4 @@
-/** docs/znodes.md lists every znode of a cluster, and the saved real runs have deleted each of them. */
+/** docs/reference/znodes.md lists every znode of a cluster, and the saved real runs have deleted each of them. */
 
 import { expect, test } from 'vitest';
 import { play } from '../../core/play/index.ts';

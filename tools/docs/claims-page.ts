@@ -1,5 +1,5 @@
 /**
- * docs/claims.md: what the textbook claims and what is true (docs/claims.yaml), with the steps that
+ * docs/course/claims.md: what the textbook claims and what is true (docs/course/claims.yaml), with the steps that
  * show it (`shows:`) or deviate from the book (`differs:`).
  */
 
@@ -27,12 +27,12 @@ export interface Showing {
 
 export async function claimsPage(): Promise<string> {
   const shown = await showings();
-  return filledIn('docs/claims.md', { lab: rows('A', shown), theory: rows('B', shown) });
+  return filledIn('docs/course/claims.md', { lab: rows('A', shown), theory: rows('B', shown) });
 }
 
 /** The claims by id, in the order of the book. */
 export function claims(): Readonly<Record<string, Claim>> {
-  return parse(readFileSync('docs/claims.yaml', 'utf8')) as Readonly<Record<string, Claim>>;
+  return parse(readFileSync('docs/course/claims.yaml', 'utf8')) as Readonly<Record<string, Claim>>;
 }
 
 /** Finds the steps that refer to a claim. */
@@ -55,7 +55,7 @@ function rows(chapter: string, shown: readonly Showing[]): string {
   const cells = own.map(([row, { says, so, unplayed }]) => {
     const steps = shown.filter((showing) => showing.row === row);
     const places = new Set(
-      steps.map(({ file, line }) => `[${file.slice(9)}:${line}](../${file}#L${line})`),
+      steps.map(({ file, line }) => `[${file.slice(9)}:${line}](../../${file}#L${line})`),
     );
     return [row, says, so, unplayed ?? [...places].join('<br>')];
   });

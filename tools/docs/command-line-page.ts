@@ -1,4 +1,4 @@
-/** docs/command-line.md: every subcommand and flag, from the program itself. */
+/** docs/reference/command-line.md: every subcommand and flag, from the program itself. */
 
 import type { Command, Option } from 'commander';
 import { isHidden } from '../../core/cli/commands/completion/candidates.ts';

@@ -1,4 +1,4 @@
-/** docs/errors.md: every error a user can see, from the table that raises them. */
+/** docs/reference/errors.md: every error a user can see, from the table that raises them. */
 
 import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/errors/table.ts';
 import { WARNINGS } from '../../core/errors/warnings.ts';

@@ -1,4 +1,4 @@
-/** Generates the lists of unmodelled features in docs/fidelity from the plugins' declarations. */
+/** Generates the lists of unmodelled features in docs/evidence/fidelity from the plugins' declarations. */
 
 import { splitList, type UnmodelledOptions } from '../../core/plugin/internal.ts';
 import { ABSENT_SCRIPTS } from '../../plugins/hadoop-common/absent.ts';
@@ -102,7 +102,7 @@ function blockOf({ tools, routes = {} }: Absent): string {
 
 export const fidelityPages = Object.fromEntries(
   Object.entries(ABSENT).map(([page, absent]) => {
-    const file = `docs/fidelity/${page}.md`;
+    const file = `docs/evidence/fidelity/${page}.md`;
     return [file, () => filledIn(file, { absent: blockOf(absent) })];
   }),
 );

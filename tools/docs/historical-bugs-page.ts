@@ -1,4 +1,4 @@
-/** docs/historical-bugs.md: every historical bug that can be switched on, with its scenario. */
+/** docs/reference/historical-bugs.md: every historical bug that can be switched on, with its scenario. */
 
 import { compareVersions } from '../../core/machine/release.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
@@ -37,7 +37,7 @@ export async function historicalBugsPage(): Promise<string> {
       scenarios.get(name)?.map(code).join('<br>') ?? '',
     ];
   });
-  return filledIn('docs/historical-bugs.md', { bugs: table(HEAD, rows) });
+  return filledIn('docs/reference/historical-bugs.md', { bugs: table(HEAD, rows) });
 }
 
 /** Bug -> the files of clusters/ that switch it on. */

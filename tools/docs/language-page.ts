@@ -1,4 +1,4 @@
-/** Fills the keyword lists of docs/language.md from the grammar. */
+/** Fills the keyword lists of docs/reference/language.md from the grammar. */
 
 import type { Type } from '../../core/plugin/values/types.ts';
 import {
@@ -50,7 +50,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   bindings: 'map from [names](#names-and-handles) to selectors or texts',
   until: 'duration, handle or event',
   trigger: 'map with `call` or `event`, and `nth`',
-  fault: 'name of a [fault](plugins-reference.md#index)',
+  fault: 'name of a [fault](plugins.md#index)',
   handle: '[handle](#names-and-handles)',
   cluster: 'path or [cluster](#cluster-files)',
   hosts: 'map of [hosts](#hosts), or list of names',
@@ -59,7 +59,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   network: '[map](#network-disk-and-limits)',
   disk: '[map](#network-disk-and-limits)',
   limits: '[map](#network-disk-and-limits)',
-  nemesis: '[map](explore.md#set-the-rules)',
+  nemesis: '[map](../explore.md#set-the-rules)',
   healed: '[handle](#names-and-handles), `all`, `daemons` or [`everything`](#notes-on-heal)',
   systemd: '[map](#network-disk-and-limits)',
   'seed limits': '[limits](seeds.md#limits-over-all-seeds) of a measure, or list of these',
@@ -69,12 +69,12 @@ const SHAPES: Readonly<Record<string, string>> = {
   stage: '[stage](#stages)',
   params: 'map of [parameters](#parameters-and-matrix)',
   matrix: 'map of lists',
-  workloads: 'map of [workloads](plugins-reference.md#index)',
-  programs: 'map of [programs](node.md#the-cluster-file)',
+  workloads: 'map of [workloads](plugins.md#index)',
+  programs: 'map of [programs](../node.md#the-cluster-file)',
   unwarned: 'map with `warning` and `because`, or list of these',
   exceptions: 'map with `invariant` and `because`, or list of these',
-  lesson: 'text, or [map](lessons.md) with `text`',
-  exercise: '[map](exercises.md#write-an-exercise) with `task`',
+  lesson: 'text, or [map](../course/lessons.md) with `text`',
+  exercise: '[map](../course/exercises.md#write-an-exercise) with `task`',
   fails: 'map with `by`, `at` and `when`',
 };
 
@@ -86,7 +86,7 @@ export async function languagePage(): Promise<string> {
     code(toFlowYaml(definition.example)),
     plugin,
   ]);
-  return filledIn('docs/language.md', {
+  return filledIn('docs/reference/language.md', {
     scenario: words(SCENARIO_KEYWORDS, SCENARIO_KEYS),
     'steps file': words(STEPS_FILE_KEYWORDS),
     cluster: words(CLUSTER_KEYWORDS, CLUSTER_KEYS),
@@ -132,8 +132,7 @@ function verbSection(verb: Verb): string {
     Object.keys(own).length === 0
       ? 'Modifiers: those of [every step](#what-every-step-may-have).'
       : `Modifiers:\n\n${words(own)}`;
-  const options =
-    verb === 'fault' ? '\n- the options of the [fault](plugins-reference.md#index)' : '';
+  const options = verb === 'fault' ? '\n- the options of the [fault](plugins.md#index)' : '';
   return `### \`${verb}\`
 
 ${asSentence(about)} Takes: ${shapeOf(word)}.

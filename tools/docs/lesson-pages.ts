@@ -11,10 +11,10 @@ import { loaded } from './scenarios.ts';
 
 /** Tutorial -> its lab. */
 export const TUTORIALS: Readonly<Record<string, string>> = {
-  'docs/first-ensemble.md': 'clusters/zk-ensemble/lab.yaml',
-  'docs/first-failover.md': 'clusters/ha-hdfs/lab.yaml',
-  'docs/first-yarn-failover.md': 'clusters/yarn-ha/lab.yaml',
-  'docs/first-hbase-crash.md': 'clusters/hbase/lab.yaml',
+  'docs/course/first-ensemble.md': 'clusters/zk-ensemble/lab.yaml',
+  'docs/course/first-failover.md': 'clusters/ha-hdfs/lab.yaml',
+  'docs/course/first-yarn-failover.md': 'clusters/yarn-ha/lab.yaml',
+  'docs/course/first-hbase-crash.md': 'clusters/hbase/lab.yaml',
 };
 
 export const lessonPages: Readonly<Record<string, () => string>> = Object.fromEntries(

@@ -1,4 +1,4 @@
-/** docs/limits.md: the limits of sizes and of runs, from their tables. */
+/** docs/reference/limits.md: the limits of sizes and of runs, from their tables. */
 
 import { SIZE_LIMITS } from '../../core/errors/limits.ts';
 import { LIMITS_OPTIONS } from '../../core/scenario/check/sections.ts';

@@ -1,4 +1,4 @@
-/** The tables of docs/performance.md, from what `npm run bench -- --save` has measured. */
+/** The tables of docs/evidence/performance.md, from what `npm run bench -- --save` has measured. */
 
 import { readFileSync } from 'node:fs';
 import { COMPARED, DOCUMENTED, type Row } from '../../bench/documented.ts';
@@ -25,7 +25,7 @@ export function performancePage(): string {
     const factor = Math.round(figures[`${name}, theirs`] / figures[name]) || '';
     return [`\`${name}\``, shown(name), shown(`${name}, theirs`), `${factor}`];
   });
-  return filledIn('docs/performance.md', {
+  return filledIn('docs/evidence/performance.md', {
     machine: `Machine: ${cores} cores${processor ? `, ${processor}` : ''}, Linux, Node ${node.slice(1)}.`,
     labs: tableOf(['Lab', 'One thread', 'A thread per host'], DOCUMENTED.labs),
     engine: tableOf(['Scenario', 'Time'], DOCUMENTED.engine),

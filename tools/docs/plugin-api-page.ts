@@ -1,4 +1,4 @@
-/** docs/plugin-api.md: the interfaces and types with which a plugin is written, from the sources. */
+/** docs/reference/plugin-api.md: the interfaces and types with which a plugin is written, from the sources. */
 
 import { globSync } from 'tinyglobby';
 import { PUBLIC_MODULES } from '../../core/plugin/loading/public-modules.ts';
@@ -129,7 +129,7 @@ export function pluginApiPage(): string {
   };
   const { lines, interfaces } = typesMissingIn(Object.values(parts).join('\n'));
   const others = `${lines.map(line).join('\n')}\n\n${sections(interfaces)}`;
-  return filledIn('docs/plugin-api.md', { ...parts, others });
+  return filledIn('docs/reference/plugin-api.md', { ...parts, others });
 }
 
 function listMembers(names: MemberNames, label: (owner: string, member: string) => string): string {

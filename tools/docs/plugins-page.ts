@@ -1,5 +1,5 @@
 /**
- * docs/plugins/: a page for each built-in plugin, with every piece of it. docs/plugins-reference.md
+ * docs/reference/plugins/: a page for each built-in plugin, with every piece of it. docs/reference/plugins.md
  * is their index.
  */
 
@@ -45,9 +45,10 @@ const INDEXED = {
 export async function pluginPages(): Promise<Readonly<Record<string, () => string>>> {
   const registry = await builtInRegistry();
   const pages = registry.plugins.map(
-    (plugin) => [`docs/${fileOf(plugin.name)}`, () => pluginPage(plugin, registry)] as const,
+    (plugin) =>
+      [`docs/reference/${fileOf(plugin.name)}`, () => pluginPage(plugin, registry)] as const,
   );
-  const index = 'docs/plugins-reference.md';
+  const index = 'docs/reference/plugins.md';
   const blocks = {
     plugins: pluginTable(registry),
     pieces: pieceTable(registry),
@@ -56,7 +57,7 @@ export async function pluginPages(): Promise<Readonly<Record<string, () => strin
   return Object.fromEntries([...pages, [index, () => filledIn(index, blocks)]]);
 }
 
-/** The section of a piece on the page of its plugin, from docs/. */
+/** The section of a piece on the page of its plugin, from docs/reference/. */
 export function pieceLink(plugin: string, kind: string, name: string): string {
   return `${fileOf(plugin)}#${kind}-${name.replaceAll(/[/.]/g, '')}`;
 }

@@ -1,4 +1,4 @@
-/** docs/proof.md: the invariants about clients and the deliberate errors are read from the code. */
+/** docs/evidence/proof.md: the invariants about clients and the deliberate errors are read from the code. */
 
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import { MUTANTS } from '../../core/zookeeper/mutants.ts';
@@ -13,7 +13,7 @@ export function proofPage(): string {
     asSentence(summary),
   ]);
   const mutants = Object.entries(MUTANTS).map(([name, about]) => [code(name), asSentence(about)]);
-  return filledIn('docs/proof.md', {
+  return filledIn('docs/evidence/proof.md', {
     ...comparedTables(),
     invariants: table(['Invariant', 'Guarantee'], invariants),
     'mutation scores': scoresTable(),

@@ -34,11 +34,11 @@ export function readmePage(): string {
   const all = scenarios.filter((scenario) => typeof findSavedOutcome(scenario) !== 'string');
   const same = all.filter(({ name }) => !KNOWN_DIFFERENCES[name]);
   const compared = `Of ${all.length} scenarios that also ran [on the real ZooKeeper, Hadoop and HBase](docs/real.md), ${same.length} had the same outcome.
-[Proof](docs/proof.md) lists the differences, and the other checks.`;
+[Proof](docs/evidence/proof.md) lists the differences, and the other checks.`;
   return filledIn('README.md', { compared }, ['assess']);
 }
 
-/** The blocks of docs/proof.md. */
+/** The blocks of docs/evidence/proof.md. */
 export function comparedTables(): Record<string, string> {
   const all = scenarios.flatMap((scenario) => {
     const saved = findSavedOutcome(scenario);
@@ -56,7 +56,7 @@ export function comparedTables(): Record<string, string> {
   const rows = groups.flatMap(([, some]) =>
     some.flatMap(({ scenario: { name, file } }) => {
       const why = KNOWN_DIFFERENCES[name]?.why;
-      return why ? [[`[${name}](../${file})`, why]] : [];
+      return why ? [[`[${name}](../../${file})`, why]] : [];
     }),
   );
   return {

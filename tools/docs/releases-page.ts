@@ -1,4 +1,4 @@
-/** docs/releases.md: the covered releases, and what differs in each, from the tables of the plugins. */
+/** docs/reference/releases.md: the covered releases, and what differs in each, from the tables of the plugins. */
 
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import {
@@ -43,7 +43,7 @@ export function releasesPage(): string {
     ]),
   );
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
-  return filledIn('docs/releases.md', {
+  return filledIn('docs/reference/releases.md', {
     products: table(['Product', 'Without a release', 'Covered', 'Read from'], products),
     differences: table(['Releases', 'Difference', 'Source'], differences),
     bundles: table(['HBase, since', 'Client of Hadoop'], bundles),

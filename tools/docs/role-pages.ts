@@ -1,5 +1,5 @@
 /**
- * Fills the tables in docs/roles/, which has a page for each role of HDFS, YARN and HBase. A key or event
+ * Fills the tables in docs/reference/roles/, which has a page for each role of HDFS, YARN and HBase. A key or event
  * belongs to a role if one of the role's source files names it. A key that is on no page is an error.
  */
 
@@ -114,7 +114,7 @@ const PAGES: Readonly<Record<string, RolePage>> = {
 /** The code that all Hadoop processes share, such as RPC. */
 const OVERVIEW: RolePage = { sources: SHARED.map((name) => `${COMMON}/${name}`) };
 
-/** The page of a role, from docs/roles/. */
+/** The page of a role, from docs/reference/roles/. */
 export function pageOfRole(role: string): string {
   const [file = 'README.md'] = Object.entries(PAGES).find(([, page]) => page.role === role) ?? [];
   return file;
@@ -124,10 +124,10 @@ export function pageOfRole(role: string): string {
 export async function rolePages(): Promise<Readonly<Record<string, () => string>>> {
   const registry = await builtInRegistry();
   const pages = Object.entries(PAGES).map(([name, page]) => {
-    const file = `docs/roles/${name}`;
+    const file = `docs/reference/roles/${name}`;
     return [file, () => filledIn(file, blocksOf(page, registry))] as const;
   });
-  const overview = 'docs/roles/README.md';
+  const overview = 'docs/reference/roles/README.md';
   const blocks = () => ({ keys: keyTable(keysIn(OVERVIEW)), inert: inertTable() });
   return Object.fromEntries([...pages, [overview, () => filledIn(overview, blocks())]]);
 }
@@ -234,7 +234,7 @@ function inertTable(): string {
   const shown = new Set([...Object.values(PAGES), OVERVIEW].flatMap(keysIn));
   const rest = KEYS.filter((key) => !shown.has(key));
   const lost = rest.filter((key) => !key.inert).map(({ name }) => name);
-  if (lost.length > 0) throw new Error(`docs/roles: no role reads ${lost.join(', ')}`);
+  if (lost.length > 0) throw new Error(`docs/reference/roles: no role reads ${lost.join(', ')}`);
   return keyTable(rest);
 }
 

@@ -1,4 +1,4 @@
-/** docs/troubles.md and its Chinese version: the known messages that have an exercise, with their causes. */
+/** docs/course/troubles.md and its Chinese version: the known messages that have an exercise, with their causes. */
 
 import { troublesWithExercises } from '../../core/cli/commands/troubles/log-lines.ts';
 import type { Trouble, TroubleCause } from '../../core/scenario/exercise.ts';
@@ -40,8 +40,8 @@ const CHINESE: Words = {
 };
 
 export const troublesPages: Readonly<Record<string, () => string>> = {
-  'docs/troubles.md': () => page(ENGLISH, (trouble) => trouble),
-  'docs/troubles.zh.md': () => page(CHINESE, (trouble) => trouble.zh ?? trouble),
+  'docs/course/troubles.md': () => page(ENGLISH, (trouble) => trouble),
+  'docs/course/troubles.zh.md': () => page(CHINESE, (trouble) => trouble.zh ?? trouble),
 };
 
 type Texts = Pick<Trouble, 'reason' | 'cure' | 'causes'>;

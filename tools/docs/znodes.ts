@@ -1,6 +1,6 @@
 /**
  * The znodes of HDFS, YARN and HBase, with their readers and the effect of their deletion. This is the source of
- * docs/znodes.md. test/real/znodes.test.ts demands that real runs delete each, and that clusters have no others.
+ * docs/reference/znodes.md. test/real/znodes.test.ts demands that real runs delete each, and that clusters have no others.
  */
 
 import { code, filledIn, table } from './markdown.ts';
@@ -262,7 +262,7 @@ function tableOf(znodes: readonly Znode[]): string {
 }
 
 export function znodesPage(): string {
-  return filledIn('docs/znodes.md', {
+  return filledIn('docs/reference/znodes.md', {
     hdfs: tableOf(HDFS),
     yarn: tableOf(YARN),
     hbase: tableOf(HBASE),

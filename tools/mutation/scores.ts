@@ -1,4 +1,4 @@
-/** The score of a part in `npm run mutation`, and the saved scores from which docs/proof.md gets its table. */
+/** The score of a part in `npm run mutation`, and the saved scores from which docs/evidence/proof.md gets its table. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { code, table } from '../docs/markdown.ts';

@@ -20,8 +20,8 @@ const APP = 'index.html';
 const STYLE = 'tools/site/site.css';
 
 const LINKS = [
-  { title: 'Tutorial', href: 'docs/first-failover.html', language: 'en' },
-  { title: '教程', href: 'docs/first-failover.zh.html', language: 'zh-CN' },
+  { title: 'Tutorial', href: 'docs/course/first-failover.html', language: 'en' },
+  { title: '教程', href: 'docs/course/first-failover.zh.html', language: 'zh-CN' },
   { title: 'Documentation', href: 'docs/README.html', language: 'en' },
 ];
 

@@ -1,4 +1,4 @@
-/** The keys of a configuration file. docs/command-line.md and `--print-config` use this table. */
+/** The keys of a configuration file. docs/reference/command-line.md and `--print-config` use this table. */
 
 export type ConfigShape = 'text' | 'texts' | 'number' | 'duration' | 'flag' | 'limits' | 'risks';
 
@@ -47,7 +47,7 @@ const KEYS = {
   limits: {
     shape: 'limits',
     about:
-      'For `assess`: the [longest outage](your-cluster.md#limits-and-accepted-risks) of each service',
+      'For `assess`: the [longest outage](../your-cluster.md#limits-and-accepted-risks) of each service',
   },
   acceptedRisks: {
     shape: 'risks',

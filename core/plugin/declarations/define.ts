@@ -59,9 +59,9 @@ export interface PluginDefinition {
   readonly requires?: Readonly<Record<string, string>>;
   /** File name -> its keys, or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
-  /** Returns the hosts that the plugin's configuration files mention, for [an import](import.md). */
+  /** Returns the hosts that the plugin's configuration files mention, for [an import](../import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
-  /** Returns the settings that [an import](import.md) must assume, because the files lack them. */
+  /** Returns the settings that [an import](../import.md) must assume, because the files lack them. */
   missingConf?(
     host: HostPlan,
     texts: ReadonlyMap<string, string>,

@@ -1,4 +1,4 @@
-/** The definition of a verb, for the checker, the JSON Schema, editors and docs/language.md. */
+/** The definition of a verb, for the checker, the JSON Schema, editors and docs/reference/language.md. */
 
 import type { Text } from '../../errors/message.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';

@@ -1,6 +1,6 @@
 /**
  * Historical bugs of the HBase master, which the fault `hbase/behaviour` turns on and off.
- * docs/historical-bugs.md is generated from this table.
+ * docs/reference/historical-bugs.md is generated from this table.
  */
 
 import type { System } from '../../../core/plugin/index.ts';

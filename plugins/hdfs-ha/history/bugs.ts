@@ -1,6 +1,6 @@
 /**
  * Historical bugs of HDFS high availability. Daemons have the fixed behaviour by default; the fault
- * `hdfs-ha/behaviour` restores the old one. docs/historical-bugs.md is generated from this table.
+ * `hdfs-ha/behaviour` restores the old one. docs/reference/historical-bugs.md is generated from this table.
  */
 
 import type { HistoricalBug } from '../../hadoop-common/api.ts';

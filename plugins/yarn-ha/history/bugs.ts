@@ -1,6 +1,6 @@
 /**
  * Historical bugs of YARN with high availability. The fault `yarn-ha/behaviour` turns each bug on or off.
- * docs/historical-bugs.md is generated from this table.
+ * docs/reference/historical-bugs.md is generated from this table.
  */
 
 import type { System } from '../../../core/plugin/index.ts';

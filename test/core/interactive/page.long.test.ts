@@ -1,4 +1,4 @@
-/** Types the example session of docs/shell.md, and compares all of its output. */
+/** Types the example session of docs/reference/shell.md, and compares all of its output. */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,7 @@ import { quorate } from '../../support/cli.ts';
 import { missingTerminal, RealTerminal } from '../../support/real-terminal.ts';
 import { CLUSTER } from '../../support/shell-session.ts';
 
-const PAGE = readFileSync('docs/shell.md', 'utf8');
+const PAGE = readFileSync('docs/reference/shell.md', 'utf8');
 const [greeting = '', session = ''] = [...PAGE.matchAll(/```console\n(.*?)```/gs)].map(
   ([, text = '']) => text.trimEnd(),
 );

@@ -1,4 +1,4 @@
-/** Runs the example of docs/serve.md unchanged. */
+/** Runs the example of docs/reference/serve.md unchanged. */
 
 import { type ServedCluster, serve } from 'quorate/test';
 import { afterEach, beforeEach, expect, test } from 'vitest';

@@ -1,6 +1,6 @@
 /**
  * What `mapred job` prints for running and for finished jobs, as it was recorded on a cluster of
- * Hadoop 3.3.6 and typed again on a simulated one. Stacks of Java, counters that docs/fidelity/yarn.md
+ * Hadoop 3.3.6 and typed again on a simulated one. Stacks of Java, counters that docs/evidence/fidelity/yarn.md
  * leaves out, and the analysis of reduce tasks are left out of the recording.
  */
 

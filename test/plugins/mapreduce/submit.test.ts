@@ -15,7 +15,7 @@ const JARS = {
   tests: `${FOLDER}/hadoop-mapreduce-client-jobclient-3.3.6-tests.jar`,
 } as const;
 
-/** Counters that a simulation cannot have, or that docs/fidelity/yarn.md leaves out. */
+/** Counters that a simulation cannot have, or that docs/evidence/fidelity/yarn.md leaves out. */
 const NOT_MODELLED =
   /\t\t(FILE: .*|HDFS: .*(operations|erasure).*|(GC|CPU) time.*|.*(memory|heap).*|[A-Z_]+=0)\n/g;
 
