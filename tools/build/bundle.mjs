@@ -122,7 +122,7 @@ function writeEntry(name, script, names) {
   writeFileSync(file, `${lines.filter(Boolean).join('\n')}\n`);
 }
 
-// npx sets this mode only once, so a clean rebuild would lose it.
+// Links that an earlier release made to the command lead here.
 chmodSync(join(folder, 'core/cli/main.js'), 0o755);
 
 // Remove the chunks of earlier builds, which would otherwise be packed.

@@ -1,0 +1,85 @@
+/**
+ * The stages of the build. Each remembers the files that it read and wrote, so that `npm ci`, `npm pack`
+ * and `npx quorate` build only once between them, and again after a change.
+ */
+
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+
+const SOURCES = [
+  ...['core', 'plugins', 'ui', 'bench', 'tools/build'],
+  ...['clusters/named/texts.json', 'clusters/troubles/value-refusals.json'],
+  ...['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'NOTICE'],
+];
+
+const isDeclaration = (file) => file.endsWith('.d.ts');
+/** Runs add their bytecode to `dist`. */
+const isBytecode = (file) => file.startsWith(join('dist', 'bytecode'));
+
+export const CODE = {
+  name: 'code',
+  scripts: [['tools/build/bundle.mjs'], ['tools/build/bundle-ui.mjs']],
+  writes: (file) => !isDeclaration(file) && !isBytecode(file),
+};
+
+export const DECLARATIONS = {
+  name: 'declarations',
+  scripts: [
+    ['node_modules/typescript-7/bin/tsc', '-p', 'tsconfig.build.json'],
+    ['tools/build/declarations.mjs'],
+  ],
+  writes: isDeclaration,
+};
+
+/** Ends the process if a script fails. All output goes to stderr, since stdout may carry a report. */
+export function build(stage) {
+  // Taken first, so that an edit during the build counts as a change.
+  const sources = sourceState();
+  for (const script of stage.scripts) {
+    const { status } = spawnSync(process.execPath, script, { cwd: ROOT, stdio: ['ignore', 2, 2] });
+    if (status !== 0) process.exit(status ?? 1);
+  }
+  mkdirSync(dirname(recordOf(stage)), { recursive: true });
+  writeFileSync(recordOf(stage), sources + outputState(stage));
+}
+
+export function buildIfChanged(stage) {
+  const record = existsSync(recordOf(stage)) && readFileSync(recordOf(stage), 'utf8');
+  if (record === sourceState() + outputState(stage)) return;
+  process.stderr.write(`Building Quorate's ${stage.name} from the sources in ${ROOT}\n`);
+  build(stage);
+}
+
+function recordOf({ name }) {
+  return join(ROOT, '.cache', `built-${name}`);
+}
+
+function sourceState() {
+  return stateOf(SOURCES.flatMap(filesAt));
+}
+
+/** This notices a `dist` that was removed, or built by hand from other sources. */
+function outputState({ writes }) {
+  return stateOf(filesAt('dist').filter(writes));
+}
+
+function stateOf(files) {
+  const hash = createHash('sha256');
+  for (const file of files.sort()) {
+    const { size, mtimeMs } = statSync(join(ROOT, file), { throwIfNoEntry: false }) ?? {};
+    hash.update(`${file} ${size} ${mtimeMs}\n`);
+  }
+  return `${hash.digest('hex')}\n`;
+}
+
+function filesAt(path) {
+  if (!statSync(join(ROOT, path), { throwIfNoEntry: false })?.isDirectory()) return [path];
+  return readdirSync(join(ROOT, path), { withFileTypes: true }).flatMap((entry) =>
+    entry.isDirectory() ? filesAt(join(path, entry.name)) : join(path, entry.name),
+  );
+}
