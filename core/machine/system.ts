@@ -567,7 +567,7 @@ export interface System {
   endCall(call: RemoteCall, connection: Connection): boolean;
   /** Whether a plugin's fault has enabled the named fault injection hook of this role. */
   hook(name: string): boolean;
-  /** How [the release](releases.md) of this program differs from the modelled one. */
+  /** How [the release](docs/reference/releases.md) of this program differs from the modelled one. */
   readonly release: Release;
 
   /** For a shell, the terminal that it is attached to. Undefined for other programs. */

@@ -66,7 +66,7 @@ export interface RequestOptions extends OutgoingContent {
   readonly timeoutKey?: string;
   /** Default: true. */
   readonly followRedirects?: boolean;
-  /** Names the request for [faults at a call](calls.md). */
+  /** Names the request for [faults at a call](docs/reference/calls.md). */
   readonly call?: RemoteCall;
 }
 

@@ -1,4 +1,4 @@
-/** The pages in docs/: every link leads somewhere, and the references leave nothing out. */
+/** The pages in docs/: the references leave nothing out. */
 
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
@@ -25,9 +25,7 @@ import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { HDFS_SITE } from '../../plugins/hdfs-ha/keys/index.ts';
 import { kindOf, said, validators, yamlOf } from '../core/scenario/schema/validator.ts';
 import { builtInRegistry } from '../support/built-in.ts';
-import { brokenLinksIn } from './links.ts';
 
-const PAGES = ['README.md', 'CONTRIBUTING.md', ...globSync('docs/**/*.md').sort()];
 const language = readFileSync('docs/reference/language.md', 'utf8');
 const read = (pattern: string) =>
   globSync(pattern)
@@ -41,12 +39,6 @@ const plugins = [
 /** Events and keys of daemons with a page of their own are on that page. */
 const everything = [plugins, ...roles].join('\n');
 const registry = await builtInRegistry();
-
-describe('links', () => {
-  test.each(PAGES)('in %s lead to files and headings that exist', (page) => {
-    expect(brokenLinksIn(page)).toEqual([]);
-  });
-});
 
 describe('the language reference', () => {
   const tables: Readonly<Record<string, readonly [Keywords, readonly string[]]>> = {

@@ -7,7 +7,7 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { brokenLinksIn } from '../docs/links.ts';
+import { brokenLinksIn, brokenMentionsIn } from '../docs/links.ts';
 import {
   configureYarn,
   emptyProject,
@@ -67,6 +67,14 @@ test('the links of its pages lead to files and headings that it has', () => {
     brokenLinksIn(join(project, 'node_modules/quorate', page)).map((link) => `${page}: ${link}`),
   );
   expect(pages).toContain('docs/evidence/proof.md');
+  expect(broken).toEqual([]);
+});
+
+test('its programs, types, schemas and scenarios name only pages and headings that it has', () => {
+  const others = packed.files.map(({ path }) => path).filter((path) => !path.endsWith('.md'));
+  const broken = others.flatMap((file) =>
+    brokenMentionsIn(file, join(project, 'node_modules/quorate')).map((link) => `${file}: ${link}`),
+  );
   expect(broken).toEqual([]);
 });
 

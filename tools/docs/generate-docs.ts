@@ -15,6 +15,7 @@ import { historicalBugsPage } from './historical-bugs-page.ts';
 import { languagePage } from './language-page.ts';
 import { lessonPages } from './lesson-pages.ts';
 import { limitsPage } from './limits-page.ts';
+import { withRelativeLinks } from './markdown.ts';
 import { namedClustersFile } from './named-clusters.ts';
 import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
@@ -66,7 +67,8 @@ function current(file: string): string | undefined {
 const check = process.argv.includes('--check');
 let stale = 0;
 for (const [file, make] of Object.entries(PAGES)) {
-  const page = await make();
+  const text = await make();
+  const page = file.endsWith('.md') ? withRelativeLinks(file, text) : text;
   if (current(file) === page) continue;
   if (check) {
     process.stdout.write(`${file} is not what the code says; run \`npm run generate\`\n`);

@@ -1,6 +1,7 @@
 /** Helpers that write Markdown, and that fill the generated blocks of a page. */
 
 import { readFileSync } from 'node:fs';
+import { dirname, relative } from 'node:path/posix';
 import type { Type } from '../../core/plugin/values/types.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 
@@ -27,6 +28,11 @@ export function filledIn(
   const missing = Object.keys(blocks).filter((name) => !found.has(name));
   if (missing.length > 0) throw new Error(`${file} has no place for: ${missing.join(', ')}`);
   return page;
+}
+
+/** Comments in the source name pages from the root of the package. On a page, such a link must be relative. */
+export function withRelativeLinks(file: string, page: string): string {
+  return page.replace(/(?<=\]\()docs\/[^)#\s]+/g, (target) => relative(dirname(file), target));
 }
 
 /** A list item with a name, a type, a description and an example. */

@@ -47,7 +47,7 @@ const KEYS = {
   limits: {
     shape: 'limits',
     about:
-      'For `assess`: the [longest outage](../your-cluster.md#limits-and-accepted-risks) of each service',
+      'For `assess`: the [longest outage](docs/your-cluster.md#limits-and-accepted-risks) of each service',
   },
   acceptedRisks: {
     shape: 'risks',

@@ -59,9 +59,9 @@ export interface PluginDefinition {
   readonly requires?: Readonly<Record<string, string>>;
   /** File name -> its keys, or its full declaration. */
   readonly configuration?: Readonly<Record<string, ConfigurationSpec>>;
-  /** Returns the hosts that the plugin's configuration files mention, for [an import](../import.md). */
+  /** Returns the hosts that the plugin's configuration files mention, for [an import](docs/import.md). */
   namedHosts?(host: HostPlan): readonly NamedHost[];
-  /** Returns the settings that [an import](../import.md) must assume, because the files lack them. */
+  /** Returns the settings that [an import](docs/import.md) must assume, because the files lack them. */
   missingConf?(
     host: HostPlan,
     texts: ReadonlyMap<string, string>,
@@ -69,7 +69,7 @@ export interface PluginDefinition {
   ): readonly MissingConf[];
   /** Further hints for an import: the plugin's daemon names, and its container images' environment variables. */
   readonly importing?: ImportHints;
-  /** How [other releases](releases.md) of the simulated software differ. Built-in plugins only. */
+  /** How [other releases](docs/reference/releases.md) of the simulated software differ. Built-in plugins only. */
   readonly releases?: ReleaseTable;
   /** The trace events that the plugin's programs emit, declared with `t.event`. */
   readonly events?: Readonly<Record<string, EventDefinition>>;
@@ -83,7 +83,7 @@ export interface PluginDefinition {
   ): Pick<PluginDefinition, 'workloads' | 'service' | 'storms'>;
   /** Shell commands, by name. */
   readonly commands?: Readonly<Record<string, CommandDefinition>>;
-  /** Protocol -> the methods that [a fault at a call](calls.md) can name, such as `{ rpc: ['put', 'get'] }`. */
+  /** Protocol -> the methods that [a fault at a call](docs/reference/calls.md) can name, such as `{ rpc: ['put', 'get'] }`. */
   readonly calls?: Readonly<Record<string, readonly string[]>>;
   /** Faults for `fault:`. */
   readonly faults?: Readonly<Record<string, FaultDefinition>>;

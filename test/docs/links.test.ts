@@ -1,0 +1,52 @@
+/** Every link to a page leads somewhere: those of pages, of messages and comments, and of earlier releases. */
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { expect, onTestFinished, test } from 'vitest';
+import { MOVED_PAGES } from '../../tools/site/moved-pages.ts';
+import { brokenLinksIn, brokenMentionsIn, leadsSomewhere } from './links.ts';
+
+const SHIPPED = '{core,plugins,ui,clusters,docs,examples,schemas,templates}';
+const files = globSync(['*.md', `${SHIPPED}/**`, '!**/node_modules'], { dot: true }).sort();
+const isPage = (file: string) => file.endsWith('.md');
+const isDead = (link: string) => !leadsSomewhere('README.md', link);
+
+test.each(files.filter(isPage))('the links of %s lead to files and headings that exist', (page) => {
+  expect(brokenLinksIn(page)).toEqual([]);
+});
+
+test('messages, comments and scenarios name pages and headings that exist', () => {
+  const broken = files
+    .filter((file) => !isPage(file))
+    .flatMap((file) => brokenMentionsIn(file, '.').map((link) => `${file}: ${link}`));
+  expect(broken).toEqual([]);
+});
+
+test('the paths that messages of earlier releases name exist', () => {
+  const named = ['command-line', 'language', 'node', 'plugin-api', 'real'];
+  expect(named.map((name) => `docs/${name}.md`).filter(isDead)).toEqual([]);
+});
+
+test('the site forwards old addresses to pages and headings that exist', () => {
+  expect(Object.values(MOVED_PAGES).filter(isDead)).toEqual([]);
+});
+
+test('a missing page, a missing heading and a link that is not from the root are found', () => {
+  const root = mkdtempSync(join(tmpdir(), 'quorate-links-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, 'docs'));
+  writeFileSync(join(root, 'docs/here.md'), '# Here\n\n[a](#here), [b](#there), [c](gone.md)\n');
+  writeFileSync(
+    join(root, 'hint.ts'),
+    `// [a](docs/here.md), [b](here.md), https://example.org/docs/theirs.md
+    'See docs/here.md#here, docs/here.md#there and docs/gone.md.'`,
+  );
+  expect(brokenLinksIn(join(root, 'docs/here.md'))).toEqual(['#there', 'gone.md']);
+  expect(brokenMentionsIn('hint.ts', root)).toEqual([
+    'here.md',
+    'docs/here.md#there',
+    'docs/gone.md',
+  ]);
+});
