@@ -28,9 +28,6 @@ export interface ChartOptions {
   /** The accessible title. */
   readonly title: string;
   readonly steps: readonly StepResult[];
-  /** The period to draw. Defaults to the whole timeline plus a short lead-in. */
-  readonly period?: Period | undefined;
-  readonly width?: number;
 }
 
 const WIDTH = 1_200;
@@ -67,7 +64,6 @@ export function drawChart(chart: RunChart, options: ChartOptions): XmlElement {
 class ChartBuilder {
   private readonly shapes: XmlElement[] = [];
   private readonly period: Period;
-  private readonly width: number;
   private readonly steps: readonly StepResult[];
   private readonly columns: { readonly roles: number; readonly time: number };
   private readonly scale: TimeScale;
@@ -79,9 +75,8 @@ class ChartBuilder {
     private readonly chart: RunChart,
     private readonly options: ChartOptions,
   ) {
-    this.width = options.width ?? WIDTH;
     this.steps = leafSteps(options.steps.filter(({ setup }) => !setup));
-    this.period = options.period ?? periodOf(this.steps, chart.endMs);
+    this.period = periodOf(this.steps, chart.endMs);
     this.names = hostNames(chart.hosts.map(({ name }) => name));
     this.groups = groupByHistory(chart, setupEndOf(options.steps));
     const titles = this.groups.flatMap(({ folds }) => folds.map((fold) => this.titleOf(fold)));
@@ -91,12 +86,11 @@ class ChartBuilder {
       ...(chart.outages ?? []).map(({ workload }) => workload),
     ];
     this.columns = { roles, time: roles + 20 + widest([...names, 'faults']) * CHAR_WIDTH };
-    const ends = { left: this.columns.time, right: this.width - MARGIN };
+    const ends = { left: this.columns.time, right: WIDTH - MARGIN };
     this.scale = timeScale(this.period, momentsOf(chart, this.steps), ends);
   }
 
   draw(): XmlElement {
-    const { options, width } = this;
     this.axis();
     const parts = this.options.steps.filter(({ depth, name }) => depth === 0 && name !== undefined);
     if (parts.length > 0) this.row('', parts.map(sectionBar));
@@ -115,18 +109,18 @@ class ChartBuilder {
       xmlns: 'http://www.w3.org/2000/svg',
       class: 'run-chart',
       role: 'img',
-      width,
+      width: WIDTH,
       height,
-      viewBox: `0 0 ${width} ${height}`,
+      viewBox: `0 0 ${WIDTH} ${height}`,
       'font-family': FONT,
       'font-size': 11.5,
     };
     return element(
       'svg',
       attributes,
-      element('title', {}, options.title),
+      element('title', {}, this.options.title),
       element('style', {}, DARK_MODE_CSS),
-      box({ x: 0, y: 0, width, height }, 'paper'),
+      box({ x: 0, y: 0, width: WIDTH, height }, 'paper'),
       ...folds,
       ...shades,
       ...this.shapes,
@@ -258,7 +252,7 @@ class ChartBuilder {
     const letters = Math.floor((width - 7) / CHAR_WIDTH);
     // A fault's label that does not fit inside its bar goes beside it.
     if (colour === 'fault' && letters < displayWidth(text)) {
-      const fits = x + width + displayWidth(text) * CHAR_WIDTH < this.width - MARGIN;
+      const fits = x + width + displayWidth(text) * CHAR_WIDTH < WIDTH - MARGIN;
       const place = fits ? { x: x + width + 4 } : ({ x: x - 4, anchor: 'end' } as const);
       const lettersBefore = Math.floor((x - 4 - freeFrom) / CHAR_WIDTH);
       if (fits) return this.text({ ...place, y: this.y + 12 }, text, 'ink');
