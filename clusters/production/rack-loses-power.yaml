@@ -12,7 +12,7 @@ timeline:
       echo "put 'orders', 'anna', 'item:name', 'tea'" | hbase shell -n
   - { fault: power-off, host: rack /rack3, as: cut }
   - { wait: 1m }
-  - { expect: { cluster: led }, within: 1m, for: 10s }
+  - { expect: { cluster: led }, for: 10s }
   - { host: edge1, run: hdfs dfs -cat /tmp/order, expect: tea }
   - { expect: { regions: orders, open: 4 }, within: 5m, for: 10s }
   - { heal: cut }

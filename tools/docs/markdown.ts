@@ -5,20 +5,12 @@ import { dirname, relative } from 'node:path/posix';
 import type { Type } from '../../core/plugin/values/types.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
 
-/**
- * Fills the blocks of a hand-written page: `<!-- generated: name -->` to `<!-- /generated -->`.
- * @param others blocks that another tool writes
- */
-export function filledIn(
-  file: string,
-  blocks: Readonly<Record<string, string>>,
-  others: readonly string[] = [],
-): string {
+/** Fills the blocks of a hand-written page: `<!-- generated: name -->` to `<!-- /generated -->`. */
+export function filledIn(file: string, blocks: Readonly<Record<string, string>>): string {
   const found = new Set<string>();
   const page = readFileSync(file, 'utf8').replace(
     /<!-- generated: ([\w -]+) -->[\s\S]*?<!-- \/generated -->/g,
-    (block, name: string) => {
-      if (others.includes(name)) return block;
+    (_block, name: string) => {
       const text = blocks[name];
       if (text === undefined) throw new Error(`${file}: nothing generates the block "${name}"`);
       found.add(name);

@@ -35,7 +35,7 @@ export function readmePage(): string {
   const same = all.filter(({ name }) => !KNOWN_DIFFERENCES[name]);
   const compared = `Of ${all.length} scenarios that also ran [on the real ZooKeeper, Hadoop and HBase](docs/real.md), ${same.length} had the same outcome.
 [Proof](docs/evidence/proof.md) lists the differences, and the other checks.`;
-  return filledIn('README.md', { compared }, ['assess']);
+  return filledIn('README.md', { compared });
 }
 
 /** The blocks of docs/evidence/proof.md. */

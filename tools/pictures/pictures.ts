@@ -1,0 +1,61 @@
+/**
+ * `npm run picture [-- NAME…]`: takes the pictures of the docs, `production` and `assess`, from the pages of real runs.
+ * It needs Chromium.
+ */
+
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { blocksOf } from '../../test/docs/pages.ts';
+import { type Browser, startBrowser } from '../../test/ui/browser.ts';
+
+const PICTURES: Readonly<Record<string, (browser: Browser, path: string) => Promise<void>>> = {
+  production: drawProduction,
+  assess: drawAssessment,
+};
+
+/** The steps and the hosts, while one rack has no power. */
+async function drawProduction(browser: Browser, path: string): Promise<void> {
+  const scenario = 'clusters/production/rack-loses-power.yaml';
+  const page = await browser.open(pageOf(['run', scenario, '--executor', 'inline'], '.'));
+  await page.setViewportSize({ width: 1600, height: 800 });
+  await page.getByText('All checks passed').waitFor();
+  await page.getByRole('button', { name: 'hdfs dfs -cat' }).first().click();
+  await page.screenshot({ path, clip: { x: 0, y: 0, width: 1280, height: 416 } });
+}
+
+/** The report on the files that the manual of `assess` shows. */
+async function drawAssessment(browser: Browser, path: string): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-picture-'));
+  for (const block of blocksOf('docs/your-cluster.md')) {
+    if (block.kind !== 'file') continue;
+    mkdirSync(dirname(join(folder, block.name)), { recursive: true });
+    writeFileSync(join(folder, block.name), block.text);
+  }
+  const page = await browser.open(pageOf(['assess', 'etc'], folder));
+  rmSync(folder, { recursive: true });
+  await page.setViewportSize({ width: 1120, height: 860 });
+  await page.screenshot({ path });
+}
+
+function pageOf(words: readonly string[], cwd: string): string {
+  const given = [resolve('dist/core/cli/main.js'), ...words, '--reporter', 'html'];
+  const { stdout, status } = spawnSync(process.execPath, given, {
+    cwd,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+    maxBuffer: Infinity,
+  });
+  if (status === null || status > 1) throw new Error(`quorate ended with ${status}`);
+  return stdout;
+}
+
+const asked = process.argv.slice(2);
+const browser = await startBrowser();
+try {
+  for (const [name, draw] of Object.entries(PICTURES))
+    if (asked.length === 0 || asked.includes(name)) await draw(browser, `docs/${name}.png`);
+} finally {
+  await browser.close();
+}
