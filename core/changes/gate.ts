@@ -4,6 +4,7 @@ import { BROKEN_WITHOUT_FAULT, openAssumption } from '../import/index.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { SettingChange } from '../plugin/declarations/procedure.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
+import type { Registry } from '../plugin/loading/registry.ts';
 import type { Account, Changes, Refusal } from './account.ts';
 import { listChangedNames } from './checksums.ts';
 import { IMAGE_OF_CLIENT } from './containers.ts';
@@ -12,6 +13,7 @@ import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
 import { compareLaunches } from './launch-changes.ts';
 import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
 import type { Roles } from './roles.ts';
+import { normalizedScript } from './script-outline.ts';
 import { withEdits } from './settings.ts';
 import { listUpgrades } from './software.ts';
 import { readSourceValues } from './source-changes.ts';
@@ -79,6 +81,34 @@ export function isClearOfAssumptions(
   return openAssumption(assumed, finding) === undefined;
 }
 
+/** What a change cannot make worse, so that a gap which both sides have there hides nothing about it. */
+export interface Untouched {
+  /** True if that holds for the failures that are not tried, such as the loss of a rack. */
+  readonly failures: boolean;
+  readonly services: readonly string[];
+}
+
+export function listUntouched(
+  { settings, others, added, removed }: Changes,
+  { plugins, configurationFiles }: Registry,
+): Untouched {
+  if (added.length + removed.length > 0) return { failures: false, services: [] };
+  const effective = settings.filter(
+    ({ file, account }) => account.is !== 'harmless' && !isScript(file),
+  );
+  const isOnlyKeys = others.every(({ account }) => ['harmless', 'simulated'].includes(account.is));
+  const owners = effective.map(({ file }) => configurationFiles.get(file)?.plugin);
+  const isTouched = (name: string): boolean =>
+    owners.some((owner = name) => owner === name) ||
+    Object.keys(plugins.find((plugin) => plugin.name === name)?.requires ?? {}).some(isTouched);
+  return {
+    failures: effective.every(({ notSimulated }) => notSimulated === 'harmless'),
+    services: plugins.flatMap(({ name, service }) =>
+      service && isOnlyKeys && !isTouched(name) ? service.name : [],
+    ),
+  };
+}
+
 /** Whether running daemons get a value of which only a rollout shows that it works beside the old one. */
 export function needsRollout(
   { settings }: Changes,
@@ -143,26 +173,35 @@ export function listObjectionsToReport(
   ];
   if (old.sources)
     return [...objections, ...objectionsToSources(old.sources, next.sources, subject, roles)];
-  const hasMore =
-    subject.pods.size > 0 ||
-    Object.keys(next.sources.checksums).length > 0 ||
-    changes.some(({ file }) => isScript(file));
-  return hasMore ? [...objections, tooOld('its Java options, mounts and unread keys')] : objections;
+  // Early reports have the text of a script, but not what an import adds to it for a container.
+  const scripts = changes.filter((change) => subject.pods.size === 0 && isEditedScript(change));
+  return [
+    ...objections,
+    ...scripts.map(({ file }) => notKept(file)),
+    tooOld('its Java options, mounts and unread keys'),
+  ];
+}
+
+/** The placeholders of secrets are numbered anew in each report. */
+function isEditedScript({ file, before = '', after = '' }: SettingChange): boolean {
+  const [was, is] = [before, after].map((text) => text.replace(/hidden-\d+/g, ''));
+  return isScript(file) && normalizedScript(was!) !== normalizedScript(is!);
 }
 
 function unseenSecrets([first]: readonly string[]): Objection[] {
   if (first === undefined) return [];
-  const why = `a report keeps no secrets, so a change of one such as \`${first}\` is not seen; pass the old files`;
-  return [{ name: 'secrets', weight: 'risk', isGeneral: true, why }];
+  const why = `a report keeps no secrets, so a change of one such as \`${first}\` is not seen`;
+  return [{ name: 'secrets', weight: 'note', isGeneral: true, why }];
 }
 
 function tooOld(what: string): Objection {
-  return {
-    name: 'report',
-    weight: 'risk',
-    isGeneral: true,
-    why: `the old report lacks ${what}; write it again, or pass the old files`,
-  };
+  const why = `the old report lacks ${what}, so a change of these is not seen`;
+  return { name: 'report', weight: 'note', isGeneral: true, why };
+}
+
+function notKept(name: string): Objection {
+  const why = 'a report does not keep its value; pass the old files to have it judged';
+  return { name, weight: 'risk', why };
 }
 
 function objectionsToSources(
@@ -177,13 +216,7 @@ function objectionsToSources(
   const changed = listChangedNames(old.checksums, next.checksums);
   return [
     ...differences.flatMap(({ name, account }) => weigh(name, account, account.isRisk === true)),
-    ...changed.map(
-      (name): Objection => ({
-        name,
-        weight: 'risk',
-        why: 'a report does not keep its value; pass the old files to have it judged',
-      }),
-    ),
+    ...changed.map(notKept),
   ];
 }
 

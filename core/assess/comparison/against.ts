@@ -1,6 +1,6 @@
 /** `assess --against`: compares an assessment with that of the old files, and passes only what was measured as no worse. */
 
-import type { Objection } from '../../changes/gate.ts';
+import type { Objection, Untouched } from '../../changes/gate.ts';
 import type { Status } from '../../report/document/document.ts';
 import { capitalized } from '../../report/document/wording.ts';
 import { messageSignature } from '../../scenario/run/failure/error-messages.ts';
@@ -56,6 +56,7 @@ export interface JudgedChange {
   readonly objections?: readonly Objection[];
   /** True if the change is harmless, and touches nothing that the import had to assume. */
   readonly isClearOfAssumptions?: boolean;
+  readonly untouched?: Untouched;
 }
 
 interface ComparisonContext extends JudgedChange {
@@ -68,8 +69,9 @@ interface ComparisonContext extends JudgedChange {
 export function compareAssessments(
   old: Assessment,
   now: Assessment,
-  { path, notes, objections = [], accepted = {}, isClearOfAssumptions }: ComparisonContext,
+  context: ComparisonContext,
 ): Comparison {
+  const { path, notes, objections = [], accepted = {}, isClearOfAssumptions } = context;
   const [oldRows, newRows] = [old, now].map(({ rows, withoutFault }) =>
     [rows, withoutFault ?? []].flat(),
   ) as [Row[], Row[]];
@@ -91,6 +93,7 @@ export function compareAssessments(
     change === 'unknown' && isAcceptable === 'unknown' && truthOfOutcome(before!) === 'unknown';
   const oldHarms = [...(old.otherHarms ?? []), ...oldRows.flatMap(({ harms = [] }) => harms)];
   const services = compareServices(old, now);
+  const gaps = describeGaps(old, now, context.untouched);
   const judged = describeObjections(objections, accepted);
   const problems = [
     ...judged.problems,
@@ -108,7 +111,7 @@ export function compareAssessments(
         isAcceptable !== true &&
         `no failure like \`${name}\` is tried any more`,
     ),
-    missingFailures(now.account).length > 0 && 'a failure that the files call for was not tried',
+    ...gaps.doubts,
     ...services.doubts,
     ...judged.doubts,
     now.unfinishedRuns?.length && 'the simulator ended a run',
@@ -129,6 +132,7 @@ export function compareAssessments(
     notes: [
       ...notes,
       ...judged.notes,
+      ...gaps.notes,
       ...untouched.map(
         ({ name }) =>
           `\`${name}\` is not known on either side, for a reason that the change does not touch.`,
@@ -164,6 +168,29 @@ function describeObjections(
   return texts;
 }
 
+/** What was not measured. It is only a note if OLD has the same gap, and the change cannot touch it. */
+function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | undefined) {
+  const ofFailures = missingFailures(now.account).map(({ kind, what, why }) => ({
+    text: `${what} was not tried, although the files call for it: ${why}`,
+    // A report of an early version does not say what it left out.
+    isShared: !old.account || missingFailures(old.account).some((other) => other.kind === kind),
+    isUntouched: untouched?.failures,
+  }));
+  const ofServices = now.broken
+    .filter(({ service }) => old.broken.some((other) => other.service === service))
+    .map(({ service }) => ({
+      text: `${service} works on neither side, so it was not compared`,
+      isShared: true,
+      isUntouched: untouched?.services.includes(service),
+    }));
+  const gaps = [...ofFailures, ...ofServices];
+  const harmless = gaps.filter(({ isShared, isUntouched }) => isShared && isUntouched);
+  return {
+    doubts: gaps.filter((gap) => !harmless.includes(gap)).map(({ text }) => text),
+    notes: harmless.map(({ text }) => `${capitalized(text)}. The change cannot touch that.`),
+  };
+}
+
 /** The warnings about the files, and the notes on what is not modelled, that OLD lacks. */
 function newRemarks(old: Assessment, now: Assessment): string[] {
   const remarksOf = ({ warnings, withoutFault }: Assessment) => [
@@ -197,9 +224,6 @@ function compareServices(old: Assessment, now: Assessment) {
       ({ service, why, isNotSimulated }) =>
         isNotSimulated && `${service} could not be simulated: ${why}`,
     ),
-    ...broken
-      .filter(wasBroken)
-      .map((name) => `${name} works on neither side, so it was not compared`),
     now.unknownWithoutFault && 'a failure without any fault may come from an assumption',
   ]);
   return { problems, doubts };

@@ -374,7 +374,7 @@ test('problems are matched by their facts, whatever their words', () => {
 
 test('a failure that is needed but not tried keeps the comparison from passing', () => {
   const statusIf = (isNeeded: boolean) =>
-    compare({}, { account: { notTried: [{ isNeeded }] } }).status;
+    compare({}, { account: { notTried: [{ what: '', isNeeded }] } }).status;
   expect([statusIf(true), statusIf(false)]).toEqual(['unknown', 'pass']);
 });
 
@@ -447,4 +447,21 @@ test('a row that is in the same doubt on both sides passes only if the change is
   expect(statusOf(doubted(10), false)).toBe('unknown');
   expect(statusOf(doubted(200), true)).toBe('unknown');
   expect(statusOf(doubted(10, 'Another guess.'), true)).toBe('unknown');
+});
+
+const NO_RACKS = { account: { notTried: [{ kind: 'rack', what: '', why: '', isNeeded: true }] } };
+
+test.each([
+  ['racks on both sides', NO_RACKS, NO_RACKS, { failures: true }, 'pass'],
+  ['racks that the change can touch', NO_RACKS, NO_RACKS, { services: ['Stores'] }, 'unknown'],
+  ['racks in NEW alone', { account: { notTried: [] } }, NO_RACKS, { failures: true }, 'unknown'],
+  ['a service on both sides', JAMMED, JAMMED, { services: ['Stores'] }, 'pass'],
+  ['a service that the change can touch', JAMMED, JAMMED, { failures: true }, 'unknown'],
+])('a gap: %s', (_, old, now, untouched, status) => {
+  const found = compareAssessments(
+    { ...assessment(undefined), ...(old as object) },
+    { ...assessment(undefined), ...(now as object) },
+    { path: 'old', notes: [], untouched: { failures: false, services: [], ...untouched } },
+  );
+  expect(found.status).toBe(status);
 });

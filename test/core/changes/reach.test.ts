@@ -1,7 +1,7 @@
 /** Which doubts a change can touch, and which failures of a rollout are not its fault. */
 
 import { expect, test } from 'vitest';
-import { isClearOfAssumptions, needsRollout } from '../../../core/changes/gate.ts';
+import { isClearOfAssumptions, listUntouched, needsRollout } from '../../../core/changes/gate.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import { findFreshProblem } from '../../../core/rehearse/runs/excuses.ts';
 import { PLAIN_HDFS } from '../assess/project.ts';
@@ -44,4 +44,21 @@ test('a restart excuses only an outage of the same service that is as long', () 
   expect(findFreshProblem(run('YARN', 200), restart, 90_000)).toBeDefined();
   const stopped = run('HDFS', 1, 'command');
   expect(findFreshProblem(stopped, stopped, 90_000)).toBeDefined();
+});
+
+test.each([
+  ['etc/hdfs-site.xml', 'dfs.datanode.handler.count', '20', true, true],
+  ['etc/hdfs-site.xml', 'dfs.heartbeat.interval', '4', false, false],
+  ['etc/yarn-site.xml', 'yarn.nm.liveness-monitor.expiry-interval-ms', '300000', false, true],
+])('what %s leaves untouched with %s', async (file, key, value, failures, hasHdfs) => {
+  const old = {
+    ...PLAIN_HDFS,
+    'etc/hdfs-site.xml': {},
+    'etc/yarn-site.xml': { 'yarn.resourcemanager.hostname': 'ash' },
+  };
+  const { changes, context } = await planned(old, {
+    [file]: { ...old[file as 'etc/yarn-site.xml'], [key]: value },
+  });
+  const untouched = listUntouched(changes(), context.roles.registry);
+  expect([untouched.failures, untouched.services.includes('HDFS')]).toEqual([failures, hasHdfs]);
 });

@@ -69,6 +69,20 @@ test('a renamed service is no risk with a report', async () => {
   expect((await compared(files)).ofReport).toEqual([]);
 });
 
+test('unchanged containers get only a note against a report without sources', async () => {
+  const { context } = await planned(compose(['JVMFLAGS=-Xmx2g']));
+  const cluster = { roles: [], software: {}, unmodelledKeys: [] };
+  const added = { file: 'zookeeper-env.sh', before: undefined, after: 'JVMFLAGS=-Xmx2g' };
+  const objections = listObjectionsToReport(
+    { ...cluster, sources: undefined },
+    { ...cluster, sources: { launches: [], checksums: {} } },
+    [added],
+    context.subject,
+    context.roles,
+  );
+  expect(objections).toMatchObject([{ name: 'report', weight: 'note' }]);
+});
+
 const SECRET = '«hunter|lemon»';
 
 test.each<[string, Files]>([

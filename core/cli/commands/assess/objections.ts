@@ -7,6 +7,7 @@ import {
   isClearOfAssumptions,
   listObjections,
   listObjectionsToReport,
+  listUntouched,
   needsRollout,
   type Objection,
   objectionOf,
@@ -15,6 +16,7 @@ import {
 import { listRefusals } from '../../../changes/refusals.ts';
 import { listSoftwareChanges } from '../../../changes/software.ts';
 import type { SourceRecord } from '../../../changes/source-record.ts';
+import { isScript } from '../../../changes/source-values.ts';
 import { loadRolloutClusters } from '../../../changes/subject.ts';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { RoleCatalog } from '../../../rehearse/plan/roles.ts';
@@ -81,7 +83,8 @@ export async function findObjectionsToFiles(
     moved.length > 0 ||
     changes.settings.some(({ notSimulated }) => !notSimulated) ||
     changes.others.some(({ account }) => account.is === 'simulated');
-  if (isDecided) return { objections };
+  const untouched = listUntouched(changes, roles.registry);
+  if (isDecided) return { objections, untouched };
   const restart = () => rehearsalOf(old.files, undefined, next.assessment, context);
   if (isPlannable && isSimulated)
     objections.push(...(await objectionsToRollout(rehearsal, restart)));
@@ -89,6 +92,7 @@ export async function findObjectionsToFiles(
   const assumed = [...old.files.assumed, ...next.files.assumed];
   return {
     objections,
+    untouched,
     isClearOfAssumptions: isPlannable && isClearOfAssumptions(changes, assumed, roles.order),
   };
 }
@@ -113,7 +117,10 @@ export async function findObjectionsToReport(
     subject,
     roles,
   );
-  return { objections };
+  const isSame = (known ?? []).every(({ file }) => isScript(file));
+  if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
+  const services = assessment.broken.map(({ service }) => service);
+  return { objections, untouched: { failures: true, services }, isClearOfAssumptions: true };
 }
 
 /** Each side may work by itself, while old and new daemons do not work together. */
