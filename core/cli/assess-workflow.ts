@@ -1,15 +1,15 @@
-/** The workflows of `init --conf`. That of `assess` names the user's own files, since the copies of the import never change. */
+/** The workflows of `init --conf`. That of `assess` runs when the source or the corrections change. */
 
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix, relative, resolve } from 'node:path';
-import { type ImportedCluster, isUrl } from '../import/index.ts';
+import { CLUSTER_FILE, type ImportedCluster, isUrl } from '../import/index.ts';
 import { quoted } from '../plugin/values/shell-words.ts';
 import { toPosixPath } from '../util/paths.ts';
 import { packageRoot } from './scaffold.ts';
 
 export const WORKFLOW_FILE = '.github/workflows/assess.yml';
 /** A change of these can change the verdict, too. */
-const PROJECT_FILES = ['quorate.config.*', 'package*.json', WORKFLOW_FILE];
+const PROJECT_FILES = [CLUSTER_FILE, 'quorate.config.*', 'package*.json', WORKFLOW_FILE];
 
 /** Returns undefined if the source is not inside the project, so that no pull request can change it. */
 export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): string | undefined {
@@ -27,13 +27,14 @@ export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): st
     ...PROJECT_FILES,
   ]);
   // The import searches all of a folder, so the base must not lie inside the source.
-  const base = source === '.' ? '../base' : `base/${source}`;
+  const base = source === '.' ? '../base' : 'base';
   return readFileSync(join(packageRoot(), 'templates/assess/github-actions.yml'), 'utf8')
     .replace(/^( +- )own-paths\n/gm, (_, item) =>
       [...patterns].map((pattern) => `${item}${JSON.stringify(pattern)}\n`).join(''),
     )
     .replace(/^.*\n +run: mv base \.\.\n/m, (step) => (source === '.' ? step : ''))
-    .replace(/own-(files|base)/g, (_, side) => quoted(side === 'base' ? base : source));
+    .replace(/own-old-files/g, () => quoted(posix.join(base, source)))
+    .replace(/own-base/g, base);
 }
 
 /** Replaces the workflow that runs all scenarios, since an imported cluster may fail its first one. */

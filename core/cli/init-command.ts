@@ -4,13 +4,18 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { anyHostScenario, STARTER_SCENARIO_FILE } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
-import { CLUSTER_FILE, formatHostTable, importCluster, isUrl } from '../import/index.ts';
+import {
+  CLUSTER_FILE,
+  formatHostTable,
+  formatProjectFile,
+  importCluster,
+  isUrl,
+} from '../import/index.ts';
+import { loadProject } from '../import/load-project.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/loading/registry.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { formatList } from '../plugin/values/problem.ts';
-import { secretNamesIn } from '../reduce/secrets.ts';
 import { capitalized } from '../report/document/wording.ts';
-import { loadScenarios } from '../scenario/load-scenarios.ts';
 import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../scenario/named-clusters.ts';
 import { packageVersion } from '../scenario/version.ts';
 import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
@@ -74,12 +79,17 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   if (imported) {
     printSaveCommands(imported);
     files.delete('first.yaml');
-    for (const [path, text] of imported.files) files.set(path, text);
+    // No later command may depend on a running cluster, so its files are saved.
+    if (isUrl(imported.path)) for (const [path, text] of imported.files) files.set(path, text);
+    else files.set(CLUSTER_FILE, formatProjectFile(imported));
     files.set(STARTER_SCENARIO_FILE, anyHostScenario(imported));
     files.set('.github/workflows/quorate.yml', validatingWorkflow());
     const workflow = assessWorkflow(imported);
     if (workflow) files.set(WORKFLOW_FILE, workflow);
-    const { warnings } = await loadScenarios([CLUSTER_FILE], { cwd: resolve(into), texts: files });
+    const { warnings } = await loadProject([CLUSTER_FILE], {
+      cwd: resolve(into),
+      texts: imported.files,
+    });
     const ignored = ignoredKeysText(warnings);
     if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
   }
@@ -99,10 +109,8 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   if (imported) {
     const table = formatHostTable(imported).map((line) => `        ${line}`);
     lines.push('', `  read  ${imported.source}`, '', ...table, '');
-    // The files of a running cluster have only the values that the simulation reads, without secrets.
-    const secrets = isUrl(imported.path) ? [] : secretNotes(imported.files);
     const ofWorkflow = files.has(WORKFLOW_FILE) ? [] : [NO_WORKFLOW];
-    for (const note of [...imported.assumptions, ...secrets, ...ofWorkflow])
+    for (const note of [...imported.assumptions, ...ofWorkflow])
       lines.push(`${page.style.yellow(' note ')}  ${note}`);
   }
   lines.push('', `  next  ${[...go, ...next].join(' && ')}`);
@@ -119,20 +127,6 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
   }
   page.print(lines);
   return 0;
-}
-
-/** Warns about copied values that may be secrets, since the new project is likely to be committed. */
-function secretNotes(files: ReadonlyMap<string, string>): string[] {
-  const copies = [...files].flatMap(([path, text]) => {
-    const names = secretNamesIn(text);
-    // Skip a cluster file with no secret-like names, unless a block scalar may embed the user's text, such as a script.
-    if (path === CLUSTER_FILE && names.length === 0 && !/: \|/.test(text)) return [];
-    return names.length === 0 ? `\`${path}\`` : `\`${path}\` (${formatList(names, 'and', 5)})`;
-  });
-  if (copies.length === 0) return [];
-  return [
-    `These files have values from your source, which may be secrets. Check them before you commit: ${copies.join(', ')}.`,
-  ];
 }
 
 /** Returns `hbase` for `hbase` or `quorate/hbase`. */

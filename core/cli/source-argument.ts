@@ -4,21 +4,29 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import { type ImportProblems, isUrl, withoutCredentials } from '../import/index.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import { sanitizeLine } from '../report/clean.ts';
+import { besideProject, withOwnProject } from '../trials/project.ts';
 import { readUserCluster, type UserCluster } from '../trials/target.ts';
 
-/** @throws QuorateError import/one-source, and those of the import */
+/**
+ * @param otherSide the argument for the other side of a change
+ * @throws QuorateError import/one-source, and those of the import
+ */
 export async function readSourceArgument(
   paths: readonly string[],
   {
     software,
     connectTo,
   }: { readonly software?: Versions | undefined; readonly connectTo?: readonly string[] },
+  otherSide?: string,
 ): Promise<UserCluster | ImportProblems> {
   if (paths.length > 1 && !paths.every(isUrl))
     throw new QuorateError('import/one-source', {
       path: withoutCredentials(paths.findLast((path) => !isUrl(path))!),
     });
-  const cluster = await readUserCluster(paths.join(','), software, {
+  const given = paths.join(',');
+  const { path, project } = otherSide ? besideProject(given, otherSide) : withOwnProject(given);
+  const cluster = await readUserCluster(path, software, {
+    project,
     connectTo,
     onProgress: printProgress,
   });

@@ -125,6 +125,22 @@ export const FILE_ERRORS = {
     message: 'this file extends itself: {chain}',
     hint: 'Remove one of the `extends:` keys.',
   },
+  'cluster/source-and-extends': {
+    message: 'a cluster starts from `source` or from `extends`, not from both',
+    hint: 'Put `source` into the file that this one extends.',
+  },
+  'cluster/source-is-no-path': {
+    message: '`source` must be the path of one file or folder',
+    hint: 'For a running cluster, `quorate init --conf URL` saves a snapshot.',
+  },
+  'cluster/source-not-imported': {
+    message: 'this source cannot be imported in a browser',
+    hint: 'Open the project with `quorate ui`, which imports it first.',
+  },
+  'cluster/host-not-in-source': {
+    message: 'the source has no host `{host}`',
+    hint: 'Delete the entry. To add a host, list its `daemons`.',
+  },
   'cluster/no-runtime': {
     message: '`programs` needs the plugin `node`',
     hint: 'Add it to the plugins of the cluster: `plugins: [zookeeper, node]`.',

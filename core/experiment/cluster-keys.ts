@@ -86,8 +86,9 @@ export class ClusterKeys {
       software: {},
       params: new Map(),
     };
-    // The root already has what it extends, and the releases of `--software`.
-    const merged = { ...root, entries: root.entries.filter(({ key }) => key !== 'extends') };
+    // The root already has what it extends or imports, and the releases of `--software`.
+    const entries = root.entries.filter(({ key }) => key !== 'extends' && key !== 'source');
+    const merged = { ...root, entries };
     const problems: Problem[] = [];
     const loader = new ClusterLoader(context, problems);
     const cluster = await loader.loadCluster(model.file, removal.fromMap(merged), [model.file]);

@@ -1,11 +1,13 @@
-/** Formats the cluster file that an import produces. */
+/** Formats the cluster file that an import produces, and that of a project, which only names its source. */
 
+import { resolve } from 'node:path';
 import { stringify } from 'yaml';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { RestartPolicy } from '../scenario/cluster-model.ts';
-import { uniqueBy } from '../util/lists.ts';
-import { CLUSTER_FILE } from './imported.ts';
+import { unique, uniqueBy } from '../util/lists.ts';
+import { relativeReference } from '../util/paths.ts';
+import { CLUSTER_FILE, type ImportedCluster } from './imported.ts';
 import type { ConfLayer } from './layers.ts';
 
 const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
@@ -45,6 +47,30 @@ export function formatClusterFile(entries: ClusterEntries): string {
 ${remarks.map(comment).join('')}plugins: ${flow(plugins)}
 ${Object.keys(software).length > 0 ? stringify({ software }) : ''}hosts:
 ${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
+}
+
+/** The empty entries of the hosts and the comments show what can be corrected. */
+export function formatProjectFile({ path, into, hosts, assumed }: ImportedCluster): string {
+  const entries = hosts.map(({ name, daemons }) => {
+    const guessed = daemons.flatMap(({ role, isGuessed }) => (isGuessed ? role : []));
+    const remark = guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined;
+    return hostText({ name, words: {}, conf: [], remark });
+  });
+  const open = assumed.filter(
+    ({ affects }) => !['none', 'machine'].includes(affects?.verdicts ?? ''),
+  );
+  const settled = unique(open.map(({ why }) => `#   - ${JSON.stringify(why)}\n`));
+  const doubts = `# These assumptions can leave verdicts unknown. List one only when you have checked that it does no harm.
+# settled:
+${settled.join('')}`;
+  return `# yaml-language-server: $schema=./schemas/cluster.json
+#
+# Each command reads the source anew, and lays the corrections in this file over it.
+# \`npx quorate explain ${CLUSTER_FILE}\` shows the result.
+source: ${flow(relativeReference(into, resolve(path)))}
+# A host takes \`rack\`, \`site\`, \`ip\` and \`daemons\`, or is \`removed\`. An empty entry changes nothing.
+hosts:
+${indented(entries.join(''))}${open.length > 0 ? doubts : ''}`;
 }
 
 function restartPoliciesText({ restartPolicies = [] }: ClusterEntries): string {

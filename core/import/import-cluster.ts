@@ -7,12 +7,20 @@ import { resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { type Assumption, outside, stated } from '../plugin/declarations/assumption.ts';
 import type { HostPlan, ImportSource, NamedHost } from '../plugin/declarations/define.ts';
-import { runningProducts, type Versions } from '../plugin/declarations/releases.ts';
+import { runningProducts } from '../plugin/declarations/releases.ts';
 import { formatList } from '../plugin/values/problem.ts';
+import type { Corrections } from '../scenario/source.ts';
 import { compact, unique } from '../util/lists.ts';
 import { withAcceptedValues } from './accepted-values.ts';
 import { describeAssumption } from './assumptions.ts';
 import { addContainerOptions } from './container-options.ts';
+import {
+  correctHosts,
+  isSettled,
+  NO_CORRECTIONS,
+  placedHosts,
+  withoutCorrected,
+} from './corrections.ts';
 import { DraftLoader, ImportAborted } from './draft.ts';
 import { accountForFiles, WatchedTexts } from './file-use.ts';
 import {
@@ -60,8 +68,7 @@ export interface ImportOptions {
   readonly into?: string;
   /** Absolute path -> a text that is read instead of the file. */
   readonly edited?: ReadonlyMap<string, string> | undefined;
-  /** The releases that the user has named. */
-  readonly software?: Versions | undefined;
+  readonly corrections?: Corrections;
   /** The values of `--connect-to`. */
   readonly connectTo?: readonly string[] | undefined;
   /** Told each step for a cluster that is so large that it takes a while. */
@@ -110,6 +117,7 @@ async function clusterOf(
   options: ImportOptions,
 ): Promise<ImportedCluster> {
   const into = resolve(options.into ?? '.');
+  const { corrections = NO_CORRECTIONS } = options;
   const texts = new WatchedTexts(readSmallFiles(input, reading));
   const plain = sourceOf(texts, reading);
   const found = findReleases(systems.plugins, reading, plain.texts);
@@ -141,6 +149,7 @@ async function clusterOf(
   );
   const statedRacks = compact([...racked, ...hosts.all].map(({ rack }) => rack));
   const joined = addNamedHosts(hosts, files.named, racked);
+  correctHosts(hosts, corrections, 'address');
   // A host that a plugin has made up is not one that the files know by its address.
   const writtenNames = new Set(written.named.map(({ name }) => name));
   const isWritten = (name: string) => writtenNames.has(name) || isInTexts({ name }, source);
@@ -180,7 +189,7 @@ async function clusterOf(
   const own: Assumption[] = [
     ...releases.map(describeRelease).map(stated),
     ...unknownReleases(
-      running.filter((product) => !options.software?.[product.name]),
+      running.filter((product) => !corrections.software[product.name]),
       releases,
       reading,
       plain.texts,
@@ -198,7 +207,12 @@ async function clusterOf(
     ...(reading.usesRacks ? unpublishedRacks(placement.hosts, hasRacks) : []),
   ];
   const remarks = [...new Set(own.map(({ why }) => why))];
-  const assumed = [...own, ...layers.assumed];
+  const open = layers.assumed.filter((assumption) => !isSettled(assumption, corrections));
+  const { assumed, guesses } = withoutCorrected(
+    [...own, ...layers.assumed],
+    collectGuesses(loaded, placement, open, () => startCommands(input, reading)),
+    corrections,
+  );
   const placed = {
     placement,
     client,
@@ -217,8 +231,10 @@ async function clusterOf(
   const names = [...written.named.map(({ name }) => name), ...(reading.folders ?? []), ...standIns];
   const named = new Set(names.map((name) => hosts.find(name)));
   const clusterLines = cluster.files.get(CLUSTER_FILE)!.split('\n');
+  const confirmed = placedHosts(corrections);
   const isGuessed = (host: Host) =>
-    host.machine ? host.machine.isGuessed === true : !named.has(host) && !isInTexts(host, source);
+    !confirmed.has(host.name) &&
+    (host.machine ? host.machine.isGuessed === true : !named.has(host) && !isInTexts(host, source));
   const used = {
     paths: [
       ...(reading.documents ?? []),
@@ -233,10 +249,14 @@ async function clusterOf(
       ...[...texts].filter(([name]) => releases.some(({ file }) => file === name)),
     ],
   };
+  const sourceFiles = accountForFiles(input, systems, used);
   return {
     plan: cluster.plan,
     files: cluster.files,
-    sourceFiles: accountForFiles(input, systems, used),
+    sourceFiles,
+    usedPaths: sourceFiles.flatMap(({ path, use }) =>
+      use === 'used' ? resolve(input.folder, path) : [],
+    ),
     path: input.path,
     source: reading.source,
     saveCommands: reading.saveCommands ?? [],
@@ -247,7 +267,7 @@ async function clusterOf(
       if (!host) return { name, isGuessed: false, daemons: [] };
       const daemons = roles.map((role) => ({
         role,
-        isGuessed: placement.rolesOf(host).get(role)!,
+        isGuessed: placement.rolesOf(host).get(role)! && !confirmed.has(name),
       }));
       return { name, ...(host.rack && { rack: host.rack }), isGuessed: isGuessed(host), daemons };
     }),
@@ -255,7 +275,7 @@ async function clusterOf(
     client,
     assumptions: [...new Set(assumed.map(describeAssumption))],
     assumed,
-    guesses: collectGuesses(loaded, placement, layers.assumed, () => startCommands(input, reading)),
+    guesses,
     sourceTexts: () => input.allTexts(),
     placeInSource(at) {
       const found = layers.locateInSource({ code: '', message: '', at }).at;

@@ -34,6 +34,8 @@ export interface ImportedCluster {
   readonly guesses: readonly Guess[];
   /** Every file of the source, sorted by path. */
   readonly sourceFiles: readonly SourceFile[];
+  /** The absolute paths of those that were used. */
+  readonly usedPaths: readonly string[];
   /** The texts of the source's files, by their paths from its folder. They may contain secrets. */
   sourceTexts(): ReadonlyMap<string, string>;
   /** Commands that save the pages of a running cluster. Empty unless one could not be read. */

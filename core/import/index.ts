@@ -13,11 +13,14 @@ export {
   openAssumption,
   openAssumptions,
 } from './assumptions.ts';
+export { formatProjectFile } from './cluster-file.ts';
+export { NO_CORRECTIONS } from './corrections.ts';
 export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';
 export { CLUSTER_FILE } from './imported.ts';
 export { isUrl, withoutCredentials } from './live/address.ts';
+export { sourceForLoader } from './load-project.ts';
 export {
   type Pod,
   podDataLossSteps,

@@ -7,8 +7,7 @@ import type { Span } from '../plugin/values/source.ts';
 import { unique } from '../util/lists.ts';
 import { CLUSTER_FILE } from './imported.ts';
 
-const OWN_VALUES =
-  'the real values in the cluster file that `quorate init --conf` writes, and delete the entry under `stand-ins:`';
+const OWN_VALUES = 'the real values, in the cluster file that `quorate init --conf` writes';
 
 /** Whether the import chose this, although the source says nothing or something else. */
 function isStandIn({ affects }: Assumption): boolean {

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { type LoadedFiles, loadProject } from '../import/load-project.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
-import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ClusterModel, ScenarioModel } from '../scenario/model.ts';
 import type { BaseOverrides } from './shell/base.ts';
 import { loadBaseScenario } from './shell/load-base.ts';
@@ -53,7 +53,7 @@ export async function loadServedScenario(
     return toServedScenario({ ...base.scenario, name, file: base.file }, base.files, seed);
   }
   const texts = new Map([file, timeline].flatMap(({ name, text }) => (text ? [[name, text]] : [])));
-  const files = await loadScenarios([timeline.name], { params, cwd, texts });
+  const files = await loadProject([timeline.name], { params, cwd, texts });
   if (files.problems.length > 0) return files;
   const [scenario, another] = files.scenarios;
   if (!scenario) throw new QuorateError('serve/no-timeline', { file: timeline.name });

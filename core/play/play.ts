@@ -7,6 +7,7 @@
 import { setMaxListeners } from 'node:events';
 import { QuorateError } from '../errors/quorate-error.ts';
 import { ProgressBoard } from '../executor/watch.ts';
+import { loadProject } from '../import/load-project.ts';
 import type { TraceRecord } from '../kernel/trace.ts';
 import type { PluginDefinition, TraceEvent } from '../plugin/declarations/define.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../plugin/loading/loader.ts';
@@ -16,7 +17,6 @@ import { prepareWidths } from '../report/width.ts';
 import { abortedResult } from '../scenario/aborted-run.ts';
 import { skippedResult } from '../scenario/blank.ts';
 import type { LoadedFiles } from '../scenario/load-files.ts';
-import { loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
 import type { RunOptions } from '../scenario/run/options.ts';
@@ -127,7 +127,7 @@ async function load(
   const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
   const texts = text === undefined ? undefined : new Map([[name, text]]);
-  const { scenarios, problems, sources, registries, clusters, warnings } = await loadScenarios(
+  const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(
     [name],
     {
       cwd: folder,

@@ -1,6 +1,6 @@
 /** Loads a cluster: follows `cluster:` and `extends:`, loads its plugins, and checks the result. */
 
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { msg, type Text } from '../errors/message.ts';
 import { allErrors, QuorateError } from '../errors/quorate-error.ts';
@@ -36,6 +36,12 @@ import { type ParsedYaml, readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
 import type { ClusterModel } from './model.ts';
 import { CLUSTER_NAMES, NAME_PREFIX } from './named-clusters.ts';
+import {
+  type ImportedSource,
+  importedFolderOf,
+  readCorrections,
+  type SourceImporter,
+} from './source.ts';
 
 export interface LoadedCluster {
   readonly model: ClusterModel;
@@ -50,8 +56,8 @@ export interface LoadedCluster {
   /** The warnings that the cluster disables. */
   readonly without: ReadonlySet<string>;
   readonly written: StepSources;
-  /** For an imported cluster: maps a location back to the imported files. Returns undefined if the import guessed. */
-  readonly placeInSource?: (at: Span) => Span | undefined;
+  /** Set if the cluster was imported. */
+  readonly imported?: ImportedSource;
 }
 
 /** Plugin -> plugins that it loads implicitly, for cluster files that use `hdfs-ha` without listing it. */
@@ -66,6 +72,8 @@ const DEFAULT_PLUGINS = ['zookeeper'];
 export class ClusterCache {
   readonly read = new Map<string, ParsedYaml>();
   readonly loaded = new Map<string, LoadedCluster>();
+  /** By the request, as JSON. */
+  readonly imports = new Map<string, ReturnType<SourceImporter>>();
 }
 
 /** The settings and caches that all files of one command share. */
@@ -78,6 +86,13 @@ export interface LoadContext {
   readonly software: Versions;
   /** Parameter name -> its value on the command line. */
   readonly params: ReadonlyMap<string, string>;
+  /** Absent in a browser, whose page has the files that the import wrote. */
+  readonly importSource?: SourceImporter | undefined;
+}
+
+interface MergedCluster {
+  readonly map: MapNode;
+  readonly imported?: ImportedSource | undefined;
 }
 
 export class ClusterLoader {
@@ -118,9 +133,10 @@ export class ClusterLoader {
     chain: readonly string[],
   ): Promise<LoadedCluster | undefined> {
     const layers = new HostLayers(this);
-    const merged = this.#extended(map, chain, layers);
+    const merged = await this.#extended([map], chain, layers);
     if (!merged) return undefined;
-    const extended = layers.applyTo(merged);
+    const { imported } = merged;
+    const extended = layers.applyTo(merged.map);
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
     const { sources, software, use } = this.context;
@@ -130,7 +146,8 @@ export class ClusterLoader {
     const checkDocument = await documentChecker(registry, folders, sources).catch((error) =>
       this.#reportError(error, entryOf(root, 'plugins')?.keyAt ?? root.at),
     );
-    const fallbackName = nameFrom(file);
+    // Two checkouts of a project are the same cluster, whatever their folders are called.
+    const fallbackName = entryOf(root, 'source') ? 'cluster' : nameFrom(file);
     const source = { file, fallbackName, root, reporter: warnings, sources, checkDocument };
     const origins: ConfOrigins = new Map();
     const claims = new Map<string, Span>();
@@ -151,8 +168,10 @@ export class ClusterLoader {
       warnings.advise(model, origins);
       const written: StepSources = new Map();
       const stages = readStages({ root, cluster: model, registry, use, written }, this.problems);
-      const { found, without } = warnings;
-      return { model, root, registry, stages, origins, claims, warnings: found, without, written };
+      const found = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
+      const { without } = warnings;
+      const cluster = { model, root, registry, stages, origins, claims, without, written };
+      return { ...cluster, warnings: found, ...(imported && { imported }) };
     } catch (error) {
       if (!(error instanceof InvalidConfValue)) throw error;
       const { at, message: why } = error;
@@ -161,18 +180,67 @@ export class ClusterLoader {
     }
   }
 
-  /** Merges a cluster with those that it extends. Collects their hosts in `layers`. */
-  #extended(map: MapNode, chain: readonly string[], layers: HostLayers): MapNode | undefined {
+  /** Merges the first of `maps` with what it extends; the others extend it. Collects the hosts in `layers`. */
+  async #extended(
+    maps: readonly [MapNode, ...MapNode[]],
+    chain: readonly string[],
+    layers: HostLayers,
+  ): Promise<MergedCluster | undefined> {
+    const [map] = maps;
+    if (entryOf(map, 'source')) return this.#corrected(maps, layers);
     if (!entryOf(map, 'extends')) {
       layers.add(map);
-      return map;
+      return { map };
     }
     const [path] = scalarsAt(map, 'extends', this);
     const below = path && this.#clusterFile(path, chain);
-    const base = below && this.#extended(below.root, [...chain, below.file], layers);
+    const base =
+      below && (await this.#extended([below.root, ...maps], [...chain, below.file], layers));
     if (!base) return undefined;
     layers.add(map);
-    return mergeClusters(base, map);
+    return { ...base, map: mergeClusters(base.map, map) };
+  }
+
+  /** Merges the first of `maps` with the import of its source. */
+  async #corrected(
+    maps: readonly [MapNode, ...MapNode[]],
+    layers: HostLayers,
+  ): Promise<MergedCluster | undefined> {
+    const [map] = maps;
+    const extension = entryOf(map, 'extends');
+    if (extension) return report(this, 'cluster/source-and-extends', {}, extension.keyAt);
+    const path = entryOf(map, 'source')!.value;
+    if (path.kind !== 'scalar' || path.text === '' || path.text.includes('://'))
+      return report(this, 'cluster/source-is-no-path', {}, path.at);
+    const { sources, importSource } = this.context;
+    const imported = importSource && (await this.#import(importSource, path, maps));
+    if (importSource && !imported) return undefined;
+    const file = `${importedFolderOf(path.at.file)}/cluster.yaml`;
+    const read = sources.read(file);
+    const base = read && 'text' in read ? readYaml(file, read.text).root : undefined;
+    if (base?.kind !== 'map') return report(this, 'cluster/source-not-imported', {}, path.at);
+    layers.addImported(base);
+    layers.add(map, imported?.isOtherVersion);
+    return { map: mergeClusters(base, map), imported };
+  }
+
+  /** Adds the files that the import writes to the sources. */
+  async #import(importSource: SourceImporter, { text, at }: ScalarNode, maps: readonly MapNode[]) {
+    const { sources, known, software } = this.context;
+    const request = {
+      path: resolve(sources.folderOf(at.file), text),
+      into: resolve(sources.cwd, importedFolderOf(at.file)),
+      corrections: readCorrections(maps, software),
+    };
+    const found = await getOrCreate(known.imports, JSON.stringify(request), () =>
+      importSource(request),
+    ).catch((error) => this.#reportError(error, at));
+    if (!found) return undefined;
+    for (const [name, content] of 'problems' in found ? found.sources : found.files)
+      sources.texts.set(name, content);
+    if (!('problems' in found)) return found;
+    for (const problem of found.problems) this.problem(problem);
+    return undefined;
   }
 
   #clusterFile({ text: path, at }: ScalarNode, chain: readonly string[]) {

@@ -30,6 +30,7 @@ import {
   type LoadedScenarioFile,
   loadScenarioFile,
 } from './scenario-loader.ts';
+import type { SourceImporter } from './source.ts';
 
 /** The paths on a command line, and the files that they expand to. */
 export interface FoundFiles {
@@ -47,6 +48,7 @@ export interface LoadFilesOptions {
   /** A cache of clusters that earlier calls have validated, and whose files have not changed since. */
   readonly known?: ClusterCache;
   readonly checkSteps?: boolean;
+  readonly importSource?: SourceImporter;
   /** Called before each file. If it returns true, the remaining files are not read. */
   readonly stopped?: () => boolean | Promise<boolean>;
 }
@@ -80,11 +82,19 @@ export async function loadFiles(
   sources: Sources,
   options: LoadFilesOptions,
 ): Promise<LoadedFiles> {
-  const { plugins, known = new ClusterCache(), software = {} } = options;
+  const { plugins, known = new ClusterCache(), software = {}, importSource } = options;
   const problems = [...searchProblems];
   const given = new Map(Object.entries(options.params ?? {}));
   const use = createStepsLoader(sources);
-  const context: LoadContext = { sources, plugins, use, known, software, params: given };
+  const context: LoadContext = {
+    sources,
+    plugins,
+    use,
+    known,
+    software,
+    params: given,
+    importSource,
+  };
   const params: DeclaredParam[] = [];
   const stepsFiles: string[] = [];
   const details: (LoadedScenario | LoadedCluster)[] = [];
@@ -139,13 +149,20 @@ function hasTimeline({ name }: FoundFile, sources: Sources): boolean {
 
 function warningsOf(loaded: LoadedScenario | LoadedCluster): readonly Problem[] {
   return 'warnings' in loaded
-    ? loaded.warnings
+    ? placedWarnings(loaded)
     : [
-        ...loaded.cluster.warnings,
+        ...placedWarnings(loaded.cluster),
         ...misspeltCommands(loaded),
         ...harmfulSteps(loaded),
         ...keyWarnings(loaded),
       ];
+}
+
+/** What an import has written is on no disk, so its warnings point into the source, or else at its name. */
+function placedWarnings({ warnings, imported, root }: LoadedCluster): readonly Problem[] {
+  if (!imported) return warnings;
+  const { at } = entryOf(root, 'source')!.value;
+  return warnings.map((found) => ({ ...found, at: imported.placeInSource(found.at) ?? at }));
 }
 
 function keyWarnings({ model, cluster }: LoadedScenario): Problem[] {
@@ -187,7 +204,9 @@ async function loadFile(
   }
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
-  const isOurs = named || /^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m.test(text);
+  const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^source\s*:/m.test(text);
+  const isOurs =
+    named || isProject || /^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m.test(text);
   if (!isOurs && !text.includes('timeline')) return failed();
   const yaml = readYaml(name, text);
   // A scenario may also be indented, or written as JSON.

@@ -30,8 +30,8 @@ export function collectReplayFiles(
 }
 
 /** Returns a display name. For an imported cluster, derives it from the configuration or the host names. */
-export function clusterName({ cluster: { model, registry, placeInSource } }: UserCluster): string {
-  if (!placeInSource && model.name !== 'cluster') return model.name;
+export function clusterName({ cluster: { model, registry } }: UserCluster): string {
+  if (model.name !== 'cluster') return model.name;
   const servers = model.hosts.filter(({ roles }) => roles.length > 0);
   const names = registry.plugins.flatMap(
     ({ importing }) => importing?.clusterName?.(servers[0]!) ?? [],

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
+import { type LoadedFiles, loadProject } from '../import/load-project.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { MapNode } from '../plugin/values/source.ts';
@@ -9,7 +10,6 @@ import type { RunOutput, RunPool, RunRequest } from '../pool/run-pool.ts';
 import { mergeClusters } from '../scenario/check/merge.ts';
 import { ClusterCache } from '../scenario/cluster-loader.ts';
 import { syntheticSpan, toSourceNode } from '../scenario/load/plain.ts';
-import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import { getOrCreate, memoize } from '../util/maps.ts';
 import { unfinishedReason } from './facts.ts';
@@ -84,7 +84,7 @@ export class TrialRunner {
     const texts = new Map(files.map(([name, text]) => [join(this.folder, name), text]));
     const [first = ''] = texts.keys();
     const { plugins } = this.pool;
-    const all = await loadScenarios([first], { cwd, texts, known, software, plugins });
+    const all = await loadProject([first], { cwd, texts, known, software, plugins });
     for (const item of all.loaded)
       if ('cluster' in item) this.registries.set(item.model, item.cluster.registry);
     return all;

@@ -1,8 +1,7 @@
 /** Reads the user's cluster from a cluster file, or from any source that import supports. */
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
-import { parseDocument } from 'yaml';
 import { QuorateError } from '../errors/quorate-error.ts';
 import {
   CLUSTER_FILE,
@@ -10,18 +9,20 @@ import {
   describeAssumption,
   findTopology,
   type Guess,
+  type ImportedCluster,
   type ImportedHost,
   type ImportOptions,
   type ImportProblems,
   importCluster,
+  NO_CORRECTIONS,
   type Patch,
   type Pod,
   racksOfScript,
   type ScriptRacks,
   type SourceFile,
+  sourceForLoader,
 } from '../import/index.ts';
 import { listFilesBelow } from '../input/folder.ts';
-import { readText } from '../input/text.ts';
 import { findNamed } from '../plugin/cluster-plan.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import { releaseAssumptions, type Versions } from '../plugin/declarations/releases.ts';
@@ -30,10 +31,13 @@ import { DISK_FILES } from '../scenario/load/disk-files.ts';
 import { findPackagedCluster } from '../scenario/load/packaged-clusters.ts';
 import { type LoadedFiles, loadScenarios } from '../scenario/load-scenarios.ts';
 import { isClusterName } from '../scenario/named-clusters.ts';
+import type { SourceImporter } from '../scenario/source.ts';
 import { unique, uniqueBy } from '../util/lists.ts';
-import { toPosixPath } from '../util/paths.ts';
+import { displayPath, toPosixPath } from '../util/paths.ts';
 import { patchCluster } from './patch.ts';
+import { isOurs } from './project.ts';
 import { isPluginDeployed } from './services.ts';
+import { placeOfKey } from './user-keys.ts';
 
 /** The cluster that was detected in the user's files. */
 export interface DetectedCluster {
@@ -55,6 +59,8 @@ export interface UserCluster extends DetectedCluster {
   readonly saveCommands: readonly string[];
   /** True if the folder that was named has no configuration files, so that its `cluster.yaml` was read. */
   readonly isFallback?: boolean;
+  /** The cluster file whose corrections lie over the source at `path`. */
+  readonly project?: string | undefined;
   /** The diff that was applied to the files at `path`, in memory. */
   readonly patchFile?: string;
   /** By host name. Empty unless the source is Kubernetes or Compose. */
@@ -67,16 +73,21 @@ export interface UserCluster extends DetectedCluster {
   reread(edited: ReadonlyMap<string, string>): Promise<LoadedCluster | undefined>;
 }
 
+interface ReadOptions extends Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'> {
+  /** A cluster file with corrections. It is read for the path, whichever source it names. */
+  readonly project?: string | undefined;
+}
+
 /** @throws QuorateError for invalid input that has no source location */
 export async function readUserCluster(
   path: string,
   software?: Versions,
-  options: Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'> = {},
+  options: ReadOptions = {},
 ): Promise<UserCluster | ImportProblems> {
   const packaged = findPackagedCluster(path, '.', DISK_FILES);
   const source = packaged ? toPosixPath(relative('.', packaged)) : path;
   const read = await readSource(source, software, options).catch(async (error: unknown) => {
-    // A project that `init --conf` has written has no configuration files but those that imports skip.
+    // A project with a copy of a cluster has no configuration files but those that imports skip.
     const own = join(path, CLUSTER_FILE);
     const isEmpty = error instanceof QuorateError && error.code === 'command-line/no-conf-files';
     if (!isEmpty || !existsSync(own)) throw error;
@@ -98,83 +109,126 @@ export async function readUserCluster(
 async function readSource(
   path: string,
   software: Versions | undefined,
-  {
-    edited = new Map(),
-    connectTo,
-    onProgress,
-  }: Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'>,
+  options: ReadOptions,
 ): Promise<UserCluster | ImportProblems> {
-  const reread: UserCluster['reread'] = async (texts) => {
+  const reread: UserCluster['reread'] = async (edited) => {
     try {
-      const target = await readUserCluster(path, software, { edited: texts, connectTo });
+      const target = await readUserCluster(path, software, {
+        ...options,
+        edited,
+        onProgress: undefined,
+      });
       return 'problems' in target ? undefined : target.cluster;
     } catch (error) {
       if (error instanceof QuorateError) return undefined;
       throw error;
     }
   };
-  if (isOurs(path)) {
-    const loaded = await loadScenarios([path], { software, texts: edited });
-    const cluster = firstValidCluster(loaded);
-    if (!cluster) return loaded;
-    const { racks, assumptions: ofRacks } = await racksOf(cluster);
-    const hosts = hostsOf(cluster, racks);
-    const patch = (edits: readonly ConfEdit[]) => patchCluster(cluster, loaded.sources, edits);
-    const assumed = [...(cluster.model.assumed ?? []), ...ofRacks];
-    const known = {
-      assumptions: uniqueBy(assumed, ({ why }) => why).map(describeAssumption),
-      assumed,
-      guesses: [],
-      pods: new Map(),
-      saveCommands: [],
-    };
-    const sourceTexts = () =>
-      new Map(
-        [...loaded.sources].map(([name, text]) => [
-          isClusterName(name) && name !== path ? name : toPosixPath(relative(dirname(path), name)),
-          text,
-        ]),
-      );
-    return {
-      path,
-      source: 'a cluster file',
-      isClusterFile: true,
-      sourceTexts,
-      sourceFiles: filesOfCluster(path, [...loaded.sources.keys()]),
-      hosts,
-      ...known,
-      cluster,
-      patch,
-      reread,
-    };
-  }
-  const imported = await importCluster(path, { edited, connectTo, software, onProgress });
+  const read = options.project || isOurs(path) ? readClusterFile : readPlainSource;
+  const found = await read(path, software, options);
+  return 'problems' in found ? found : { ...found, reread };
+}
+
+type ReadResult = Promise<Omit<UserCluster, 'reread'> | ImportProblems>;
+
+async function readPlainSource(
+  path: string,
+  software: Versions = {},
+  options: ReadOptions,
+): ReadResult {
+  const corrections = { ...NO_CORRECTIONS, software };
+  const imported = await importCluster(path, { ...options, corrections });
   if ('problems' in imported) return imported;
-  const { source, hosts, assumptions, assumed, guesses, pods, saveCommands, into, files, patch } =
-    imported;
-  const loaded = await loadScenarios([CLUSTER_FILE], {
-    cwd: into,
-    texts: new Map([...edited, ...files]),
-    software,
-  });
+  const texts = new Map([...(options.edited ?? []), ...imported.files]);
+  const loaded = await loadScenarios([CLUSTER_FILE], { cwd: imported.into, texts, software });
   const found = firstValidCluster(loaded);
   if (!found) return loaded;
   const warnings = found.warnings.filter(({ at }) => !imported.isAtStandIn(at));
-  const cluster = { ...found, warnings, placeInSource: imported.placeInSource };
+  return { ...imported, cluster: { ...found, warnings, imported } };
+}
+
+async function readClusterFile(
+  path: string,
+  software: Versions | undefined,
+  options: ReadOptions,
+): ReadResult {
+  const { project, edited } = options;
+  let imported: ImportedCluster | undefined;
+  const importSource: SourceImporter = async ({ path: named, into, corrections }) => {
+    const source = project ? path : displayPath('.', named);
+    const found = await importCluster(source, { ...options, into, corrections });
+    if ('problems' in found) return found;
+    imported = found;
+    return { ...sourceForLoader(found, resolve()), isOtherVersion: resolve(source) !== named };
+  };
+  const loaded = await loadScenarios([project ?? path], { software, texts: edited, importSource });
+  const cluster = firstValidCluster(loaded);
+  if (!cluster) return loaded;
+  return imported
+    ? withCorrections(imported, cluster, project ?? path)
+    : describeClusterFile(path, cluster, loaded.sources);
+}
+
+/** The source is what the user changes, so the result is described as the source is. */
+function withCorrections(
+  imported: ImportedCluster,
+  cluster: LoadedCluster,
+  project: string,
+): Omit<UserCluster, 'reread'> {
+  const asImported = new Map(imported.hosts.map((host) => [host.name, host]));
+  const hosts = hostsOf(cluster, new Map()).map((host) => {
+    const { isGuessed = false, daemons = [] } = asImported.get(host.name) ?? {};
+    const own = host.daemons.map((one) => daemons.find(({ role }) => role === one.role) ?? one);
+    return { ...host, isGuessed, daemons: own };
+  });
+  const known = new Set(imported.assumed.map(({ why }) => why));
+  const added = (cluster.model.assumed ?? []).filter(({ why }) => !known.has(why));
+  const isOpen = ({ keys }: Guess) =>
+    keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
   return {
-    path: imported.path,
-    source,
-    sourceFiles: imported.sourceFiles,
-    sourceTexts: imported.sourceTexts,
-    hosts,
-    assumptions,
-    assumed,
-    guesses,
-    pods,
-    saveCommands,
+    ...imported,
+    project,
     cluster,
-    patch,
-    reread,
+    hosts,
+    assumed: [...imported.assumed, ...added],
+    assumptions: [
+      `The corrections in \`${project}\` apply.`,
+      ...imported.assumptions,
+      ...added.map(describeAssumption),
+    ],
+    guesses: imported.guesses.filter(isOpen),
+    pods: new Map([...imported.pods].filter(([name]) => findNamed(cluster.model.hosts, name))),
+  };
+}
+
+async function describeClusterFile(
+  path: string,
+  cluster: LoadedCluster,
+  sources: LoadedFiles['sources'],
+): ReadResult {
+  const { racks, assumptions: ofRacks } = await racksOf(cluster);
+  const assumed = [...(cluster.model.assumed ?? []), ...ofRacks];
+  const sourceTexts = () =>
+    new Map(
+      [...sources].map(([name, text]) => [
+        isClusterName(name) && name !== path ? name : toPosixPath(relative(dirname(path), name)),
+        text,
+      ]),
+    );
+  return {
+    path,
+    source: 'a cluster file',
+    isClusterFile: true,
+    sourceTexts,
+    sourceFiles: filesOfCluster(path, [...sources.keys()]),
+    hosts: hostsOf(cluster, racks),
+    assumptions: uniqueBy(assumed, ({ why }) => why).map(describeAssumption),
+    assumed,
+    guesses: [],
+    pods: new Map(),
+    saveCommands: [],
+    cluster,
+    patch: (edits) => patchCluster(cluster, sources, edits),
   };
 }
 
@@ -244,20 +298,4 @@ function hostsOf({ model }: LoadedCluster, racks: ScriptRacks['racks']): Importe
       daemons,
     };
   });
-}
-
-/** Compose files and manifests have none of these top-level keys. */
-const OWN_KEYS = ['hosts', 'extends', 'cluster', 'timeline'];
-
-/** Whether the path is a Quorate YAML file. */
-function isOurs(path: string): boolean {
-  const isFile = statSync(resolve(path), { throwIfNoEntry: false })?.isFile();
-  if (isFile === undefined) return isClusterName(path);
-  if (!isFile || !/\.ya?ml$/i.test(path)) return false;
-  const text = readText(path);
-  // The pattern also finds a key behind a syntax error; the parser finds it in indented YAML and in JSON.
-  const atLineStart = new RegExp(`^\\W{0,3}(?<![ \\t#])(${OWN_KEYS.join('|')})["']?\\s*:`, 'm');
-  if (atLineStart.test(text)) return true;
-  const document = parseDocument(text);
-  return OWN_KEYS.some((key) => document.has(key));
 }

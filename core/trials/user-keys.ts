@@ -172,8 +172,8 @@ function sentenceOf({ message, hint }: Problem): string {
   return `${message}${hint ? `. ${capitalized(hint)}` : ''}`;
 }
 
-function userPlace(at: Span, { placeInSource }: LoadedCluster): Span | undefined {
-  return placeInSource ? placeInSource(at) : at;
+function userPlace(at: Span, { imported }: LoadedCluster): Span | undefined {
+  return imported ? imported.placeInSource(at) : at;
 }
 
 function placeOf(loadedAt: Span, cluster: LoadedCluster): string {

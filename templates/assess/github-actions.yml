@@ -1,4 +1,4 @@
-# Assesses your own files in a pull request, and fails for what is worse than on its base branch, or not known.
+# Assesses the source that cluster.yaml names, with its corrections, in a pull request, and fails for what is worse than on its base branch, or not known.
 # A push to the default branch only reports, and stores its runs, which all pull requests can then use.
 name: assess
 
@@ -40,16 +40,17 @@ jobs:
       - if: github.event_name == 'push'
         run: |
           # Exit code 1 stands for risks that the cluster already has. The summary page lists them.
-          npx quorate assess own-files --no-advice \
+          npx quorate assess cluster.yaml --no-advice \
             --reporter pretty --reporter markdown=comment.md || test $? = 1
       - if: github.event_name == 'pull_request'
         run: |
-          # If the base branch lacks the files, as after a move, each failure must be survived or accepted.
-          if test -e own-base; then
-            npx quorate assess own-files --against own-base \
+          # A base branch without cluster.yaml gets the corrections of this one.
+          # If it lacks the source too, each failure must be survived or accepted.
+          if test -e own-old-files || grep -qs '^source:' own-base/cluster.yaml; then
+            npx quorate assess cluster.yaml --against own-base \
               --reporter pretty --reporter markdown=comment.md
           else
-            npx quorate assess own-files --no-advice --reporter pretty --reporter markdown=comment.md
+            npx quorate assess cluster.yaml --no-advice --reporter pretty --reporter markdown=comment.md
           fi
       - if: always()
         uses: actions/cache/save@v5

@@ -60,7 +60,7 @@ async function rejectionOfLast(
 }
 
 function whereToSet(
-  { model, origins, placeInSource }: LoadedCluster,
+  { model, origins, imported }: LoadedCluster,
   { file, key }: ConfEdit,
   name?: string,
 ): string {
@@ -70,7 +70,7 @@ function whereToSet(
   if (included) return `Set it in \`${posix.basename(included)}\`, which \`${file}\` includes.`;
   const origin = origins.get(host.name)?.get(file)?.get(key);
   const written = origin?.kind === 'written' ? origin.at : undefined;
-  const at = written && placeInSource ? placeInSource(written) : written;
+  const at = written && imported ? imported.placeInSource(written) : written;
   if (at) return `Set it at ${at.file}:${at.line}.`;
   return `Set it in the \`${file}\` that the daemons of \`${host.name}\` read.`;
 }

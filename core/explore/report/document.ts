@@ -1,6 +1,7 @@
 /** The report of `quorate explore`, as a document. */
 
 import { basename } from 'node:path';
+import { loadProject } from '../../import/load-project.ts';
 import { pluginNames } from '../../plugin/loading/registry.ts';
 import { reduceSources } from '../../reduce/sources.ts';
 import {
@@ -19,7 +20,6 @@ import { capitalized, describeEdit } from '../../report/document/wording.ts';
 import { drawHistorySvg } from '../../report/history-svg.ts';
 import { humanDuration, pluralize } from '../../report/units.ts';
 import { collectUserPlugins } from '../../report/web/own-plugins.ts';
-import { loadScenarios } from '../../scenario/load-scenarios.ts';
 import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
 import { compact } from '../../util/lists.ts';
 import {
@@ -107,7 +107,7 @@ async function replaysOf(findings: readonly Finding[]): Promise<ReplayFiles | un
   const texts = new Map(
     findings.flatMap(({ scenario }) => (scenario ? [[scenario.file, scenario.text]] : [])),
   );
-  const loaded = texts.size > 0 && (await loadScenarios([...texts.keys()], { texts }));
+  const loaded = texts.size > 0 && (await loadProject([...texts.keys()], { texts }));
   if (!loaded || loaded.scenarios.length === 0) return undefined;
   const { files, isChanged } = reduceSources(loaded);
   return {

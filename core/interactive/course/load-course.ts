@@ -4,6 +4,7 @@
  */
 
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { type LoadedFiles, type LoadOptions, loadProject } from '../../import/load-project.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { Problem, ScalarNode } from '../../plugin/values/source.ts';
@@ -12,11 +13,6 @@ import { lessonSections } from '../../scenario/lesson.ts';
 import { DISK_FILES } from '../../scenario/load/disk-files.ts';
 import { readYaml } from '../../scenario/load/read-yaml.ts';
 import { Sources } from '../../scenario/load/sources.ts';
-import {
-  type LoadedFiles,
-  type LoadOptions,
-  loadScenarios,
-} from '../../scenario/load-scenarios.ts';
 import { allSteps } from '../../scenario/model.ts';
 import { toPosixPath } from '../../util/paths.ts';
 import { type ParsedLesson, type ParsedTexts, readCourse } from './read-course.ts';
@@ -38,7 +34,7 @@ export async function loadCourse(
   const texts = new Map(roots.flatMap((path) => courseAt(path, sources)));
   const courseFiles = [...texts.keys()];
   if (texts.size === 0) {
-    return { loaded: await loadScenarios(paths, options), course: undefined, courseFiles };
+    return { loaded: await loadProject(paths, options), course: undefined, courseFiles };
   }
   const problems: Problem[] = [];
   const reporter: ProblemSink = { problem: (problem) => problems.push(problem) };
@@ -56,7 +52,7 @@ export async function loadCourse(
     ...[...files.values()].filter((file) => file !== undefined),
   ];
   // Skip loading if there are no paths, since the loader would default to the current folder.
-  const loaded = await loadScenarios(scenarioPaths, {
+  const loaded = await loadProject(scenarioPaths, {
     ...options,
     stopped: () => scenarioPaths.length === 0,
   });

@@ -78,6 +78,7 @@ function rebasePaths(head: YAMLMap, from: string, to: string, files?: Files): vo
     files && isScalar(base) && findPackagedCluster(String(base.value), from, files);
   if (!isPackaged) rebasePath(base, from, to);
   if (!isMap(cluster)) return;
+  rebasePath(cluster.get('source', true), from, to);
   const plugins = cluster.get('plugins', true) as unknown;
   for (const plugin of isSeq(plugins) ? plugins.items : []) {
     if (isScalar(plugin) && isPath(String(plugin.value))) rebasePath(plugin, from, to);

@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
-import { type LoadedFiles, loadScenarios } from '../../scenario/load-scenarios.ts';
+import { type LoadedFiles, loadProject } from '../../import/load-project.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { toPosixPath } from '../../util/paths.ts';
 import { type BaseOverrides, formatBaseScenario } from './base.ts';
@@ -32,7 +32,7 @@ export interface BaseScenario {
 export async function loadBaseScenario(file: string, options: BaseOptions): Promise<BaseScenario> {
   const { params, cwd = process.cwd(), text, flag, start, seed } = options;
   const texts = new Map(text === undefined ? [] : [[file, text]]);
-  const loaded = await loadScenarios([file], { params, cwd, texts });
+  const loaded = await loadProject([file], { params, cwd, texts });
   if (loaded.problems.length > 0) return { scenario: undefined, files: loaded, file, source: '' };
   const count = loaded.clusters.length + loaded.scenarios.length;
   if (count !== 1) throw new QuorateError('shell/one-scenario', { flag, count });
@@ -40,7 +40,7 @@ export async function loadBaseScenario(file: string, options: BaseOptions): Prom
   const source = loaded.sources.get(model.file)!;
   const name = toPosixPath(join(dirname(model.file), UNSAVED));
   texts.set(name, formatBaseScenario(model.file, source, { start, seed }));
-  const files = await loadScenarios([name], { params, cwd, texts });
+  const files = await loadProject([name], { params, cwd, texts });
   const [scenario] = files.problems.length > 0 ? [] : files.scenarios;
   return { scenario, files, file: model.file, source };
 }

@@ -4,7 +4,7 @@
  */
 
 import { expandRanges, hasRange } from '../../plugin/values/host-range.ts';
-import { unknownNameHint } from '../../plugin/values/names.ts';
+import { didYouMean, unknownNameHint } from '../../plugin/values/names.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, SourceNode, Span } from '../../plugin/values/source.ts';
 import { hostEntries, mergeHost } from './merge.ts';
@@ -28,16 +28,32 @@ export class HostLayers {
   firstRoles: { readonly hosts: readonly MapEntry[]; readonly at: Span } | undefined;
   private readonly hosts = new Map<string, MapEntry>();
 
+  /** The imported hosts that have files of their own. */
+  private withOwnFiles: readonly string[] = [];
+
   constructor(private readonly reporter: ProblemSink) {}
 
-  /** Takes the hosts of one file. The file that it extends must come before it. */
-  add(cluster: MapNode): void {
+  addImported(cluster: MapNode): void {
+    this.add(cluster);
+    const entries = [...this.hosts.values()].filter(({ value }) => fieldOf(value, 'conf'));
+    this.withOwnFiles = entries.map(({ key }) => key);
+  }
+
+  /**
+   * Takes the hosts of one file. The file that it extends must come before it.
+   * @param mayLackHosts true if it corrects another version of its source
+   */
+  add(cluster: MapNode, mayLackHosts = false): void {
+    const isCorrection = entryOf(cluster, 'source') !== undefined;
     const isExtension = entryOf(cluster, 'extends') !== undefined;
     if (isExtension) this.noteFirstRoles(cluster);
+    this.correctOwnFiles(cluster);
     for (const entry of hostEntries(cluster).flatMap((written) => this.expand(written))) {
       const earlier = this.hosts.get(entry.key);
       if (earlier) this.change(earlier, entry);
-      else if (this.canBeNew(entry)) {
+      else if (isCorrection && !listsRoles(entry.value)) {
+        if (!mayLackHosts) this.reportNotInSource(entry);
+      } else if (this.canBeNew(entry)) {
         this.hosts.set(entry.key, entry);
         if (isExtension) this.added.push(entry);
       }
@@ -55,6 +71,22 @@ export class HostLayers {
       entry.key === 'hosts' ? withHosts(entry) : entry,
     );
     return { ...cluster, entries };
+  }
+
+  /** The user does not see which hosts the import has given their own files, so the cluster's `conf:` lies over these too. */
+  private correctOwnFiles(cluster: MapNode): void {
+    const conf = entryOf(cluster, 'conf');
+    if (!conf) return;
+    const over: MapNode = { kind: 'map', entries: [conf], at: conf.keyAt };
+    for (const entry of this.withOwnFiles.flatMap((name) => this.hosts.get(name) ?? []))
+      this.hosts.set(entry.key, { ...entry, value: mergeHost(entry.value, over) });
+  }
+
+  /** An empty entry corrects nothing, so it may stay when its host leaves the source. */
+  private reportNotInSource({ key: host, keyAt, value }: MapEntry): void {
+    if (value.kind === 'map' && value.entries.length === 0) return;
+    const hint = didYouMean(host, [...this.hosts.keys()]);
+    report(this.reporter, 'cluster/host-not-in-source', { host }, keyAt, hint);
   }
 
   private noteFirstRoles(extension: MapNode): void {
@@ -114,6 +146,10 @@ export class HostLayers {
 
 function isRemoval(host: SourceNode): boolean {
   return host.kind === 'scalar' && host.text === REMOVED;
+}
+
+function listsRoles(host: SourceNode): boolean {
+  return (fieldOf(host, 'roles') ?? fieldOf(host, 'daemons')) !== undefined;
 }
 
 function fieldOf(host: SourceNode, key: string): MapEntry | undefined {

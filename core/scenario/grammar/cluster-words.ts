@@ -19,6 +19,11 @@ export const CLUSTER_KEYWORDS = {
     takes: 'path',
     example: 'extends: ../zk-ensemble/cluster.yaml',
   },
+  source: {
+    about: 'The files of a real cluster, which each command imports; the keys here correct them',
+    takes: 'path',
+    example: 'source: ./etc',
+  },
   plugins: {
     about: 'The plugins to load: built-in names, npm packages, or paths that begin with `./`',
     takes: 'texts',
@@ -98,6 +103,12 @@ export const CLUSTER_KEYWORDS = {
     takes: 'unknowns',
     example:
       'unknown: [{ because: The fencing script is missing., verdicts: losses, roles: [NameNode] }]',
+  },
+  settled: {
+    about:
+      'Assumptions about `source` that you have checked, each by its first sentence. They leave no verdict open',
+    takes: 'texts',
+    example: 'settled: [The state store in LevelDB is not modelled.]',
   },
   'stand-ins': {
     about:

@@ -54,7 +54,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
       ),
       allOf: [
         ifThenElse(
-          { not: { anyOf: [hasKey('hosts'), hasKey('extends')] } },
+          { not: { anyOf: ['hosts', 'extends', 'source'].map(hasKey) } },
           requiredKeys(['hosts'], 'A cluster has hosts: `hosts: { m1: {}, m2: {} }`.'),
         ),
       ],

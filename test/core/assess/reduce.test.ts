@@ -1,7 +1,6 @@
 /** What error excerpts and `init` keep of the user's values. */
 
 import { expect, test } from 'vitest';
-import { ImportInput } from '../../../core/import/input.ts';
 import { project } from './project.ts';
 
 test.each([
@@ -33,11 +32,11 @@ test.each([
   expect(stderr).not.toContain('Zq9');
 });
 
-test('`init --conf` names the files that it copied values to, and does not import them again', async () => {
+test('`init --conf` copies no value of the source', async () => {
   const here = project({
-    'hadoop.env': 'CORE_CONF_fs_defaultFS=hdfs://nn:8020\nCORE_CONF_fs_s3a_secret_key=a\n',
+    'hadoop.env': 'CORE_CONF_fs_defaultFS=hdfs://nn:8020\nCORE_CONF_fs_s3a_secret_key=Zq9\n',
   });
-  const { stdout } = await here.run('init', '--conf', '.');
-  expect(stdout).toMatch(/may be secrets.*`imported\/core-site.xml` \(`fs.s3a.secret.key`\)/);
-  expect(new ImportInput(here.folder).paths.filter((path) => path.endsWith('.xml'))).toEqual([]);
+  await here.run('init', '--conf', '.');
+  const written = here.files().filter((name) => name !== 'hadoop.env');
+  expect(written.map(here.read).join()).not.toContain('Zq9');
 });

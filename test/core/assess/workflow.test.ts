@@ -14,14 +14,9 @@ const COMPOSE = {
 };
 
 test.each<[string, Record<string, string>, string, string[]]>([
-  ['my etc', { 'my etc/zoo.cfg': ZOO }, "'my etc' --against 'base/my etc'", ['my etc/**']],
-  ['.', { 'zoo.cfg': ZOO }, '. --against ../base', ['**']],
-  [
-    'ops/compose.yml',
-    COMPOSE,
-    'ops/compose.yml --against base/ops/compose.yml',
-    Object.keys(COMPOSE),
-  ],
+  ['my etc', { 'my etc/zoo.cfg': ZOO }, "'base/my etc'", ['my etc/**']],
+  ['.', { 'zoo.cfg': ZOO }, '../base', ['**']],
+  ['ops/compose.yml', COMPOSE, 'base/ops/compose.yml', Object.keys(COMPOSE)],
 ])(
   "for `%s` compares the user's own files, when they change",
   async (source, files, words, paths) => {
@@ -29,16 +24,19 @@ test.each<[string, Record<string, string>, string, string[]]>([
     await here.run('init', '--conf', source);
     const { on, jobs } = parse(here.read(WORKFLOW));
     const commands = jobs.assess.steps.map(({ run = '' }) => run).join('\n');
-    expect(commands).toContain(`quorate assess ${words}`);
+    expect(commands).toContain(`test -e ${words} `);
     expect(commands).not.toContain('exit 0');
     expect(commands.includes('mv base ..')).toBe(source === '.');
-    expect(on.pull_request.paths).toEqual(expect.arrayContaining([...paths, 'quorate.config.*']));
+    expect(on.pull_request.paths).toEqual(expect.arrayContaining([...paths, 'cluster.yaml']));
   },
 );
 
 test('does not take the copies in a project for files that a change has deleted', async () => {
-  const here = project({ 'base/zoo.cfg': ZOO, 'own/zoo.cfg': ZOO });
-  await here.run('init', 'now', '--conf', 'own');
+  const here = project({
+    'base/zoo.cfg': ZOO,
+    'own/zoo.cfg': ZOO,
+    'now/cluster.yaml': 'hosts: [a, b, c]\nconf: ../own\n',
+  });
   expect(await here.run('assess', 'now', '--against', 'base', '--only', 'is killed')).toMatchObject(
     {
       code: 2,
@@ -67,7 +65,7 @@ test.skipIf(NO_BASH)(
     const { on, jobs } = parse(here.read(WORKFLOW));
     expect(on.push.paths).toEqual(on.pull_request.paths);
     const { run } = jobs.assess.steps.find((step: { if?: string }) => step.if?.endsWith("'push'"));
-    expect(run).toContain('quorate assess etc');
+    expect(run).toContain('quorate assess cluster.yaml');
     const isGreen = (code: number) =>
       spawnSync('bash', ['-ec', `npx() { return ${code}; }; ${run}`]).status === 0;
     expect([0, 1, 2, 3].filter(isGreen)).toEqual([0, 1]);

@@ -75,7 +75,7 @@ export async function assessCommand(
   flags: AssessFlags,
   command: Command,
 ): Promise<number> {
-  const target = await readSourceArgument([path, ...urls], flags);
+  const target = await readSourceArgument([path, ...urls], flags, flags.against);
   if ('problems' in target)
     return new CommandOutput(flags.color).rejectFiles(target, { hidesValues: true });
   requireSessions(target.cluster, flags.session);
@@ -83,7 +83,7 @@ export async function assessCommand(
   const oldFiles =
     flags.against === undefined || oldReport
       ? undefined
-      : await readSourceArgument([flags.against], flags);
+      : await readSourceArgument([flags.against], flags, path);
   if (oldFiles && 'problems' in oldFiles)
     return new CommandOutput(flags.color).rejectFiles(oldFiles, { hidesValues: true });
   if (target.isFallback && oldFiles && !oldFiles.isFallback)

@@ -1,10 +1,10 @@
 /** Implements `quorate compare`: compares the selected scenarios one at a time, and prints totals. */
 
+import { loadProject } from '../../../import/load-project.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
 import { findPlayablePart, prepareRealRuns } from '../../../real/prepare.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { prepareWidths } from '../../../report/width.ts';
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
@@ -35,7 +35,7 @@ export async function compareCommand(
   const page = new CommandOutput(flags.color);
   const targets = readTargets(words);
   const { param: params, software } = flags;
-  const loaded = await loadScenarios(targets.paths, { params, software });
+  const loaded = await loadProject(targets.paths, { params, software });
   const { runs, problems, errors } = selectRuns(loaded, { ...flags, targets });
   await page.problems({ ...loaded, problems });
   page.errors(errors);

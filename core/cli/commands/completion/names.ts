@@ -71,8 +71,8 @@ export class NameCompleter {
 
   /** Returns a `file.yaml:42` candidate for each step, with the step as its description. */
   async lines(file: string): Promise<Candidate[]> {
-    const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
-    const { scenarios } = await loadScenarios([file]);
+    const { loadProject } = await import('../../../import/load-project.ts');
+    const { scenarios } = await loadProject([file]);
     const steps = scenarios[0]?.timeline ?? [];
     return distinct(
       allSteps(steps).map(({ firstLine, at, name, title }) => ({
@@ -83,8 +83,8 @@ export class NameCompleter {
   }
 
   private async loaded(): Promise<LoadedFiles> {
-    const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
-    this.loading ??= loadScenarios(this.paths);
+    const { loadProject } = await import('../../../import/load-project.ts');
+    this.loading ??= loadProject(this.paths);
     return this.loading;
   }
 }

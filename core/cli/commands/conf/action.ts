@@ -2,10 +2,10 @@
 
 import { join, posix, resolve } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { type LoadedFiles, loadProject } from '../../../import/load-project.ts';
 import type { HostPlan } from '../../../plugin/declarations/define.ts';
 import type { Registry } from '../../../plugin/loading/registry.ts';
 import { formatList } from '../../../plugin/values/problem.ts';
-import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { ClusterModel } from '../../../scenario/model.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { relativeToCwd, writeScaffold } from '../../scaffold.ts';
@@ -21,7 +21,7 @@ export async function confExportCommand(
   folder: string,
   flags: SharedFlags & { readonly force?: boolean },
 ): Promise<number> {
-  const loaded = await loadScenarios([path]);
+  const loaded = await loadProject([path]);
   const page = new CommandOutput(flags.color);
   if (loaded.problems.length > 0) return page.rejectFiles(loaded);
   const cluster = singleCluster(path, loaded);

@@ -1,13 +1,13 @@
 /** Implements `quorate explain`: loads, expands and prints. Nothing is simulated. */
 
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { loadProject } from '../../../import/load-project.ts';
 import { didYouMean, findHostByName } from '../../../plugin/values/names.ts';
 import { formatList } from '../../../plugin/values/problem.ts';
 import { formatExplanation, formatHostsOnly } from '../../../report/explanation.ts';
 import { prepareWidths } from '../../../report/width.ts';
 import { explainCluster, explainScenario } from '../../../scenario/explain/explain.ts';
 import type { Explanation } from '../../../scenario/explain/explanation.ts';
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { toReportedError } from '../../output/errors.ts';
@@ -24,7 +24,7 @@ export async function explainCommand(
   paths: readonly string[],
   flags: ExplainFlags,
 ): Promise<number> {
-  const loaded = await loadScenarios(paths, { params: flags.param, software: flags.software });
+  const loaded = await loadProject(paths, { params: flags.param, software: flags.software });
   const page = new CommandOutput(flags.color);
   await page.problems(loaded);
   const all = loaded.loaded.map((item) =>

@@ -10,10 +10,10 @@ import type { Finding } from '../../../explore/exploration.ts';
 import type { ExploreResult } from '../../../explore/explore.ts';
 import { explore, MAX_STORMS_IN_FLIGHT } from '../../../explore/explore.ts';
 import { explorationDocument } from '../../../explore/report/document.ts';
+import { type LoadedFiles, loadProject } from '../../../import/load-project.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
-import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../../scenario/scenario-loader.ts';
 import type { Harm } from '../../../trials/harm.ts';
 import { requireNoProblems, TrialRunner } from '../../../trials/runner.ts';
@@ -49,7 +49,7 @@ export async function exploreCommand(
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError('explore/not-one-file', { path });
   const load = (texts?: ReadonlyMap<string, string>) =>
-    loadScenarios([path], { params: flags.param, software: flags.software, texts });
+    loadProject([path], { params: flags.param, software: flags.software, texts });
   const loaded = await load();
   if (loaded.problems.length > 0) return new CommandOutput(flags.color).rejectFiles(loaded);
   const folder = displayPath(process.cwd(), flags.out ?? 'findings');

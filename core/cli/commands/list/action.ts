@@ -1,11 +1,11 @@
 /** Implements `quorate list` and `run --list`: prints what would run. */
 
+import { loadProject } from '../../../import/load-project.ts';
 import type { PlannedRun } from '../../../pool/planned-run.ts';
 import { formatNote } from '../../../report/style.ts';
 import { pluralize } from '../../../report/units.ts';
 import { formatTable, prepareWidths } from '../../../report/width.ts';
 import type { LoadedFiles } from '../../../scenario/load-files.ts';
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { type Selection, selectRuns } from '../../selection/selection.ts';
@@ -18,7 +18,7 @@ export interface ListFlags extends Pick<RunFlags, 'color' | 'name' | 'tag' | 'pa
 /** Returns the exit code. @throws QuorateError command-line/bad-line */
 export async function listCommand(words: readonly string[], flags: ListFlags): Promise<number> {
   const targets = readTargets(words);
-  const loaded = await loadScenarios(targets.paths, { params: flags.param });
+  const loaded = await loadProject(targets.paths, { params: flags.param });
   return printSelection(selectRuns(loaded, { ...flags, targets }), loaded, flags);
 }
 

@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { isDynamicPattern } from 'tinyglobby';
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { type LoadedFiles, loadProject } from '../../../import/load-project.ts';
 import type { PluginDefinition } from '../../../plugin/declarations/define.ts';
 import { importPlugin } from '../../../plugin/loading/loader.ts';
 import { BUILT_IN_PLUGINS } from '../../../plugin/loading/registry.ts';
 import { didYouMean } from '../../../plugin/values/names.ts';
 import { formatList } from '../../../plugin/values/problem.ts';
 import { formatTable, packLines } from '../../../report/width.ts';
-import { type LoadedFiles, loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { isClusterName } from '../../../scenario/named-clusters.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { relativeToCwd } from '../../scaffold.ts';
@@ -37,7 +37,7 @@ export async function pluginsCommand(
   const names = words.filter((word) => !isPath(word));
   // Skip loading the folder, which takes seconds, if only built-in plugins are requested.
   const areBuiltIn = names.length > 0 && names.every((name) => BUILT_IN_PLUGINS.includes(name));
-  const loaded = areBuiltIn && paths.length === 0 ? undefined : await loadScenarios(paths);
+  const loaded = areBuiltIn && paths.length === 0 ? undefined : await loadProject(paths);
   const known = await knownPlugins(loaded?.registries ?? new Map());
   const page = new CommandOutput(flags.color);
   // Report problems only for explicit paths, not for files that happen to be in the current folder.

@@ -65,12 +65,13 @@ function showProgress(bar: ProgressBar): RehearseProgress {
 
 async function readNewSource(
   paths: readonly string[],
+  oldPath: string,
   old: UserCluster | ImportProblems,
   flags: RehearseFlags,
 ): Promise<UserCluster | ImportProblems | undefined> {
   const [first] = paths;
   if (first === undefined) return undefined;
-  if (paths.length > 1 || !isPatchFile(first)) return readSourceArgument(paths, flags);
+  if (paths.length > 1 || !isPatchFile(first)) return readSourceArgument(paths, flags, oldPath);
   return 'problems' in old ? undefined : readPatchedSource(old, first, flags.software);
 }
 
@@ -82,8 +83,8 @@ export async function rehearseCommand(
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
   const [oldPaths, newPaths] = splitSources([first, ...others]);
-  const old = await readSourceArgument(oldPaths, flags);
-  const next = await readNewSource(newPaths, old, flags);
+  const old = await readSourceArgument(oldPaths, flags, newPaths[0]);
+  const next = await readNewSource(newPaths, first, old, flags);
   if ('problems' in old || (next && 'problems' in next)) {
     const invalid = [old, next].flatMap((side) => (side && 'problems' in side ? side : []));
     const sources = new Map(invalid.flatMap((side) => [...side.sources]));

@@ -49,7 +49,7 @@ export async function readPatchedSource(
       edited.set(path, decoded.text);
     }
   }
-  const next = await readUserCluster(old.path, software, { edited });
+  const next = await readUserCluster(old.path, software, { edited, project: old.project });
   return 'problems' in next ? next : { ...next, patchFile: patch };
 }
 

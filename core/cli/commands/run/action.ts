@@ -56,8 +56,8 @@ export async function runCommand(
   interactive?.assertTerminal(flags);
   const pool = new RunPool(settings.jobs, settings.executor);
   const interruption = new SignalHandler(() => pool.stopAll());
-  const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
-  const loaded = await loadScenarios(targets.paths, {
+  const { loadProject } = await import('../../../import/load-project.ts');
+  const loaded = await loadProject(targets.paths, {
     params: flags.param,
     software: flags.software,
     plugins: pool.plugins,
@@ -158,17 +158,25 @@ async function listRuns(
   flags: RunFlags,
   settings: RunSettings,
 ): Promise<number> {
-  const { loadScenarios } = await import('../../../scenario/load-scenarios.ts');
+  const { loadProject } = await import('../../../import/load-project.ts');
   const { printSelection } = await import('../list/action.ts');
-  const loaded = await loadScenarios(targets.paths, { params: flags.param });
+  const loaded = await loadProject(targets.paths, { params: flags.param });
   const json = flags.reporter?.some(({ name, file }) => name === 'json' && file === undefined);
   return printSelection(selectFrom(loaded, targets, flags, settings), loaded, { ...flags, json });
 }
 
 /** The files that affect the run, for `--watch`. */
-function watchList({ sources, registries }: LoadedFiles, config?: AppliedConfig): WatchList {
+function watchList(
+  { sources, registries, loaded }: LoadedFiles,
+  config?: AppliedConfig,
+): WatchList {
+  const imported = loaded.flatMap(
+    (one) => ('cluster' in one ? one.cluster : one).imported?.usedPaths ?? [],
+  );
   const code = [...registries.keys()].flatMap(codeFilesOf);
-  const files = [...sources.keys(), ...(config ? [config.file] : [])].map((file) => resolve(file));
+  const files = [...sources.keys(), ...imported, ...(config ? [config.file] : [])].map((file) =>
+    resolve(file),
+  );
   const codeFolders = [...new Set(code.map((file) => dirname(file)))];
   return { files: [...new Set([...files, ...code])], code, codeFolders };
 }

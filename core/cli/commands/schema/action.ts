@@ -3,13 +3,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { loadProject } from '../../../import/load-project.ts';
 import { writeOutput } from '../../../output/outputs.ts';
 import { loadPlugins } from '../../../plugin/loading/loader.ts';
 import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../../../plugin/loading/registry.ts';
 import { didYouMean } from '../../../plugin/values/names.ts';
 import { formatList } from '../../../plugin/values/problem.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
-import { loadScenarios } from '../../../scenario/load-scenarios.ts';
 import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../scenario/schema/index.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { findUpwards } from '../../settings/find.ts';
@@ -67,7 +67,7 @@ async function loadRegistry(
 ): Promise<Registry | undefined> {
   const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
   const named = paths.length > 0 ? paths : nearest === undefined ? [] : [nearest];
-  const loaded = await loadScenarios(named);
+  const loaded = await loadProject(named);
   const all = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
   const plugins = new Map(all.map((plugin) => [plugin.name, plugin]));
   if (plugins.size > 0) return makeRegistry([...plugins.values()]);

@@ -10,6 +10,7 @@ import { loadCourse } from '../../../interactive/course/load-course.ts';
 import type { Course } from '../../../report/web/embedded.ts';
 import type { LoadedFiles } from '../../../scenario/load-scenarios.ts';
 import { isClusterName } from '../../../scenario/named-clusters.ts';
+import { isImportedFile } from '../../../scenario/source.ts';
 import { displayPath } from '../../../util/paths.ts';
 
 export interface PageFiles {
@@ -69,8 +70,8 @@ export class PageFolder {
       const folder = realpathSync(this.folder);
       return isBelow(real, folder) && !/(^|[/\\])\./.test(relative(folder, real));
     } catch {
-      // A named cluster has no file. Any other was removed after the loader read it.
-      return isClusterName(name);
+      // A named or imported cluster has no file. Any other was removed after the loader read it.
+      return isClusterName(name) || isImportedFile(name);
     }
   }
 }

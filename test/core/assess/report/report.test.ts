@@ -27,7 +27,7 @@ async function targetOf(files: Parameters<typeof project>[0]): Promise<UserClust
     cwd: imported.into,
     texts: imported.files,
   });
-  const cluster = { ...(loaded[0] as LoadedCluster), placeInSource: imported.placeInSource };
+  const cluster = { ...(loaded[0] as LoadedCluster), imported };
   return { ...imported, path, cluster, reread: async () => cluster };
 }
 

@@ -14,6 +14,7 @@ import { join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { type ImportedCluster, importCluster } from '../../../../core/import/index.ts';
 import { quorate } from '../../../support/cli.ts';
 
 let folder: string;
@@ -121,6 +122,12 @@ describe('a project from configuration files', () => {
     writeFileSync(join(folder, path), text);
   };
 
+  /** The cluster file that each command derives from the source. */
+  const derived = async (into = '.') => {
+    const found = await importCluster(join(folder, 'etc'), { into: join(folder, into) });
+    return parse((found as ImportedCluster).files.get('cluster.yaml')!);
+  };
+
   test('has the hosts and systems that they name, and is valid', async () => {
     put(
       'etc/zoo.cfg',
@@ -141,6 +148,10 @@ describe('a project from configuration files', () => {
     put('etc/workers', '# ours\nw1\n');
     expect(await here('init', '--conf', 'etc', 'lab')).toMatchObject({ code: 0, stderr: '' });
     expect(parse(read('lab/cluster.yaml'))).toEqual({
+      source: '../etc',
+      hosts: { 'a1.x.org': {}, 'host-10-0-0-7': {}, w1: {}, a2: {}, client: {} },
+    });
+    expect(await derived('lab')).toEqual({
       plugins: ['zookeeper', 'hdfs-ha'],
       unknown: [expect.objectContaining({ verdicts: 'hosts' })],
       hosts: {
@@ -234,7 +245,7 @@ describe('a project from configuration files', () => {
   ])('%s', async (_title, texts, hosts, lost) => {
     for (const [path, text] of Object.entries(texts)) put(`etc/${path}`, text);
     expect(await here('init', '--conf', 'etc')).toMatchObject({ code: 0, stderr: '' });
-    expect(parse(read('cluster.yaml')).hosts).toEqual(hosts);
+    expect((await derived()).hosts).toEqual(hosts);
     expect(parse(read('any-host.yaml')).matrix).toEqual({ lost });
     expect(await here('validate')).toMatchObject({ code: 0 });
   });
@@ -265,7 +276,7 @@ describe('a project from configuration files', () => {
     );
     const { stdout } = await here('init', '--conf', 'etc');
     expect(stdout).toContain('These are files of clients');
-    const [longest, edits, ...more] = parse(read('cluster.yaml')).conf;
+    const [longest, edits, ...more] = (await derived()).conf;
     expect([longest, ...more]).toEqual([
       { 'core-site.xml': './etc/core-site.xml', 'hdfs-site.xml': './etc/hdfs-site.xml' },
       { '/opt/fence.sh': '#!/bin/bash\nexit 3\n' },
@@ -299,7 +310,7 @@ describe('a project from configuration files', () => {
     const conf = ['--conf', 'my conf #1: x'];
     expect(await here('init', ...conf, '--plugin', 'x')).toMatchObject({ code: 2 });
     expect(await here('init', ...conf)).toMatchObject({ code: 0, stderr: '' });
-    expect(parse(read('cluster.yaml')).conf).toBe('./my conf #1: x');
+    expect(parse(read('cluster.yaml')).source).toBe('./my conf #1: x');
   });
 
   test.each([

@@ -151,6 +151,22 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请使用集群文件。它有 `hosts:`，没有 `timeline:`。',
   ],
   'cluster/cyclic-extends': ['这个文件继承了自己：{chain}', '请删除其中一个 `extends:`。'],
+  'cluster/source-and-extends': [
+    '集群只能从 `source` 或 `extends` 之一开始，不能同时使用两者',
+    '请把 `source` 写在被继承的文件中。',
+  ],
+  'cluster/source-is-no-path': [
+    '`source` 必须是一个文件或文件夹的路径',
+    '对于运行中的集群，`quorate init --conf URL` 会保存一份快照。',
+  ],
+  'cluster/source-not-imported': [
+    '无法在浏览器中导入这个来源',
+    '请用 `quorate ui` 打开项目，它会先完成导入。',
+  ],
+  'cluster/host-not-in-source': [
+    '来源中没有主机 `{host}`',
+    '请删除这一项。要添加主机，请列出它的 `daemons`。',
+  ],
   'cluster/no-runtime': [
     '`programs` 需要插件 `node`',
     '请把它加入集群的插件：`plugins: [zookeeper, node]`。',

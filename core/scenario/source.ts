@@ -1,0 +1,111 @@
+/**
+ * `source:` of a cluster file. The import describes the user's files as a cluster file in memory, and the file that
+ * names them extends it with corrections.
+ */
+
+import type { Versions } from '../plugin/declarations/releases.ts';
+import { expandRanges } from '../plugin/values/host-range.ts';
+import type { MapNode, Problem, SourceNode, Span } from '../plugin/values/source.ts';
+import { REMOVED } from './check/host-layers.ts';
+import { hostEntries } from './check/merge.ts';
+import { entryOf, scalarsAt } from './check/shape.ts';
+
+/** What the user knows better than the source. The import assumes nothing about these. */
+export interface Corrections {
+  readonly hosts: readonly HostCorrection[];
+  readonly software: Versions;
+  /** The assumptions that the user has checked. */
+  readonly settled: readonly string[];
+  readonly hasDiskSize: boolean;
+  readonly hasRestarts: boolean;
+}
+
+interface HostCorrection {
+  readonly name: string;
+  readonly rack: string | undefined;
+  readonly address: string | undefined;
+  /** True if the user lists its daemons, or removes it. */
+  readonly isPlaced: boolean;
+}
+
+/** Both paths are absolute. */
+export interface SourceRequest {
+  readonly path: string;
+  /** The folder that the written files seem to be in. */
+  readonly into: string;
+  readonly corrections: Corrections;
+}
+
+/** Places and names of files are those of the loader. */
+export interface ImportedSource {
+  /** The cluster file, and the files that were extracted from the source. */
+  readonly files: ReadonlyMap<string, string>;
+  /** The absolute paths of the user's files that were used. */
+  readonly usedPaths: readonly string[];
+  /** True if the corrections were written for another version of the source, which may have other hosts. */
+  readonly isOtherVersion?: boolean;
+  /** Undefined for a value that the import has assumed. */
+  placeInSource(at: Span): Span | undefined;
+  isAtStandIn(at: Span): boolean;
+}
+
+export interface SourceProblems {
+  readonly problems: readonly Problem[];
+  /** The text of each file that `problems` name. */
+  readonly sources: ReadonlyMap<string, string>;
+}
+
+/** @throws QuorateError if the source is invalid and the problem has no place */
+export type SourceImporter = (request: SourceRequest) => Promise<ImportedSource | SourceProblems>;
+
+const IMPORTED = ' (imported)';
+
+/** The name of the folder, which is on no disk, with what the import has written for a cluster file. */
+export function importedFolderOf(file: string): string {
+  return file + IMPORTED;
+}
+
+export function isImportedFile(name: string): boolean {
+  return name.includes(`${IMPORTED}/`);
+}
+
+/** Mistakes are reported later, when the whole cluster is checked. */
+const QUIET = { problem() {} };
+
+/** @param maps the file with `source:`, then those that extend it */
+export function readCorrections(maps: readonly MapNode[], software: Versions): Corrections {
+  const fieldsOf = (key: string) =>
+    maps.flatMap((map) => {
+      const section = entryOf(map, key)?.value;
+      return section?.kind === 'map' ? section.entries : [];
+    });
+  const releases = fieldsOf('software').flatMap(({ key, value }) =>
+    value.kind === 'scalar' ? [[key, value.text]] : [],
+  );
+  return {
+    hosts: maps.flatMap(hostCorrections),
+    software: { ...Object.fromEntries(releases), ...software },
+    settled: maps.flatMap((map) => scalarsAt(map, 'settled', QUIET)).map(({ text }) => text),
+    hasDiskSize: fieldsOf('disk').some(({ key }) => key === 'capacity'),
+    hasRestarts: maps.some((map) => entryOf(map, 'systemd') ?? entryOf(map, 'restart-policies')),
+  };
+}
+
+function hostCorrections(map: MapNode): HostCorrection[] {
+  return hostEntries(map).flatMap(({ key, keyAt, value }) => {
+    const expanded = (text: string) => expandRanges(text, keyAt, QUIET) ?? [];
+    const addresses = expanded(textOf(value, 'ip') ?? '');
+    const isPlaced =
+      value.kind === 'map'
+        ? value.entries.some((field) => ['roles', 'daemons'].includes(field.key))
+        : value.kind === 'scalar' && value.text === REMOVED;
+    return expanded(key).map((name, at) => {
+      return { name, rack: textOf(value, 'rack'), address: addresses[at] || undefined, isPlaced };
+    });
+  });
+}
+
+function textOf(host: SourceNode, key: string): string | undefined {
+  const value = host.kind === 'map' ? entryOf(host, key)?.value : undefined;
+  return value?.kind === 'scalar' ? value.text : undefined;
+}
