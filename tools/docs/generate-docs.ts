@@ -20,7 +20,7 @@ import { namedClustersFile } from './named-clusters.ts';
 import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
-import { proofPage } from './proof-page.ts';
+import { invariantsPage, proofPage } from './proof-page.ts';
 import { readmePage, realPage } from './real-pages.ts';
 import { releasesPage } from './releases-page.ts';
 import { rolePages } from './role-pages.ts';
@@ -46,6 +46,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/evidence/performance.md': performancePage,
   'docs/reference/plugin-api.md': pluginApiPage,
   'docs/evidence/proof.md': proofPage,
+  'docs/contributing/invariants.md': invariantsPage,
   'docs/real.md': realPage,
   'docs/reference/releases.md': releasesPage,
   'docs/reference/znodes.md': znodesPage,

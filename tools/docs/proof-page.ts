@@ -1,22 +1,23 @@
-/** docs/evidence/proof.md: the invariants about clients and the deliberate errors are read from the code. */
+/** The pages on evidence: the compared scenarios, the invariants about clients and the deliberate errors are read from the code. */
 
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import { MUTANTS } from '../../core/zookeeper/mutants.ts';
 import { CLIENT_INVARIANTS } from '../../plugins/zookeeper/invariants/index.ts';
-import { scoresTable } from '../mutation/scores.ts';
 import { code, filledIn, table } from './markdown.ts';
 import { comparedTables } from './real-pages.ts';
 
 export function proofPage(): string {
+  return filledIn('docs/evidence/proof.md', comparedTables());
+}
+
+export function invariantsPage(): string {
   const invariants = Object.entries(CLIENT_INVARIANTS).map(([name, { summary }]) => [
     code(name),
     asSentence(summary),
   ]);
   const mutants = Object.entries(MUTANTS).map(([name, about]) => [code(name), asSentence(about)]);
-  return filledIn('docs/evidence/proof.md', {
-    ...comparedTables(),
+  return filledIn('docs/contributing/invariants.md', {
     invariants: table(['Invariant', 'Guarantee'], invariants),
-    'mutation scores': scoresTable(),
     mutants: table(['Mutant', 'Bug'], mutants),
   });
 }

@@ -7,7 +7,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { globSync } from 'tinyglobby';
-import { compact, groupBy } from '../../core/util/lists.ts';
+import { groupBy } from '../../core/util/lists.ts';
 import { instrument } from './instrument.ts';
 import {
   COVERAGE,
@@ -19,7 +19,7 @@ import {
   readJournal,
   record,
 } from './job.ts';
-import { isNoticed, percentOf, type Score, saveScore, scoreOf } from './scores.ts';
+import { isNoticed, percentOf, type Score, scoreOf } from './scores.ts';
 import { MUTATION_TARGETS } from './targets.ts';
 
 const AIM_PERCENT = 90;
@@ -31,7 +31,6 @@ const { positionals, values } = parseArgs({
     seed: { type: 'string', default: '1' },
     seconds: { type: 'string' },
     survivors: { type: 'boolean', default: false },
-    save: { type: 'boolean', default: false },
     tests: { type: 'string', multiple: true },
   },
 });
@@ -43,7 +42,7 @@ if (
   ![oneIn, seed, Number(values.seconds ?? 1)].every(isCount)
 ) {
   const targets = Object.keys(MUTATION_TARGETS).join('|');
-  const flags = '[--sample N] [--seed N] [--seconds N] [--survivors] [--tests FILES] [--save]';
+  const flags = '[--sample N] [--seed N] [--seconds N] [--survivors] [--tests FILES]';
   process.stderr.write(`usage: npm run mutation -- [${targets}]… ${flags}\n`);
   process.exit(2);
 }
@@ -108,11 +107,6 @@ function report(name: string, job: Job): Score {
   return score;
 }
 
-const givenFlags = compact([
-  oneIn > 1 && `--sample ${oneIn} --seed ${seed}`,
-  values.seconds && `--seconds ${values.seconds}`,
-]).join(' ');
-
 mkdirSync(FOLDER, { recursive: true });
 execFileSync(process.execPath, ['tools/build/bundle.mjs'], { stdio: 'inherit' });
 appendFileSync(JOURNAL, '');
@@ -121,7 +115,6 @@ for (const targets of groupBy(names, (name) => testsOf(name).join())) {
   runJob(job);
   for (const name of targets) {
     const score = report(name, job);
-    if (values.save) saveScore(name, givenFlags, score);
     if (percentOf(score) < AIM_PERCENT) process.exitCode = 1;
   }
 }
