@@ -1,6 +1,7 @@
 /** A cluster before it runs: its hosts, their configuration files and roles. */
 
 import type { Release } from '../machine/release.ts';
+import { memoize } from '../util/maps.ts';
 
 /** Maps each configuration file name to the keys that the cluster file sets explicitly, on any host. */
 export type WrittenKeys = Readonly<Record<string, readonly string[]>>;
@@ -75,6 +76,15 @@ export function findNamed(hosts: readonly HostPlan[], text: string): HostPlan | 
     indexes.set(hosts, new Map(entries.reverse()));
   }
   return indexes.get(hosts)!.get(text.toLowerCase().replace(/\.$/, ''));
+}
+
+const byName = memoize(
+  (hosts: readonly HostPlan[]) => new Map(hosts.map((host) => [host.name, host])),
+);
+
+/** Returns the host that has exactly this name in the cluster file. */
+export function hostPlan({ hosts }: ClusterPlan, name: string): HostPlan {
+  return byName(hosts).get(name)!;
 }
 
 export interface ClusterPlan {

@@ -8,7 +8,7 @@ import {
   type ProcessView,
   type RoleGroup,
 } from '../../core/plugin/index.ts';
-import { blocksNewConnections, type QuorumWorld } from '../../core/plugin/internal.ts';
+import { blocksNewConnections, hostPlan, type QuorumWorld } from '../../core/plugin/internal.ts';
 
 type EventPlace = ProcessView['changed'];
 
@@ -78,5 +78,5 @@ export function mayBeLockedOut(leader: ProcessView, world: QuorumWorld): boolean
 }
 
 export function planOf({ cluster }: QuorumWorld, host: string): HostPlan {
-  return cluster.hosts.find(({ name }) => name === host)!;
+  return hostPlan(cluster, host);
 }

@@ -1,7 +1,7 @@
 /** The current addresses of the hosts, and the faults that make their names unresolvable. */
 
 import type { AddressChange } from '../../../machine/network/address-change.ts';
-import type { ClusterPlan } from '../../../plugin/cluster-plan.ts';
+import { type ClusterPlan, hostPlan } from '../../../plugin/cluster-plan.ts';
 import { HeldTargets } from './held-targets.ts';
 
 export class Addresses {
@@ -15,8 +15,8 @@ export class Addresses {
     this.hidden = new HeldTargets(suspended);
   }
 
-  current({ hosts }: ClusterPlan, host: string): string {
-    return this.assigned.get(host)?.at(-1) ?? hosts.find(({ name }) => name === host)!.address;
+  current(cluster: ClusterPlan, host: string): string {
+    return this.assigned.get(host)?.at(-1) ?? hostPlan(cluster, host).address;
   }
 
   assign(cluster: ClusterPlan, host: string, address = this.unused(cluster, host)): AddressChange {

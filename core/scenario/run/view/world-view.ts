@@ -9,6 +9,7 @@ import type { EventPlace, ProcessView, TraceEvent } from '../../../plugin/declar
 import { getOrCreate } from '../../../util/maps.ts';
 import { MAIN_TERMINAL } from '../actions/commands.ts';
 import type { TimelineHost } from '../timeline.ts';
+import { ProcessList } from './process-list.ts';
 
 /** The events that change a process, or the power of a host. */
 export const PROCESS_KINDS: readonly string[] = [
@@ -31,14 +32,14 @@ interface LivingProcess extends ProcessView {
 }
 
 export class WorldView {
-  /** The running processes, indexed by lane and sorted by pid. */
-  private readonly living: LivingProcess[][];
+  /** The running processes: all, and those of each host and each program. */
+  private readonly living = new ProcessList<LivingProcess>();
+  private readonly byHost = new Map<string, ProcessList<LivingProcess>>();
+  private readonly byProgram = new Map<string, ProcessList<LivingProcess>>();
   private readonly powered = new Set<string>();
   private readonly changes = new Map<string, EventPlace>();
   private readonly history = new Map<string, TraceEvent[]>();
   private lastConverted: { readonly record: TraceRecord; readonly event: TraceEvent } | undefined;
-  private sorted: readonly ProcessView[] | undefined;
-  private readonly byProgram = new Map<string, readonly ProcessView[]>();
   /** By role and host: the last publication, which outlives its process. */
   private readonly publications = new Map<string, Map<string, Published>>();
   /** By lane and pid: what was published at the instant of the start, and so has arrived before it. */
@@ -53,7 +54,6 @@ export class WorldView {
     private readonly plans: readonly HostPlan[],
     private readonly maxEvents: number = Number.POSITIVE_INFINITY,
   ) {
-    this.living = names.map(() => []);
     for (const name of names.slice(1)) this.powered.add(name);
     timeline.on(EVENT_KIND.started, (record) => this.started(record));
     timeline.on(EVENT_KIND.exited, (record) => {
@@ -79,19 +79,11 @@ export class WorldView {
 
   /** All running processes, ordered by host and pid. */
   processes(): readonly ProcessView[] {
-    this.sorted ??= this.living.flat();
-    return this.sorted;
+    return this.living.all;
   }
 
   running(program: string): readonly ProcessView[] {
-    const known = this.byProgram.get(program);
-    if (known) return known;
-    const found: ProcessView[] = [];
-    for (const processes of this.living) {
-      for (const process of processes) if (process.program === program) found.push(process);
-    }
-    this.byProgram.set(program, found);
-    return found;
+    return this.byProgram.get(program)?.all ?? [];
   }
 
   hostOf(lane: number): string {
@@ -183,7 +175,7 @@ export class WorldView {
     const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
     const published = withHostNames(data.published as Published, nameOf);
     getOrCreate(this.publications, role, () => new Map()).set(this.hostOf(lane), published);
-    this.invalidate(role);
+    this.invalidate();
     const process = this.find(lane, pid);
     if (!process) {
       this.early.set(`${lane}/${pid}`, published);
@@ -194,27 +186,31 @@ export class WorldView {
     this.put({ ...process, published, changed });
   }
 
-  private invalidate(program: string): void {
+  private invalidate(): void {
     this.revision += 1;
-    this.sorted = undefined;
-    this.byProgram.delete(program);
   }
 
   private find(lane: number, pid: number): LivingProcess | undefined {
-    return this.living[lane]!.find((livingProcess) => livingProcess.pid === pid);
+    return this.byHost.get(this.hostOf(lane))?.all.find((process) => process.pid === pid);
   }
 
   /** Stores a process, replacing any entry with the same pid. */
   private put(process: LivingProcess): void {
-    const processes = this.living[process.lane]!;
-    const at = processes.findIndex(({ pid }) => pid >= process.pid);
-    if (at < 0) processes.push(process);
-    else processes.splice(at, processes[at]!.pid === process.pid ? 1 : 0, process);
+    for (const list of this.listsOf(process)) list.put(process);
+  }
+
+  private listsOf({ host, program }: LivingProcess): ProcessList<LivingProcess>[] {
+    const create = () => new ProcessList<LivingProcess>();
+    return [
+      this.living,
+      getOrCreate(this.byHost, host, create),
+      getOrCreate(this.byProgram, program, create),
+    ];
   }
 
   private changed({ lane, sequence }: TraceRecord, program: string): EventPlace {
     const place = { hostIndex: lane, sequence };
-    this.invalidate(program);
+    this.invalidate();
     this.changes.set(`${this.names[lane]}/${program}`, place);
     this.changes.set(`/${program}`, place);
     return place;
@@ -227,6 +223,6 @@ export class WorldView {
     if (!process) return;
     const place = this.changed(record, process.program);
     if (edit) this.put({ ...process, ...edit, changed: place });
-    else this.living[lane] = this.living[lane]!.filter((other) => other !== process);
+    else for (const list of this.listsOf(process)) list.remove(process);
   }
 }
