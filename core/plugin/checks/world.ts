@@ -49,6 +49,8 @@ export interface CheckWorld extends Trace {
   readonly systems: readonly RunningSystem[];
   /** Running processes, ordered by host and pid: all, or those of one role or command. */
   processes(program?: string): readonly ProcessView[];
+  /** The running processes of one role or command on one host, ordered by pid. */
+  processesOn(host: string, program: string): readonly ProcessView[];
   /** The groups of a role that each need a leader: as its daemons have published them, or else by its `group`. */
   groupsOf(role: string): readonly RoleGroup[];
   /** Returns the latest start, state change or exit of a program, on the given host or on any host. */

@@ -6,6 +6,7 @@ import type { PluginSource } from '../../plugin/loading/plugin-source.ts';
 import type { StepResult } from '../result.ts';
 import type { InteractiveClient } from './live/interactive-client.ts';
 import type { ExternalPeers } from './live/serving.ts';
+import type { ReadTracker } from './view/reads.ts';
 
 export interface RunOptions {
   readonly seed: number;
@@ -45,6 +46,8 @@ export interface RunOptions {
   readonly keepWaits?: boolean;
   /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
   readonly budget?: { readonly fromUs: number; readonly events: number };
+  /** Only for tests, which compare the tracking of reads with evaluating everything every time. */
+  readonly tracker?: ReadTracker;
   /** Shared memory of the watchdog, one slot per lane (see `ProgressBoard`). */
   readonly watch: SharedArrayBuffer;
   readonly interrupted: () => boolean;

@@ -46,6 +46,7 @@ import { createRunSpecification, type RunSpecification } from './specification.t
 import { TimelineHost } from './timeline.ts';
 import { TimelineRunner } from './timeline-runner.ts';
 import { TraceReader, type TraceReaderSources } from './trace-reader.ts';
+import { ReadTracker } from './view/reads.ts';
 import { WorldView } from './view/world-view.ts';
 import { WorkloadHistories } from './workloads/histories.ts';
 
@@ -90,7 +91,8 @@ export async function simulate(
   );
   timeline.lane.progress = options.progress;
   const maxEvents = outside ? MAX_KEPT : Number.POSITIVE_INFINITY;
-  const view = new WorldView(timeline, names, scenario.cluster.hosts, maxEvents);
+  const { tracker = new ReadTracker() } = options;
+  const view = new WorldView(timeline, tracker, names, scenario.cluster.hosts, maxEvents);
   const runner = new TimelineRunner(timeline, view, registry, scenario, options);
   runner.slack = options.realTime && options.realTime.slackMs * 1_000;
   // Skip invariants if external servers take part: they emit no events, so the trace is incomplete.

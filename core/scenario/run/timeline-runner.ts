@@ -4,6 +4,7 @@ import { english, messageAt, msg, type Text } from '../../errors/message.ts';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Selector } from '../../plugin/checks/selector.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import { PlaceholderNumberError } from '../../plugin/values/bound-options.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { Span } from '../../plugin/values/source.ts';
@@ -30,6 +31,7 @@ import { Monitor } from './checks/monitor.ts';
 import { CheckNotes } from './checks/notes.ts';
 import { RefusedHarm } from './checks/refused-harm.ts';
 import { StepSignals } from './checks/step-signals.ts';
+import { UserState } from './checks/user-checks.ts';
 import type { InteractiveSession } from './live/interactive-session.ts';
 import type { ServedRunController } from './live/serving.ts';
 import type { RunOptions } from './options.ts';
@@ -68,7 +70,8 @@ export class TimelineRunner implements StepContext {
   readonly terminals: Terminals;
   readonly edits: FileEdits;
   readonly shutdowns: Shutdowns;
-  readonly alterations = new FaultState();
+  readonly alterations: FaultState;
+  readonly userState: UserState;
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
   readonly signals = new StepSignals(this);
@@ -106,6 +109,8 @@ export class TimelineRunner implements StepContext {
     private readonly options: RunnerOptions,
   ) {
     this.currentAt = scenario.at;
+    this.alterations = new FaultState(view.tracker.part('faults'));
+    this.userState = new UserState(timeline, registry.plugins);
     this.notes = new CheckNotes(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
     this.emptyChecks = new EmptyChecks(this);
@@ -114,6 +119,9 @@ export class TimelineRunner implements StepContext {
     );
     const recordedKinds = new Set([...ofRoles, ...eventKindsForFaults(registry)]);
     const roles = new Map([...registry.roles].map(([name, role]) => [name, role.definition]));
+    const userRoles = [...registry.roles].filter(
+      ([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin),
+    );
     const placed = scenario.cluster.hosts.flatMap((host) => host.roles);
     this.questions = new ProbeWatcher(timeline);
     this.worldSources = {
@@ -125,11 +133,12 @@ export class TimelineRunner implements StepContext {
       workloads: (name) => this.workloads.processes(name, view.processes()),
       measure: (name, within, names) => this.measures.check(name, within, names),
       roles,
+      userRoles: new Set(userRoles.map(([name]) => name)),
       members: new Members(timeline, view, scenario.cluster, roles),
       systems: sortByDependencies(registry.plugins)
         .filter(({ name }) => placed.some((role) => registry.roles.get(role)?.plugin === name))
         .map(({ name, writes }) => ({ name, writes })),
-      holders: new HolderWatcher(timeline, view, this.questions),
+      holders: new HolderWatcher(timeline, view.tracker.part('holders'), this.questions),
       seed: options.seed,
     };
     this.commands = new Commands(timeline, view, options.update ? [] : undefined);

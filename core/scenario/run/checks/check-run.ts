@@ -1,4 +1,4 @@
-/** Evaluates a step's checks, and re-evaluates them whenever the host state that they query changes. */
+/** Evaluates a step's checks, and evaluates each again only when something that it has read has changed. */
 
 import { type Facts, messageAt, render } from '../../../errors/message.ts';
 import type { WarningCode } from '../../../errors/warnings.ts';
@@ -12,17 +12,20 @@ import {
 } from '../../../plugin/checks/verdict.ts';
 import type {
   BoundValues,
+  CheckWorld,
   ExpectationDefinition,
   Options,
   Probe,
   Verdict,
 } from '../../../plugin/declarations/define.ts';
+import { BUILT_IN_PLUGINS } from '../../../plugin/loading/reserved.ts';
 import { expandOptionPlaceholders } from '../../../plugin/values/bound-options.ts';
 import type { Values } from '../../../plugin/values/types.ts';
 import { every, not, some, type Truth } from '../../../util/truth.ts';
 import { type Check, type Leaf, leaves } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
 import type { ProbeWatcher, WatchedProbe } from '../view/probe-watcher.ts';
+import type { Reads } from '../view/reads.ts';
 import { SelectionError } from '../view/selection.ts';
 import type { StepWorld } from '../view/step-world.ts';
 import { PROCESS_KINDS } from '../view/world-view.ts';
@@ -30,13 +33,13 @@ import { WORKLOAD_KIND } from '../workloads/operations.ts';
 import { askServers, properVerdict } from './answers.ts';
 import { eventKindsReadByChecks, hasChangingSelector, isServingCheck } from './check-needs.ts';
 import type { DoubtfulCheck } from './notes.ts';
-
-/** Checks whose verdicts change only when a process starts, exits or changes state, or a network link is cut. */
-const PROCESS_EXPECTATIONS: ReadonlySet<string> = new Set(['cluster', 'count', 'process', 'role']);
+import { UserCheck } from './user-checks.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
   readonly world: StepWorld;
+  /** `world` as the functions of the definition get it. */
+  readonly given: CheckWorld;
   /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
   probes: readonly Probe[];
@@ -46,8 +49,10 @@ interface PreparedCheck {
   /** Set while a selector of a check that follows the cluster finds nothing. */
   unselected?: Verdict<Truth> | undefined;
   verdict?: Verdict<Truth>;
-  /** Set if the verdict depends on nothing but process state and network links, and can be used again. */
-  validFor?: { readonly revision: number; readonly rules: unknown } | undefined;
+  /** What `verdict` and `furtherProbes` were computed from. */
+  readonly reads: Readonly<Record<'verdict' | 'further', Reads>>;
+  /** Set for a check of a user's plugin. */
+  readonly user: UserCheck | undefined;
 }
 
 export interface CheckRunOptions {
@@ -65,7 +70,7 @@ const COMBINATORS = {
   not: (truths: readonly Truth[]) => not(every(truths)),
 };
 
-type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes'> & {
+type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes' | 'userState'> & {
   readonly questions: Pick<ProbeWatcher, 'ask' | 'forget'>;
 };
 
@@ -73,7 +78,12 @@ export class CheckRun {
   /** Whether `reselect` can change anything. */
   readonly follows: boolean;
   private readonly prepared = new Map<Leaf, PreparedCheck>();
-  private last: { verdicts: readonly Verdict<Truth>[]; all: Verdict<Truth> } | undefined;
+  /** What the selectors and `probes` were computed from. */
+  private readonly selectionReads: Reads;
+  /** The verdict of all checks, until one of them is evaluated again. */
+  private last: Verdict<Truth> | undefined;
+  /** `ready`, until a query or its answer changes. */
+  private isReady: boolean | undefined;
 
   /** Resolves the selectors, and sends each host its queries. @throws SelectionError, PlaceholderNumberError */
   constructor(
@@ -82,7 +92,9 @@ export class CheckRun {
     readonly world: StepWorld,
     private readonly settings: CheckRunOptions = {},
   ) {
-    const { registry } = context;
+    const { registry, userState } = context;
+    const { tracker } = context.view;
+    this.selectionReads = tracker.reads();
     this.follows = settings.follows === true && hasChangingSelector(checks);
     for (const leaf of leaves(checks)) {
       const filled = expandOptionPlaceholders(leaf.options as Values<Options>, world.names.text);
@@ -94,19 +106,34 @@ export class CheckRun {
         kinds: new Set(kinds.filter((kind) => registry.events.has(kind))),
         onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
       });
-      this.prepared.set(leaf, { definition, world: own, options, probes: [], questions: [] });
+      const owner = registry.plugins.find(({ name }) => name === plugin)!;
+      const isBuiltIn = BUILT_IN_PLUGINS.includes(plugin);
+      const user = isBuiltIn ? undefined : new UserCheck(owner, definition, userState);
+      this.prepared.set(leaf, {
+        definition,
+        world: own,
+        given: user?.guard(own, tracker) ?? own,
+        options,
+        probes: [],
+        questions: [],
+        reads: { verdict: tracker.reads(), further: tracker.reads() },
+        user,
+      });
     }
     this.ask();
   }
 
   /** Resolves the selectors again, and returns whether they have found other hosts. */
   reselect(): boolean {
+    if (this.selectionReads.areCurrent) return false;
     const before = this.world.selection;
-    for (const check of this.prepared.values()) {
-      check.world.reselect();
-      check.validFor = undefined;
-    }
-    this.ask();
+    this.selectionReads.track(() => {
+      for (const check of this.prepared.values()) {
+        check.world.reselect();
+        this.invalidate(check);
+      }
+      this.ask();
+    });
     return this.world.selection !== before;
   }
 
@@ -152,37 +179,44 @@ export class CheckRun {
 
   /** Whether every query sent to a host has been answered at least once. */
   get ready(): boolean {
-    for (const { questions } of this.prepared.values()) {
-      if (!questions.every(({ answered }) => answered)) return false;
-    }
-    return true;
+    this.isReady ??= [...this.prepared.values()].every(({ questions }) =>
+      questions.every(({ answered }) => answered),
+    );
+    return this.isReady;
   }
 
   /** Sends the queries that follow from the latest answers, in place of those that followed from earlier ones. */
   askFurther(): void {
     const { questions } = this.context;
     for (const check of this.prepared.values()) {
-      const { definition, options, world, furtherProbes = [] } = check;
+      const { definition, options, given, reads, furtherProbes = [] } = check;
       if (!definition.furtherProbes || check.unselected) continue;
+      if (!check.user && reads.further.areCurrent) continue;
       const first = check.questions.slice(0, check.probes.length);
       if (!first.every(({ answered }) => answered)) continue;
       const answers = first.map(({ answer }) => answer);
-      const probes = definition.furtherProbes(options, world, answers, check.probes);
+      const probes = reads.further.track(() =>
+        definition.furtherProbes!(options, given, answers, check.probes),
+      );
       if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
       for (const question of check.questions.slice(first.length)) questions.forget(question);
-      const further = probes.map((probe) => questions.ask(probe, this.settings.onQuietAnswer));
       check.furtherProbes = probes;
-      check.questions = [...first, ...further];
+      check.questions = [...first, ...this.send(check, probes)];
     }
   }
 
-  /** Evaluates all checks together; all must hold. The verdict's `saw` describes the failed checks. */
+  /**
+   * Returns the verdict of all checks together; all must hold. Its `saw` describes the failed checks. It is the same
+   * object for as long as no check has to be evaluated again.
+   */
   evaluate(): Verdict<Truth> {
-    const verdicts = this.checks.map((check) => this.evaluateOne(check));
-    const { last } = this;
-    if (last?.verdicts.every((verdict, at) => verdict === verdicts[at])) return last.all;
-    this.last = { verdicts, all: combineVerdicts(verdicts) };
-    return this.last.all;
+    for (const [leaf, check] of this.prepared) {
+      const { user, reads } = check;
+      if (user) user.refresh(reads.verdict, () => this.evaluateLeaf(leaf, check));
+      else if (!reads.verdict.areCurrent) this.evaluateLeaf(leaf, check);
+    }
+    this.last ??= combineVerdicts(this.checks.map((check) => this.verdictOf(check)));
+    return this.last;
   }
 
   /** Evaluates the first answers of the hosts, of which only `powered` had power when they were asked. */
@@ -205,7 +239,7 @@ export class CheckRun {
     for (const [check, { verdict }] of this.prepared) {
       if (!verdict?.doubt) continue;
       const meant = every(this.checks.map((outer) => this.meant(outer)));
-      return meant === this.last?.all.holds ? undefined : { check, doubt: verdict.doubt };
+      return meant === this.last?.holds ? undefined : { check, doubt: verdict.doubt };
     }
     return undefined;
   }
@@ -216,12 +250,16 @@ export class CheckRun {
   }
 
   get failing(): Check | undefined {
-    return this.checks.find((check) => this.evaluateOne(check).holds !== true);
+    this.evaluate();
+    return this.checks.find((check) => this.verdictOf(check).holds !== true);
   }
 
   close(): void {
-    for (const { questions } of this.prepared.values()) {
+    this.selectionReads.close();
+    for (const { questions, reads } of this.prepared.values()) {
       for (const question of questions) this.context.questions.forget(question);
+      reads.verdict.close();
+      reads.further.close();
     }
   }
 
@@ -233,7 +271,9 @@ export class CheckRun {
       try {
         for (const selector of definition.selectors?.(options) ?? [])
           if (selector) world.hosts(selector);
-        return { check, probes: definition.probes?.(options, world) ?? [] };
+        const probesOf = () => definition.probes?.(options, check.given) ?? [];
+        // A user's check may keep a list of events that it has read here.
+        return { check, probes: check.user ? check.reads.verdict.include(probesOf) : probesOf() };
       } catch (error) {
         check.unselected = this.whileUnselected(error);
         return { check, probes: [] };
@@ -244,8 +284,22 @@ export class CheckRun {
       for (const question of check.questions) questions.forget(question);
       check.probes = probes;
       check.furtherProbes = [];
-      check.questions = probes.map((probe) => questions.ask(probe, this.settings.onQuietAnswer));
+      check.questions = this.send(check, probes);
     }
+  }
+
+  private send(check: PreparedCheck, probes: readonly Probe[]): WatchedProbe[] {
+    const { onQuietAnswer } = this.settings;
+    const onChange = () => this.invalidate(check);
+    onChange();
+    return probes.map((probe) => this.context.questions.ask(probe, onQuietAnswer, onChange));
+  }
+
+  /** The selectors, the queries or the answers of a check have changed. */
+  private invalidate({ reads }: PreparedCheck): void {
+    reads.verdict.invalidate();
+    reads.further.invalidate();
+    this.isReady = undefined;
   }
 
   /** A selector that follows the cluster may find nothing for a while, as `leader` in an election. @throws error */
@@ -260,9 +314,9 @@ export class CheckRun {
     if (matters && !onQuietAnswer) this.context.notes.add(code, facts, leaf, [leaf]);
   }
 
-  private evaluateOne(check: Check): Verdict<Truth> {
-    if (check.kind === 'check') return this.evaluateLeaf(check);
-    const verdicts = check.checks.map((inner) => this.evaluateOne(inner));
+  private verdictOf(check: Check): Verdict<Truth> {
+    if (check.kind === 'check') return this.prepared.get(check)!.verdict!;
+    const verdicts = check.checks.map((inner) => this.verdictOf(inner));
     if (check.kind === 'all') return combineVerdicts(verdicts);
     const holds = COMBINATORS[check.kind](verdicts.map((verdict) => verdict.holds));
     const saw = joinObservations(verdicts, '; ');
@@ -277,23 +331,19 @@ export class CheckRun {
     return doubt?.meant ?? holds;
   }
 
-  private evaluateLeaf(leaf: Leaf): Verdict<Truth> {
-    const check = this.prepared.get(leaf)!;
-    const { definition, world, options, questions, validFor } = check;
-    const { revision } = this.context.view;
-    const rules = this.world.linkRules();
-    if (validFor?.revision === revision && validFor.rules === rules) return check.verdict!;
+  private evaluateLeaf(leaf: Leaf, check: PreparedCheck): Verdict<Truth> {
+    const { definition, given, options, questions, probes, reads } = check;
+    const evaluate = () =>
+      check.unselected ??
+      askServers(questions, this.context.view, (answers) =>
+        properVerdict(leaf.expectation, definition.check(options, given, answers, probes)),
+      );
+    this.last = undefined;
     try {
-      check.verdict =
-        check.unselected ??
-        askServers(questions, world, (answers) =>
-          properVerdict(leaf.expectation, definition.check(options, world, answers, check.probes)),
-        );
+      check.verdict = reads.verdict.track(evaluate);
     } catch (error) {
       check.verdict = this.whileUnselected(error);
     }
-    if (PROCESS_EXPECTATIONS.has(leaf.expectation) && !isServingCheck(leaf))
-      check.validFor = { revision, rules };
     return check.verdict;
   }
 }

@@ -29,6 +29,8 @@ interface Watch {
   /** Describes the check's subject for as long as it has never existed. Undefined once it has been found. */
   absent: string | undefined;
   saw: Text;
+  /** The verdict from which `absent` and `saw` were taken. */
+  verdict?: Verdict<Truth>;
   /** The hosts that had power when the watch began. */
   readonly powered: readonly string[];
 }
@@ -111,9 +113,11 @@ export class Monitor {
 
   private onSample(watch: Watch, verdict: Verdict<Truth>, about: EventRef | undefined): void {
     const { word, recording } = watch;
-    if (watch.absent !== undefined) watch.absent = verdict.absent;
+    const isNew = verdict !== watch.verdict;
+    watch.verdict = verdict;
+    if (isNew && watch.absent !== undefined) watch.absent = verdict.absent;
     if (word === 'sometimes') {
-      watch.saw = messageAt(verdict, 'saw');
+      if (isNew) watch.saw = messageAt(verdict, 'saw');
       if (verdict.holds === true) recording.stop();
       return;
     }

@@ -4,6 +4,9 @@
  */
 
 import { SECOND } from '../../../kernel/time.ts';
+import type { Verdict } from '../../../plugin/checks/world.ts';
+import { memoize } from '../../../util/maps.ts';
+import type { Truth } from '../../../util/truth.ts';
 import { type Decision, type Window, windowFrom } from '../../judge/within.ts';
 import type { Step } from '../../model.ts';
 import { allSteps } from '../../model.ts';
@@ -102,13 +105,14 @@ export class StepSignals {
     const attempts = new Attempts('looked');
     // The effect of the step that `since` names becomes visible after one round trip.
     const isFromStart = since !== undefined && timeline.now <= since + timeline.roundTripUs;
+    const sawOf = memoize((verdict: Verdict<Truth>) => verdict.saw);
     const recording = new Recording(timeline, run, {
       kinds:
         step.verb === 'wait'
           ? eventKindsAffectingChecks(context.registry, checks)
           : run.changesAfter,
       from: isFromStart ? since : undefined,
-      onSample: (verdict) => step.within && attempts.record(timeline.now, () => verdict.saw),
+      onSample: (verdict) => step.within && attempts.record(timeline.now, () => sawOf(verdict)),
     });
     const decide = async () => {
       await recording.begun();

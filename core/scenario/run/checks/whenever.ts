@@ -3,6 +3,8 @@
 import { messageAt, msg } from '../../../errors/message.ts';
 import { formatSeconds } from '../../../kernel/time.ts';
 import type { TraceRecord } from '../../../kernel/trace.ts';
+import type { Verdict } from '../../../plugin/checks/world.ts';
+import type { Truth } from '../../../util/truth.ts';
 import { windowFrom } from '../../judge/within.ts';
 import type { Whenever } from '../../step-parts.ts';
 import type { RunContext } from '../run-context.ts';
@@ -24,6 +26,7 @@ export class WheneverWatch {
   private readonly answers: Promise<void>[] = [];
   /** Undefined while the condition does not hold. */
   private holdsOn: readonly string[] | undefined;
+  private verdict: Verdict<Truth> | undefined;
 
   /** `group` is the path of the group that has the rule. @throws SelectionError */
   constructor(
@@ -38,9 +41,9 @@ export class WheneverWatch {
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new Recording(timeline, run, {
       kinds: eventKindsAffectingChecks(registry, rule.when),
-      onSample: ({ holds }, record) => this.onCondition(holds === true, record),
+      onSample: (verdict, record) => this.onCondition(verdict, record),
       // What a host did before it became the leader is not what the leader did.
-      onReselect: () => this.countFrom(timeline.now - timeline.lane.lookahead),
+      onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
       onError: (error) => context.failed(error, rule.at, undefined),
     });
     context.emptyChecks.watchRule(this, rule.answer, names);
@@ -65,22 +68,18 @@ export class WheneverWatch {
     this.context.emptyChecks.forget(this);
   }
 
-  private countFrom(time: number): void {
-    const { world } = this;
-    world.windowStart = Math.max(world.windowStart, time);
-    world.countsFrom = world.windowStart;
-  }
-
-  private onCondition(holds: boolean, record: TraceRecord | undefined): void {
-    const before = this.holdsOn;
-    this.holdsOn = holds ? this.condition.run.holdsOn : undefined;
-    if (!this.holdsOn || (before && this.holdsOn.every((host) => before.includes(host)))) return;
+  private onCondition(verdict: Verdict<Truth>, record: TraceRecord | undefined): void {
+    if (verdict === this.verdict) return;
+    this.verdict = verdict;
+    const before = this.holdsOn && new Set(this.holdsOn);
+    this.holdsOn = verdict.holds === true ? this.condition.run.holdsOn : undefined;
+    if (!this.holdsOn || (before && this.holdsOn.every((host) => before.has(host)))) return;
     const { context, rule } = this;
     const time = record?.time ?? context.timeline.now;
     const answer = this.answer(time).catch((error) => context.failed(error, rule.at, undefined));
     this.answers.push(answer);
     // Count events anew, so that each further event opens a window of its own.
-    this.countFrom(time + 1);
+    this.world.countFrom(time + 1);
     this.condition.sample();
   }
 

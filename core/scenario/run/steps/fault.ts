@@ -132,7 +132,7 @@ function trackFault({ context, step }: RunningStep<'fault'>, id: string, handle:
 }
 
 function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {
-  context.alterations.injected.set(injector.id, {
+  context.alterations.record(injector.id, {
     name: step.fault,
     title: faultTitle(step),
     path: scope.path,

@@ -3,6 +3,7 @@
 import type { AddressChange } from '../../../machine/network/address-change.ts';
 import { type ClusterPlan, hostPlan } from '../../../plugin/cluster-plan.ts';
 import { HeldTargets } from './held-targets.ts';
+import type { TrackedPart } from './reads.ts';
 
 export class Addresses {
   /** Host -> the addresses assigned to it during the run, oldest first. */
@@ -11,17 +12,22 @@ export class Addresses {
   private readonly hidden: HeldTargets<true>;
 
   /** @param suspended the ids of the faults that are not in force */
-  constructor(suspended: ReadonlySet<string>) {
-    this.hidden = new HeldTargets(suspended);
+  constructor(
+    suspended: ReadonlySet<string>,
+    private readonly part: TrackedPart,
+  ) {
+    this.hidden = new HeldTargets(suspended, part);
   }
 
   current(cluster: ClusterPlan, host: string): string {
+    this.part.read();
     return this.assigned.get(host)?.at(-1) ?? hostPlan(cluster, host).address;
   }
 
   assign(cluster: ClusterPlan, host: string, address = this.unused(cluster, host)): AddressChange {
     const previous = this.current(cluster, host);
     this.assigned.set(host, [...(this.assigned.get(host) ?? []), address]);
+    this.part.changed();
     return { host, previous, address, isResolvable: this.hidden.inForce(host).length === 0 };
   }
 

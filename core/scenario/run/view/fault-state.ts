@@ -5,6 +5,7 @@ import type { DiskFault } from '../../../machine/disk/device.ts';
 import type { LinkRule } from '../../../machine/network/links.ts';
 import { Addresses } from './addresses.ts';
 import { HeldTargets } from './held-targets.ts';
+import type { TrackedPart } from './reads.ts';
 
 export interface FaultRecord {
   /** The name of the fault. `title` and `path` come from its step. */
@@ -18,24 +19,54 @@ export interface FaultRecord {
 
 export class FaultState {
   readonly active = new Map<string, { readonly title: Text; readonly beganAt: number }>();
-  /** All faults so far, by id, with their targets. */
-  readonly injected = new Map<string, FaultRecord>();
-  rules: readonly LinkRule[] = [];
+  private readonly records = new Map<string, FaultRecord>();
+  private rulesInForce: readonly LinkRule[] = [];
   /** The link rules that each fault added, by fault id. Like `touchedBy` (affected hosts), includes healed faults. */
   readonly linksOf = new Map<string, LinkRule[]>();
   readonly touchedBy = new Map<string, ReadonlySet<string>>();
   /** The faults that wait for their trigger, or have ended without it. */
   private readonly suspended = new Set<string>();
-  readonly addresses = new Addresses(this.suspended);
+  readonly addresses: Addresses;
   /** By host. */
-  readonly poweredOff = new HeldTargets<true>(this.suspended);
+  readonly poweredOff: HeldTargets<true>;
   /** By host and pid. */
-  readonly paused = new HeldTargets<true>(this.suspended);
+  readonly paused: HeldTargets<true>;
   /** By host, plus the directory if the fault is limited to one. */
-  readonly disks = new HeldTargets<DiskFault>(this.suspended);
+  readonly disks: HeldTargets<DiskFault>;
   /** By host. */
-  readonly clockRatesPpm = new HeldTargets<number>(this.suspended);
+  readonly clockRatesPpm: HeldTargets<number>;
   private readonly clockShifts: { host: string; fault: string; offsetMs: number }[] = [];
+
+  /** Faults are rare, so all that they change is one part of the view. */
+  constructor(private readonly part: TrackedPart) {
+    const { suspended } = this;
+    this.addresses = new Addresses(suspended, part);
+    this.poweredOff = new HeldTargets(suspended, part);
+    this.paused = new HeldTargets(suspended, part);
+    this.disks = new HeldTargets(suspended, part);
+    this.clockRatesPpm = new HeldTargets(suspended, part);
+  }
+
+  /** All faults so far, by id, with their targets. */
+  get injected(): ReadonlyMap<string, FaultRecord> {
+    this.part.read();
+    return this.records;
+  }
+
+  record(id: string, fault: FaultRecord): void {
+    this.records.set(id, fault);
+    this.part.changed();
+  }
+
+  get rules(): readonly LinkRule[] {
+    this.part.read();
+    return this.rulesInForce;
+  }
+
+  private set rules(rules: readonly LinkRule[]) {
+    this.rulesInForce = rules;
+    this.part.changed();
+  }
 
   addRule(rule: LinkRule, fault: string): void {
     this.rules = [...this.rules, rule];
@@ -77,5 +108,6 @@ export class FaultState {
 
   shiftClock(host: string, fault: string, offsetMs: number): void {
     this.clockShifts.push({ host, fault, offsetMs });
+    this.part.changed();
   }
 }

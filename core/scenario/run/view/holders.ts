@@ -4,7 +4,7 @@ import { roleSelectorsIn, type Selector } from '../../../plugin/checks/selector.
 import type { CheckWorld, Probe } from '../../../plugin/declarations/define.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { ProbeWatcher, WatchedProbe } from './probe-watcher.ts';
-import type { WorldView } from './world-view.ts';
+import type { TrackedPart } from './reads.ts';
 
 interface Followed {
   readonly probes: readonly Probe[];
@@ -17,7 +17,7 @@ export class HolderWatcher {
 
   constructor(
     private readonly timeline: TimelineHost,
-    private readonly view: WorldView,
+    private readonly part: TrackedPart,
     private readonly questions: ProbeWatcher,
   ) {}
 
@@ -30,7 +30,9 @@ export class HolderWatcher {
   }
 
   hostsOf(role: string, subject: string, world: CheckWorld): readonly string[] {
-    const followed = this.followed.get(`${role} ${subject}`);
+    const key = `${role} ${subject}`;
+    this.part.read(key);
+    const followed = this.followed.get(key);
     if (!followed) return [];
     const answers = followed.questions.map(({ answer }) => answer);
     return world.roles.get(role)!.holders!.hosts(subject, world, answers, followed.probes);
@@ -42,10 +44,11 @@ export class HolderWatcher {
     if (this.followed.has(key)) return;
     const probes = world.roles.get(selector.role)!.holders!.probes(selector.holds, world);
     const onAnswer = () => {
-      this.view.revision += 1;
+      this.part.changed(key);
       this.timeline.changed();
     };
     const questions = probes.map((probe) => this.questions.ask(probe, onAnswer));
     this.followed.set(key, { probes, questions });
+    this.part.changed(key);
   }
 }

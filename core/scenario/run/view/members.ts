@@ -12,6 +12,7 @@ import type {
 import { unique } from '../../../util/lists.ts';
 import { getOrCreate } from '../../../util/maps.ts';
 import type { TimelineHost } from '../timeline.ts';
+import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
 import type { WorldView } from './world-view.ts';
 
@@ -23,6 +24,8 @@ export class Members {
   private readonly plannedRoles: ReadonlySet<string>;
   /** By role. Measures need them after each change of a daemon, but they rarely change. */
   private readonly groups = new Map<string, readonly RoleGroup[]>();
+  /** `daemons` is `joined` and `left`. `groups` is by role. */
+  private readonly parts: Readonly<Record<'daemons' | 'groups', TrackedPart>>;
   /** Called when a decommissioned daemon is taken back. */
   onReturn: ((host: HostPlan, role: string) => void) | undefined;
 
@@ -32,13 +35,14 @@ export class Members {
     private readonly cluster: ClusterPlan,
     private readonly roles: ReadonlyMap<string, RoleDefinition>,
   ) {
+    this.parts = { daemons: view.tracker.part('daemons'), groups: view.tracker.part('groups') };
     this.plannedRoles = new Set(cluster.hosts.flatMap((host) => host.roles));
     const on = (kind: string, listener: (event: TraceEvent) => void) =>
       timeline.on(kind, (record) => listener(view.event(record)));
     on(EVENT_KIND.started, (event) => this.started(event));
     on(EVENT_KIND.state, (event) => this.changedState(event));
     on(EVENT_KIND.exited, (event) => this.exited(event));
-    timeline.on(PUBLISHED_KIND, ({ data }) => this.groups.delete(String(data.role)));
+    timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
     for (const [role, { membership }] of roles) {
       for (const [kind, isMember] of Object.entries(membership?.on ?? {}))
         on(kind, (event) => this.update(role, (host) => isMember(event, host)));
@@ -53,16 +57,24 @@ export class Members {
 
   /** Like {@link daemonsOn}, but with the decommissioned ones. */
   installedOn({ name, roles }: HostPlan): readonly string[] {
+    this.parts.daemons.read();
     const joined = this.joined.get(name);
     return joined ? [...roles, ...joined.keys()] : roles;
   }
 
   hasLeft({ name }: HostPlan, role: string): boolean {
+    this.parts.daemons.read();
     return this.left.has(`${name} ${role}`);
   }
 
   groupsOf(role: string): readonly RoleGroup[] {
+    this.parts.groups.read(role);
     return getOrCreate(this.groups, role, () => this.findGroupsOf(role));
+  }
+
+  private forgetGroups(role: string): void {
+    this.groups.delete(role);
+    this.parts.groups.changed(role);
   }
 
   private findGroupsOf(role: string): RoleGroup[] {
@@ -92,13 +104,14 @@ export class Members {
     const host = this.cluster.hosts[hostIndex - 1];
     const definition = this.roles.get(role);
     if (!host || !definition || this.installedOn(host).includes(role)) return;
-    this.groups.delete(role);
+    this.forgetGroups(role);
     // Other roles come and go, such as the tasks of a job.
     const isDaemon = this.plannedRoles.has(role) || definition.runsOn !== undefined;
     const args = Array.isArray(data.argv) ? data.argv.slice(1).map(String) : [];
     if (!isDaemon || !isUsualStart(definition, args)) return;
     const joined = getOrCreate(this.joined, host.name, () => new Map());
     joined.set(role, definition.states.length === 0 ? 'ready' : pid);
+    this.parts.daemons.changed();
   }
 
   private changedState({ host, pid, process: role, data }: TraceEvent): void {
@@ -106,13 +119,15 @@ export class Members {
     const isReady = this.roles.get(role)?.standing?.[String(data.state)] !== 'seeks';
     if (!isReady || joined?.get(role) !== pid) return;
     joined.set(role, 'ready');
-    this.groups.delete(role);
+    this.forgetGroups(role);
   }
 
   private exited({ host, pid, data }: TraceEvent): void {
     const joined = this.joined.get(host);
     const role = String(data.program);
-    if (joined?.get(role) === pid) joined.delete(role);
+    if (joined?.get(role) !== pid) return;
+    joined.delete(role);
+    this.parts.daemons.changed();
   }
 
   private update(role: string, isMemberOn: (host: HostPlan) => boolean | undefined): void {
@@ -120,8 +135,8 @@ export class Members {
       const isMember = isMemberOn(host);
       const wasMember = !this.hasLeft(host, role);
       if (isMember === undefined || isMember === wasMember) continue;
-      this.view.revision += 1;
-      this.groups.delete(role);
+      this.parts.daemons.changed();
+      this.forgetGroups(role);
       if (isMember) {
         this.left.delete(`${host.name} ${role}`);
         this.onReturn?.(host, role);

@@ -27,6 +27,8 @@ export class BoundNames {
   private hosts = new Map<string, { hosts: readonly string[]; ids: readonly string[] }>();
   private texts = new Map<string, string>();
   private handles = new Map<string, StepHandle>();
+  /** Grows whenever a name is bound. */
+  revision = 0;
 
   constructor(
     /** All faults of the run in order of their start, for `heal: all`. */
@@ -52,11 +54,13 @@ export class BoundNames {
   }
 
   bindHosts(name: string, hosts: readonly string[], ids: readonly string[] = hosts): void {
+    this.revision += 1;
     this.texts.delete(name);
     this.hosts.set(name, { hosts, ids });
   }
 
   bindText(name: string, text: string): void {
+    this.revision += 1;
     this.hosts.delete(name);
     this.texts.set(name, text);
   }
@@ -68,6 +72,7 @@ export class BoundNames {
   /** Merges the names that the finished branches have bound, in branch order. */
   join(branches: readonly BoundNames[]): void {
     const before = this.branch();
+    this.revision += 1;
     for (const branch of branches) {
       for (const [name, { hosts, ids }] of branch.hosts) {
         if (before.hostsOf(name) !== hosts) this.bindHosts(name, hosts, ids);
@@ -80,6 +85,7 @@ export class BoundNames {
   }
 
   setHandle(name: string, handle: StepHandle): void {
+    this.revision += 1;
     this.handles.set(name, handle);
     if (handle.heal && !this.faults.includes(handle)) this.faults.push(handle);
   }

@@ -16,6 +16,8 @@ export interface WatchedProbe {
   firstAnswer?: TraceValue;
   /** Set for a query whose answers are not trace events, and therefore wake nobody else. */
   readonly onQuietAnswer?: (() => void) | undefined;
+  /** Called at once when `answer` or `answered` changes. */
+  readonly onChange?: (() => void) | undefined;
 }
 
 export class ProbeWatcher {
@@ -35,6 +37,7 @@ export class ProbeWatcher {
   ask(
     { host, ...probe }: Probe | (HostProbe & { readonly host: string }),
     onQuietAnswer?: () => void,
+    onChange?: () => void,
   ): WatchedProbe {
     const isQuiet = onQuietAnswer !== undefined;
     // Ids are part of the trace, so quiet queries have their own.
@@ -46,6 +49,7 @@ export class ProbeWatcher {
       answered: false,
       answer: null,
       onQuietAnswer,
+      onChange,
     };
     this.open.set(id, question);
     this.timeline.send(host, { verb: 'probe', id, probe, watch: true, isQuiet });
@@ -60,6 +64,7 @@ export class ProbeWatcher {
     question.answer = isGrowth(question.probe, answer)
       ? withGrowth(question.answer as FileContent, answer)
       : answer;
+    question.onChange?.();
     // A real host sends quiet answers as events too.
     question.onQuietAnswer?.();
   }
@@ -71,9 +76,15 @@ export class ProbeWatcher {
       ({ host, answered }) => answered && timeline.laneOf(host) === lane,
     );
     if (stale.length === 0) return;
-    for (const question of stale) question.answered = false;
+    const mark = (answered: boolean) => {
+      for (const question of stale) {
+        question.answered = answered;
+        question.onChange?.();
+      }
+    };
+    mark(false);
     timeline.lane.at(timeline.now + 1, () => {
-      for (const question of stale) question.answered = true;
+      mark(true);
       timeline.changed();
     });
   }

@@ -24,7 +24,7 @@ import type {
   TraceEvent,
   Verdict,
 } from '../../../plugin/declarations/define.ts';
-import { eventKind } from '../../../plugin/loading/reserved.ts';
+import { BUILT_IN_PLUGINS, eventKind } from '../../../plugin/loading/reserved.ts';
 import { expandPlaceholders } from '../../../plugin/values/placeholders.ts';
 import { unique } from '../../../util/lists.ts';
 import type { Truth } from '../../../util/truth.ts';
@@ -34,6 +34,7 @@ import type { HolderWatcher } from './holders.ts';
 import type { Members } from './members.ts';
 import type { BoundNames } from './names.ts';
 import { hostsInText } from './printed-hosts.ts';
+import type { ReadTracker } from './reads.ts';
 import {
   type CheckSelection,
   ifSelected,
@@ -66,6 +67,8 @@ export interface WorldSources {
   readonly alterations: FaultState;
   readonly cluster: ClusterPlan;
   readonly roles: ReadonlyMap<string, RoleDefinition>;
+  /** The roles of the user's plugins. Their functions may read anything. */
+  readonly userRoles: ReadonlySet<string>;
   readonly systems: readonly RunningSystem[];
   readonly holders: HolderWatcher;
   readonly seed: number;
@@ -100,10 +103,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
   measuring: Measuring = 'once';
   /** If set, resolving a selector leaves no event in the trace. */
   isQuiet = false;
-  windowStart: number;
-  /** No event before this time counts, even if `since` names an earlier one. */
-  countsFrom = 0;
-  /** An object, so that the views of plugins share it. */
+  /** These are objects, so that the views of plugins share them. No event before `countsFrom` counts, whatever `since` names. */
+  private readonly window = { start: 0, countsFrom: 0 };
   readonly time = { wasRead: false };
   private readonly resolved = new Map<Selector, readonly string[]>();
   private readonly targeted = new Map<Selector, readonly ProcessView[]>();
@@ -124,7 +125,26 @@ export class StepWorld implements CheckWorld, SelectorContext {
 
   get now(): number {
     this.time.wasRead = true;
+    this.tracker.untracked();
     return this.sources.timeline.now;
+  }
+
+  get windowStart(): number {
+    return this.tracker.compared(() => this.window.start);
+  }
+
+  set windowStart(time: number) {
+    this.window.start = time;
+  }
+
+  /** Ignores the events before this time from now on. */
+  countFrom(time: number): void {
+    this.window.start = Math.max(this.window.start, time);
+    this.window.countsFrom = this.window.start;
+  }
+
+  private get tracker(): ReadTracker {
+    return this.sources.view.tracker;
   }
 
   get cluster(): ClusterPlan {
@@ -136,7 +156,10 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   get systems(): readonly RunningSystem[] {
-    return this.sources.systems;
+    const { systems } = this.sources;
+    if (systems.some(({ name, writes }) => writes && !BUILT_IN_PLUGINS.includes(name)))
+      this.tracker.untracked();
+    return systems;
   }
 
   get hostNames(): readonly string[] {
@@ -146,6 +169,10 @@ export class StepWorld implements CheckWorld, SelectorContext {
   processes(program?: string): readonly ProcessView[] {
     const { view } = this.sources;
     return program === undefined ? view.processes() : view.running(program);
+  }
+
+  processesOn(host: string, program: string): readonly ProcessView[] {
+    return this.sources.view.runningOn(host, program);
   }
 
   groupsOf(role: string): readonly RoleGroup[] {
@@ -177,6 +204,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
     const { host, program, state = '', stopped } = process;
     const { standing = {}, quorum } = this.roles.get(program) ?? {};
     if (standing[state] !== 'leads' || stopped) return false;
+    if (quorum && this.sources.userRoles.has(program)) this.tracker.untracked();
     return !this.isAlone(host) && (quorum?.isInReach(process, this) ?? true);
   }
 
@@ -270,7 +298,9 @@ export class StepWorld implements CheckWorld, SelectorContext {
     if (selector.kind !== 'role') return true;
     const { role, among, holds } = selector;
     if (among && !among.hosts.includes(host)) return false;
-    return holds === undefined || this.sources.holders.hostsOf(role, holds, this).includes(host);
+    if (holds === undefined) return true;
+    if (this.sources.userRoles.has(role)) this.tracker.untracked();
+    return this.sources.holders.hostsOf(role, holds, this).includes(host);
   }
 
   hostsInText(text: string, source: string): readonly string[] {
@@ -306,6 +336,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
 
   /** Resolves the selectors again. One that finds nothing now keeps what it had: a dead leader is still the last one. */
   reselect(): void {
+    this.tracker.compared(() => this.resolved.size + this.targeted.size);
+    this.tracker.compared(() => this.names.revision);
     for (const selector of this.resolved.keys())
       ifSelected(() => this.resolved.set(selector, resolveHosts(selector, this)));
     for (const [process, host] of this.targetedOn)
@@ -315,6 +347,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
   hosts(selector: Selector): readonly string[] {
     const known = this.resolved.get(selector);
     if (known) return known;
+    // The next evaluation finds it resolved, or else tries again.
+    this.tracker.untracked();
     const hosts = resolveHosts(selector, this);
     this.resolved.set(selector, hosts);
     this.emitResolved(selector, hosts);
@@ -332,6 +366,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
   targets(process: Selector, host?: Selector): readonly ProcessView[] {
     const known = this.targeted.get(process);
     if (known) return known;
+    this.tracker.untracked();
     const targets = this.findTargets(process, host);
     this.targeted.set(process, targets);
     this.targetedOn.set(process, host);
@@ -361,6 +396,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
         resolveProcesses(process, this, [name]),
       );
     }
+    // The processes of a workload are not a part of the view.
+    this.tracker.untracked();
     const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
     const selected = ofWorkload?.filter((view) => !hosts || hosts.includes(view.host));
     if (selected && selected.length > 0) return selected;
@@ -381,6 +418,8 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   measure(name: string, within: MeasureWindow): Measurement {
+    // Most measures grow with the time.
+    this.tracker.untracked();
     return this.sources.measure(name, { ...within, measuring: this.measuring }, this.names);
   }
 
@@ -389,22 +428,29 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   filled(text: string): string {
-    return expandPlaceholders(text, this.names.text);
+    return expandPlaceholders(text, this.textOfName);
   }
+
+  private readonly textOfName = (name: string, field?: string): string =>
+    this.tracker.compared(() => this.names.text(name, field));
 
   testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean {
     const found = [];
     for (const [matcher, seen] of pairs) {
-      const captures = matchValue(matcher, seen, this.names.text);
+      const captures = matchValue(matcher, seen, this.textOfName);
       if (captures === undefined) return false;
       found.push(captures);
     }
+    // The last check that captures a name decides its value, so none of them can be left out.
+    if (found.some((captures) => Object.keys(captures).length > 0)) this.tracker.untracked();
     Object.assign(this.captured, ...found);
     return true;
   }
 
   endOf(name: string): number {
-    return Math.max(this.countsFrom, this.names.timeOf(name) ?? Number.POSITIVE_INFINITY);
+    return this.tracker.compared(() =>
+      Math.max(this.window.countsFrom, this.names.timeOf(name) ?? Number.POSITIVE_INFINITY),
+    );
   }
 
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {

@@ -10,6 +10,7 @@ import { getOrCreate } from '../../../util/maps.ts';
 import { MAIN_TERMINAL } from '../actions/commands.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { ProcessList } from './process-list.ts';
+import type { ReadTracker, TrackedPart } from './reads.ts';
 
 /** The events that change a process, or the power of a host. */
 export const PROCESS_KINDS: readonly string[] = [
@@ -44,21 +45,31 @@ export class WorldView {
   private readonly publications = new Map<string, Map<string, Published>>();
   /** By lane and pid: what was published at the instant of the start, and so has arrived before it. */
   private readonly early = new Map<string, Published>();
-  /** Incremented when a process or the power of a host changes. */
-  revision = 0;
+  private pausedCount = 0;
+  /** `processes` has the keys of `changes`, and the empty key for all. `power` is by host, `events` by kind. */
+  private readonly parts: Readonly<
+    Record<'processes' | 'paused' | 'power' | 'events', TrackedPart>
+  >;
 
   /** `names`: host names by lane; 0 is the timeline. `maxEvents`: events kept per kind; default: all. */
   constructor(
     timeline: TimelineHost,
+    readonly tracker: ReadTracker,
     private readonly names: readonly string[],
     private readonly plans: readonly HostPlan[],
     private readonly maxEvents: number = Number.POSITIVE_INFINITY,
   ) {
+    this.parts = {
+      processes: tracker.part('processes'),
+      paused: tracker.part('paused'),
+      power: tracker.part('power'),
+      events: tracker.part('events'),
+    };
     for (const name of names.slice(1)) this.powered.add(name);
     timeline.on(EVENT_KIND.started, (record) => this.started(record));
     timeline.on(EVENT_KIND.exited, (record) => {
       // The processes of a host end before it reports the loss of power.
-      if (record.data.signal === 'POWER') this.powered.delete(names[record.lane]!);
+      if (record.data.signal === 'POWER') this.setPower(record.lane, false);
       this.change(record);
     });
     timeline.on(EVENT_KIND.stopped, (record) => this.change(record, { stopped: true }));
@@ -67,23 +78,29 @@ export class WorldView {
       this.change(record, { state: record.data.state as string, rank: record.data.rank as number }),
     );
     timeline.on(PUBLISHED_KIND, (record) => this.published(record));
-    timeline.on(EVENT_KIND.booted, ({ lane }) => {
-      this.revision += 1;
-      this.powered.add(names[lane]!);
-    });
-    timeline.on(EVENT_KIND.poweredOff, ({ lane }) => {
-      this.revision += 1;
-      this.powered.delete(names[lane]!);
-    });
+    timeline.on(EVENT_KIND.booted, ({ lane }) => this.setPower(lane, true));
+    timeline.on(EVENT_KIND.poweredOff, ({ lane }) => this.setPower(lane, false));
   }
 
   /** All running processes, ordered by host and pid. */
   processes(): readonly ProcessView[] {
+    this.parts.processes.read();
     return this.living.all;
   }
 
   running(program: string): readonly ProcessView[] {
+    this.parts.processes.read(`/${program}`);
     return this.byProgram.get(program)?.all ?? [];
+  }
+
+  runningOn(host: string, program: string): readonly ProcessView[] {
+    this.parts.processes.read(`${host}/${program}`);
+    return this.byHost.get(host)?.all.filter((process) => process.program === program) ?? [];
+  }
+
+  get isAnyPaused(): boolean {
+    this.parts.paused.read();
+    return this.pausedCount > 0;
   }
 
   hostOf(lane: number): string {
@@ -91,14 +108,18 @@ export class WorldView {
   }
 
   lastChange(program: string, host = ''): EventPlace | undefined {
-    return this.changes.get(`${host}/${program}`);
+    const key = `${host}/${program}`;
+    this.parts.processes.read(key);
+    return this.changes.get(key);
   }
 
   lastPublished(role: string, host: string): Published | undefined {
+    this.parts.processes.read(`${host}/${role}`);
     return this.publications.get(role)?.get(host);
   }
 
   isPowered(host: string): boolean {
+    this.parts.power.read(host);
     return this.powered.has(host);
   }
 
@@ -106,13 +127,16 @@ export class WorldView {
     if (this.history.has(kind)) return;
     const kept: TraceEvent[] = [];
     this.history.set(kind, kept);
+    this.parts.events.changed(kind);
     timeline.on(kind, (record) => {
       kept.push(this.event(record));
+      this.parts.events.changed(kind);
       if (kept.length > 2 * this.maxEvents) kept.splice(0, kept.length - this.maxEvents);
     });
   }
 
   events(kind: string): readonly TraceEvent[] {
+    this.parts.events.read(kind);
     return this.history.get(kind) ?? [];
   }
 
@@ -151,7 +175,7 @@ export class WorldView {
     const key = `${record.lane}/${record.pid}`;
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
     this.early.delete(key);
-    this.put({
+    this.replace(this.find(record.lane, record.pid), {
       lane: record.lane,
       host,
       pid: record.pid,
@@ -175,7 +199,7 @@ export class WorldView {
     const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
     const published = withHostNames(data.published as Published, nameOf);
     getOrCreate(this.publications, role, () => new Map()).set(this.hostOf(lane), published);
-    this.invalidate();
+    this.processChanged(this.hostOf(lane), role);
     const process = this.find(lane, pid);
     if (!process) {
       this.early.set(`${lane}/${pid}`, published);
@@ -183,20 +207,35 @@ export class WorldView {
     }
     const hasNewDefect = published.defect && published.defect !== process.published.defect;
     const changed = hasNewDefect ? this.changed(record, role) : process.changed;
-    this.put({ ...process, published, changed });
+    this.replace(process, { ...process, published, changed });
   }
 
-  private invalidate(): void {
-    this.revision += 1;
+  private processChanged(host: string, program: string): void {
+    for (const key of ['', `/${program}`, `${host}/${program}`]) this.parts.processes.changed(key);
+  }
+
+  private setPower(lane: number, isOn: boolean): void {
+    const host = this.hostOf(lane);
+    if (this.powered.has(host) === isOn) return;
+    if (isOn) this.powered.add(host);
+    else this.powered.delete(host);
+    this.parts.power.changed(host);
   }
 
   private find(lane: number, pid: number): LivingProcess | undefined {
     return this.byHost.get(this.hostOf(lane))?.all.find((process) => process.pid === pid);
   }
 
-  /** Stores a process, replacing any entry with the same pid. */
-  private put(process: LivingProcess): void {
-    for (const list of this.listsOf(process)) list.put(process);
+  /** A process that starts has no `before`, and one that ends no `after`. */
+  private replace(before: LivingProcess | undefined, after: LivingProcess | undefined): void {
+    if (before && before.program !== after?.program)
+      for (const list of this.listsOf(before)) list.remove(before);
+    if (after) for (const list of this.listsOf(after)) list.put(after);
+    for (const process of [before, after])
+      if (process) this.processChanged(process.host, process.program);
+    if (!before?.stopped && !after?.stopped) return;
+    this.pausedCount += Number(after?.stopped ?? false) - Number(before?.stopped ?? false);
+    this.parts.paused.changed();
   }
 
   private listsOf({ host, program }: LivingProcess): ProcessList<LivingProcess>[] {
@@ -210,9 +249,9 @@ export class WorldView {
 
   private changed({ lane, sequence }: TraceRecord, program: string): EventPlace {
     const place = { hostIndex: lane, sequence };
-    this.invalidate();
     this.changes.set(`${this.names[lane]}/${program}`, place);
     this.changes.set(`/${program}`, place);
+    this.processChanged(this.hostOf(lane), program);
     return place;
   }
 
@@ -222,7 +261,6 @@ export class WorldView {
     const process = this.find(lane, pid);
     if (!process) return;
     const place = this.changed(record, process.program);
-    if (edit) this.put({ ...process, ...edit, changed: place });
-    else for (const list of this.listsOf(process)) list.remove(process);
+    this.replace(process, edit && { ...process, ...edit, changed: place });
   }
 }

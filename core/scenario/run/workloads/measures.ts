@@ -5,7 +5,7 @@ import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { Measurement } from '../../../plugin/checks/measurement.ts';
 import { toMeasurement } from '../../../plugin/checks/measurement.ts';
 import type { Period } from '../../../plugin/declarations/workload.ts';
-import { eventKind } from '../../../plugin/loading/reserved.ts';
+import { BUILT_IN_PLUGINS, eventKind } from '../../../plugin/loading/reserved.ts';
 import { uniqueBy } from '../../../util/lists.ts';
 import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
@@ -52,13 +52,22 @@ export class Measures {
       if (role) this.activePlugins.add(role.plugin);
     });
     const world = context.world(context, 'measures');
+    const watching = [...registry.measures]
+      .filter(([, { definition }]) => definition.onChange)
+      .map(([name, { plugin, definition }]) => ({
+        definition,
+        state: this.states.get(name),
+        // A user's measure may count the calls, or note their times. Ours only follow what they read.
+        reads: BUILT_IN_PLUGINS.includes(plugin) ? view.tracker.reads() : undefined,
+      }));
     let time = 0;
     timeline.watch(new Set(PROCESS_KINDS), (record) => {
       if (record && !registry.roles.has(String(record.data.program ?? record.data.role))) return;
       // An event that was still on its way must not seem to precede a fault.
       time = Math.max(time, record?.time ?? timeline.now);
-      for (const [name, { definition }] of registry.measures) {
-        definition.onChange?.(this.states.get(name), world, time);
+      for (const { definition, state, reads } of watching) {
+        if (!reads) definition.onChange!(state, world, time);
+        else if (!reads.areCurrent) reads.track(() => definition.onChange!(state, world, time));
       }
     });
   }
