@@ -6,19 +6,22 @@ import type { HostCommand, HostProbe } from './control.ts';
 import type { File } from './disk/file.ts';
 import { FileMark } from './file-answers.ts';
 import { EVENT_KIND } from './kinds.ts';
+import { copyOf, isImmutable, isSameAnswer, spliceBetween } from './view-answers.ts';
 
 type Query = Extract<HostCommand, { verb: 'probe' }>;
 
 type WrittenBack = ReturnType<File['writtenBack']>;
 
 const TIMELINE_LANE = 0;
-/** A file is sent whole until its answers have this size together, so that recordings keep their traces. */
+/** A file or a list is sent whole until its answers have this size together, so that recordings keep their traces. */
 const WHOLE_ANSWERS_BYTES = 4_000_000;
 
 interface Watch {
   readonly query: Query;
   /** The fingerprint of the last answer, unless that was only a part. */
   last?: string | undefined;
+  /** The last answer, unless that was the content of a file. */
+  copy?: PlainValue | undefined;
   mark?: FileMark | undefined;
   sentBytes: number;
   writtenBack: WrittenBack | undefined;
@@ -65,6 +68,17 @@ export class Probes {
       return this.report(query, change);
     }
     const answer = this.answer(query.probe);
+    const before = watch.copy;
+    if (before !== undefined && isSameAnswer(answer, before)) {
+      if (isImmutable(answer)) watch.copy = answer;
+      return;
+    }
+    watch.copy = file ? undefined : copyOf(answer);
+    const splice = before && watch.sentBytes > WHOLE_ANSWERS_BYTES && spliceBetween(before, answer);
+    if (splice) {
+      watch.last = undefined;
+      return this.report(query, splice);
+    }
     const now = fingerprint(answer);
     if (now === watch.last) return;
     watch.last = now;

@@ -21,6 +21,7 @@ export { blocksNewConnections, isHeavyLoss } from '../machine/network/links.ts';
 export { compareVersions, type Release } from '../machine/release.ts';
 export { joinBytes } from '../machine/streams.ts';
 export { OutputError } from '../machine/system.ts';
+export { immutable } from '../machine/view-answers.ts';
 export { groupBy } from '../util/lists.ts';
 export { memoize } from '../util/maps.ts';
 export { every, some } from '../util/truth.ts';

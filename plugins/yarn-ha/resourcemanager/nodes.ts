@@ -1,5 +1,6 @@
 /** `RMNodeImpl`: the registered nodes, and the commands queued for each node's next heartbeat response. */
 
+import { immutable } from '../../../core/plugin/internal.ts';
 import { type DaemonProcess, DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import type { NodeReport, NodeState } from '../records/node.ts';
 import { NO_RESOURCES, type Resource } from '../records/resource.ts';
@@ -35,6 +36,7 @@ export class RMNode {
 export class Nodes {
   /** Includes nodes that are gone, until they register again. */
   private readonly all = new Map<string, RMNode>();
+  private running: readonly string[] | undefined;
 
   constructor(
     private readonly process: DaemonProcess,
@@ -49,6 +51,14 @@ export class Nodes {
 
   get present(): readonly RMNode[] {
     return [...this.all.values()].filter(isNodeLive);
+  }
+
+  /** The hosts of the nodes that are RUNNING. A view reads them after every heartbeat. */
+  get runningHosts(): readonly string[] {
+    this.running ??= immutable(
+      this.present.filter(({ state }) => state === 'RUNNING').map(({ host }) => host),
+    );
+    return this.running;
   }
 
   /** Adds a node as RUNNING, or as UNHEALTHY if it has a health report. */
@@ -108,6 +118,7 @@ export class Nodes {
     const { log, sys } = this.process;
     log.info(LOGGER, `${node.nodeId} Node Transitioned from ${node.state} to ${to}`);
     node.state = to;
+    this.running = undefined;
     sys.observe('yarn-ha/node', { node: node.nodeId, state: to });
   }
 }

@@ -91,8 +91,7 @@ export class ResourceManager {
     sys.expose('running-nodes', (): RunningNodesView => {
       const queues = this.active?.context.scheduler.queues;
       if (queues && !takesApplications(queues)) return { areQueuesStopped: true };
-      const nodes = this.active?.context.nodes.present ?? [];
-      return nodes.filter(({ state }) => state === 'RUNNING').map(({ host }) => host);
+      return this.active?.context.nodes.runningHosts ?? [];
     });
     if (this.isHa) await this.transitionToStandby();
     else await this.transitionToActive();

@@ -136,7 +136,7 @@ export class UserCheck {
     // A helper may hide state, so some of the repeats are evaluated too: the first four, the 8th, the 16th and so on.
     if (this.repeats > 4 && !Number.isInteger(Math.log2(this.repeats))) return;
     const verdict = evaluate();
-    const text = this.isDoubted ? '' : comparable(verdict);
+    const text = this.isDoubted ? '' : reads.include(() => comparable(verdict));
     const hasChanged = text !== this.lastVerdict;
     this.lastVerdict = text;
     this.isDoubted ||= isRepeat && hasChanged;

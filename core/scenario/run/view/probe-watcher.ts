@@ -4,6 +4,7 @@ import type { HostProbe } from '../../../machine/control.ts';
 import { type FileContent, type FileGrowth, withGrowth } from '../../../machine/file-answers.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { TraceValue } from '../../../machine/system.ts';
+import { withSplice } from '../../../machine/view-answers.ts';
 import type { Probe } from '../../../plugin/declarations/define.ts';
 import type { TimelineHost } from '../timeline.ts';
 
@@ -63,7 +64,7 @@ export class ProbeWatcher {
     question.answered = true;
     question.answer = isGrowth(question.probe, answer)
       ? withGrowth(question.answer as FileContent, answer)
-      : answer;
+      : (withSplice(question.answer, answer) as TraceValue);
     question.onChange?.();
     // A real host sends quiet answers as events too.
     question.onQuietAnswer?.();

@@ -162,14 +162,16 @@ interface ReconstructionWork {
 
 export class DatanodeDescriptor {
   readonly storages = new Map<string, StorageInfo>();
-  alive = false;
+  private isAlive = false;
+  /** Called when its liveness, its admin state or its storages may have changed. */
+  onChange: (() => void) | undefined;
   /** Monotonic time in ms. */
   lastUpdateMs = 0;
   lastUpdateWall = 0;
   lastBlockReportWall = 0;
   xceivers = 0;
   failedVolumes = 0;
-  adminState: DatanodeInfo['adminState'] = 'Normal';
+  private admin: DatanodeInfo['adminState'] = 'Normal';
   /** Wall-clock time at which the maintenance expires. */
   maintenanceEndsMs = 0;
   upgradeDomain: string | undefined;
@@ -184,6 +186,24 @@ export class DatanodeDescriptor {
   readonly toReconstruct: ReconstructionWork[] = [];
 
   constructor(public registration: DatanodeRegistration) {}
+
+  get alive(): boolean {
+    return this.isAlive;
+  }
+
+  set alive(isAlive: boolean) {
+    this.isAlive = isAlive;
+    this.onChange?.();
+  }
+
+  get adminState(): DatanodeInfo['adminState'] {
+    return this.admin;
+  }
+
+  set adminState(state: DatanodeInfo['adminState']) {
+    this.admin = state;
+    this.onChange?.();
+  }
 
   get uuid(): string {
     return this.registration.uuid;
@@ -260,6 +280,7 @@ export class DatanodeDescriptor {
     this.lastUpdateMs = now;
     this.lastUpdateWall = wall;
     this.xceivers = xceivers;
+    this.onChange?.();
     for (const { type = 'DISK', ...report } of reports) {
       Object.assign(this.storage(report.storageId), report, {
         type,

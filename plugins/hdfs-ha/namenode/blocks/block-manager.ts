@@ -216,6 +216,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
       if (reported.some(({ storageId }) => storageId === id)) continue;
       for (const block of [...storage.blocks]) this.removeStored(block, node);
       node.storages.delete(id);
+      node.onChange?.();
     }
   }
 

@@ -16,6 +16,9 @@ import { BlockReportLeaseManager } from './report-leases.ts';
 
 export const NOT_INCLUDED = 'the host is not in the include-list';
 
+/** More than the rounding errors of times in milliseconds. */
+const ROUNDING_MS = 0.001;
+
 const REPORTED: Readonly<
   Record<DatanodeReportType, (node: DatanodeDescriptor, isDead: boolean) => boolean>
 > = {
@@ -50,6 +53,10 @@ export class DatanodeManager {
   /** How many DataNodes have been declared dead since the start. */
   expiredHeartbeats = 0;
   readonly hosts: HostLists;
+  /** Grows whenever the set of nodes or one of their registrations may change. */
+  registrations = 0;
+  /** Each of these sets collects the nodes that may have changed, until its owner empties it. */
+  readonly changedNodes: Set<DatanodeDescriptor>[] = [];
 
   constructor(
     private readonly sys: System,
@@ -115,6 +122,13 @@ export class DatanodeManager {
     return this.sys.clock.monotonic() - node.lastUpdateMs >= this.settings.staleIntervalMs;
   }
 
+  /** The monotonic time before which a node that sends no heartbeat becomes neither stale nor dead, if it is not yet. */
+  unchangedUntilMs(node: DatanodeDescriptor): number {
+    if (this.isDead(node)) return Number.POSITIVE_INFINITY;
+    const untilStaleMs = this.stale(node) ? this.expiryMs : this.settings.staleIntervalMs;
+    return node.lastUpdateMs + Math.min(untilStaleMs, this.expiryMs) - ROUNDING_MS;
+  }
+
   get racks(): number {
     return new Set(this.live.map(({ rack }) => rack)).size;
   }
@@ -149,6 +163,7 @@ export class DatanodeManager {
       'hdfs.StateChange',
       `BLOCK* registerDatanode: from ${describeRegistration(registration)} storage ${registration.uuid}`,
     );
+    this.registrations++;
     const name = xferAddress(registration);
     const replaced = this.all.filter(
       (node) => node.name === name && node.uuid !== registration.uuid,
@@ -160,6 +175,9 @@ export class DatanodeManager {
     checkRack(rack, name, this.live, this.log);
     const known = this.nodes.get(registration.uuid);
     const node = known ?? new DatanodeDescriptor(registration);
+    node.onChange ??= () => {
+      for (const changed of this.changedNodes) changed.add(node);
+    };
     this.nodes.set(registration.uuid, node);
     if (!node.alive) this.log.info('net.NetworkTopology', `Adding a new node: ${rack}/${name}`);
     if (!known) {

@@ -33,6 +33,7 @@ interface Entry extends HostEntry {
 export class HostLists {
   private included: readonly Entry[] = [];
   private excluded: readonly Entry[] = [];
+  refreshes = 0;
 
   /** If one of the files cannot be read, both lists stay empty. */
   constructor(
@@ -52,6 +53,7 @@ export class HostLists {
   /** Rereads the files. @throws JavaException, leaving the lists unchanged */
   refresh(): void {
     const { includeFile, excludeFile } = this.settings;
+    this.refreshes++;
     if (includeFile.format === 'json') {
       this.included = this.readJson(includeFile);
       this.excluded = this.included.filter(({ state }) => state === 'DECOMMISSIONED');

@@ -1,5 +1,7 @@
 /** A read-only view for probes: the DataNodes that `dfsadmin -report` lists. */
 
+import { immutable, memoize } from '../../../../core/plugin/internal.ts';
+import { DatanodeTable } from '../blocks/datanode-table.ts';
 import type { Namesystem } from './namesystem.ts';
 
 const ADMIN_STATES = {
@@ -10,26 +12,38 @@ const ADMIN_STATES = {
   'In maintenance': 'in-maintenance',
 } as const;
 
-export type DataNodesView = {
-  readonly serving: boolean;
-  readonly nodes: readonly {
-    readonly hostName: string;
-    readonly address: string;
-    /** All values of the check `datanode` that are true of it. */
-    readonly states: readonly string[];
-  }[];
+type NodeView = {
+  readonly hostName: string;
+  readonly address: string;
+  /** All values of the check `datanode` that are true of it. */
+  readonly states: readonly string[];
 };
 
+export type DataNodesView = { readonly serving: boolean; readonly nodes: readonly NodeView[] };
+
 export function exposeDataNodes(ns: Namesystem, isServing: () => boolean): void {
+  const notServing = immutable({ serving: false, nodes: [] });
+  const viewOf = memoize((nodes: readonly NodeView[]) => immutable({ serving: true, nodes }));
+  let table: DatanodeTable<NodeView> | undefined;
   ns.sys.expose('datanodes', (): DataNodesView => {
-    if (!isServing()) return { serving: false, nodes: [] };
-    const { datanodes } = ns.blocks;
-    const nodes = datanodes.report('ALL').map((node) => {
+    if (!isServing()) return notServing;
+    table ??= createTable(ns);
+    return viewOf(table.rows);
+  });
+}
+
+function createTable({ blocks: { datanodes }, sys }: Namesystem): DatanodeTable<NodeView> {
+  return new DatanodeTable<NodeView>(datanodes, {
+    nodes: () => datanodes.report('ALL'),
+    nowMs: () => sys.clock.monotonic(),
+    rowOf(node, before) {
       const { hostName, address } = node.registration;
       const living = datanodes.stale(node) ? ['live', 'stale'] : ['live'];
       const liveness = datanodes.isDead(node) ? ['dead'] : living;
-      return { hostName, address, states: [...liveness, ADMIN_STATES[node.adminState]] };
-    });
-    return { serving: true, nodes };
+      const states = [...liveness, ADMIN_STATES[node.adminState]];
+      // The last state is of another kind than the others, so a list of another length differs too.
+      const isSame = before?.states.every((state, at) => state === states[at]);
+      return before && isSame ? before : { hostName, address, states };
+    },
   });
 }
