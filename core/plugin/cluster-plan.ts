@@ -1,7 +1,7 @@
 /** A cluster before it runs: its hosts, their configuration files and roles. */
 
 import type { Release } from '../machine/release.ts';
-import { memoize } from '../util/maps.ts';
+import { getOrCreate, memoize } from '../util/maps.ts';
 
 /** Maps each configuration file name to the keys that the cluster file sets explicitly, on any host. */
 export type WrittenKeys = Readonly<Record<string, readonly string[]>>;
@@ -65,17 +65,23 @@ export function namesOf({ name, aliases = [] }: Pick<HostPlan, 'name' | 'aliases
 }
 
 /** The hosts of each list by their names and addresses, since thousands of hosts may each look up their masters. */
-const indexes = new WeakMap<readonly HostPlan[], ReadonlyMap<string, HostPlan>>();
-
-/** Returns the first host for which {@link isNamed} holds. The list must not change afterwards. */
-export function findNamed(hosts: readonly HostPlan[], text: string): HostPlan | undefined {
-  if (!indexes.has(hosts)) {
-    const entries = hosts.flatMap((host) =>
-      [host.address, ...namesOf(host)].map((name) => [name.toLowerCase(), host] as const),
-    );
-    indexes.set(hosts, new Map(entries.reverse()));
+const indexOf = memoize((hosts: readonly HostPlan[]) => {
+  const index = new Map<string, HostPlan[]>();
+  for (const host of hosts) {
+    const names = [host.address, ...namesOf(host)].map((name) => name.toLowerCase());
+    for (const name of new Set(names)) getOrCreate(index, name, () => []).push(host);
   }
-  return indexes.get(hosts)!.get(text.toLowerCase().replace(/\.$/, ''));
+  return index;
+});
+
+/** Returns the hosts for which {@link isNamed} holds. The list must not change afterwards. */
+export function allNamed(hosts: readonly HostPlan[], text: string): readonly HostPlan[] {
+  return indexOf(hosts).get(text.toLowerCase().replace(/\.$/, '')) ?? [];
+}
+
+/** Returns the first of {@link allNamed}. */
+export function findNamed(hosts: readonly HostPlan[], text: string): HostPlan | undefined {
+  return allNamed(hosts, text)[0];
 }
 
 const byName = memoize(

@@ -23,7 +23,7 @@ export { joinBytes } from '../machine/streams.ts';
 export { OutputError } from '../machine/system.ts';
 export { immutable } from '../machine/view-answers.ts';
 export { groupBy } from '../util/lists.ts';
-export { memoize } from '../util/maps.ts';
+export { memoize, setOf } from '../util/maps.ts';
 export { every, some } from '../util/truth.ts';
 export { ZOOKEEPER_METHODS } from '../zookeeper/client/calls.ts';
 export type { ClientLogger } from '../zookeeper/client/client-log.ts';

@@ -17,3 +17,6 @@ export function memoize<K extends object, T>(compute: (key: K) => T): (key: K) =
     return results.get(key) as T;
   };
 }
+
+/** The names of a list that never changes, for testing many names against it. */
+export const setOf = memoize((names: readonly string[]): ReadonlySet<string> => new Set(names));

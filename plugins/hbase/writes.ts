@@ -2,7 +2,7 @@
 
 import type { CheckWorld, ProcessView, WritesDefinition } from '../../core/plugin/index.ts';
 import { msg } from '../../core/plugin/internal.ts';
-import { CAN_WRITE, cannotWrite, daemonsInReach } from '../zookeeper/api.ts';
+import { CAN_WRITE, cannotWrite, daemonsInReach, isDaemonInReach } from '../zookeeper/api.ts';
 import { OpenRegions } from './measures/open-regions.ts';
 
 const META = 'hbase:meta';
@@ -12,8 +12,9 @@ const NEEDED_ROLES = ['QuorumPeerMain', 'NameNode', 'DataNode'];
 export const writes: WritesDefinition = {
   kinds: OpenRegions.kinds,
   check(world, client) {
+    const stores = NEEDED_ROLES.map((role) => world.processes(role));
     const servers = daemonsInReach(world, client, 'HRegionServer').filter(
-      (server) => server.state === 'online' && reachesItsStores(server, world),
+      (server) => server.state === 'online' && reachesItsStores(server, stores, world),
     );
     const regions = OpenRegions.of(world);
     const unserved = regions.tablesNotServedBy(servers);
@@ -25,10 +26,13 @@ export const writes: WritesDefinition = {
   },
 };
 
-function reachesItsStores({ host }: ProcessView, world: CheckWorld): boolean {
+function reachesItsStores(
+  { host }: ProcessView,
+  stores: readonly (readonly ProcessView[])[],
+  world: CheckWorld,
+): boolean {
   const works = ({ program, state }: ProcessView) =>
     state !== 'looking' && (program !== 'NameNode' || state === 'active');
-  return NEEDED_ROLES.every(
-    (role) => world.processes(role).length === 0 || daemonsInReach(world, host, role).some(works),
-  );
+  const isUsable = (daemon: ProcessView) => works(daemon) && isDaemonInReach(world, host, daemon);
+  return stores.every((daemons) => daemons.length === 0 || daemons.some(isUsable));
 }

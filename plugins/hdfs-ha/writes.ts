@@ -43,18 +43,14 @@ function checkNameNode({ host }: ProcessView, view: WritesView, client: string, 
     );
   if (view.isInSafeMode)
     return cannotWrite(msg`[hdfs-in-safe-mode] the NameNode on ${host} is in safe mode`);
-  const working = view.targets.filter(({ address, port }) =>
-    world
-      .processes('DataNode')
-      .filter((node) => world.addressOf(node.host) === address)
-      .some(
-        (node) =>
-          node.state === 'serving' &&
-          !node.stopped &&
-          world.reaches(client, node.host, port) &&
-          world.reaches(node.host, host),
-      ),
-  );
+  const serving = world
+    .processes('DataNode')
+    .filter(({ state, stopped }) => state === 'serving' && !stopped);
+  const hostAt = new Map(serving.map((node) => [world.addressOf(node.host), node.host]));
+  const working = view.targets.filter(({ address, port }) => {
+    const node = hostAt.get(address);
+    return node !== undefined && world.reaches(client, node, port) && world.reaches(node, host);
+  });
   if (working.length < view.minReplication)
     return cannotWrite(
       msg`[hdfs-too-few-datanodes] ${working.length} DataNodes could take a block from the NameNode on ${host}, which needs ${view.minReplication}`,

@@ -16,6 +16,7 @@ import {
   render,
   type Text,
 } from '../../core/plugin/internal.ts';
+import { planOf } from './leaders.ts';
 
 type AnswerOf = (daemon: ProcessView) => TraceValue;
 
@@ -31,11 +32,13 @@ export function mayNotWrite(why: Text): Verdict<Truth> {
 
 /** The processes of a role that are not paused, and that a host reaches at their client port. */
 export function daemonsInReach(world: CheckWorld, from: string, role: string): ProcessView[] {
-  return world.processes(role).filter(({ host, stopped, published }) => {
-    const plan = world.cluster.hosts.find(({ name }) => name === host)!;
-    const port = published.ports?.[0] ?? world.roles.get(role)?.port?.(plan);
-    return !stopped && world.reaches(from, host, port);
-  });
+  return world.processes(role).filter((daemon) => isDaemonInReach(world, from, daemon));
+}
+
+export function isDaemonInReach(world: CheckWorld, from: string, daemon: ProcessView): boolean {
+  const { host, program, stopped, published } = daemon;
+  const port = published.ports?.[0] ?? world.roles.get(program)?.port?.(planOf(world, host));
+  return !stopped && world.reaches(from, host, port);
 }
 
 export function askSystems(world: CheckWorld): Probe[] {
@@ -109,7 +112,13 @@ function withoutDoubtful(world: CheckWorld): CheckWorld {
   const reaches: CheckWorld['reaches'] = (from, to, port = 0) =>
     from === to || (world.reaches(from, to, port) && !isBad(from, to, port));
   const isStuck = (host: string) => world.diskFaults(host).some(({ kind }) => kind !== 'slow');
-  const processes: CheckWorld['processes'] = (role) =>
-    world.processes(role).map((one) => (isStuck(one.host) ? { ...one, stopped: true } : one));
-  return Object.create(world, { reaches: { value: reaches }, processes: { value: processes } });
+  const atWorst = (one: ProcessView) => (isStuck(one.host) ? { ...one, stopped: true } : one);
+  const processes: CheckWorld['processes'] = (role) => world.processes(role).map(atWorst);
+  const processesOn: CheckWorld['processesOn'] = (host, role) =>
+    world.processesOn(host, role).map(atWorst);
+  return Object.create(world, {
+    reaches: { value: reaches },
+    processes: { value: processes },
+    processesOn: { value: processesOn },
+  });
 }

@@ -25,9 +25,9 @@ export const writes: WritesDefinition = {
       return cannotWrite(
         msg`[yarn-queues-stopped] all queues of the ResourceManager on ${host} are stopped`,
       );
-    const listed = view.map((name) => findNamed(world.cluster.hosts, name)?.name);
+    const listed = new Set(view.map((name) => findNamed(world.cluster.hosts, name)?.name));
     const hasNode = daemonsInReach(world, host, 'NodeManager').some(
-      (node) => node.state === 'registered' && listed.includes(node.host),
+      (node) => node.state === 'registered' && listed.has(node.host),
     );
     if (hasNode) return CAN_WRITE;
     return cannotWrite(

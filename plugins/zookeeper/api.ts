@@ -16,6 +16,7 @@ export {
   hasPermission,
   homeFolderAliases,
   hostsWithRole,
+  isDaemonInReach,
   isMajority,
   isPlainPath,
   loginEnvironment,

@@ -108,6 +108,8 @@ export interface HoldersWorld extends Pick<QuorumWorld, 'cluster' | 'processes' 
 export interface Membership {
   /** By full event kind: false if the event takes the host's daemon out, true if it takes it back, else undefined. */
   readonly on: Readonly<Record<string, (event: TraceEvent, host: HostPlan) => boolean | undefined>>;
+  /** For kinds whose events concern one host: one of its names. `on` is then not asked about the others. */
+  readonly hostOf?: Readonly<Record<string, (event: TraceEvent) => string>>;
   /** True if a new start is how the daemon comes back. `heal` then starts it although it is out. */
   readonly returnsByStart?: boolean;
 }

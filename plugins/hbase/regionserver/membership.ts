@@ -12,6 +12,7 @@ export const membership: Membership = {
     'process/started': (event, { name }) =>
       event.process === 'HRegionServer' && event.host === name ? true : undefined,
   },
+  hostOf: { 'process/started': ({ host }) => host },
 };
 
 function isAbout({ data }: TraceEvent, host: HostPlan): boolean {

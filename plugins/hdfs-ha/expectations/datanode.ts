@@ -37,19 +37,20 @@ export const datanode = defineExpectation({
   probes: (_, world) => askNameNodes(world, 'datanodes'),
   check({ datanode, is }, world, answers, probes = []) {
     const hosts = hostsWithRole(candidates(datanode), 'DataNode', world);
-    const nameservices = world
-      .groupsOf(NAMENODE)
-      .map((group) => servingView<DataNodesView>(group, { probes, answers }, world));
+    const nameservices = world.groupsOf(NAMENODE).map((group) => {
+      const found = servingView<DataNodesView>(group, { probes, answers }, world);
+      return found && { host: found.host, statesOf: statesIn(found.view, hosts, world) };
+    });
     const serving = nameservices.filter((answer) => answer !== undefined);
     if (serving.length === 0) return noActiveNameNode(hosts.join(', '));
     const results = hosts.map((host) => {
       const truths = nameservices.map((answer) =>
-        answer ? statesOf(host, answer.view, world).includes(is) : 'unknown',
+        answer ? answer.statesOf(host).includes(is) : 'unknown',
       );
       return { host, holds: every(truths) };
     });
-    const seen = serving.flatMap(({ host: nameNode, view }) =>
-      hosts.map((host) => ({ nameNode, host, states: statesOf(host, view, world) })),
+    const seen = serving.flatMap(({ host: nameNode, statesOf }) =>
+      hosts.map((host) => ({ nameNode, host, states: statesOf(host) })),
     );
     const lines = seen.map(
       ({ nameNode, host, states }) =>
@@ -68,10 +69,12 @@ export const datanode = defineExpectation({
   },
 });
 
-function statesOf(host: string, { nodes }: DataNodesView, world: CheckWorld): readonly string[] {
+function statesIn({ nodes }: DataNodesView, hosts: readonly string[], world: CheckWorld) {
+  const wanted = new Set([...hosts, ...hosts.map((host) => world.addressOf(host))]);
+  const own = nodes.filter(({ address, hostName }) => wanted.has(address) || wanted.has(hostName));
+  const byAddress = new Map(own.map((node) => [node.address, node]));
+  const byName = new Map(own.map((node) => [node.hostName, node]));
   // A host that has got a new address is listed under the old one until it registers again.
-  const node =
-    nodes.findLast(({ address }) => address === world.addressOf(host)) ??
-    nodes.findLast(({ hostName }) => hostName === host);
-  return node?.states ?? ['unlisted'];
+  return (host: string): readonly string[] =>
+    (byAddress.get(world.addressOf(host)) ?? byName.get(host))?.states ?? ['unlisted'];
 }

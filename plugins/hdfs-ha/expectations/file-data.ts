@@ -12,6 +12,7 @@ import {
 import {
   blocksNewConnections,
   concat,
+  groupBy,
   matcherToMessage,
   msg,
   type Text,
@@ -30,12 +31,12 @@ export interface Finding {
 
 export function askDataNodes(layout: LayoutView, needsText: boolean, world: CheckWorld): Probe[] {
   const locations = layout.blocks.flatMap((block) => block.locations);
+  const groups = groupBy(locations, ({ address }) => address);
+  const byAddress = new Map(groups.map((group) => [group[0]!.address, group]));
   const withData = needsText && !tooLongForText(layout);
   return world.cluster.hosts.flatMap(({ name: host }) => {
-    const ids = locations
-      .filter(({ address }) => address === world.addressOf(host))
-      .map(({ id }) => id);
-    if (ids.length === 0) return [];
+    const ids = byAddress.get(world.addressOf(host))?.map(({ id }) => id);
+    if (!ids) return [];
     const argument = JSON.stringify({
       poolId: layout.poolId,
       ids,
@@ -52,6 +53,7 @@ function tooLongForText({ blocks }: LayoutView): string | undefined {
 
 export class FileData {
   private readonly dataNodes: readonly ReplicasView[];
+  private readonly hostAt: ReadonlyMap<string, string>;
 
   constructor(
     private readonly layout: LayoutView,
@@ -60,11 +62,15 @@ export class FileData {
     private readonly world: CheckWorld,
   ) {
     this.dataNodes = answers.filter(isReplicasView);
+    const hosts = world.cluster.hosts.map(({ name }) => [world.addressOf(name), name] as const);
+    this.hostAt = new Map(hosts.reverse());
   }
 
   checkReadable(isWanted: boolean, text: Matcher | undefined): Finding {
     const { world } = this;
-    const readers = world.cluster.hosts
+    // Without faults of links, all hosts can read the same.
+    const candidates = world.linkRules().length === 0 ? [] : world.cluster.hosts;
+    const readers = candidates
       .map(({ name }) => name)
       .filter((host) => world.isPowered(host) && this.reaches(host, this.nameNode));
     const failing = readers.filter((host) => this.readFrom(host).unreadableBlock);
@@ -106,10 +112,9 @@ export class FileData {
   }
 
   private readFrom(reader: string): StoredFile {
-    const { world } = this;
     return new StoredFile(this.layout, ({ uuid, address, port }: LocationView) => {
-      const host = world.cluster.hosts.find(({ name }) => world.addressOf(name) === address);
-      if (!host || !this.reaches(reader, host.name, port)) return undefined;
+      const host = this.hostAt.get(address);
+      if (!host || !this.reaches(reader, host, port)) return undefined;
       return this.dataNodes.find((view) => view.uuid === uuid)?.replicas;
     });
   }

@@ -2,15 +2,24 @@
 
 import {
   type CheckWorld,
+  type ClusterPlan,
   defineExpectation,
   type EventPlace,
+  type HostPlan,
   type RoleGroup,
   type Truth,
   t,
   type Verdict,
   type Violation,
 } from '../../../core/plugin/index.ts';
-import { groupBy, joinTexts, msg, render, type Text } from '../../../core/plugin/internal.ts';
+import {
+  groupBy,
+  joinTexts,
+  memoize,
+  msg,
+  render,
+  type Text,
+} from '../../../core/plugin/internal.ts';
 import { mayBeLockedOut, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import { askSystems, checkServing } from '../serving.ts';
@@ -39,29 +48,64 @@ export const cluster = defineExpectation({
     'No command covers all systems. An operator would type those of the checks `process` and `role` for each daemon.',
   kinds: () => [],
   probes: ({ cluster }, world) => (cluster === 'serving' ? askSystems(world) : []),
-  check({ cluster }, world, answers, probes = []) {
+  check(options, world, answers, probes = []) {
+    const { cluster } = options;
     if (cluster === 'serving') return withEvidence(checkServing(world, answers, probes), world);
-    const defects = [
-      ...(cluster === 'whole' ? [...unreadyDaemons(world), ...duplicateLeaders(world)] : []),
+    const hasUnready = cluster === 'whole' && hasUnreadyDaemon(world, searchOf(options));
+    const others = [
+      ...(cluster === 'whole' ? duplicateLeaders(world) : []),
       ...leaderlessRoles(world),
     ];
+    if (hasUnready) return withUnreadyDaemons(world, others);
+    if (others.length > 0) return failureOf(others);
     const lockedOut =
-      defects.length === 0 &&
+      world.linkRules().some(({ blocksNew }) => blocksNew) &&
       world.processes().find((one) => mayBeLockedOut(one, world) && world.leads(one));
     if (lockedOut) {
       const { program, host } = lockedOut;
       const saw = msg`[locked-out-leader] the ${program} on ${host} cannot open new connections to its quorum`;
       return render({ holds: 'unknown' as const, saw });
     }
-    return render({
-      holds: defects.length === 0,
-      saw: joinTexts(defects.map(describe), ', ') || msg`[saw-cluster] the cluster is ${cluster}`,
-      violations: defects.map(({ violation }) => violation),
-      // Report only the first defect, because later roles depend on earlier ones.
-      evidence: defects.slice(0, 1).flatMap(({ changed }) => changed ?? []),
-    });
+    const saw = msg`[saw-cluster] the cluster is ${cluster}`;
+    return render({ holds: true, saw, violations: [], evidence: [] });
   },
 });
+
+function failureOf(defects: readonly Defect[]): Verdict {
+  return render({
+    holds: false,
+    saw: joinTexts(defects.map(describe), ', '),
+    violations: defects.map(({ violation }) => violation),
+    // Report only the first defect, because later roles depend on earlier ones.
+    evidence: defects.slice(0, 1).flatMap(({ changed }) => changed ?? []),
+  });
+}
+
+/** Lists the daemons only if someone asks, since each of thousands that come back is a reason to evaluate. */
+function withUnreadyDaemons(world: CheckWorld, others: readonly Defect[]): Verdict {
+  // The list may change with any daemon, so the verdict must have read them all.
+  for (const role of world.roles.keys()) world.lastChange(role);
+  let failure: Verdict | undefined;
+  const details = () => {
+    failure ??= failureOf([...unreadyDaemons(world), ...others]);
+    return failure;
+  };
+  return {
+    holds: false,
+    get saw() {
+      return details().saw;
+    },
+    get messages() {
+      return details().messages;
+    },
+    get violations() {
+      return details().violations;
+    },
+    get evidence() {
+      return details().evidence;
+    },
+  };
+}
 
 /** The explanation starts from a role without a leader, or else from a daemon that is not ready. */
 function withEvidence(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
@@ -82,29 +126,45 @@ function describe({ violation, deposed = [], among }: Defect): Text {
   return msg`[saw-leads] ${role} leads on ${joinTexts(violation.hosts, msg`[and-on]  and on `)}`;
 }
 
+/** Where a check has last found a daemon that was not ready. It decides only how soon the next one is found. */
+const searchOf = memoize((_options: object) => ({ at: 0 }));
+
+function hasUnreadyDaemon(world: CheckWorld, search: { at: number }): boolean {
+  const { hosts } = world.cluster;
+  for (let tried = 0; tried < hosts.length; tried++, search.at++) {
+    const plan = hosts[search.at % hosts.length]!;
+    const isUnready = (role: string) => defectOn(plan, role, world) !== undefined;
+    if (world.daemonsOn(plan).some(isUnready)) return true;
+  }
+  return false;
+}
+
 function unreadyDaemons(world: CheckWorld): Defect[] {
   return [...world.roles.keys()].flatMap((role) =>
     world.cluster.hosts.flatMap((plan) => {
-      const { name } = plan;
-      const wanted = world.daemonsOn(plan).filter((candidate) => candidate === role).length;
-      if (wanted === 0) return [];
-      const here = processesOf(world, role).filter(({ host }) => host === name);
-      const [defect] =
-        here.length < wanted ? ['gone'] : here.flatMap((one) => defectOf(one, world) ?? []);
-      const changed = world.lastChange(role, name);
-      if (defect === undefined) return [];
-      return { violation: { kind: 'daemon', role, host: name, state: defect }, changed };
+      const state = defectOn(plan, role, world);
+      if (state === undefined) return [];
+      const changed = world.lastChange(role, plan.name);
+      return { violation: { kind: 'daemon', role, host: plan.name, state }, changed };
     }),
   );
+}
+
+function defectOn(plan: HostPlan, role: string, world: CheckWorld): string | undefined {
+  const wanted = world.daemonsOn(plan).filter((candidate) => candidate === role).length;
+  if (wanted === 0 || !world.roles.has(role)) return undefined;
+  const here = world.processesOn(plan.name, role);
+  return here.length < wanted ? 'gone' : here.flatMap((one) => defectOf(one, world) ?? [])[0];
 }
 
 /** Finds roles with more than one leader, which happens while a deposed leader has not yet stepped down. */
 function duplicateLeaders(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {}, electorate }]) => {
+    if (!electorate) return [];
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );
-    if (!electorate || leaders.length < 2) return [];
+    if (leaders.length < 2) return [];
     const groups = leaders.map(({ host, published }) =>
       published.members || published.group !== undefined
         ? originOf(world, role, host)
@@ -131,10 +191,14 @@ function originOf(world: CheckWorld, role: string, host: string): string | RoleG
   return most?.[0] ?? own;
 }
 
+const plannedRoles = memoize(
+  ({ hosts }: ClusterPlan) => new Set(hosts.flatMap(({ roles }) => roles)),
+);
+
 function leaderlessRoles(world: CheckWorld): Defect[] {
   return [...world.roles].flatMap(([role, { standing = {} }]) => {
     const [leading] = Object.keys(standing).filter((state) => standing[state] === 'leads');
-    if (!leading || !world.cluster.hosts.some(({ roles }) => roles.includes(role))) return [];
+    if (!leading || !plannedRoles(world.cluster).has(role)) return [];
     const leaders = processesOf(world, role).filter(
       ({ state = '' }) => standing[state] === 'leads',
     );

@@ -1,7 +1,7 @@
 /** `{ count: leader QuorumPeerMain, is: 1 }`: how many processes match. */
 
 import { defineExpectation, describeSelector, t } from '../../../core/plugin/index.ts';
-import { concat, joinTexts, msg, render, term } from '../../../core/plugin/internal.ts';
+import { concat, joinTexts, msg, render, setOf, term } from '../../../core/plugin/internal.ts';
 import { lastChangeOfCandidate, processesOf } from './subject.ts';
 
 export const count = defineExpectation({
@@ -31,8 +31,8 @@ export const count = defineExpectation({
     const { role, state: wanted } = count.kind === 'role' ? count : {};
     const isIncluded = (name: string) =>
       world.isAmong(count, name) &&
-      (!host || world.hosts(host).includes(name)) &&
-      !(except && world.hosts(except).includes(name));
+      (!host || setOf(world.hosts(host)).has(name)) &&
+      !(except && setOf(world.hosts(except)).has(name));
     const counted =
       role === undefined
         ? []

@@ -7,7 +7,14 @@ import {
   type TraceEvent,
   t,
 } from '../../../core/plugin/index.ts';
-import { concat, matcherToMessage, msg, render, type Text } from '../../../core/plugin/internal.ts';
+import {
+  concat,
+  matcherToMessage,
+  msg,
+  render,
+  setOf,
+  type Text,
+} from '../../../core/plugin/internal.ts';
 import { findEvents, hasFields } from './event-fields.ts';
 import { candidates } from './hosts.ts';
 
@@ -43,7 +50,7 @@ export const event = defineExpectation({
     const ofKind = world.events(kind);
     const hosts = options.host && world.hosts(filterOf(options.host));
     const isWanted = (one: TraceEvent) =>
-      (!hosts || hosts.includes(one.host)) && hasFields(one, fields, world);
+      (!hosts || setOf(hosts).has(one.host)) && hasFields(one, fields, world);
     const found = findEvents(
       ofKind,
       options as EventFilter,

@@ -2,7 +2,7 @@
 
 import type { Truth, Verdict } from '../../../core/plugin/index.ts';
 import { type CheckWorld, describeSelector, type Selector, t } from '../../../core/plugin/index.ts';
-import { every, memoize, msg, some, type Text } from '../../../core/plugin/internal.ts';
+import { every, memoize, msg, setOf, some, type Text } from '../../../core/plugin/internal.ts';
 import { planOf } from '../leaders.ts';
 
 export const HOST_OPTIONS = {
@@ -45,7 +45,7 @@ export function checkedHosts(options: HostOptions, world: CheckWorld, subject?: 
   }
   const among = options.host && !isCounted(subject) ? world.targets(subject, selector) : undefined;
   const hosts = among?.map(({ host }) => host) ?? world.hosts(candidates(subject));
-  return hosts.filter((host) => world.hosts(selector).includes(host));
+  return hosts.filter((host) => setOf(world.hosts(selector)).has(host));
 }
 
 /** `rest`, a rack or a site also has clients and other daemons, which a check of one role does not mean. */

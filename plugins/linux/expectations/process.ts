@@ -20,7 +20,7 @@ import {
   narrowsHosts,
   overHosts,
 } from './hosts.ts';
-import { processesOf, roleOf, subjectConflict } from './subject.ts';
+import { roleOf, subjectConflict } from './subject.ts';
 
 export const process = defineExpectation({
   summary: 'Checks whether a process is running, stopped (paused) or gone',
@@ -89,7 +89,7 @@ function deposedLeader(
   role: string,
   { holdsOn = [] }: Pick<Verdict, 'holdsOn'>,
 ): Verdict['doubt'] {
-  const found = processesOf(world, role).filter(({ host }) => holdsOn.includes(host));
+  const found = holdsOn.flatMap((host) => world.processesOn(host, role));
   const { standing = {} } = world.roles.get(role) ?? {};
   const isDeposed = (view: ProcessView) =>
     standing[view.state ?? ''] === 'leads' && !world.leads(view);
@@ -106,12 +106,11 @@ function checkStates(
   isWanted: (state: string) => boolean,
 ) {
   const program = roleOf(subject);
-  const running = processesOf(world, program);
   const quantifier = subject.kind === 'role' ? subject.quantifier : 'one';
   const isOfEachProcess = quantifier !== 'one' || options['any-host'] !== undefined;
   const seen = checkedHosts(options, world, subject).map((host) => {
     // A host may run several processes of a role. `each`, `any` and `any-host` also see those that are missing.
-    const found = running.filter((view) => view.host === host).map(stateOf);
+    const found = world.processesOn(host, program).map(stateOf);
     const planned = planOf(world, host).roles.filter((role) => role === program).length;
     const isOneGone = found.length === 0 || (isOfEachProcess && found.length < planned);
     const states = isOneGone ? [...found, 'gone'] : found;

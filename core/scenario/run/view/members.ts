@@ -3,6 +3,7 @@
 import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { PUBLISHED_KIND } from '../../../machine/published.ts';
 import type { RoleGroup } from '../../../plugin/checks/observed.ts';
+import { allNamed } from '../../../plugin/cluster-plan.ts';
 import type {
   ClusterPlan,
   HostPlan,
@@ -44,8 +45,13 @@ export class Members {
     on(EVENT_KIND.exited, (event) => this.exited(event));
     timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
     for (const [role, { membership }] of roles) {
-      for (const [kind, isMember] of Object.entries(membership?.on ?? {}))
-        on(kind, (event) => this.update(role, (host) => isMember(event, host)));
+      for (const [kind, isMember] of Object.entries(membership?.on ?? {})) {
+        const hostOf = membership?.hostOf?.[kind];
+        on(kind, (event) => {
+          const hosts = hostOf ? allNamed(cluster.hosts, hostOf(event)) : cluster.hosts;
+          for (const host of hosts) this.update(role, host, isMember(event, host));
+        });
+      }
     }
   }
 
@@ -130,18 +136,14 @@ export class Members {
     this.parts.daemons.changed();
   }
 
-  private update(role: string, isMemberOn: (host: HostPlan) => boolean | undefined): void {
-    for (const host of this.cluster.hosts) {
-      const isMember = isMemberOn(host);
-      const wasMember = !this.hasLeft(host, role);
-      if (isMember === undefined || isMember === wasMember) continue;
-      this.parts.daemons.changed();
-      this.forgetGroups(role);
-      if (isMember) {
-        this.left.delete(`${host.name} ${role}`);
-        this.onReturn?.(host, role);
-      } else this.left.add(`${host.name} ${role}`);
-    }
+  private update(role: string, host: HostPlan, isMember: boolean | undefined): void {
+    if (isMember === undefined || isMember === !this.hasLeft(host, role)) return;
+    this.parts.daemons.changed();
+    this.forgetGroups(role);
+    if (isMember) {
+      this.left.delete(`${host.name} ${role}`);
+      this.onReturn?.(host, role);
+    } else this.left.add(`${host.name} ${role}`);
   }
 }
 

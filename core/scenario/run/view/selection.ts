@@ -8,6 +8,7 @@ import {
 } from '../../../plugin/checks/selector.ts';
 import type { ProcessView } from '../../../plugin/declarations/define.ts';
 import { unique } from '../../../util/lists.ts';
+import { setOf } from '../../../util/maps.ts';
 import type { BoundNames } from './names.ts';
 
 export class SelectionError extends TranslatableError {
@@ -48,8 +49,8 @@ export function resolveHosts(
     case 'all':
       return world.hostNames;
     case 'rest': {
-      const excluded = others ?? world.ofCheck?.lastHit() ?? [];
-      const rest = world.hostNames.filter((name) => !excluded.includes(name));
+      const excluded = new Set(others ?? world.ofCheck?.lastHit());
+      const rest = world.hostNames.filter((name) => !excluded.has(name));
       // A check of no host would hold whatever it says.
       if (rest.length === 0 && !others)
         throw new SelectionError(
@@ -130,7 +131,7 @@ export function matchingProcesses(
       (process) =>
         (state === undefined || process.state === state) &&
         world.isAmong(selector, process.host) &&
-        (hosts === undefined || hosts.includes(process.host)),
+        (hosts === undefined || setOf(hosts).has(process.host)),
     );
 }
 

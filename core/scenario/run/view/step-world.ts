@@ -27,6 +27,7 @@ import type {
 import { BUILT_IN_PLUGINS, eventKind } from '../../../plugin/loading/reserved.ts';
 import { expandPlaceholders } from '../../../plugin/values/placeholders.ts';
 import { unique } from '../../../util/lists.ts';
+import { setOf } from '../../../util/maps.ts';
 import type { Truth } from '../../../util/truth.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { FaultState } from './fault-state.ts';
@@ -297,7 +298,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
   isAmong(selector: Selector, host: string): boolean {
     if (selector.kind !== 'role') return true;
     const { role, among, holds } = selector;
-    if (among && !among.hosts.includes(host)) return false;
+    if (among && !setOf(among.hosts).has(host)) return false;
     if (holds === undefined) return true;
     if (this.sources.userRoles.has(role)) this.tracker.untracked();
     return this.sources.holders.hostsOf(role, holds, this).includes(host);
