@@ -84,7 +84,7 @@ function failureOf(defects: readonly Defect[]): Verdict {
 /** Lists the daemons only if someone asks, since each of thousands that come back is a reason to evaluate. */
 function withUnreadyDaemons(world: CheckWorld, others: readonly Defect[]): Verdict {
   // The list may change with any daemon, so the verdict must have read them all.
-  for (const role of world.roles.keys()) world.lastChange(role);
+  for (const role of world.roles.keys()) world.processes(role);
   let failure: Verdict | undefined;
   const details = () => {
     failure ??= failureOf([...unreadyDaemons(world), ...others]);

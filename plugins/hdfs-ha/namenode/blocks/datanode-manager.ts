@@ -53,7 +53,7 @@ export class DatanodeManager {
   /** How many DataNodes have been declared dead since the start. */
   expiredHeartbeats = 0;
   readonly hosts: HostLists;
-  /** Grows whenever the set of nodes or one of their registrations may change. */
+  /** Grows whenever the set of nodes, or the name or address of one of them, changes. */
   registrations = 0;
   /** Each of these sets collects the nodes that may have changed, until its owner empties it. */
   readonly changedNodes: Set<DatanodeDescriptor>[] = [];
@@ -163,7 +163,6 @@ export class DatanodeManager {
       'hdfs.StateChange',
       `BLOCK* registerDatanode: from ${describeRegistration(registration)} storage ${registration.uuid}`,
     );
-    this.registrations++;
     const name = xferAddress(registration);
     const replaced = this.all.filter(
       (node) => node.name === name && node.uuid !== registration.uuid,
@@ -171,9 +170,12 @@ export class DatanodeManager {
     for (const old of replaced) {
       this.log.info('hdfs.StateChange', `BLOCK* registerDatanode: ${old.name}`);
       this.nodes.delete(old.uuid);
+      this.registrations++;
     }
     checkRack(rack, name, this.live, this.log);
     const known = this.nodes.get(registration.uuid);
+    if (known?.name !== name || known.registration.hostName !== registration.hostName)
+      this.registrations++;
     const node = known ?? new DatanodeDescriptor(registration);
     node.onChange ??= () => {
       for (const changed of this.changedNodes) changed.add(node);
