@@ -1,33 +1,45 @@
 /**
- * `npm run combinations -- SEED COUNT [--from N]`: draws scenarios that combine the words of the language, plays them, and
+ * `npm run combinations -- SEED COUNT [--from N] [--tracked]`: draws scenarios that combine the words of the language, plays them, and
  * prints each broken law. The scenarios and the reports of those that fail stay in .cache/combinations.
+ * `--tracked` asks that law instead of the others.
  */
 
 import { parseArgs } from 'node:util';
-import { drawCombination } from './draw/combination.ts';
-import { type Play, tryCombination } from './try-combination.ts';
+import { ReadTracker } from '../../core/scenario/run/view/reads.ts';
+import { type Combination, drawCombination, drawWatched } from './draw/combination.ts';
+import { differingFields, PlainEvaluation, resultWith } from './plain-evaluation.ts';
+import { type Play, tryCombination, writeInto } from './try-combination.ts';
 
 const FOLDER = '.cache/combinations';
 const MAX_LINE_LENGTH = 300;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { from: { type: 'string', default: '1' } },
+  options: { from: { type: 'string', default: '1' }, tracked: { type: 'boolean' } },
 });
 const [seed = 0, count = 0] = positionals.map(Number);
 const first = Number(values.from);
 if (![seed, count, first].every((number) => Number.isInteger(number) && number > 0)) {
-  process.stderr.write('Usage: npm run combinations -- SEED COUNT [--from N]\n');
+  process.stderr.write('Usage: npm run combinations -- SEED COUNT [--from N] [--tracked]\n');
   process.exit(2);
 }
 
 const built = new URL('../../dist/core/play/index.js', import.meta.url);
 const { play } = (await import(built.href)) as { play: Play };
 
+async function tryTracked({ name, scenario }: Combination) {
+  const path = writeInto(FOLDER, `${name}.yaml`, scenario);
+  const plain = await resultWith(path, new PlainEvaluation());
+  const fields = differingFields(plain, await resultWith(path, new ReadTracker()));
+  return fields.length > 0 ? { law: 'tracked', text: `${fields.join(', ')} differ` } : undefined;
+}
+
 let held = 0;
 for (let index = first; index < first + count; index++) {
-  const combination = drawCombination(seed, index);
-  const broken = await tryCombination(combination, FOLDER, play);
+  const combination = (values.tracked ? drawWatched : drawCombination)(seed, index);
+  const broken = await (values.tracked
+    ? tryTracked(combination)
+    : tryCombination(combination, FOLDER, play));
   if (!broken) {
     held++;
     continue;

@@ -20,13 +20,7 @@ export async function tryCombination(
   folder: string,
   play: Play,
 ): Promise<BrokenLaw | undefined> {
-  const write = (file: string, content: YamlMap) => {
-    writeFileSync(join(folder, file), formatYaml(content));
-    return resolve(folder, file);
-  };
-  mkdirSync(folder, { recursive: true });
-  copyFileSync(USER_PLUGIN_SOURCE, join(folder, USER_PLUGIN));
-
+  const write = (file: string, content: YamlMap) => writeInto(folder, file, content);
   const plain = await playFile(write(`${name}.yaml`, scenario), 'inline', play);
   if (plain.failure || !twin) return judgePlain(plain);
 
@@ -34,6 +28,14 @@ export async function tryCombination(
   const path = write(`${name}.${twin.kind}.yaml`, twin.scenario);
   const executor = twin.kind === 'threads' ? 'threads' : 'inline';
   return judgeTwin(twin.kind, await playFile(path, executor, play), plain);
+}
+
+/** Writes a scenario or a file of steps, and the plugin that it may need. Returns its path. */
+export function writeInto(folder: string, file: string, content: YamlMap): string {
+  mkdirSync(folder, { recursive: true });
+  copyFileSync(USER_PLUGIN_SOURCE, join(folder, USER_PLUGIN));
+  writeFileSync(join(folder, file), formatYaml(content));
+  return resolve(folder, file);
 }
 
 async function playFile(

@@ -3,7 +3,7 @@
 import { dataChecks } from './data.ts';
 import { type Dice, when } from './dice.ts';
 import { type Cluster, hostsOf, type YamlMap } from './model.ts';
-import { drawRole } from './selectors.ts';
+import { drawLeader, drawRole } from './selectors.ts';
 
 /** Checks that watch the whole timeline, and that no fault may break. */
 export function drawWatches(dice: Dice, { client }: Cluster): YamlMap {
@@ -16,6 +16,26 @@ export function drawWatches(dice: Dice, { client }: Cluster): YamlMap {
     ...(dice.chance(10) && { sometimes: { cluster: 'whole' } }),
     ...(dice.chance(10) && { whenever: leadsAgain }),
   };
+}
+
+/** Rules that always hold. Each asks the client when its condition becomes true, and the answer is an event. */
+export function drawRecordingRules(dice: Dice, cluster: Cluster): YamlMap[] {
+  const role = drawRole(dice, cluster);
+  const leader = drawLeader(dice, cluster, role);
+  const checks = [
+    ...['led', 'whole', 'serving'].map((wanted) => ({ cluster: wanted })),
+    ...Array.from({ length: 4 }, () => drawCheck(dice, cluster)),
+    { count: hostsOf(cluster, role), is: hostsOf(cluster, role).length },
+    { event: 'process/exited', host: `any ${role}`, program: role },
+    ...when(!!leader, { process: role, host: leader }),
+    ...when(cluster.hasHdfs, { datanode: 'any DataNode', is: 'stale' }),
+  ];
+  const asksClient = { file: '/etc/hosts', host: cluster.client, exists: true };
+  const conditions = checks.flatMap((check) =>
+    'event' in check ? [check] : [check, { not: check }],
+  );
+  // biome-ignore lint/suspicious/noThenProperty: a word of the language
+  return conditions.map((condition) => ({ when: condition, then: asksClient, within: '45m' }));
 }
 
 /** Any check, for the law that a check and its negation never both hold. */

@@ -2,7 +2,7 @@
 
 import { mapValues } from '../../../core/util/records.ts';
 import { drawMaintenance, drawRollingChange } from './changes.ts';
-import { drawCheck, drawWatches } from './checks.ts';
+import { drawCheck, drawRecordingRules, drawWatches } from './checks.ts';
 import { drawCluster, drawClusterSection } from './cluster.ts';
 import { storeData } from './data.ts';
 import { Dice } from './dice.ts';
@@ -71,6 +71,14 @@ export function hasRollingChange({ timeline }: Scenario): boolean {
 export function drawTwin(seed: number, index: number, kind: TwinKind): Twin {
   const name = `s${seed}-${String(index).padStart(3, '0')}`;
   return { kind, ...drawScenario(new Dice(seed, `combination ${index}`), name, kind) };
+}
+
+/** The scenario of a combination, with rules that put each moment at which one of many checks changes into the trace. */
+export function drawWatched(seed: number, index: number): Combination {
+  const { name, kind, scenario } = drawCombination(seed, index);
+  const dice = new Dice(seed, `combination ${index}`);
+  const whenever = drawRecordingRules(dice.part('rules'), drawCluster(dice, false));
+  return { name: `${name}.watched`, kind, scenario: { ...scenario, whenever } };
 }
 
 function drawScenario(dice: Dice, name: string, twin?: TwinKind): Omit<Twin, 'kind'> {
