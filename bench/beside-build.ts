@@ -8,7 +8,16 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { BUILD } from './places.ts';
 import { CLUSTERS, fileOf } from './play.ts';
-import { ensembleOf, failover, idleHour, largeFile, storm, withDataNodes } from './scenarios.ts';
+import {
+  ensembleOf,
+  failover,
+  fullStackRackLost,
+  idleHour,
+  largeFile,
+  rackLost,
+  storm,
+  withDataNodes,
+} from './scenarios.ts';
 
 export interface Measured {
   readonly cpuMs: number;
@@ -17,7 +26,7 @@ export interface Measured {
 
 export interface BesideBuild {
   readonly name: string;
-  /** Undefined if the other build cannot run it. */
+  /** Undefined if the other build cannot run it, or was not tried. */
   readonly before: Measured | undefined;
   readonly after: Measured;
 }
@@ -32,12 +41,46 @@ export interface Command {
   readonly yaml: string;
   readonly flags: readonly string[];
   readonly repeats?: number;
+  /** Not tried with the other build, which may need hours for it. */
+  readonly isOwnOnly?: boolean;
 }
 
 const sweep = (name: string, yaml: string, seeds: number): Command => ({
   ...{ name: `sweep: ${name}, ${seeds} seeds`, yaml },
   ...{ flags: ['--seeds', `1..${seeds}`], repeats: 1 },
 });
+
+const DEFAULT = [] as const;
+
+const large = (name: string, yaml: string, flags: readonly string[] = INLINE): Command => ({
+  ...{ name: `${name}, ${flags[1] ?? 'default'}`, yaml },
+  ...{ flags, repeats: 1 },
+});
+
+const RACK = large('rack lost: 200 DataNodes', rackLost(200));
+const RACK_BY_DEFAULT = large('rack lost: 200 DataNodes', rackLost(200), DEFAULT);
+const UNWATCHED_RACK = large('rack lost: 200 DataNodes, unwatched', rackLost(200, false));
+const LARGEST_RACK = { ...large('rack lost: 2000 DataNodes', rackLost(2_000)), isOwnOnly: true };
+const STACK = large('full stack: 60 workers', fullStackRackLost());
+const STACK_BY_DEFAULT = large('full stack: 60 workers', fullStackRackLost(), DEFAULT);
+
+/** Commands of this build whose CPU times are compared with each other. */
+const PAIRS = [
+  [RACK, UNWATCHED_RACK],
+  [LARGEST_RACK, RACK],
+  [RACK_BY_DEFAULT, RACK],
+  [STACK_BY_DEFAULT, STACK],
+] as const;
+
+const LABS = ['zk-ensemble', 'ha-hdfs', 'yarn-ha', 'full-stack'].flatMap((folder) =>
+  [INLINE, THREADS].map(
+    (flags): Command => ({
+      name: `lab: ${folder}, ${flags[1]}`,
+      yaml: `${folder}/lab.yaml`,
+      flags,
+    }),
+  ),
+);
 
 /** The commands that docs/evidence/performance.md lists. */
 export const SHOWN_COMMANDS: readonly Command[] = [
@@ -48,9 +91,16 @@ export const SHOWN_COMMANDS: readonly Command[] = [
     ...{ name: `large file: 300 MiB are put, ${flags[1]}`, yaml: largeFile() },
     flags,
   })),
+  RACK,
+  RACK_BY_DEFAULT,
+  UNWATCHED_RACK,
+  LARGEST_RACK,
+  STACK,
+  STACK_BY_DEFAULT,
 ];
 
 const COMMANDS: readonly Command[] = [
+  ...LABS,
   ...[INLINE, THREADS].flatMap((flags) => [
     { name: `HDFS fails over, ${flags[1]}`, yaml: failover(), flags },
     { name: `an idle hour of 3 servers, ${flags[1]}`, yaml: idleHour(), flags },
@@ -82,7 +132,7 @@ export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuil
     const after: Measured[] = [];
     for (let left = command.repeats ?? REPEATS; left > 0; left--) {
       try {
-        before.push(measure(resolve(dist), words));
+        if (!command.isOwnOnly) before.push(measure(resolve(dist), words));
       } catch {
         // An older build may reject a scenario that uses newer features.
       }
@@ -90,6 +140,15 @@ export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuil
     }
     report({ name: command.name, before: before[0] && medians(before), after: medians(after) });
   }
+}
+
+/** The ratios of CPU time within this build, for the pairs that were measured. */
+export function ownRatios(rows: readonly BesideBuild[]): { name: string; ratio: number }[] {
+  const cpuMs = new Map(rows.map(({ name, after }) => [name, after.cpuMs]));
+  return PAIRS.filter((pair) => pair.every(({ name }) => cpuMs.has(name))).map(([one, other]) => ({
+    name: `${one.name} / ${other.name}`,
+    ratio: cpuMs.get(one.name)! / cpuMs.get(other.name)!,
+  }));
 }
 
 function medians(runs: readonly Measured[]): Measured {

@@ -43,6 +43,11 @@ export const DOCUMENTED = {
   large: [
     large('HDFS with 100 DataNodes starts'),
     large('HDFS with 300 DataNodes starts'),
+    large('200 DataNodes lose a rack, and HDFS recovers', 'rack lost: 200 DataNodes, inline'),
+    large('The same without checks', 'rack lost: 200 DataNodes, unwatched, inline'),
+    large('The same with checks and 2,000 DataNodes', 'rack lost: 2000 DataNodes, inline'),
+    large('All systems on 60 workers lose a rack under load', 'full stack: 60 workers, inline'),
+    large('The same with the default executor', 'full stack: 60 workers, default'),
     large('HDFS runs for an hour, with a write every 10 s', '1 h of HDFS under light load'),
     large(
       'HBase with 100 RegionServers and 10,000 regions starts, and loses five servers',

@@ -14,7 +14,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
 import { timeAssess } from './assess.ts';
-import { besideBuild } from './beside-build.ts';
+import { type BesideBuild, besideBuild, ownRatios } from './beside-build.ts';
 import { besideMiniCluster } from './beside-mini-cluster.ts';
 import { besideReal } from './beside-real.ts';
 import { besideSoftware } from './beside-software.ts';
@@ -62,13 +62,17 @@ async function printWorstCases(seeds: number): Promise<void> {
 async function compareWithBuild(dist: string): Promise<void> {
   process.stdout.write('   before      after   ratio      before       after\n');
   const cell = (value: number | undefined, unit: string) =>
-    `${value === undefined ? 'fails' : `${format(value)} ${unit}`} `.padStart(11);
+    `${value === undefined ? '-' : `${format(value)} ${unit}`} `.padStart(11);
+  const rows: BesideBuild[] = [];
   besideBuild(dist, new RegExp(only ?? ''), ({ name, before, after }) => {
+    rows.push({ name, before, after });
     const cpu = cell(before?.cpuMs, 'ms') + cell(after.cpuMs, 'ms');
     const memory = cell(before?.memoryMb, 'MB') + cell(after.memoryMb, 'MB');
     const ratio = before ? `${(after.cpuMs / before.cpuMs).toFixed(2)}x` : '';
     process.stdout.write(`${cpu} ${ratio.padStart(6)} ${memory} ${name}\n`);
   });
+  for (const { name, ratio } of ownRatios(rows))
+    process.stdout.write(`${`${ratio.toFixed(2)}x`.padStart(29)} in this build: ${name}\n`);
   if (!new RegExp(only ?? '').test('assess')) return;
   const [before, after, table] = [
     await timeAssess(0, resolve(dist, 'core/cli/main.js')),

@@ -130,6 +130,52 @@ timeline:
 `;
 }
 
+/** Half of the DataNodes lose power for sixteen virtual minutes, with or without checks that watch the recovery. */
+export function rackLost(dataNodes: number, isWatched = true): string {
+  const checks = `  - { expect: { datanode: b1, is: dead }, within: 20m }
+  - { expect: { hdfs: /greeting, live-replicas: 3 }, within: 20m }`;
+  return `name: a rack of ${dataNodes / 2} DataNodes is lost
+cluster:
+  hosts:
+    "m[1:2]": { roles: [QuorumPeerMain, JournalNode, NameNode, DFSZKFailoverController], rack: /r0 }
+    m3: { roles: [QuorumPeerMain, JournalNode], rack: /r0 }
+    "a[1:${dataNodes / 2}]": { roles: [DataNode], rack: /r1 }
+    "b[1:${dataNodes / 2}]": { roles: [DataNode], rack: /r2 }
+    c1: { rack: /r0 }
+timeline:
+  - { host: c1, run: echo hello | hdfs dfs -put - /greeting }
+  - { fault: power-off, host: rack /r2 }
+${isWatched ? checks : '  - { wait: 15m }'}
+`;
+}
+
+/** All systems on 60 workers in three racks, one of which has no power for five minutes while HBase takes writes. */
+export function fullStackRackLost(): string {
+  const rack = (letter: string, rack: number) =>
+    `"worker-${letter}[01:20].prod.example.com": { roles: [DataNode, NodeManager, HRegionServer], rack: /r${rack} }`;
+  return `name: one rack of three loses power under load
+cluster:
+  hosts:
+    "master-[a:b].prod.example.com":
+      roles: [QuorumPeerMain, JournalNode, NameNode, DFSZKFailoverController, ResourceManager, HMaster]
+      rack: /r0
+    master-c.prod.example.com: { roles: [QuorumPeerMain, JournalNode], rack: /r0 }
+    ${rack('a', 1)}
+    ${rack('b', 2)}
+    ${rack('c', 3)}
+    edge.prod.example.com: { rack: /r0 }
+workloads:
+  rows: { workload: hbase/rows, host: edge.prod.example.com }
+timeline:
+  - { wait: 1m }
+  - { fault: power-off, host: rack /r2 }
+  - { wait: 5m }
+  - { heal: everything }
+  - { expect: { cluster: whole }, within: 10m }
+eventually: { measure: rows.lost, is: 0 }
+`;
+}
+
 /** A client that appends as fast as HDFS lets it. */
 export function appends(): string {
   return `name: one line after another
