@@ -2,6 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { compiledModule } from '../../executor/compiled.ts';
+import { MAX_HOST_THREADS } from '../../executor/default-executor.ts';
 import { ignoreExitRejections, setCurrentExecutor } from '../../executor/fence.ts';
 import { ThreadsExecutor } from '../../executor/threads.ts';
 import { ProgressBoard } from '../../executor/watch.ts';
@@ -30,8 +31,7 @@ export interface RunReport {
   readonly course?: RunCourse | undefined;
 }
 
-/** Clusters with more hosts than this use `LARGE_CLUSTER_THREADS`, since more threads would mostly wait. */
-const MAX_THREADS = 16;
+/** The threads of `--executor threads` for more than `MAX_HOST_THREADS` hosts. */
 const LARGE_CLUSTER_THREADS = 2;
 /** Yield to the event loop once per this many look-ahead windows. A run executes thousands of windows per second. */
 const YIELD_EVERY = 500;
@@ -76,7 +76,7 @@ async function createExecutor(
       worldUrl: compiledModule('core/scenario/run/world.js'),
       specification: spec,
       hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
-      perThread: count > MAX_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
+      perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
       watch,
       abort,
       stateless: areBuiltIn(spec.cluster.plugins),

@@ -25,7 +25,7 @@ import { LastFailedStore } from './last-failed.ts';
 import { printConfig } from './print-config.ts';
 import { ProgressLine } from './progress.ts';
 import { executeRuns } from './session.ts';
-import { type RunSettings, resolveRunSettings } from './settings.ts';
+import { executorOf, type RunSettings, resolveRunSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
 import { slowRunNote } from './slow-run.ts';
 import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
@@ -88,7 +88,7 @@ export async function runCommand(
     seeds: settings.sweep.length > 0 ? settings.sweep : undefined,
     shard: flags.shard,
     sweepId: selection.sweepId,
-    executor: settings.executor,
+    executor: runs[0] ? executorOf(runs[0].scenario, settings) : settings.executor,
     scenarios: runs.map(scenarioRef),
     hostsOf: hostFinder(runs),
     tunedClusters: [...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? []))],

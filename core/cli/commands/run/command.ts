@@ -86,7 +86,7 @@ export const addRun: AddCommand = (program, lazy) =>
       optionWithEnv(
         '--executor <kind>',
         'threads (one per host), inline, or real for the real software (default: threads, or ' +
-          'inline with --seeds)',
+          'inline with --seeds or for more than 16 hosts)',
         readRunExecutor,
       ),
     )

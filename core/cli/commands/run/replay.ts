@@ -11,7 +11,7 @@ import type { RunFlags } from '../../flags/run-flags.ts';
 import { openReporters } from '../../output/reporters.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { executeRuns } from './session.ts';
-import type { RunSettings } from './settings.ts';
+import { executorOf, type RunSettings } from './settings.ts';
 
 /** Returns the exit code. @throws QuorateError serve/no-recording, command-line/together */
 export async function replayCommand(
@@ -40,7 +40,7 @@ export async function replayCommand(
   const pool = new RunPool(1);
   if (flags.trace !== undefined) openOutput(flags.trace.replaceAll('{seed}', String(seed)));
   const reporter = await openReporters(flags);
-  const { executor } = settings;
+  const executor = executorOf(run.scenario, settings);
   const version = packageVersion();
   const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
   const results = await executeRuns([run], info, { settings, reporter, pool, interruption });

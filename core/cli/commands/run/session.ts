@@ -21,7 +21,7 @@ import type { SignalHandler } from '../../signal-handler.ts';
 import type { InteractiveRun } from './interactive-run.ts';
 import { withLaterOutcome } from './later.ts';
 import type { ProgressLine } from './progress.ts';
-import type { RunSettings } from './settings.ts';
+import { executorOf, type RunSettings } from './settings.ts';
 import type { Experiments } from './why.ts';
 
 export interface RunSession {
@@ -131,8 +131,9 @@ async function execute(
 ): Promise<Executed> {
   const { pool, progress, settings, real, reporter, interactiveRun } = session;
   const ref = scenarioRef(planned);
-  const { executor, traceFile, verifyDeterminism, update, timeoutMs } = settings;
+  const { traceFile, verifyDeterminism, update, timeoutMs } = settings;
   const { scenario, seed, cut, recording, sweep = settings.sweep } = planned;
+  const executor = executorOf(scenario, settings);
   if (scenario.skip !== undefined) {
     return { report: skippedResult(scenario, { seed, executor }) };
   }

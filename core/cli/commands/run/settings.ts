@@ -2,7 +2,9 @@
 
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
+import { defaultExecutor } from '../../../executor/default-executor.ts';
 import { formatDuration } from '../../../plugin/values/duration.ts';
+import type { ScenarioModel } from '../../../scenario/model.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 
@@ -13,6 +15,8 @@ export interface RunSettings {
   /** The seeds of a sweep; every scenario runs with each. Empty without a sweep. */
   readonly sweep: readonly number[];
   readonly executor: 'threads' | 'inline' | 'real';
+  /** Whether neither the user nor a sweep has set `executor`, so that the size of each cluster decides. */
+  readonly isDefaultExecutor: boolean;
   readonly jobs: number;
   readonly bail: boolean;
   readonly strict: boolean;
@@ -43,6 +47,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     seeds: sweep.length > 0 ? sweep : single,
     sweep,
     executor: flags.executor ?? (sweep.length > 0 ? 'inline' : 'threads'),
+    isDefaultExecutor: flags.executor === undefined && sweep.length === 0,
     jobs: trace === undefined ? (flags.jobs ?? (alone ? 1 : availableParallelism())) : 1,
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     bail: flags.bail ?? false,
@@ -59,6 +64,13 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
       ...Object.entries(flags.software ?? {}).flatMap((pair) => ['--software', pair.join('=')]),
     ],
   };
+}
+
+export function executorOf(
+  { cluster }: ScenarioModel,
+  { executor, isDefaultExecutor }: RunSettings,
+): RunSettings['executor'] {
+  return isDefaultExecutor ? defaultExecutor(cluster) : executor;
 }
 
 function checkConflicts(flags: RunFlags, command: Command): void {

@@ -1,6 +1,7 @@
 /** Implements `quorate shell`: creates a session from a file and runs it until the user leaves. */
 
 import { QuorateError } from '../../../errors/quorate-error.ts';
+import { defaultExecutor } from '../../../executor/default-executor.ts';
 import { promptAfterFailure } from '../../../interactive/shell/after-failure.ts';
 import { LiveSession } from '../../../interactive/shell/live-session.ts';
 import { loadBaseScenario } from '../../../interactive/shell/load-base.ts';
@@ -27,7 +28,7 @@ import { troublesWithExercises } from '../troubles/log-lines.ts';
 
 export interface ShellFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'> {
   readonly start?: string;
-  readonly executor: 'threads' | 'inline';
+  readonly executor?: 'threads' | 'inline';
   /** The control URL of a running `quorate serve` to attach to. */
   readonly attach?: string;
   readonly token?: string;
@@ -48,7 +49,7 @@ export async function shellCommand(path: string, flags: ShellFlags): Promise<num
       session.live.leave();
       pool.stopAll();
     };
-    const code = await session.run(pool, flags.executor);
+    const code = await session.run(pool, flags.executor ?? defaultExecutor(scenario.cluster));
     return interruption.signal ? SIGNAL_EXIT[interruption.signal] : code;
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error;
@@ -90,7 +91,7 @@ class Session {
   }
 
   /** Returns the exit code. */
-  async run(pool: RunPool, executor: ShellFlags['executor']): Promise<number> {
+  async run(pool: RunPool, executor: 'threads' | 'inline'): Promise<number> {
     const { live, io, scenario, seed, style } = this;
     const options = { seed, executor, keepTrace: false };
     try {
