@@ -11,6 +11,7 @@ import type { Executor, WindowRequest, WindowResult } from './executor.ts';
 import type { Lane } from './lane.ts';
 import { LaneHeap } from './lane-heap.ts';
 import type { Message } from './message.ts';
+import { canDrainNow, drainNow, outsideMicrotasks } from './microtasks.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { TraceLog } from './trace-log.ts';
 
@@ -70,6 +71,8 @@ type Results = readonly WindowResult[];
 const TIMELINE = 0;
 /** The longest window in microseconds, so that a run with one busy lane can still be interrupted. */
 const MAX_WINDOW = 1_000_000;
+/** The most windows in one turn of the event loop, so that the thread still receives messages. */
+const WINDOWS_PER_TURN = 64;
 
 const noKinds = (): boolean => false;
 
@@ -94,29 +97,13 @@ export class Coordinator {
   }
 
   async run(): Promise<RunOutcome> {
-    for (const result of await this.executor.start()) this.applyResult(result);
-    this.applyTimelineResult();
-    const { pace } = this.options;
+    this.applyResults(await this.executor.start());
+    // With a pace or with threads, most windows wait anyway.
+    const isWithoutWaits = this.executor.step !== undefined && !this.options.pace;
+    const advance = () => this.advance();
     for (;;) {
-      for (const message of pace?.take(this.executed, this.agenda.first) ?? []) this.route(message);
-      const next = this.agenda.first;
-      const ended = this.timeline.endedAt ?? Number.POSITIVE_INFINITY;
-      if (ended <= next && ended < Number.POSITIVE_INFINITY) return this.outcome(ended, 'ended');
-      if (next === Number.POSITIVE_INFINITY && !pace)
-        return this.outcome(this.timeline.lane.now + 1, 'idle');
-      const listening = this.options.yieldToEventLoop?.();
-      if (listening) await listening;
-      if (this.options.interrupted(next)) return this.outcome(next, 'interrupted');
-      const waiting = pace?.due(next);
-      if (waiting) {
-        await waiting;
-        continue;
-      }
-      this.log.seal(next);
-      this.windowCount++;
-      const running = this.options.windows === 'heap' ? this.step(next) : this.window(next);
-      for (const result of await running) this.applyResult(result);
-      this.applyTimelineResult();
+      const outcome = await (isWithoutWaits ? outsideMicrotasks(advance) : advance());
+      if (outcome) return outcome;
     }
   }
 
@@ -143,6 +130,34 @@ export class Coordinator {
     return result ? this.log.push(to, result.trace) : [];
   }
 
+  /** Runs some windows. Returns early if the run ends, or has to wait for the returned promise. */
+  private advance(): RunOutcome | Promise<void> | undefined {
+    const { pace } = this.options;
+    for (let left = WINDOWS_PER_TURN; left > 0; left--) {
+      if (pace)
+        for (const message of pace.take(this.executed, this.agenda.first)) this.route(message);
+      const next = this.agenda.first;
+      const ended = this.timeline.endedAt ?? Number.POSITIVE_INFINITY;
+      if (ended <= next && ended < Number.POSITIVE_INFINITY) return this.outcome(ended, 'ended');
+      if (next === Number.POSITIVE_INFINITY && !pace)
+        return this.outcome(this.timeline.lane.now + 1, 'idle');
+      const listening = this.options.yieldToEventLoop?.();
+      if (listening) return listening;
+      if (this.options.interrupted(next)) return this.outcome(next, 'interrupted');
+      const waiting = pace?.due(next);
+      if (waiting) return waiting;
+      this.log.seal(next);
+      this.windowCount++;
+      const running = this.options.windows === 'heap' ? this.step(next) : this.window(next);
+      if (running instanceof Promise || !canDrainNow())
+        return Promise.resolve(running).then((results) => this.applyResults(results));
+      // A program that awaits a promise of its own fails here, in the window in which it did so.
+      drainNow();
+      this.applyResults(running);
+    }
+    return undefined;
+  }
+
   private window(start: number): Results | Promise<Results> {
     const { agenda, timeline } = this;
     const { reach, othersEnd } = this.windowEnds(start);
@@ -164,7 +179,9 @@ export class Coordinator {
 
   /** Fires the first event in `(time, lane)` order. */
   private async step(next: number): Promise<Results> {
-    const lane = this.agenda.before(next + 1).find((due) => this.agenda.timeOf(due) === next)!;
+    const lane = Math.min(
+      ...this.agenda.before(next + 1).filter((due) => this.agenda.timeOf(due) === next),
+    );
     if (lane !== TIMELINE) return [await this.executor.step!(lane, this.takeInbox(lane))];
     this.deliverToTimeline();
     await this.timeline.lane.step();
@@ -192,6 +209,11 @@ export class Coordinator {
 
   private deliverToTimeline(): void {
     for (const message of this.takeInbox(TIMELINE)) this.timeline.lane.deliver(message);
+  }
+
+  private applyResults(results: Results): void {
+    for (const result of results) this.applyResult(result);
+    this.applyTimelineResult();
   }
 
   private applyResult(result: WindowResult): void {

@@ -37,11 +37,11 @@ export class LaneHeap {
     return Math.min(this.timeAt(1), this.timeAt(2));
   }
 
-  /** Returns the lanes that have an event before `end`, in ascending order. */
+  /** Returns the lanes that have an event before `end`, in any order. */
   before(end: number): number[] {
     const due: number[] = [];
     this.collect(0, end, due);
-    return due.length > 1 ? due.sort((a, b) => a - b) : due;
+    return due;
   }
 
   private timeAt(index: number): number {

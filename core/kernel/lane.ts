@@ -10,7 +10,7 @@ import { assert, lastViolation } from './assert.ts';
 import type { PlainValue } from './codec.ts';
 import { FAILED_EVENT } from './failure.ts';
 import type { Message } from './message.ts';
-import { drainMicrotasks } from './microtasks.ts';
+import { canDrainNow, drainMicrotasks, drainNow } from './microtasks.ts';
 import { formatSeconds } from './time.ts';
 import { type Cause, type EventData, type EventRef, TraceWriter } from './trace.ts';
 
@@ -218,7 +218,11 @@ export class Lane {
     this.limit = end;
     while (this.next < this.limit) {
       this.fire();
-      if (this.resolved) return this.runAsync();
+      while (this.resolved) {
+        if (this.held.length > 0 || !canDrainNow()) return this.runAsync();
+        this.resolved = false;
+        drainNow();
+      }
       this.finish();
     }
   }

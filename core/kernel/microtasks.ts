@@ -16,6 +16,7 @@ const CALLBACKS = drain ? 1 : TURNS;
 let scheduledCallbacks = 0;
 let next: Promise<void> | undefined;
 let resolveNext = () => {};
+let mayDrainNow = false;
 
 /** Resolves when all pending microtasks have run, as they would after one iteration of Node's event loop. */
 export function drainMicrotasks(): Promise<void> {
@@ -25,6 +26,37 @@ export function drainMicrotasks(): Promise<void> {
   if (scheduledCallbacks === 0)
     for (; scheduledCallbacks < CALLBACKS; scheduledCallbacks++) realSetImmediate(serveTurns);
   return next;
+}
+
+/**
+ * Calls `work` outside any microtask, where it can use {@link drainNow} and so needs no promise for each event.
+ * In a browser it is called at once, and cannot.
+ */
+export async function outsideMicrotasks<T>(work: () => T | Promise<T>): Promise<T> {
+  if (!drain) return work();
+  return new Promise((resolve, reject) => {
+    realSetImmediate(() => {
+      mayDrainNow = true;
+      try {
+        resolve(work());
+      } catch (error) {
+        reject(error);
+      } finally {
+        mayDrainNow = false;
+      }
+    });
+  });
+}
+
+export function canDrainNow(): boolean {
+  return mayDrainNow;
+}
+
+/** Runs all pending microtasks. Only allowed if {@link canDrainNow}, which is false for these microtasks. */
+export function drainNow(): void {
+  mayDrainNow = false;
+  drain!();
+  mayDrainNow = true;
 }
 
 function serveTurns(): void {

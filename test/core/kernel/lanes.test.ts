@@ -19,7 +19,9 @@ test('the lane heap gives the two earliest times and the due lanes after any upd
         times[lane] = time;
         const [first, second] = [...times].sort((a, b) => (a === b ? 0 : a - b));
         expect([agenda.first, agenda.second]).toEqual([first, second]);
-        expect(agenda.before(10)).toEqual([...times.keys()].filter((key) => times[key]! < 10));
+        expect(agenda.before(10).sort((a, b) => a - b)).toEqual(
+          [...times.keys()].filter((key) => times[key]! < 10),
+        );
       }
     }),
     { seed: 1, numRuns: 200 },

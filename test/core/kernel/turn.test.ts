@@ -1,7 +1,12 @@
 /** One callback serves many turns. Each must still be like a turn of the event loop. */
 
 import { expect, test, vi } from 'vitest';
-import { drainMicrotasks } from '../../../core/kernel/microtasks.ts';
+import {
+  canDrainNow,
+  drainMicrotasks,
+  drainNow,
+  outsideMicrotasks,
+} from '../../../core/kernel/microtasks.ts';
 
 const MANY = 100;
 
@@ -16,6 +21,24 @@ test('all woken code has finished after each turn', async () => {
     await drainMicrotasks();
     expect(finished).toBe(count);
   }
+});
+
+test('outside microtasks, woken code finishes at once, and cannot drain in its turn', async () => {
+  const seen: unknown[] = [];
+  const woken = async () => {
+    for (let hop = 0; hop < 20; hop++) await new Promise((resolve) => process.nextTick(resolve));
+    seen.push(['woken', canDrainNow()]);
+  };
+  await outsideMicrotasks(() => {
+    void woken();
+    drainNow();
+    seen.push(['kernel', canDrainNow()]);
+  });
+  expect(seen).toEqual([
+    ['woken', false],
+    ['kernel', true],
+  ]);
+  expect(canDrainNow()).toBe(false);
 });
 
 test('an unhandled rejection is reported in its own turn', async () => {
