@@ -1,6 +1,7 @@
 /** System calls. They throw in a dead process, and end the run if the caller is not the running process. */
 
 import { getOrCreate } from '../util/maps.ts';
+import { isSameJson } from '../util/records.ts';
 import { type CappedTime, toCappedAnnotation } from './capped.ts';
 import type { Caveat } from './caveat.ts';
 import { MAX_DIAGRAM_ANNOTATIONS, type Shown, toDiagramAnnotation } from './diagram.ts';
@@ -63,6 +64,7 @@ export class ProcessSystem implements System {
   private readonly threads = new Map<string, ProcessThread>();
   private readonly locks = new Map<string, ProcessLock>();
   private readonly sleepers = new PromiseWaiters();
+  private lastPublish: { readonly values: Published; readonly names: number } | undefined;
 
   constructor(
     readonly machine: Host,
@@ -241,6 +243,10 @@ export class ProcessSystem implements System {
     // Past the cache of a JVM, which must not learn a name from this.
     const nameOf = (written: string) => names.hostAt(names.lookUp(written) ?? '')?.name ?? written;
     process.whenRunning(() => {
+      // Daemons publish the same values with every heartbeat.
+      const { lastPublish } = this;
+      if (lastPublish?.names === names.version && isSameJson(values, lastPublish.values)) return;
+      this.lastPublish = { values: JSON.parse(JSON.stringify(values)), names: names.version };
       const text = JSON.stringify({ ...process.published, ...withHostNames(values, nameOf) });
       if (!process.alive || text === JSON.stringify(process.published)) return;
       // This drops undefined values.

@@ -11,3 +11,13 @@ export function mapValues<T, U>(
   const entries = Object.entries(record).map(([key, value]) => [key, change(value, key)]);
   return Object.fromEntries(entries);
 }
+
+/** Whether two values of JSON are equal, whatever the order of their keys. */
+export function isSameJson(a: unknown, b: unknown): boolean {
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, at) => isSameJson(item, b[at]));
+  if (!isRecord(a) || !isRecord(b)) return a === b;
+  const keys = Object.keys(a);
+  const isSameAt = (key: string) => Object.hasOwn(b, key) && isSameJson(a[key], b[key]);
+  return keys.length === Object.keys(b).length && keys.every(isSameAt);
+}

@@ -30,6 +30,7 @@ export class HostNames {
   };
   private file: HostsFile | undefined;
   private changes = -1;
+  private updates = 0;
   private addresses: ReadonlyMap<string, string> = new Map();
 
   /** @param hostsFile returns `/etc/hosts`; if that file is missing, every host name resolves */
@@ -41,6 +42,12 @@ export class HostNames {
     this.peers = indexPeers(peers);
   }
 
+  /** A number that stays the same for as long as all names resolve to the same hosts. */
+  get version(): number {
+    this.refresh();
+    return this.updates;
+  }
+
   hostInLane(lane: number): PeerHost | undefined {
     return this.moved.byLane.get(lane) ?? this.peers.byLane.get(lane);
   }
@@ -48,6 +55,7 @@ export class HostNames {
   /** Changes a host's address. Packets to the old address still reach the host, which ignores them. */
   move(host: string, address: string): void {
     const peer = { ...this.peers.byName.get(host.toLowerCase())!, address };
+    this.updates++;
     this.moved.byLane.set(peer.lane, peer);
     this.moved.byAddress.set(address, peer);
     if (peer.lane === this.self.lane) this.self = peer;
@@ -64,17 +72,20 @@ export class HostNames {
   lookUp(name: string): string | undefined {
     if (isAddress(name)) return name;
     const wanted = name.toLowerCase().replace(/\.$/, '');
-    const file = this.hostsFile();
-    if (file !== this.file || file?.changes !== this.changes) this.reload(file);
+    this.refresh();
     const listed = this.addresses.get(wanted) ?? (wanted === 'localhost' ? LOOPBACK : undefined);
     if (listed !== undefined) return listed;
     const peer = this.peers.byName.get(wanted);
-    return peer && (file === undefined || peer.isOutside)
+    return peer && (this.file === undefined || peer.isOutside)
       ? this.hostInLane(peer.lane)!.address
       : undefined;
   }
 
-  private reload(file: HostsFile | undefined): void {
+  /** Reads `/etc/hosts` again if it has changed. */
+  private refresh(): void {
+    const file = this.hostsFile();
+    if (file === this.file && (file?.changes ?? -1) === this.changes) return;
+    this.updates++;
     const text = file ? new TextDecoder().decode(file.read()) : '';
     if (text !== lastParsed.text) lastParsed = { text, addresses: readHosts(text) };
     this.file = file;
