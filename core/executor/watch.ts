@@ -2,11 +2,9 @@
 
 import type { ProgressListener } from '../kernel/lane.ts';
 
-const TITLE_BYTES = 64;
+const MAX_TITLE_LENGTH = 64;
 const WORDS = 4;
-const SLOT_BYTES = WORDS * 4 + TITLE_BYTES;
-
-const utf8 = new TextEncoder();
+const SLOT_BYTES = WORDS * 4 + MAX_TITLE_LENGTH * 2;
 
 export interface LanePosition {
   readonly lane: number;
@@ -17,13 +15,12 @@ export interface LanePosition {
 
 export class ProgressBoard implements ProgressListener {
   private readonly words: Int32Array;
-  private readonly bytes: Uint8Array;
-  private readonly titles = new Map<number, number>();
+  private readonly characters: Uint16Array;
   private inside = -1;
 
   constructor(readonly shared: SharedArrayBuffer) {
     this.words = new Int32Array(shared);
-    this.bytes = new Uint8Array(shared);
+    this.characters = new Uint16Array(shared);
   }
 
   static forLanes(lanes: number): ProgressBoard {
@@ -35,11 +32,13 @@ export class ProgressBoard implements ProgressListener {
     this.words[at]!++;
     this.words[at + 1] = 1;
     this.inside = lane;
-    if (this.titles.get(lane) === pid) return;
-    this.titles.set(lane, pid);
-    const start = lane * SLOT_BYTES + WORDS * 4;
-    const title = this.bytes.subarray(start, start + TITLE_BYTES);
-    this.words[at + 2] = utf8.encodeInto(process, title).written;
+    if (this.words[at + 3] === pid) return;
+    this.words[at + 3] = pid;
+    const start = (at + WORDS) * 2;
+    const length = Math.min(process.length, MAX_TITLE_LENGTH);
+    for (let index = 0; index < length; index++)
+      this.characters[start + index] = process.charCodeAt(index);
+    this.words[at + 2] = length;
   }
 
   leave(): void {
@@ -50,12 +49,12 @@ export class ProgressBoard implements ProgressListener {
 
   positions(): LanePosition[] {
     const found: LanePosition[] = [];
-    for (let lane = 0; lane * SLOT_BYTES < this.bytes.length; lane++) {
+    for (let lane = 0; lane * SLOT_BYTES < this.shared.byteLength; lane++) {
       const at = (lane * SLOT_BYTES) / 4;
       if (this.words[at + 1] !== 1) continue;
-      const start = lane * SLOT_BYTES + WORDS * 4;
-      const title = this.bytes.slice(start, start + this.words[at + 2]!);
-      found.push({ lane, process: new TextDecoder().decode(title), event: this.words[at]! });
+      const start = (at + WORDS) * 2;
+      const title = this.characters.subarray(start, start + this.words[at + 2]!);
+      found.push({ lane, process: String.fromCharCode(...title), event: this.words[at]! });
     }
     return found;
   }

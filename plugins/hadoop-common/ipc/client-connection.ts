@@ -12,7 +12,7 @@ import type {
   SystemError,
   Timer,
 } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, type Text } from '../../../core/plugin/internal.ts';
 import { joinBytes } from '../bytes-text.ts';
 import { loggerOf } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
@@ -46,6 +46,7 @@ interface PendingCall extends Pending<unknown> {
 
 export class ClientConnection {
   private readonly calls = new Map<number, PendingCall>();
+  private readonly timeoutLabel: Text;
   private reader = new FrameReader();
   private socket: Connection | undefined;
   private isOpen = false;
@@ -71,7 +72,10 @@ export class ClientConnection {
     /** The Kerberos identity. Undefined if security is disabled. */
     private readonly login: KerberosUser | undefined,
     private readonly onGone: () => void,
-  ) {}
+  ) {
+    const { host, port } = id.address;
+    this.timeoutLabel = msg`[no-answer-from] no answer from ${`${host}:${port}`}`;
+  }
 
   /** @throws JavaException the server's exception, or a connection error */
   call(
@@ -236,8 +240,7 @@ export class ClientConnection {
     const readTimeout = pings ? pingIntervalMs : rpcTimeoutMs;
     if (readTimeout <= 0) return;
     const isLast = rpcTimeoutMs > 0 && waited + readTimeout >= rpcTimeoutMs;
-    const { host, port } = this.id.address;
-    const label = msg`[no-answer-from] no answer from ${`${host}:${port}`}`;
+    const label = this.timeoutLabel;
     const origin = { label, key: rpcTimeoutKey, limitMs: rpcTimeoutMs, awaits: this.socket ?? [] };
     this.waiting = this.sys.timer(
       readTimeout,

@@ -100,6 +100,9 @@ export class FrameReader {
   wanted = LENGTH_BYTES;
 
   push(bytes: Uint8Array): MessageDecoder[] {
+    // Nearly every chunk is one whole frame.
+    const size = bytes.length - LENGTH_BYTES;
+    if (this.buffered === 0 && size > 0 && lengthAt(bytes, 0) === size) return [frameIn(bytes)];
     this.chunks.push(bytes);
     this.buffered += bytes.length;
     if (this.buffered < this.wanted) return [];
@@ -114,11 +117,7 @@ export class FrameReader {
         this.wanted = LENGTH_BYTES + length;
         break;
       }
-      if (length > 0) {
-        const frame = new MessageDecoder();
-        frame.feed(joined.subarray(start + LENGTH_BYTES, end));
-        frames.push(frame);
-      }
+      if (length > 0) frames.push(frameIn(joined.subarray(start, end)));
       start = end;
     }
     this.chunks.length = 0;
@@ -126,6 +125,13 @@ export class FrameReader {
     if (this.buffered > 0) this.chunks.push(joined.subarray(start));
     return frames;
   }
+}
+
+function frameIn(bytes: Uint8Array): MessageDecoder {
+  const frame = new MessageDecoder();
+  frame.feed(bytes);
+  frame.at = LENGTH_BYTES;
+  return frame;
 }
 
 /** Little-endian. */

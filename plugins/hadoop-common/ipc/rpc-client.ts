@@ -74,6 +74,8 @@ export class RpcClient {
     const id = connectionId(this.conf, protocol, address, options);
     const baseKey = `${this.user} ${connectionKey(id)}`;
     let server: ServerAddress | undefined;
+    // Kept between calls, since each new string would have to be hashed.
+    let last: { readonly ip: string | undefined; readonly key: string } | undefined;
     return remoteOf<P>((method, params) => {
       const { callId, retryCount } = this.takeCallNumber();
       const failure = this.login?.failure;
@@ -81,7 +83,9 @@ export class RpcClient {
       this.pool.clients.add(this);
       if (!id.resolvesEachConnection) server ??= new ServerAddress(this.sys, address);
       // Proxies with different cached addresses of the server do not share a connection.
-      const key = server ? `${baseKey} ${server.ip}` : baseKey;
+      if (server && (!last || last.ip !== server.ip))
+        last = { ip: server.ip, key: `${baseKey} ${server.ip}` };
+      const key = last?.key ?? baseKey;
       const connection = this.pool.connections.get(key) ?? this.open(key, id, server);
       return connection.call(callId, retryCount, method, params, options.alignment);
     });
@@ -140,9 +144,8 @@ export function remoteOf<P>(
     get: (_target, name) => {
       // Hide `then`, or `await` would mistake the proxy for a promise.
       if (typeof name !== 'string' || name === 'then') return undefined;
-      const method = methods.get(name) ?? ((params: unknown) => call(name, params));
-      methods.set(name, method);
-      return method;
+      if (!methods.has(name)) methods.set(name, (params) => call(name, params));
+      return methods.get(name);
     },
   }) as Remote<P>;
 }
