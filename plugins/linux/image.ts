@@ -109,7 +109,13 @@ function groups(users: readonly string[]): string {
   return `root:x:0:\n${lines.join('')}`;
 }
 
+/** All hosts of a cluster have the same file, which would otherwise be written once for each. */
+const hostsFiles = new WeakMap<readonly ImageHost[], string>();
+
 function hostsFile(hosts: readonly ImageHost[]): string {
-  const lines = hosts.map((host) => `${host.address} ${namesOf(host).join(' ')}\n`);
-  return `127.0.0.1 localhost\n${lines.join('')}`;
+  if (!hostsFiles.has(hosts)) {
+    const lines = hosts.map((host) => `${host.address} ${namesOf(host).join(' ')}\n`);
+    hostsFiles.set(hosts, `127.0.0.1 localhost\n${lines.join('')}`);
+  }
+  return hostsFiles.get(hosts)!;
 }

@@ -149,13 +149,19 @@ export class DirectoryTree {
   }
 
   /** Lists each file once, even if its directory is mounted twice. */
-  files(directory = this.root, seen = new Set<Directory>()): [string, File | ImageFile][] {
-    if (seen.has(directory)) return [];
-    seen.add(directory);
-    return [...directory.entries].flatMap(([name, entry]): [string, File | ImageFile][] => {
-      if (entry instanceof Directory) return this.files(entry, seen);
-      return entry instanceof Link ? [] : [[name, entry]];
-    });
+  files(directory = this.root): [string, File | ImageFile][] {
+    const files: [string, File | ImageFile][] = [];
+    const seen = new Set<Directory>();
+    const visit = (entry: Entry, name: string): void => {
+      if (entry instanceof Link) return;
+      if (!(entry instanceof Directory)) files.push([name, entry]);
+      else if (!seen.has(entry)) {
+        seen.add(entry);
+        entry.entries.forEach(visit);
+      }
+    };
+    visit(directory, '');
+    return files;
   }
 
   private newDirectory(): Directory {

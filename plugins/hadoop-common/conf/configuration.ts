@@ -180,9 +180,12 @@ export class Configuration {
 
   /** The declaration of `key` for a name such as `key.nameservice`. */
   private withoutSuffixes(name: string): HadoopKey<unknown> | undefined {
-    return this.sites
-      .flatMap(({ keys }) => Object.values(keys))
-      .find((key) => key.suffixed && name.startsWith(`${key.name}.`));
+    for (let end = name.lastIndexOf('.'); end > 0; end = name.lastIndexOf('.', end - 1)) {
+      const prefix = name.slice(0, end);
+      const site = this.sites.find(({ keys }) => keys[prefix]?.suffixed);
+      if (site) return site.keys[prefix];
+    }
+    return undefined;
   }
 
   /** Returns the unexpanded value. `name` must be the key's current name, not a deprecated alias. */

@@ -96,7 +96,9 @@ export const workersFile: AdviceDefinition = {
         };
       }
       for (const file of ['workers', 'slaves']) {
-        const lines = (conf[file]?.text ?? '').split('\n');
+        const text = conf[file]?.text ?? '';
+        if (!text.includes('\r')) continue;
+        const lines = text.split('\n');
         const line = lines.findIndex((text) => text.endsWith('\r')) + 1;
         if (line === 0) continue;
         yield {

@@ -83,7 +83,7 @@ export class DatanodeManager {
   /** Finds the DataNode of a registration. @throws UnregisteredNodeException */
   registered(registration: DatanodeRegistration): DatanodeDescriptor | undefined {
     const node = this.nodes.get(registration.uuid);
-    if (node && node.name !== xferAddress(registration)) {
+    if (node && !isAt(node.registration, registration)) {
       throw new JavaException(
         HDFS_EXCEPTION.unregistered,
         `Data node ${describeRegistration(registration)} is attempting to report storage ID ${registration.uuid}. Node ${node.name} is expected to serve this storage.`,
@@ -165,7 +165,7 @@ export class DatanodeManager {
     );
     const name = xferAddress(registration);
     const replaced = this.all.filter(
-      (node) => node.name === name && node.uuid !== registration.uuid,
+      (node) => isAt(node.registration, registration) && node.uuid !== registration.uuid,
     );
     for (const old of replaced) {
       this.log.info('hdfs.StateChange', `BLOCK* registerDatanode: ${old.name}`);
@@ -254,6 +254,10 @@ export class DatanodeManager {
     const listed = all.filter(({ registration }) => hosts.allows(registration));
     return [...listed, ...absent].filter((node) => REPORTED[type](node, this.isDead(node)));
   }
+}
+
+function isAt(node: DatanodeId, { address, xferPort }: DatanodeId): boolean {
+  return node.address === address && node.xferPort === xferPort;
 }
 
 /** `DatanodeRegistration.toString` */

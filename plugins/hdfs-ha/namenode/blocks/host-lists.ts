@@ -3,7 +3,7 @@
  * startup, so a refresh rereads the same files. Entries that do not resolve are dropped.
  */
 
-import type { System } from '../../../../core/plugin/index.ts';
+import { remembered, type System } from '../../../../core/plugin/index.ts';
 import {
   addressOf,
   type HostEntry,
@@ -131,5 +131,7 @@ function matches({ address, port }: Entry, node: DatanodeId): boolean {
 
 /** Whether a reverse look-up of the address succeeds. Always true on a host without `/etc/hosts`. */
 export function hasHostName(sys: System, address: string): boolean {
-  return !sys.disk.exists(HOSTS) || hostsIn(sys.disk.readText(HOSTS)).includes(address);
+  return !sys.disk.exists(HOSTS) || wordsIn(sys.disk.readText(HOSTS)).has(address);
 }
+
+const wordsIn = remembered((text) => new Set(hostsIn(text)));

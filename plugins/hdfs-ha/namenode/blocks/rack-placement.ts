@@ -122,8 +122,8 @@ export function checkRack(
     throw illegalArgument(`Network Location path does not start with /: ${rack}`);
   }
   const depth = rack.split('/').length;
-  const other = live.find((node) => node.rack.split('/').length !== depth);
-  if (!other) return;
+  // All live nodes have passed this check, so the first stands for the others.
+  if (!live[0] || live[0].rack.split('/').length === depth) return;
   const racks = new Set(live.map((node) => node.rack)).size;
   const leaves = live.map(({ path }) => `${path}\n`).join('');
   log.error(
