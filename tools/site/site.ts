@@ -4,7 +4,7 @@
  * beside them.
  */
 
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path/posix';
 import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
@@ -95,6 +95,7 @@ function markdownOf(page: string): Marked {
     if (pages.includes(file)) return `${back}/${htmlOf(file)}${hash}`;
     if (file in found.files) return `${back}/${APP}${fragmentOf(file)}`;
     if (file.startsWith('clusters') && !/\.\w+$/.test(file)) return `${back}/${APP}`;
+    if (statSync(file).isDirectory()) return `${back}/${copyFolder(file)}`;
     copy(file);
     return `${back}/${file}`;
   };
@@ -131,4 +132,15 @@ function copy(file: string): void {
   const path = join(SITE, file);
   mkdirSync(dirname(path), { recursive: true });
   copyFileSync(file, path);
+}
+
+/** Returns the path of a page that lists the files, since a static site shows no folders. */
+function copyFolder(folder: string): string {
+  const names = globSync(['**', '!**/node_modules'], { cwd: folder }).sort();
+  for (const name of names) copy(join(folder, name));
+  const items = names.map((name) => `<li><a href="${name}">${name}</a></li>`);
+  const list = join(folder, 'index.html');
+  const head = `<!doctype html>\n<meta charset="utf-8">\n<title>${folder}</title>`;
+  write(list, `${head}\n<h1>${folder}</h1>\n<ul>\n${items.join('\n')}\n</ul>\n`);
+  return list;
 }
