@@ -23,7 +23,7 @@ import { SignalHandler } from '../../signal-handler.ts';
 import type { AppliedConfig } from '../command.ts';
 import { LastFailedStore } from './last-failed.ts';
 import { printConfig } from './print-config.ts';
-import { ProgressLine } from './progress.ts';
+import { openProgress } from './progress.ts';
 import { executeRuns } from './session.ts';
 import { executorOf, type RunSettings, resolveRunSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
@@ -179,12 +179,6 @@ function watchList(
   );
   const codeFolders = [...new Set(code.map((file) => dirname(file)))];
   return { files: [...new Set([...files, ...code])], code, codeFolders };
-}
-
-function openProgress(): ProgressLine | undefined {
-  const { CI, TERM } = process.env;
-  const watched = process.stderr.isTTY && !CI && TERM !== 'dumb';
-  return watched ? new ProgressLine(process.stderr) : undefined;
 }
 
 function selectFrom(

@@ -10,6 +10,7 @@ import { readRecording } from '../../../serve/read-recording.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { openReporters } from '../../output/reporters.ts';
 import { SignalHandler } from '../../signal-handler.ts';
+import { openProgress } from './progress.ts';
 import { executeRuns } from './session.ts';
 import { executorOf, type RunSettings } from './settings.ts';
 
@@ -43,7 +44,14 @@ export async function replayCommand(
   const executor = executorOf(run.scenario, settings);
   const version = packageVersion();
   const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
-  const results = await executeRuns([run], info, { settings, reporter, pool, interruption });
+  const progress = openProgress();
+  const results = await executeRuns([run], info, {
+    settings,
+    reporter,
+    progress,
+    pool,
+    interruption,
+  });
   const exitCode = await reporter.finish({
     ...results,
     interrupted: interruption.signal,

@@ -67,15 +67,9 @@ export async function executeRuns(
     if (!task) break;
     const ref = scenarioRef(planned);
     await reporter.emit('onScenarioStart', ref);
-    task.follow((step) => {
-      progress?.clear();
-      reporter.notify('onStep', step, ref);
-    });
+    task.follow((step) => reporter.notify('onStep', step, ref));
     const failed = await Promise.race([failures.of(at), task.report.then(() => undefined)]);
-    if (failed) {
-      progress?.clear();
-      await reporter.emit('onScenarioRepeat', failed);
-    }
+    if (failed) await reporter.emit('onScenarioRepeat', failed);
     const executed = await task.report;
     const next = runs[at + 1]?.scenario;
     const judged = judge.judge(executed.report, {
@@ -86,15 +80,14 @@ export async function executeRuns(
     });
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);
     if (experiments?.isDue(planned, report)) {
-      progress?.clear();
       if (!failed) await reporter.emit('onScenarioRepeat', report);
       report = await experiments.explain(planned, report);
     }
     reports.push(report);
-    progress?.clear();
     await reporter.emit('onScenarioEnd', report, executed.chart);
     if (shouldBail(report)) break;
   }
+  progress?.close();
   return { scenarios: reports, notRun: runs.slice(reports.length).map(scenarioRef) };
 }
 
