@@ -185,6 +185,14 @@ export const FILE_ERRORS = {
     message: 'the cluster has no hosts',
     hint: 'Add them: `hosts: { m1: {}, m2: {}, m3: {} }`.',
   },
+  'cluster/too-many-hosts': {
+    message: 'with these hosts, the cluster has more than the limit of {limit}',
+    hint: 'Use fewer hosts. A few workers of each kind and rack usually behave like all of them.',
+  },
+  'cluster/too-many-servers': {
+    message: 'the ensemble has {count} servers, but the limit is {limit}',
+    hint: 'List fewer servers. Most ensembles have 3 or 5.',
+  },
   'cluster/bad-address': {
     message: '`{text}` is not a valid IPv4 address for a host',
     hint: 'Use an address such as `192.168.0.2`, or remove `ip`.',

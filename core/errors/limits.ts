@@ -16,6 +16,8 @@ export const SIZE_LIMITS = {
   pageBytes: { most: 64 * MIB, of: 'bytes in an answer of a running daemon' },
   daemonsAsked: { most: 200, of: 'running daemons that one import asks' },
   answerBytes: { most: MIB, of: 'bytes in an answer to an exercise' },
+  hosts: { most: 10_000, of: 'hosts in a cluster, also in an imported one' },
+  ensemble: { most: 150, of: 'servers in a ZooKeeper ensemble, with its observers' },
   hostRange: { most: 5_000, of: 'hosts in one range, such as `w[1:20]`' },
   matrixCells: { most: 256, of: 'scenarios from one `matrix`' },
   steps: { most: 10_000, of: 'steps in a scenario, with its loops expanded' },

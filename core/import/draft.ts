@@ -1,5 +1,6 @@
 /** Loads drafts of the cluster file during an import, to reuse the loader's validation and merging of files. */
 
+import { SIZE_LIMITS } from '../errors/limits.ts';
 import type { ClusterPlan, HostPlan, NamedHost } from '../plugin/declarations/define.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
@@ -51,10 +52,15 @@ export class DraftLoader {
       words: {},
       conf: layers.ofHost(name),
     }));
-    const { plan } = await this.load({ hosts });
+    // Hosts without roles would all be taken for the servers of one ensemble, whose size is limited.
+    const loaded: HostPlan[] = [];
+    for (let at = 0; at < hosts.length; at += SIZE_LIMITS.ensemble.most) {
+      const { plan } = await this.load({ hosts: hosts.slice(at, at + SIZE_LIMITS.ensemble.most) });
+      loaded.push(...plan.hosts);
+    }
     // Leaves out the files that plugins generate from roles, and the addresses that the loader assigns.
     const sourceFiles = layers.files;
-    const plans = plan.hosts.map((host): HostPlan => {
+    const plans = loaded.map((host): HostPlan => {
       const files = Object.entries(host.conf).filter(([name]) => sourceFiles.has(name));
       return { ...host, address: '', conf: Object.fromEntries(files) };
     });

@@ -1,13 +1,13 @@
 /** The hosts of an import. Files may refer to one host by several names: short, full, in capitals, or by address. */
 
 import { isIPv4 } from 'node:net';
-import { QuorateError } from '../errors/quorate-error.ts';
+import { SIZE_LIMITS } from '../errors/limits.ts';
 import { SELECTOR_KEYWORDS } from '../plugin/checks/selector.ts';
 import type { SourceHost } from './reading.ts';
 
 /** The size assumed for a host group of unknown size: the default replication factor plus one spare host. */
 export const DEFAULT_GROUP_SIZE = 4;
-const MAX_REPLICAS = 5_000;
+const MAX_REPLICAS = SIZE_LIMITS.hostRange.most;
 export const LOCALHOST = 'localhost';
 
 export interface Host {
@@ -32,10 +32,14 @@ export function validHostName(name: string): string {
   return isTaken ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
 }
 
-/** @throws QuorateError import/too-many-hosts */
+/** The import reports it at the place where the source has that group. */
+export class TooManyReplicas {
+  constructor(readonly facts: { name: string; count: number; most: number }) {}
+}
+
+/** @throws TooManyReplicas */
 export function replicaNames(name: string, count: number, first: number): string[] {
-  if (count > MAX_REPLICAS)
-    throw new QuorateError('import/too-many-hosts', { name, count, most: MAX_REPLICAS });
+  if (count > MAX_REPLICAS) throw new TooManyReplicas({ name, count, most: MAX_REPLICAS });
   const length = Number.isNaN(count) ? 1 : count;
   return Array.from({ length }, (_, at) => `${name}-${at + first}`);
 }

@@ -55,6 +55,7 @@ import { readSmallFiles, type SourceContents } from './reading.ts';
 import { restartPoliciesOf } from './restart-policies.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { withStartScripts } from './scripts/start-scripts.ts';
+import { checkHostCount, reportTooManyReplicas } from './size.ts';
 import { isAtStandIn, withTouched } from './stand-ins.ts';
 import { PluginCatalog } from './systems.ts';
 import { loadWithExplicitDaemons, loadWithImpliedRoles } from './write-cluster.ts';
@@ -88,7 +89,8 @@ export async function importCluster(
   const systems = await PluginCatalog.load();
   const read = given
     ? await readRunningCluster(given, options.connectTo ?? [], systems)
-    : ((await readSavedPages(input, systems)) ?? (await readFiles(input, systems)));
+    : ((await readSavedPages(input, systems)) ??
+      (await readFiles(input, systems).catch((error) => reportTooManyReplicas(error, input))));
   const reading = read && withAcceptedValues(input, systems, read);
   if (!reading || input.problems.length > 0)
     return { problems: input.problems, sources: input.sources.texts };
@@ -125,6 +127,7 @@ async function clusterOf(
   const choice = choosePlugins(input.path, systems, reading, sourceWithReleases);
   const { loaded } = choice;
   const hosts = hostsOf(reading, systems, sourceWithReleases);
+  checkHostCount(hosts, input);
   const tell = (step: string) =>
     hosts.all.length >= MANY_HOSTS && options.onProgress?.(`${step} ${hosts.all.length} hosts`);
   tell('compares the files of');
@@ -149,6 +152,7 @@ async function clusterOf(
   );
   const statedRacks = compact([...racked, ...hosts.all].map(({ rack }) => rack));
   const joined = addNamedHosts(hosts, files.named, racked);
+  checkHostCount(hosts, input);
   correctHosts(hosts, corrections, 'address');
   // A host that a plugin has made up is not one that the files know by its address.
   const writtenNames = new Set(written.named.map(({ name }) => name));

@@ -26,6 +26,7 @@ import type { ConfOrigins } from './check/origins.ts';
 import { readPrograms } from './check/programs.ts';
 import type { ScopeContext, StepSources } from './check/scope-context.ts';
 import { asList, entryOf, expectMap, scalarsAt } from './check/shape.ts';
+import { ClusterTooLarge } from './check/size.ts';
 import { overrideProductVersions } from './check/software.ts';
 import { readStages, type Stages } from './check/stages.ts';
 import { addedVoters, pluginsWithoutDaemons } from './check/surprises.ts';
@@ -173,6 +174,7 @@ export class ClusterLoader {
       const cluster = { model, root, registry, stages, origins, claims, without, written };
       return { ...cluster, warnings: found, ...(imported && { imported }) };
     } catch (error) {
+      if (error instanceof ClusterTooLarge) return void this.problem(error.problem);
       if (!(error instanceof InvalidConfValue)) throw error;
       const { at, message: why } = error;
       const place = warnings.placeOf(at, origins);
@@ -188,16 +190,12 @@ export class ClusterLoader {
   ): Promise<MergedCluster | undefined> {
     const [map] = maps;
     if (entryOf(map, 'source')) return this.#corrected(maps, layers);
-    if (!entryOf(map, 'extends')) {
-      layers.add(map);
-      return { map };
-    }
+    if (!entryOf(map, 'extends')) return layers.add(map) ? { map } : undefined;
     const [path] = scalarsAt(map, 'extends', this);
     const below = path && this.#clusterFile(path, chain);
     const base =
       below && (await this.#extended([below.root, ...maps], [...chain, below.file], layers));
-    if (!base) return undefined;
-    layers.add(map);
+    if (!base || !layers.add(map)) return undefined;
     return { ...base, map: mergeClusters(base.map, map) };
   }
 
@@ -220,7 +218,7 @@ export class ClusterLoader {
     const base = read && 'text' in read ? readYaml(file, read.text).root : undefined;
     if (base?.kind !== 'map') return report(this, 'cluster/source-not-imported', {}, path.at);
     layers.addImported(base);
-    layers.add(map, imported?.isOtherVersion);
+    if (!layers.add(map, imported?.isOtherVersion)) return undefined;
     return { map: mergeClusters(base, map), imported };
   }
 

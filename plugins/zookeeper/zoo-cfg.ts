@@ -94,6 +94,7 @@ export const zooCfg: ConfigurationFile = {
   factsOf: undeclaredFacts,
   bearsOnRecovery: (key) => isNotedProperty(key) || key === 'oraclePath',
   reads: (name) => isNotedProperty(name) || UNDECLARED_KEYS.test(name) || VARIABLES.test(name),
+  ensemble: listedServers,
   beside: myidFile,
 };
 
@@ -116,6 +117,14 @@ export function zooCfgKeys({ conf }: Host): Readonly<Record<string, string>> {
 /** The `server.N` keys of the host's `zoo.cfg`, with their values. */
 export function serverEntries(host: Host): [key: string, value: string][] {
   return Object.entries(zooCfgKeys(host)).filter(([key]) => key.startsWith('server.'));
+}
+
+/** The `server.N` keys of the dynamic file if there is one, or else of `zoo.cfg`. */
+function listedServers(conf: HostPlan['conf']): { file: string; keys: string[] } {
+  const own = conf['zoo.cfg']!;
+  const path = own.keys.dynamicConfigFile?.trim();
+  const { name, text } = Object.values(conf).find((file) => file.path === path) ?? own;
+  return { file: name, keys: [...new Set(text.match(/(?<=^[ \t]*)server\.\d+/gm))] };
 }
 
 /** The hosts that run a server. */

@@ -67,6 +67,8 @@ export interface ConfigurationFile {
   readonly closed?: boolean;
   /** Validates the file as a whole. Returns one sentence per problem. */
   check?(keys: ReadonlyMap<string, string>): readonly string[];
+  /** Returns the keys that list the servers of an ensemble, and the one of a host's files that has them. Their number is limited. */
+  ensemble?(conf: HostPlan['conf']): { readonly file: string; readonly keys: readonly string[] };
   /** Returns extra files that are derived from this file, such as `myid`: path -> text. */
   beside?(host: HostPlan): Readonly<Record<string, string>>;
 }

@@ -1,6 +1,7 @@
 /** Ranges in the names of hosts, as in Ansible's inventories: `w[1:20]`, `w[01:20:2]`, `db-[a:c]`. */
 
 import { SIZE_LIMITS } from '../../errors/limits.ts';
+import { msg } from '../../errors/message.ts';
 import { type ProblemSink, report } from './problem.ts';
 import type { Span } from './source.ts';
 
@@ -28,7 +29,7 @@ export function expandRanges(text: string, at: Span, to: ProblemSink): string[] 
   const limit = SIZE_LIMITS.hostRange.most;
   if (count > limit) {
     const facts = { what: `\`${text}\``, count, things: 'hosts', limit };
-    return report(to, 'language/too-many', facts, at);
+    return report(to, 'language/too-many', facts, at, msg`[shorten-range] Shorten the range.`);
   }
   let names = [''];
   for (const { count: length, textAt } of parts)

@@ -3,6 +3,7 @@
  * changes the earlier one, whether that is in the extended cluster or in a range of the same file.
  */
 
+import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { expandRanges, hasRange } from '../../plugin/values/host-range.ts';
 import { didYouMean, unknownNameHint } from '../../plugin/values/names.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
@@ -40,15 +41,16 @@ export class HostLayers {
   }
 
   /**
-   * Takes the hosts of one file. The file that it extends must come before it.
+   * Takes the hosts of one file. The file that it extends must come before it. Returns false after
+   * reporting why some hosts are missing, since all that refers to them would be reported too.
    * @param mayLackHosts true if it corrects another version of its source
    */
-  add(cluster: MapNode, mayLackHosts = false): void {
+  add(cluster: MapNode, mayLackHosts = false): boolean {
     const isCorrection = entryOf(cluster, 'source') !== undefined;
     const isExtension = entryOf(cluster, 'extends') !== undefined;
     if (isExtension) this.noteFirstRoles(cluster);
     this.correctOwnFiles(cluster);
-    for (const entry of hostEntries(cluster).flatMap((written) => this.expand(written))) {
+    const addHost = (entry: MapEntry) => {
       const earlier = this.hosts.get(entry.key);
       if (earlier) this.change(earlier, entry);
       else if (isCorrection && !listsRoles(entry.value)) {
@@ -57,7 +59,18 @@ export class HostLayers {
         this.hosts.set(entry.key, entry);
         if (isExtension) this.added.push(entry);
       }
+    };
+    const limit = SIZE_LIMITS.hosts.most;
+    let isComplete = true;
+    for (const written of hostEntries(cluster)) {
+      const entries = this.expand(written);
+      isComplete &&= entries.length > 0;
+      if (isComplete) for (const entry of entries) addHost(entry);
+      if (this.hosts.size <= limit) continue;
+      report(this.reporter, 'cluster/too-many-hosts', { limit }, written.keyAt);
+      return false;
     }
+    return isComplete;
   }
 
   /** Puts the hosts into the merged cluster. A `hosts:` of the wrong shape stays, so that it is reported. */

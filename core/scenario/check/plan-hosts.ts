@@ -30,6 +30,7 @@ import type { HostSource } from './hosts.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import { type ConfOrigins, type FileOrigins, traceKeyOrigins } from './origins.ts';
 import { entryOf } from './shape.ts';
+import { checkEnsembleSize } from './size.ts';
 import { type WiredCluster, wireRoles } from './wiring.ts';
 
 export interface ClusterSource extends ConfContext {
@@ -208,7 +209,9 @@ function planFiles(
     );
     return [name, buildConfFile(name, layers, at, readContext)] as const;
   });
-  return Object.fromEntries(plans);
+  const conf = Object.fromEntries(plans);
+  checkEnsembleSize(host, conf, context);
+  return conf;
 }
 
 /** Asks the plugins for their default configuration, given the roles and the keys that the cluster sets. */
