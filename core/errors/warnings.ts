@@ -171,6 +171,10 @@ export const WARNINGS = {
     message: 'it had nothing to check: {why}',
     hint: 'Check the spelling, or add the step that could make it fail.',
   },
+  'check/missing-dollar': {
+    message: '`{written}` has no `$`, so it stays as it is written; for the value, write `{meant}`',
+    hint: 'Add the `$`. If the braces are meant as text, choose a name that the scenario does not use.',
+  },
   'check/random-hosts': {
     message: '`{selector}` is picked by the seed here, and the other hosts are not watched',
     hint: 'Write `each` to watch all of them, or bind the pick with `let`.',

@@ -6,6 +6,7 @@ import type { LanePosition, ProgressBoard } from '../executor/watch.ts';
 import { blankFailure, blankResult } from './blank.ts';
 import type { ScenarioModel, Step } from './model.ts';
 import type { Failure, ScenarioResult, StepResult } from './result.ts';
+import { placeInUsersFile } from './set-up-place.ts';
 
 export interface AbortedRun {
   readonly scenario: ScenarioModel;
@@ -38,8 +39,9 @@ export function abortedFailure(
   const current =
     firstUnfinished(scenario.setup, '0.', ended) ?? firstUnfinished(scenario.timeline, '', ended);
   const { code, message, exit, detail } = error;
+  const { at } = placeInUsersFile(scenario, { at: current?.step.at ?? scenario.at });
   return render({
-    ...blankFailure({ kind: code, by: code, message, at: current?.step.at ?? scenario.at }),
+    ...blankFailure({ kind: code, by: code, message, at }),
     message: messageAt(error, 'message'),
     step: current?.path,
     atMs: timeMs,

@@ -23,6 +23,7 @@ import { syntheticSpan } from './load/plain.ts';
 import { readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
 import { createStepsLoader, isQuorateStepsFile, isStepsFile } from './load/steps-files.ts';
+import { withDollarHint } from './missing-dollar.ts';
 import { misspeltCommands } from './misspelt-command.ts';
 import { allSteps, type ClusterModel, type ScenarioModel } from './model.ts';
 import {
@@ -135,7 +136,7 @@ export async function loadFiles(
     stepsFiles,
     unread,
     params,
-    problems: sortProblems(problems),
+    problems: sortProblems(problems).map((found) => withDollarHint(found, sources.texts)),
     warnings: sortProblems(details.flatMap(warningsOf)),
     sources: sources.texts,
     registries: new Map(used.map(({ model, registry }) => [model, registry])),

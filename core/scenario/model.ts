@@ -31,6 +31,8 @@ export interface ScenarioModel extends Watches {
   readonly file: string;
   readonly name: string;
   readonly at: Span;
+  /** The key `cluster`. Recordings of earlier releases lack it. */
+  readonly clusterAt?: Span | undefined;
   readonly note: string | undefined;
   readonly tags: readonly string[];
   /** Matrix variable -> its value in this scenario, formatted on one line. Empty without `matrix`. */

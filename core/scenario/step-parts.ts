@@ -144,4 +144,6 @@ export interface CheckWarning {
   /** The text of the check. */
   readonly check: string;
   readonly problem: Problem;
+  /** It only informs, also with `--strict`. */
+  readonly isMinor?: boolean;
 }

@@ -7,7 +7,13 @@ import { concat, msg, type Text } from '../../errors/message.ts';
 import { builtInPluginOf } from '../loading/reserved.ts';
 import { hasRange } from '../values/host-range.ts';
 import { didYouMean, findHostByName, formatSuggestion, nearest } from '../values/names.ts';
-import { checkPlaceholders, findPlaceholders } from '../values/placeholders.ts';
+import {
+  checkPlaceholders,
+  findBarePlaceholders,
+  findPlaceholders,
+  missingDollarHint,
+  type Placeholder,
+} from '../values/placeholders.ts';
 import { formatList, type ProblemSink, report } from '../values/problem.ts';
 import type { ScalarNode, SourceNode, Span } from '../values/source.ts';
 import type { ReadContext } from '../values/type.ts';
@@ -97,6 +103,9 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
         msg`[not-defined-parameter] \`${name}\` is not defined; a parameter is written \`\${{ params.${name} }}\``;
     return reportBadSelector(context, `\`${text}\``, node.at, hint || undefined);
   }
+  const [bare] = findBarePlaceholders(text);
+  if (bare)
+    return reportBadSelector(context, `\`${text}\``, node.at, bracesHint(text, bare, context));
   if (text.includes(',')) {
     const hint = msg`[use-list-several] use a list for several hosts: \`[${text.split(/\s*,\s*/).join(', ')}]\``;
     return reportBadSelector(context, `\`${text}\``, node.at, hint);
@@ -127,6 +136,20 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
     locationHint(text, context) ??
     hostHint(text, context);
   return report(context, 'language/unknown-host', { text }, node.at, hint);
+}
+
+/** For `{{ name }}` without `$`. A name that stands for hosts needs no braces at all. */
+function bracesHint(
+  text: string,
+  { start, end, name, field }: Placeholder,
+  context: ReadContext,
+): Text {
+  const isWhole = end - start === text.length;
+  const isHosts =
+    context.boundKind?.(name) === 'selector' || (field === undefined && context.loopValue?.(name));
+  return isWhole && isHosts
+    ? msg`[use-without-braces] use \`${name}\` without braces`
+    : missingDollarHint(text.slice(start, end));
 }
 
 /** Returns the placeholder if the text is nothing but `${{ name }}` of a text, or `${{ step.stdout }}`. */

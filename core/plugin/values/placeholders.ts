@@ -27,8 +27,46 @@ const PLACEHOLDER_FIELDS: Readonly<Record<BoundKind, readonly string[]>> = {
 
 const PLACEHOLDER = /\$\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g;
 
+const WITHOUT_DOLLAR = /(?<!\$)\{\{\s*([\w-]+)(?:\.([\w-]+))?\s*\}\}/g;
+
 export function findPlaceholders(text: string): Placeholder[] {
-  return [...text.matchAll(PLACEHOLDER)].map((match) => {
+  return findAll(text, PLACEHOLDER);
+}
+
+/** Finds `{{ name }}`. That is plain text, since templates of other tools look so. */
+export function findBarePlaceholders(text: string): Placeholder[] {
+  return findAll(text, WITHOUT_DOLLAR);
+}
+
+/** Those that would have a value here if they had their `$`. */
+export function findMissingDollars(text: string, context: ReadContext): Placeholder[] {
+  return findBarePlaceholders(text).filter(({ name, field }) =>
+    name === 'params' || name === 'matrix'
+      ? field !== undefined
+      : context.loopValue?.(name) !== undefined || context.bound.has(name),
+  );
+}
+
+export function missingDollarHint(written: string): Text {
+  return msg`[dollar-missing] a placeholder begins with \`$\`: write \`${`$${written}`}\``;
+}
+
+export function noteMissingDollar(
+  node: ScalarNode,
+  { start, end, name, field }: Placeholder,
+  context: ReadContext,
+  isMinor: boolean,
+): void {
+  const written = node.text.slice(start, end);
+  const kind = context.boundKind?.(name);
+  const [usualField] = kind && field === undefined ? PLACEHOLDER_FIELDS[kind] : [];
+  const meant = usualField ? `\${{ ${name}.${usualField} }}` : `$${written}`;
+  const place = { ...node, text: written, at: substringSpan(node, start, end - start) };
+  context.note?.('check/missing-dollar', { written, meant }, place, undefined, isMinor);
+}
+
+function findAll(text: string, pattern: RegExp): Placeholder[] {
+  return [...text.matchAll(pattern)].map((match) => {
     const [whole, name = '', field] = match;
     return { start: match.index, end: match.index + whole.length, name, field };
   });
@@ -54,6 +92,8 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
   }
   for (const placeholder of found)
     isValid = checkPlaceholder(node, placeholder, context) && isValid;
+  for (const bare of findMissingDollars(node.text, context))
+    noteMissingDollar(node, bare, context, true);
   return isValid;
 }
 

@@ -39,8 +39,8 @@ export interface ReadContext {
    * a problem. Absent where captures are not allowed.
    */
   capture?(name: string, wildcard: string, at: Span): boolean;
-  /** Warns that a valid check proves less than it seems to say. */
-  note?(code: WarningCode, facts: Facts, node: SourceNode): void;
+  /** Warns that a valid check proves less than it seems to say. A minor note does not fail `--strict`. */
+  note?(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text, isMinor?: boolean): void;
   /** Returns the current value of a loop variable (`each`). Titles then show it in place of `usedIn`. */
   loopValue?(name: string, usedIn?: SourceNode): SourceNode | undefined;
   /** Explains why a name that is defined elsewhere is not in scope here. */

@@ -27,6 +27,7 @@ import type {
 } from '../../plugin/values/source.ts';
 import type { DocumentChecker } from '../document-schemas.ts';
 import type { Sources } from '../load/sources.ts';
+import { knownKeyHint, unknownKeyHint } from './misplaced-key.ts';
 import { asList } from './shape.ts';
 
 /** One layer of a configuration file: either the complete content, or keys that override lower layers. */
@@ -86,11 +87,15 @@ export function readConf(
 
 function readFiles(map: MapNode, context: ConfContext, host: string | undefined): Files {
   const files: Files = new Map();
-  for (const { key, keyAt, value } of map.entries) {
+  for (const entry of map.entries) {
+    const { key, keyAt, value } = entry;
     const known = context.registry.configurationFiles.has(key) || key.startsWith('/');
     if (!known) {
       const names = [...context.registry.configurationFiles.keys()];
-      const hint = didYouMean(key, names);
+      const hint =
+        knownKeyHint(entry, context.registry) ??
+        didYouMean(key, names) ??
+        unknownKeyHint(entry, context.registry);
       report(context.reporter, 'cluster/unknown-conf', { name: key }, keyAt, hint);
       continue;
     }

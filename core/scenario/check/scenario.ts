@@ -77,6 +77,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
     file,
     name: `${name}${source.title}`,
     at: (entryOf(root, 'name') ?? root.entries[0])?.keyAt ?? root.at,
+    clusterAt: entryOf(root, 'cluster')?.keyAt,
     note: read('note'),
     tags: read('tags') ?? [],
     cell,

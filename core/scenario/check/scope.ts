@@ -71,9 +71,13 @@ export class Scope implements ReadContext {
     this.problems.push(problem(...args));
   }
 
-  note(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text): void {
+  note(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text, isMinor = false): void {
     const found = warning(code, facts, node.at, hint);
-    this.context.notes.push({ check: formatOneLine(node), problem: found });
+    this.context.notes.push({
+      check: formatOneLine(node),
+      problem: found,
+      ...(isMinor && { isMinor }),
+    });
   }
 
   /** Calls `read`, and drops the notes with these codes that it gives. */

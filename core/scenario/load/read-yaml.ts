@@ -23,9 +23,10 @@ import type { ErrorCode } from '../../errors/table.ts';
 import { createScalarNode, problem } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Problem, SourceNode, Span } from '../../plugin/values/source.ts';
 import { asList } from '../check/shape.ts';
+import { findWrongIndent } from './indentation.ts';
 import { pastedTextProblems } from './pasted-text.ts';
 import { SpanFinder } from './span-finder.ts';
-import { syntaxProblems } from './syntax-problems.ts';
+import { bracesHint, syntaxProblems } from './syntax-problems.ts';
 import { findTruncatedText } from './truncated-text.ts';
 
 export interface ParsedYaml {
@@ -34,13 +35,26 @@ export interface ParsedYaml {
   readonly problems: readonly Problem[];
 }
 
+/** Each costs many attempts to parse the file. Further ones get the library's words. */
+const MAX_WRONG_INDENTS = 5;
+
 export function readYaml(file: string, source: string): ParsedYaml {
+  return readAfterCorrections(file, source, 0);
+}
+
+function readAfterCorrections(file: string, source: string, corrections: number): ParsedYaml {
   const text = source.replace(/^\uFEFF/, '');
   const lines = new LineCounter();
   const places = new SpanFinder(file, text, lines);
   let documents = parse(text, lines);
   const pasted = pastedTextProblems(places, documents);
   if (pasted.length > 0) return { root: undefined, problems: pasted };
+  const indent =
+    corrections < MAX_WRONG_INDENTS && findWrongIndent(file, text, documents[0]?.errors ?? []);
+  if (indent) {
+    const { problems } = readAfterCorrections(file, indent.corrected, corrections + 1);
+    return { root: undefined, problems: [indent.problem, ...problems] };
+  }
   const first = syntaxProblems(documents[0]?.errors ?? [], places);
   let { problems, trustworthy } = first;
   if (first.repaired !== text) {
@@ -183,8 +197,15 @@ class NodeConverter {
     if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
     const hint = isAfterComma
       ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a text: quote the text, or write the keys on lines of their own`
-      : undefined;
+      : this.#indentHint(at);
     return this.#invalid('yaml/empty', {}, at, hint);
+  }
+
+  /** A key at the end of its line is often empty because the lines that belong to it are not indented. */
+  #indentHint({ line }: Span): Text | undefined {
+    const [own = '', next = ''] = this.places.text.split('\n', line + 1).slice(line - 1);
+    if (!own.trimEnd().endsWith(':') || !/^\s*[\w"].*:/.test(next)) return undefined;
+    return msg`[indent-below] Add a value. If the next lines belong to this key, indent them further than the key.`;
   }
 
   #key(pair: Pair<Node, unknown>) {
@@ -195,7 +216,8 @@ class NodeConverter {
     }
     const at = this.places.ofNode(key);
     const got = isAlias(key) ? msg`[alias] an alias` : msg`[list] a list`;
-    if (isMap(key)) this.problems.push(problem('yaml/braces', {}, at));
+    const line = this.places.text.split('\n', at.line).at(-1)!;
+    if (isMap(key)) this.problems.push(problem('yaml/braces', {}, at, bracesHint(line)));
     else this.problems.push(problem('yaml/bad-key', { got }, at));
     return undefined;
   }

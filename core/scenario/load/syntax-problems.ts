@@ -6,6 +6,7 @@
 import type { YAMLParseError } from 'yaml';
 import { msg, type Text } from '../../errors/message.ts';
 import type { ErrorCode } from '../../errors/table.ts';
+import { findBarePlaceholders } from '../../plugin/values/placeholders.ts';
 import { problem } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';
 import type { SpanFinder } from './span-finder.ts';
@@ -126,10 +127,7 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
   const first = line[braces - 1] === '$' ? braces - 1 : braces;
   const close = line.indexOf('}}', braces);
   const length = (close < 0 ? line.length : close + 2) - first;
-  const bound = /\bhost:\s*\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}/.exec(line);
-  const hint = bound
-    ? msg`[write-host-bound] write \`host: ${bound[1]}\`: a bound name needs no braces`
-    : undefined;
+  const hint = bracesHint(line);
   const from = lineStart + first;
   const at = places.span(from, length);
   const whole =
@@ -139,6 +137,18 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
     harmless: false,
     ...(whole && close >= 0 && { repair: { from, to: from + length } }),
   };
+}
+
+/** The fix for a line with unquoted braces, if it has a usual form. */
+export function bracesHint(line: string): Text | undefined {
+  const [, bound] = /\bhost:\s*\$?\{\{\s*([\w-]+)(?:\.host)?\s*\}\}/.exec(line) ?? [];
+  if (bound) return msg`[write-host-bound] write \`host: ${bound}\`: a bound name needs no braces`;
+  const [bare] = findBarePlaceholders(line);
+  const example = bare && `"$${line.slice(bare.start, bare.end)}"`;
+  return (
+    example &&
+    msg`[dollar-and-quotes] Begin a placeholder with \`$\`, and quote the whole string, as in \`${example}\`.`
+  );
 }
 
 function diagnoseByCode(error: YAMLParseError, places: SpanFinder): Problem | undefined {

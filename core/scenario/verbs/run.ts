@@ -2,8 +2,11 @@
 
 import { msg } from '../../errors/message.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
+import { findMissingDollars, noteMissingDollar } from '../../plugin/values/placeholders.ts';
+import type { SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
 import { readExit } from '../check/result.ts';
+import type { Scope } from '../check/scope.ts';
 import { entryOf } from '../check/shape.ts';
 import { plainText } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
@@ -82,6 +85,7 @@ export const run = defineVerb({
       scope.report('language/both', { keys }, entryOf(map, 'exit')!.keyAt);
     }
     if (text === undefined || !place) return undefined;
+    if (acceptsFailure(beside.exit ?? result.exit)) noteBracesAsWords(step.verb.value, scope);
     return {
       host: place,
       atOnce: beside['at once'] ?? false,
@@ -95,3 +99,16 @@ export const run = defineVerb({
     };
   },
 });
+
+function acceptsFailure(exit: ExitMatcher = [0]): boolean {
+  return typeof exit === 'string' || exit.some((code) => code !== 0);
+}
+
+/** The command probably fails because of them, and passes for that. In quotes or a here-document they may be a template. */
+function noteBracesAsWords(command: SourceNode, scope: Scope): void {
+  if (command.kind !== 'scalar') return;
+  for (const bare of findMissingDollars(command.text, scope)) {
+    const before = command.text.slice(0, bare.start).replace(/'[^']*'|"[^"]*"/g, '');
+    if (!/['"]|<</.test(before)) noteMissingDollar(command, bare, scope, false);
+  }
+}

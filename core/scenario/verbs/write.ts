@@ -8,9 +8,17 @@ import type { ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
 import type { Scope } from '../check/scope.ts';
 import { readScalars } from '../check/shape.ts';
+import type { ValueType } from '../grammar/word.ts';
 import { defineVerb } from './define-verb.ts';
 import { atOnce, host } from './modifiers.ts';
 import { readStepHost } from './place.ts';
+
+/** A file may be a template of another tool, whose variables have the names of the scenario's. */
+const fileText: ValueType<string> = {
+  ...t.text(),
+  read: (node, scope) =>
+    scope.withoutNotes(['check/missing-dollar'], () => t.text().read(node, scope)),
+};
 
 export const write = defineVerb({
   about: 'Writes a file as an editor does, by its path or by the name of a configuration file',
@@ -19,10 +27,10 @@ export const write = defineVerb({
   beside: {
     host,
     'at once': atOnce,
-    content: { about: 'The whole text of the file', takes: t.text(), example: 'content: hello' },
+    content: { about: 'The whole text of the file', takes: fileText, example: 'content: hello' },
     append: {
       about: 'Text to add at the end of the file',
-      takes: t.text(),
+      takes: fileText,
       example: 'append: hello',
     },
     from: {

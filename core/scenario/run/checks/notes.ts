@@ -36,7 +36,8 @@ export class CheckNotes {
   private readonly exercisedKeys = new Set<string>();
 
   constructor(private readonly scenario: ScenarioModel) {
-    for (const note of scenario.notes ?? []) this.keep(toNote(note.check, note.problem));
+    for (const { check, problem, isMinor } of scenario.notes ?? [])
+      this.keep({ ...toNote(check, problem), ...(isMinor && { isMinor }) });
   }
 
   get all(): VacuousCheck[] {

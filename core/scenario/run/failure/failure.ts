@@ -18,6 +18,7 @@ import type { Span } from '../../../plugin/values/source.ts';
 import { unique } from '../../../util/lists.ts';
 import { hintForNotFound } from '../../misspelt-command.ts';
 import type { CauseLink, Failure } from '../../result.ts';
+import { placeInUsersFile } from '../../set-up-place.ts';
 import { findSinglePoints } from '../../single-points.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { TimelineRunner } from '../timeline-runner.ts';
@@ -89,8 +90,7 @@ export async function explainFailure(
     kind: draft.kind,
     by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
     message: draft.message,
-    at: draft.at,
-    remark: draft.remark,
+    ...placeInUsersFile(runner.scenario, draft),
     step: draft.step,
     expected: draft.expected,
     actual: draft.actual,

@@ -199,6 +199,14 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'cluster/undeclared': ['`{name}` 不是 {what}', '请声明它，或在这里删除它。'],
   'cluster/no-hosts': ['集群没有主机', '请加上主机：`hosts: { m1: {}, m2: {}, m3: {} }`。'],
+  'cluster/too-many-hosts': [
+    '加上这些主机，集群的主机数超过了上限 {limit}',
+    '请减少主机。每种类型、每个机架的几台工作节点通常就能代表全部。',
+  ],
+  'cluster/too-many-servers': [
+    '这个 ZooKeeper 集群有 {count} 台服务器，而上限是 {limit}',
+    '请少列一些服务器。大多数集群有 3 台或 5 台。',
+  ],
   'cluster/bad-address': [
     '`{text}` 不是有效的主机 IPv4 地址',
     '请使用 `192.168.0.2` 这样的地址，或删除 `ip`。',
@@ -475,6 +483,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请加上 `for`，时间要长于集群的超时时间。',
   ],
   'check/nothing-to-check': ['它没有可检查的对象：{why}', '请检查拼写，或加上可能使它失败的步骤。'],
+  'check/missing-dollar': [
+    '`{written}` 没有 `$`，所以保持原样；要取值请写 `{meant}`',
+    '请加上 `$`。如果花括号本来就是文本，请换一个场景中没有用到的名称。',
+  ],
   'check/random-hosts': [
     '这里的 `{selector}` 由种子选出，其他主机不受监视',
     '要监视全部主机请写 `each`，或用 `let` 绑定选出的主机。',

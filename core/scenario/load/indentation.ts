@@ -1,0 +1,194 @@
+/**
+ * Finds the line whose indent causes a syntax error. The YAML library often blames a neighbour, so
+ * this moves the lines near the error until one lines up with its like and the error is gone.
+ */
+
+import { parseDocument, type YAMLError } from 'yaml';
+import { msg, type Text } from '../../errors/message.ts';
+import { problem } from '../../plugin/values/problem.ts';
+import type { Problem } from '../../plugin/values/source.ts';
+
+/** Each attempt parses the whole file. */
+const MAX_CHARACTERS = 100_000;
+/** How many lines before and after the error may have caused it. */
+const REACH = 2;
+/** A line that is further off was hardly meant to line up. */
+const MAX_SHIFT = 4;
+
+interface Line {
+  readonly index: number;
+  readonly indent: number;
+  readonly hasTab: boolean;
+  readonly content: string;
+  readonly kind: 'item' | 'key' | 'text';
+}
+
+interface Move {
+  readonly line: Line;
+  readonly indent: number;
+  /** The line with which it then lines up; none for the first line of a block. */
+  readonly like: Line | undefined;
+  readonly text: string;
+  /** Infinity if no error is left. */
+  readonly nextErrorIndex: number;
+  /** How many keys then have nothing indented below them. */
+  readonly emptyKeys: number;
+}
+
+/** Returns the problem, and the text with that line corrected. Undefined if no indent explains the first error. */
+export function findWrongIndent(
+  file: string,
+  text: string,
+  errors: readonly YAMLError[],
+): { problem: Problem; corrected: string } | undefined {
+  const error = firstOf(errors);
+  if (!error || text.length > MAX_CHARACTERS || /^Flow |quote/.test(error.message))
+    return undefined;
+  const lines = readLines(text);
+  const errorIndex = lineIndexAt(text, error);
+  const at = lines.findLastIndex(({ index }) => index <= errorIndex);
+  const near = lines.slice(Math.max(0, at - REACH), at + REACH + 1).filter(isValidAlone);
+  const [best, ...others] = near
+    .flatMap((line) => movesOf(line, lines, text))
+    .filter(({ line, nextErrorIndex }) => nextErrorIndex > Math.max(errorIndex, line.index))
+    .sort(byLikelihood);
+  if (!best) return undefined;
+  const equal = others.find(
+    (move) =>
+      move.line === best.line && move.indent !== best.indent && byLikelihood(move, best) === 0,
+  );
+  return { problem: describe(best, equal, file), corrected: best.text };
+}
+
+function firstOf(errors: readonly YAMLError[]): YAMLError | undefined {
+  const own = errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
+  return own.sort((a, b) => a.pos[0] - b.pos[0])[0];
+}
+
+function errorsIn(text: string): readonly YAMLError[] {
+  return parseDocument(text, { uniqueKeys: false, prettyErrors: false, logLevel: 'silent' }).errors;
+}
+
+function lineIndexAt(text: string, { pos }: YAMLError): number {
+  return text.slice(0, pos[0]).split('\n').length - 1;
+}
+
+/** Leaves out empty lines and comments. */
+function readLines(text: string): Line[] {
+  return text.split('\n').flatMap((written, index) => {
+    const content = written.trimStart();
+    if (content === '' || content.startsWith('#')) return [];
+    const indent = written.length - content.length;
+    const hasTab = written.slice(0, indent).includes('\t');
+    return { index, indent, hasTab, content, kind: kindOf(content) };
+  });
+}
+
+function kindOf(content: string): Line['kind'] {
+  if (/^-(\s|$)/.test(content)) return 'item';
+  return /^[^{[#]\S*( \w+)?:(\s|$)/.test(content) ? 'key' : 'text';
+}
+
+/** A line with a mistake of its own could otherwise be "corrected" by moving it into a block of text. */
+function isValidAlone({ content, kind }: Line): boolean {
+  return (
+    kind === 'text' ||
+    errorsIn(content.trimEnd()).every(({ message }) => message.startsWith('Flow '))
+  );
+}
+
+/** Each move is tried for the line alone, and together with the lines that it contains. */
+function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
+  const after = lines.slice(lines.indexOf(line) + 1);
+  const end = after.findIndex(({ indent }) => indent <= line.indent);
+  const inner = line.hasTab ? [] : after.slice(0, end < 0 ? undefined : end);
+  const groups = inner.length > 0 ? [[line], [line, ...inner]] : [[line]];
+  return [...placesFor(line, lines)].flatMap(([indent, like]) => {
+    const shift = indent - line.indent;
+    if (!line.hasTab && (shift === 0 || Math.abs(shift) > MAX_SHIFT)) return [];
+    return groups.map((group) => {
+      const moved = shifted(text, group, shift);
+      const error = firstOf(errorsIn(moved));
+      const nextErrorIndex = error ? lineIndexAt(moved, error) : Number.POSITIVE_INFINITY;
+      return { line, indent, like, text: moved, nextErrorIndex, emptyKeys: countEmptyKeys(moved) };
+    });
+  });
+}
+
+/** Indent -> the line of the same kind that has it: in a block that is still open, or further down. */
+function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undefined> {
+  const at = lines.indexOf(line);
+  const places = new Map<number, Line | undefined>();
+  for (const others of [lines.slice(0, at).reverse(), lines.slice(at + 1)]) {
+    let outermost = Number.POSITIVE_INFINITY;
+    for (const other of others.filter(({ hasTab }) => !hasTab)) {
+      if (other.indent > outermost) continue;
+      outermost = other.indent;
+      const indent = indentBeside(other, line.kind, other.index < line.index);
+      if (indent !== undefined && !places.has(indent)) places.set(indent, other);
+    }
+  }
+  const parent = lines[at - 1];
+  const below =
+    parent && opensBlock(parent)
+      ? (indentBeside(parent, 'key', true) ?? parent.indent) + 2
+      : undefined;
+  if (below !== undefined && !places.has(below)) places.set(below, undefined);
+  return places;
+}
+
+/** The indent at which a line of this kind is beside `other`. A key can follow the first key of an item. */
+function indentBeside(other: Line, kind: Line['kind'], isAfter: boolean): number | undefined {
+  if (other.kind === kind) return other.indent;
+  if (other.kind !== 'item' || kind !== 'key' || !isAfter) return undefined;
+  const first = other.content.slice(1).trimStart();
+  return kindOf(first) === 'key' ? other.indent + other.content.length - first.length : undefined;
+}
+
+function shifted(text: string, group: readonly Line[], shift: number): string {
+  const lines = text.split('\n');
+  for (const { index, indent, content } of group)
+    lines[index] = ' '.repeat(Math.max(0, indent + shift)) + content;
+  return lines.join('\n');
+}
+
+function opensBlock({ content }: Line): boolean {
+  return /:( [|>]-?)?\s*$/.test(content);
+}
+
+function countEmptyKeys(text: string): number {
+  const lines = readLines(text);
+  return lines.filter((line, at) => opensBlock(line) && (lines[at + 1]?.indent ?? 0) <= line.indent)
+    .length;
+}
+
+/** Prefers the move that cures most, then that of a tab or an odd indent, then the shortest. */
+function byLikelihood(a: Move, b: Move): number {
+  if (a.nextErrorIndex !== b.nextErrorIndex) return a.nextErrorIndex > b.nextErrorIndex ? -1 : 1;
+  const isSuspect = ({ line }: Move) => Number(line.hasTab || line.indent % 2 === 1);
+  const distance = ({ line, indent }: Move) => (line.hasTab ? 0 : Math.abs(indent - line.indent));
+  return (
+    isSuspect(b) - isSuspect(a) ||
+    a.emptyKeys - b.emptyKeys ||
+    distance(a) - distance(b) ||
+    b.line.index - a.line.index
+  );
+}
+
+/** Only the author knows which of two equally good moves was meant. */
+function describe(move: Move, equal: Move | undefined, file: string): Problem {
+  const { line } = move;
+  const at = { file, line: line.index + 1, column: 1, length: Math.max(1, line.indent) };
+  const hint = equal
+    ? msg`[indent-either] indent it by ${amount(move)}, or by ${amount(equal)}`
+    : msg`[indent-by] indent it by ${amount(move)}`;
+  if (line.hasTab) return problem('yaml/tab', {}, at, hint);
+  const why = msg`[wrong-indent] this line has an indent of ${line.indent}, which does not fit the lines around it`;
+  return problem('yaml/syntax', { why }, at, hint);
+}
+
+function amount({ indent, like }: Move): Text {
+  return like
+    ? msg`[spaces-like-line] ${indent} spaces to line up with line ${like.index + 1}`
+    : msg`[spaces] ${indent} spaces`;
+}
