@@ -1,7 +1,7 @@
 /** Implements `quorate init`: writes the first files of a project or plugin. */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { anyHostScenario, STARTER_SCENARIO_FILE } from '../assess/any-host.ts';
 import { QuorateError } from '../errors/quorate-error.ts';
 import {
@@ -21,16 +21,12 @@ import { packageVersion } from '../scenario/version.ts';
 import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { throwConflict } from './flags/conflict.ts';
-import { installSpecifier, isOriginUnknown } from './install-specifier.ts';
+import { installation } from './install-commands.ts';
+import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
 import { IGNORED_KEYS_FILE, ignoredKeysText } from './output/ignored-keys.ts';
-import {
-  packageRoot,
-  type Replacement,
-  relativeToCwd,
-  templateFiles,
-  writeScaffold,
-} from './scaffold.ts';
+import { type Replacement, relativeToCwd, templateFiles, writeScaffold } from './scaffold.ts';
+import { findSchemaFolder, type SchemaFolder, withSchemaFolder } from './schema-folder.ts';
 import { CONFIG_FILE_NAMES } from './settings/find.ts';
 import { printProgress, printSaveCommands } from './source-argument.ts';
 
@@ -44,6 +40,8 @@ export interface InitFlags extends SharedFlags {
 
 const PREFIX = 'quorate-plugin-';
 const MAX_NAME_LENGTH = 100;
+/** A project that has one of these keeps its own. */
+const USUAL_FILES = ['package.json', 'README.md', '.gitignore', '.yamllint'];
 const NO_WORKFLOW =
   'The source is outside the project, so no pull request can change it, and no workflow assesses it.';
 
@@ -93,8 +91,10 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
     const ignored = ignoredKeysText(warnings);
     if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
   }
-  const manifest = resolve(into, 'package.json');
-  if (plugin === undefined && existsSync(manifest)) files.delete('package.json');
+  const schemas = findSchemaFolder(resolve(into));
+  for (const [path, text] of files) files.set(path, withSchemaFolder(text, schemas));
+  if (plugin === undefined)
+    for (const path of USUAL_FILES) if (existsSync(resolve(into, path))) files.delete(path);
   if (CONFIG_FILE_NAMES.some((name) => name !== 'package.json' && existsSync(resolve(into, name))))
     files.delete('quorate.config.yaml');
   writeScaffold(resolve(into), files, { cure: 'Name another folder: `quorate init <folder>`.' });
@@ -103,9 +103,9 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
     return `${page.style.green(' wrote ')} ${at === '.' ? path : `${at}/${path}`}`;
   });
   const go = at === '.' ? [] : [`cd ${at}`];
-  const isInstalled = plugin === undefined && !files.has('package.json');
+  const isNew = files.has('package.json');
+  const { commands, notes } = installation(resolve(into), isNew, plugin !== undefined);
   const run = plugin === undefined ? 'npx quorate run' : 'npm test';
-  const next = isInstalled ? [run] : ['npm install', run];
   if (imported) {
     const table = formatHostTable(imported).map((line) => `        ${line}`);
     lines.push('', `  read  ${imported.source}`, '', ...table, '');
@@ -113,20 +113,15 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
     for (const note of [...imported.assumptions, ...ofWorkflow])
       lines.push(`${page.style.yellow(' note ')}  ${note}`);
   }
-  lines.push('', `  next  ${[...go, ...next].join(' && ')}`);
-  if (source.startsWith('file:')) {
-    lines.push(
-      `  note  Quorate is not on a registry. For CI, commit its tarball, or depend on a git URL`,
-    );
-  }
-  if (files.has('package.json') && isOriginUnknown()) {
-    lines.push(
-      '  note  package.json depends on the folder of this installation, which other machines lack.',
-      '        Replace it: `npm install PATH-OF-THE-TARBALL`, or `npm install GIT-URL`',
-    );
-  }
+  lines.push('', `  next  ${[...go, ...commands, run].join(' && ')}`);
+  const ofSchemas = plugin === undefined && !schemas.isInstalled ? [schemaNote(schemas)] : [];
+  for (const note of [...notes, ...ofSchemas]) lines.push(`  note  ${note}`);
   page.print(lines);
   return 0;
+}
+
+function schemaNote({ path }: SchemaFolder): string {
+  return `The first line of each file leads editors to ${path}. Once Quorate is installed here, ./node_modules/quorate/schemas works on every machine.`;
 }
 
 /** Returns `hbase` for `hbase` or `quorate/hbase`. */
@@ -143,8 +138,6 @@ function projectFiles(cluster: string, words: readonly Replacement[]): Map<strin
   files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + namedClusterText(NAME_PREFIX + cluster));
   const first = templateFiles('first', words).get(`${cluster}.yaml`);
   files.set('first.yaml', files.get('first.yaml') + first!);
-  for (const path of ['schemas/cluster.json', 'schemas/scenario.json', 'schemas/steps.json'])
-    files.set(path, readFileSync(join(packageRoot(), path), 'utf8'));
   return files;
 }
 

@@ -21,7 +21,7 @@ interface Origin {
 }
 
 /**
- * Returns a specifier such as `git+https://…`, or `file:../quorate-0.1.0.tgz` for a tarball or a clone.
+ * Returns a specifier such as a git URL, or `file:../quorate-0.1.0.tgz` for a tarball or a clone.
  * @param folder the folder of the package.json
  */
 export function installSpecifier(folder: string): string {
@@ -35,6 +35,12 @@ export function installSpecifier(folder: string): string {
 /** True after `npm install --global`, which does not record where a package came from. */
 export function isOriginUnknown(): boolean {
   return isInstalled(packageRoot()) && !findOrigin(packageRoot());
+}
+
+/** What the package.json of this folder says that Quorate comes from. */
+export function declaredIn(folder: string): string | undefined {
+  const manifest = readJson<Manifest>(join(folder, 'package.json'));
+  return manifest?.dependencies?.quorate ?? manifest?.devDependencies?.quorate;
 }
 
 function isInstalled(root: string): boolean {
@@ -53,7 +59,7 @@ function findOrigin(root: string): Origin | undefined {
 function declaredAbove(project: string): Origin | undefined {
   const manifest = readJson<Manifest>(join(project, 'package.json'));
   if (!manifest) return dirname(project) === project ? undefined : declaredAbove(dirname(project));
-  const specifier = manifest.dependencies?.quorate ?? manifest.devDependencies?.quorate;
+  const specifier = declaredIn(project);
   return specifier ? { specifier, project } : undefined;
 }
 

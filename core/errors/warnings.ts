@@ -85,7 +85,7 @@ export const WARNINGS = {
   },
   'schema/mismatch': {
     message: 'an editor marks this, since the schema says that {field} {why}',
-    hint: 'Correct it, or write the schemas again with `quorate schema --out FOLDER` if they are older than your plugins.',
+    hint: 'Correct it. If it is a word of your plugin, run `quorate schema --out schemas`, and name the schema in that folder in the first line.',
   },
   'run/unknown-command': {
     message: 'no loaded plugin has the command `{command}`',

@@ -1,5 +1,5 @@
 /**
- * Packs the package once, and installs it into empty folders as a user would. Its dependencies
+ * Helps to pack the package, and to install it into empty folders as a user would. Its dependencies
  * come from npm's cache or the registry.
  */
 
@@ -24,16 +24,11 @@ export function makeRoot(): string {
   return mkdtempSync(join(tmpdir(), 'quorate-package-'));
 }
 
-/** Packs this package into a folder. */
-export async function packInto(root: string): Promise<Packed & { readonly tarball: string }> {
-  // Whoever bundles by hand leaves the declarations out.
-  if (!existsSync('dist/core/play/index.d.ts')) {
-    await run(process.execPath, [TSC, '-p', 'tsconfig.build.json']);
-    await run(process.execPath, ['tools/build/declarations.mjs']);
-  }
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', root];
-  const packed = packedOf((await run('npm', pack, { maxBuffer: 1 << 26 })).stdout);
-  return { ...packed, tarball: join(root, packed.filename) };
+/** Whoever bundles by hand leaves the declarations out. */
+export async function addDeclarations(): Promise<void> {
+  if (existsSync('dist/core/play/index.d.ts')) return;
+  await run(process.execPath, [TSC, '-p', 'tsconfig.build.json']);
+  await run(process.execPath, ['tools/build/declarations.mjs']);
 }
 
 /** What `npm pack --json` said, below what its scripts did. */

@@ -4,18 +4,28 @@
  * tests share one file.
  */
 
-import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { brokenLinksIn, brokenMentionsIn } from '../docs/links.ts';
 import {
+  addDeclarations,
   configureYarn,
   emptyProject,
   install,
   makeRoot,
   type Packed,
   packedOf,
-  packInto,
   TSC,
   type,
 } from './install.ts';
@@ -34,14 +44,33 @@ const PATIENCE_MS = 300_000;
 const root = makeRoot();
 afterAll(() => rmSync(root, { recursive: true }));
 
-let packed: Packed;
+const installLines = (page: string) =>
+  /^```sh\n(mkdir .*npm pack[^`]*)\n```/m.exec(readFileSync(page, 'utf8'))![1]!.split('\n');
+/** The README's commands for a project of one's own. The last one uses what the others install. */
+const PRINTED = installLines('README.md');
+const own = join(root, 'my-project');
+
+/** Only the project's folder differs. npm builds nothing, since other tests are using `dist`. */
+function typeLines(cwd: string, lines: readonly string[]): Promise<string> {
+  const settings = 'export npm_config_{ignore_scripts=true,prefer_offline=true,audit=false}';
+  const script = lines.map((line) => `{ ${line.replaceAll('../my-project', own)}; }`).join(' && ');
+  return type(cwd, 'bash', '-c', `${settings}; ${script}`);
+}
+
+let packed: Omit<Packed, 'filename'>;
 let tarball: string;
 let project: string;
 
 beforeAll(async () => {
-  ({ tarball, ...packed } = await packInto(root));
-  project = emptyProject(root, 'project');
-  await install(project, tarball);
+  await addDeclarations();
+  await typeLines('.', PRINTED.slice(0, -1));
+  tarball = join(own, `quorate-${JSON.parse(readFileSync('package.json', 'utf8')).version}.tgz`);
+  const listed = (await type(own, 'tar', '-tzf', tarball)).trim().split('\n');
+  const files = listed.map((path) => ({ path: path.replace('package/', '') }));
+  packed = { size: statSync(tarball).size, files };
+  project = join(root, 'project');
+  cpSync(own, project, { recursive: true, verbatimSymlinks: true });
+  await type(project, 'npm', 'pkg', 'set', 'type=module');
 }, PATIENCE_MS);
 
 test('it is small, and contains only files that are used', () => {
@@ -107,7 +136,7 @@ describe('with each package manager', () => {
       const quorate = (...words: string[]) => type(folder, manager, ...exec, 'quorate', ...words);
       expect(await quorate('run', 'plugins.yaml')).toMatch(/ PASS .* seed 7 /);
 
-      expect(await quorate('init', 'labs')).toContain('commit its tarball, or depend on a git URL');
+      expect(await quorate('init', 'labs')).toContain('from which CI installs Quorate');
       const { dependencies } = JSON.parse(readFileSync(join(folder, 'labs/package.json'), 'utf8'));
       expect(resolve(folder, 'labs', dependencies.quorate.slice('file:'.length))).toBe(tarball);
     },
@@ -122,17 +151,28 @@ test('after a global install, `init` says that other machines lack what it depen
   expect(await type(root, process.execPath, main, 'init', 'lone')).toContain('other machines lack');
 });
 
-test('once installed, it initializes a project, runs it, and locates a failure', async () => {
-  await type(project, 'npx', 'quorate', 'init', 'labs');
-  const told = await type(project, 'npx', 'quorate', 'run');
-  expect(told).toContain(' PASS ');
-  const scenario = join(project, 'labs/first.yaml');
-  const text = readFileSync(scenario, 'utf8');
-  writeFileSync(scenario, text.replace('some: [hello]', 'some: [good bye]'));
-  await expect(type(project, 'npx', 'quorate', 'run', 'labs', ...INLINE)).rejects.toThrow(
-    'labs/first.yaml:',
+test('the commands of the README give a project that passes, also in a new checkout in CI', {
+  timeout: PATIENCE_MS,
+}, async () => {
+  expect(installLines('docs/guide.md')).toEqual(PRINTED.slice(0, -1));
+  expect(await typeLines(own, PRINTED.slice(-1))).toContain(' PASS ');
+
+  const checkout = join(root, 'checkout');
+  cpSync(own, checkout, { recursive: true, filter: (path) => !path.includes('node_modules') });
+  const read = (path: string) => readFileSync(join(checkout, path), 'utf8');
+  expect(JSON.parse(read('package.json')).dependencies.quorate).toMatch(/^file:quorate-/);
+  const { steps } = parse(read('.github/workflows/quorate.yml')).jobs.play;
+  const commands = steps.flatMap(({ run }: { run?: string }) => run ?? []);
+  expect(await typeLines(checkout, commands)).toContain(' PASS ');
+  const [, schema] = /\$schema=(.*)/.exec(read('first.yaml'))!;
+  expect(schema).toBe('./node_modules/quorate/schemas/scenario.json');
+  expect(existsSync(join(checkout, schema!))).toBe(true);
+
+  writeFileSync(
+    join(checkout, 'first.yaml'),
+    read('first.yaml').replace('some: [hello]', 'some: [good bye]'),
   );
-  writeFileSync(scenario, text);
+  await expect(type(checkout, 'npx', 'quorate', 'run')).rejects.toThrow('first.yaml:');
 });
 
 test('the example on a Raft package loses a write, and the checker can be imported', {
@@ -235,9 +275,12 @@ test('a plugin made by `init --plugin` passes its types, test and scenarios, and
   timeout: PATIENCE_MS,
 }, async () => {
   const name = 'quorate-plugin-night-watch';
-  await type(root, process.execPath, MAIN, 'init', '--plugin', 'night-watch');
+  const said = await type(root, process.execPath, MAIN, 'init', '--plugin', 'night-watch');
   const plugin = join(root, name);
-  await install(plugin, '--save-dev', tarball);
+  await typeLines(root, [/next {2}(.*) && npm test/.exec(said)![1]!]);
+  const manifest = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8'));
+  expect(manifest.devDependencies.quorate).toMatch(/^file:quorate-/);
+  expect(manifest.peerDependencies.quorate).toMatch(/^\^/);
   // `npm test` checks the same types.
   await type(plugin, 'npm', 'run', 'types', '--', '--noCheck');
   const told = await type(plugin, 'npm', 'test');

@@ -1,16 +1,22 @@
 /** Implements `quorate schema`: finds the relevant plugins and prints or writes the schemas. */
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { QuorateError } from '../../../errors/quorate-error.ts';
 import { loadProject } from '../../../import/load-project.ts';
 import { writeOutput } from '../../../output/outputs.ts';
 import { loadPlugins } from '../../../plugin/loading/loader.ts';
-import { BUILT_IN_PLUGINS, makeRegistry, type Registry } from '../../../plugin/loading/registry.ts';
+import {
+  BUILT_IN_PLUGINS,
+  makeRegistry,
+  pluginNames,
+  type Registry,
+} from '../../../plugin/loading/registry.ts';
 import { didYouMean } from '../../../plugin/values/names.ts';
 import { formatList } from '../../../plugin/values/problem.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../scenario/schema/index.ts';
+import { relativeReference } from '../../../util/paths.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { findUpwards } from '../../settings/find.ts';
 import type { SharedFlags } from '../command.ts';
@@ -41,6 +47,13 @@ export async function schemaCommand(
     const file = join(out, `${name}.json`);
     writeOutput(file, text(name, registry));
     process.stdout.write(`wrote ${file}\n`);
+  }
+  // Until then, editors use the installed schemas, which lack the words of these plugins.
+  if (pluginNames([registry]).some((name) => !BUILT_IN_PLUGINS.includes(name))) {
+    const path = relativeReference(process.cwd(), resolve(out, `${kind ?? 'scenario'}.json`));
+    process.stderr.write(
+      `Name it in the first line of a file: # yaml-language-server: $schema=${path}\n`,
+    );
   }
   return 0;
 }

@@ -1,6 +1,7 @@
 /** Holds the files that `validate` has accepted against their schemas, so that it reports what an editor would mark. */
 
 import { basename, dirname, relative, resolve } from 'node:path';
+import { unescape as decodePath } from 'node:querystring';
 import { parse } from 'yaml';
 import { readText } from '../../../input/text.ts';
 import type { LoadedCourse } from '../../../interactive/course/load-course.ts';
@@ -41,7 +42,7 @@ export function schemaWarnings(course: LoadedCourse, configFile?: string): reado
   return [...filesOf(course, configFile)].flatMap(([file, { kind, text, registry }]) => {
     if (text === undefined || course.loaded.problems.some(({ at }) => at.file === file)) return [];
     const [, named] = SCHEMA_LINE.exec(text) ?? [];
-    const path = named && resolve(dirname(file), named);
+    const path = named && resolve(dirname(file), decodePath(named));
     const names = registry && [...pluginNames([registry]), ...registry.roles.keys()];
     const check =
       (path && checkOf(path, () => readSchemaFile(path))) ||

@@ -15,6 +15,7 @@ import { globSync } from 'tinyglobby';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type ImportedCluster, importCluster } from '../../../../core/import/index.ts';
+import { relativeReference } from '../../../../core/util/paths.ts';
 import { quorate } from '../../../support/cli.ts';
 
 let folder: string;
@@ -32,18 +33,20 @@ describe('a project', () => {
   test('is valid, and its scenario passes with several seeds', async () => {
     const made = await here('init');
     expect(made).toMatchObject({ code: 0, stderr: '' });
-    await expect(made.stdout).toMatchFileSnapshot('../../../golden/cli/init.txt');
+    await expect(
+      made.stdout
+        .replaceAll(relativeReference(folder, resolve('.')), 'CLONE')
+        .replace(/\d+\.\d+\.\d+/g, 'VERSION'),
+    ).toMatchFileSnapshot('../../../golden/cli/init.txt');
     expect(files()).toEqual([
       '.github/workflows/quorate.yml',
+      '.gitignore',
       '.yamllint',
       'README.md',
       'cluster.yaml',
       'first.yaml',
       'package.json',
       'quorate.config.yaml',
-      'schemas/cluster.json',
-      'schemas/scenario.json',
-      'schemas/steps.json',
     ]);
     const { code, stdout } = await here('run', '--seeds', '1..3', '--reporter', 'json');
     expect({ code, played: JSON.parse(stdout).scenarios.length }).toEqual({ code: 0, played: 3 });
@@ -77,13 +80,15 @@ describe('a project', () => {
     expect((await here('init', 'own')).stdout).not.toContain('quorate.config.yaml');
   });
 
-  test('an editor finds the schemas beside the files, and CI installs what package.json says', async () => {
+  test('an editor finds the schemas of this copy, and CI installs what package.json says', async () => {
     await here('init', 'labs/one');
     for (const file of ['cluster', 'first']) {
       const [, schema] = /^# yaml-language-server: \$schema=(.*)$/m.exec(
         read(`labs/one/${file}.yaml`),
       )!;
-      expect(JSON.parse(read(join('labs/one', schema!)))).toHaveProperty('$schema');
+      expect(
+        JSON.parse(readFileSync(resolve(folder, 'labs/one', decodeURI(schema!)), 'utf8')),
+      ).toHaveProperty('$schema');
     }
     const workflow = parse(read('labs/one/.github/workflows/quorate.yml'));
     const runs = workflow.jobs.play.steps.flatMap(({ run }: { run?: string }) => run ?? []);
@@ -93,6 +98,28 @@ describe('a project', () => {
     expect(resolve(folder, 'labs/one', dependencies.quorate.slice('file:'.length))).toBe(
       resolve('.'),
     );
+  });
+
+  test('names the schemas in the nearest `node_modules`', async () => {
+    mkdirSync(join(folder, 'node_modules/quorate/schemas'), { recursive: true });
+    expect((await here('init', 'labs')).stdout).not.toContain('editors');
+    expect(read('labs/first.yaml')).toContain(
+      '$schema=../node_modules/quorate/schemas/scenario.json\n',
+    );
+  });
+
+  test.each([
+    [
+      undefined,
+      /next {2}npm pack --quiet \S+ && npm install \.\/quorate-\S+tgz && npx quorate run\n/,
+    ],
+    ['file:vendor/q.tgz', /next {2}npx quorate run\n.*Commit vendor\/q.tgz/],
+    ['file:../clone', /next {2}npx quorate run\n.*CI lacks ..\/clone. Run `npm pack/],
+  ])('keeps the usual files of one whose package.json has Quorate as %s', async (quorate, said) => {
+    writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: { quorate } }));
+    writeFileSync(join(folder, 'README.md'), 'mine\n');
+    expect((await here('init')).stdout).toMatch(said);
+    expect(read('README.md')).toBe('mine\n');
   });
 
   test('overwrites nothing, and writes all files or none', async () => {
@@ -108,11 +135,11 @@ describe('a project', () => {
   test('is rolled back if a folder cannot be created', async () => {
     // A file where a folder is needed: found only when it is to be made.
     mkdirSync(join(folder, 'labs'));
-    writeFileSync(join(folder, 'labs', 'schemas'), '');
+    writeFileSync(join(folder, 'labs', '.github'), '');
     const { code, stderr } = await here('init', 'labs');
     expect(code).toBe(2);
     expect(stderr).toContain('cannot be written: ');
-    expect(readdirSync(join(folder, 'labs'))).toEqual(['schemas']);
+    expect(readdirSync(join(folder, 'labs'))).toEqual(['.github']);
   });
 });
 

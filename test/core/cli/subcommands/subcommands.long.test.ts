@@ -47,7 +47,7 @@ test.each(tested)('%s', async (name, invocation) => {
   const transcript = `$ quorate ${invocation.command}\n${isJsonOnly ? '' : formatTexts(outputs)}`;
   const json = source === undefined ? '' : `--- JSON\n${formatJson(JSON.parse(source))}\n`;
   const snapshot = `${transcript}${json}--- exit code ${outputs.code}\n`;
-  await expect(withoutHashes(snapshot)).toMatchFileSnapshot(`${GOLDEN}/${name}.txt`);
+  await expect(withoutClone(withoutHashes(snapshot))).toMatchFileSnapshot(`${GOLDEN}/${name}.txt`);
 });
 
 test('every subcommand has an invocation', async () => {
@@ -79,4 +79,11 @@ function formatJson(value: unknown, indent = ''): string {
 /** Any change of the simulation changes a hash. `npm run compare:release` compares them. */
 function withoutHashes(text: string): string {
   return text.replace(/\b(?=\d*[a-f])[\da-f]{12,}\b|(?<=trace )\d{12}\b/g, '<hash>');
+}
+
+/** `init` names the clone that runs, and its packed file. */
+function withoutClone(text: string): string {
+  return text
+    .replace(/(?<=npm pack --quiet )\S+|(?<=leads editors to )\S+(?=\/schemas)/g, '<clone>')
+    .replace(/quorate-[\d.]+\.tgz/g, 'quorate-<version>.tgz');
 }
