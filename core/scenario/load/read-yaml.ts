@@ -205,7 +205,7 @@ class NodeConverter {
   #indentHint({ line }: Span): Text | undefined {
     const [own = '', next = ''] = this.places.text.split('\n', line + 1).slice(line - 1);
     if (!own.trimEnd().endsWith(':') || !/^\s*[\w"].*:/.test(next)) return undefined;
-    return msg`[indent-below] Add a value. If the next lines belong to this key, indent them further than the key.`;
+    return msg`[indent-below] Add a value, or '' for an empty string. If the next lines belong to this key, indent them further than the key.`;
   }
 
   #key(pair: Pair<Node, unknown>) {
