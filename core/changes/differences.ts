@@ -10,7 +10,7 @@ import { groupBy, unique } from '../util/lists.ts';
 import { type Account, type Change, changeOf, type Difference, type Finding } from './account.ts';
 import { isStartField, judgeImage } from './containers.ts';
 import { isRangeFieldCovered } from './host-fields.ts';
-import { isDnsProperty } from './java-options.ts';
+import { isDnsProperty, type OptionContext } from './java-options.ts';
 import { judgeLaunchChange, judgeVariable, NOT_SIMULATED } from './judge-launches.ts';
 import { isRiskyKeyChange, judgeValues, worstAccount } from './judge-settings.ts';
 import type { LaunchChange } from './launch-changes.ts';
@@ -134,6 +134,7 @@ class DifferenceJudge {
     return judgeLaunchChange(change, {
       logging: this.logging,
       limitBytes: this.memoryLimit(owners),
+      java: this.javaOf(owners?.[0]),
       judgeProperty: (...property) => this.judgeProperty(change, ...property),
     });
   }
@@ -156,6 +157,7 @@ class DifferenceJudge {
         logging: this.logging,
         limitBytes: this.memoryLimit(isOfContainer ? [owner] : undefined),
         variables: this.variablesBeside(value),
+        java: this.javaOf(owner),
         judgeProperty: () => undefined,
       });
       const isOfStart = isStartField(path, this.subject.pods);
@@ -279,6 +281,16 @@ class DifferenceJudge {
     const account = judgeValues({ ...setting, before, after }, host, this.roles);
     if (isRiskyKeyChange(account)) return { ...account, isRisk: true };
     return isSimulated || account.is !== 'simulated' ? account : undefined;
+  }
+
+  /** Another image is a difference of its own, so that of NEW stands for both sides. */
+  private javaOf(owner: string | undefined): OptionContext['java'] {
+    const { old, next = old, sourceChanges } = this.subject;
+    const place = sourceChanges.next.find(
+      ({ name, path }) => name === 'image' && ownerOf(path) === owner,
+    )?.value;
+    const of = ({ cluster }: UserCluster) => ({ named: cluster.model.software?.java, place });
+    return { old: of(old), next: of(next) };
   }
 
   /** The variables of the same container or file in NEW. */

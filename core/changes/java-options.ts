@@ -1,16 +1,14 @@
 /** Judges changes of JVM options and heap sizes, without running a JVM. */
 
-import { javaStartError, lacksJavaFlag } from '../java/index.ts';
+import { isJavaProperty, type JavaDoubt, logFolderOf } from '../java/index.ts';
 import { DNS_CACHE_PROPERTIES } from '../machine/network/java-dns-cache.ts';
 import type { Logging } from '../plugin/declarations/procedure.ts';
 import { MAX_FACTOR, MAX_TUNING_FACTOR } from '../plugin/keys/amounts.ts';
 import { TRY_UNDER_LOAD } from '../plugin/keys/change-rules.ts';
 import { unique } from '../util/lists.ts';
 import type { Account, Difference } from './account.ts';
-import { javaReleaseOf, judgeGcLogging } from './gc-logging.ts';
-import { worstAccount } from './judge-settings.ts';
+import { compareStarts, type JavaOfSide } from './java-starts.ts';
 import { judgeLogSetting } from './log-settings.ts';
-import { riskOfOption } from './risky-options.ts';
 import type { Variables } from './scripts.ts';
 import { javaBytes } from './sizes.ts';
 
@@ -31,7 +29,9 @@ const REPEATED = ['-Xlog', '-verbose', '-javaagent'];
 export const OTHER_WORDS_NAME = 'other words';
 /** These set the heap in another way than `-Xmx`. */
 const OTHER_HEAP = /^-XX:Max(HeapSize|RAM(Percentage|Fraction)?)$/;
-const UNLOCKS = ['-XX:+UnlockDiagnosticVMOptions', '-XX:+UnlockExperimentalVMOptions'];
+const MEMORY_LIMIT = /^-X(ss|X:(MaxMetaspace|MaxDirectMemory|ReservedCodeCache)Size)$/;
+const GC_LOGGING =
+  /^-(Xlog|verbose:gc|XX:[+-]?(Print(GC|Tenuring|HeapAtGC|AdaptiveSize)|\w*GCLogFile))/;
 const TRY_JAVA = 'run `java` with these options and `-version`';
 const OF_HEAP =
   'compare it with the heap that is in use after a full collection, and with the free memory of the hosts';
@@ -44,6 +44,7 @@ export interface OptionContext {
   readonly limitBytes: number;
   /** All variables of the same scripts or container in NEW. */
   readonly variables: Variables;
+  readonly java: Readonly<Record<'old' | 'next', JavaOfSide>>;
   /** Judges a `-D` option that the simulation reads. */
   judgeProperty(name: string, before?: string, after?: string): Account | undefined;
 }
@@ -56,21 +57,6 @@ export function isHeapVariable(variable: string): boolean {
   return /heap(_?size)?(_max)?$/i.test(variable);
 }
 
-/** Returns the options that the Java in this folder lacks, by their names. Its name is only a hint at its release. */
-export function judgeJavaRelease(
-  options: string,
-  javaHome: string | undefined,
-): Map<string, Account> {
-  const release = javaReleaseOf(javaHome);
-  const names = [...optionsIn(options).keys()];
-  if (release === undefined || names.includes('-XX:+IgnoreUnrecognizedVMOptions')) return new Map();
-  const why = `\`JAVA_HOME\` names Java ${release}, which does not start with it`;
-  const lacking = names.filter((name) => lacksJavaFlag(release, name.replace(/^-XX:[+-]?/, '')));
-  return new Map(
-    lacking.map((name) => [name, { is: 'unknown', isRisk: true, why, check: TRY_JAVA }]),
-  );
-}
-
 /** Returns the options that differ between two lists of options. */
 export function compareJavaOptions(
   before: string,
@@ -78,16 +64,18 @@ export function compareJavaOptions(
   context: OptionContext,
 ): OptionChange[] {
   const [was, is] = [optionsIn(before), optionsIn(after)];
-  const refusal = startError(before, context) ? undefined : startError(after, context);
-  const heap = javaBytes(is.get('-Xmx'));
+  const starts = (text: string) => compareStarts(wordsOf(before), wordsOf(text), context);
+  const { refusal, doubts } = starts(after);
   const changed = unique([...was.keys(), ...is.keys()]).filter(
     (name) => was.get(name) !== is.get(name),
   );
-  const culprits = changed.filter(
-    (name) => refusal && startError(withoutOption(after, name), context) !== refusal,
+  // An option that stays may be in doubt too, with another Java or beside a new option.
+  const doubted = new Map(doubts.map(({ word, kind }) => [nameOf(word), DOUBTS[kind]]));
+  const culprits = (changed.length > 0 ? changed : [...is.keys()]).filter(
+    (name) => refusal && starts(withoutOption(after, name)).refusal !== refusal,
   );
   const refused = culprits.length > 0 ? culprits : changed;
-  return changed.map((name) => {
+  return unique([...changed, ...doubted.keys(), ...culprits]).map((name) => {
     const [from, to] = [was.get(name), is.get(name)];
     const isHeap = /^-Xm[sx]$/.test(name);
     const judge = (): Account | undefined => {
@@ -96,13 +84,17 @@ export function compareJavaOptions(
       if (name === '-Xmx') return judgeHeap(from, to, context.limitBytes);
       if (OTHER_HEAP.test(name)) return UNKNOWN_HEAP;
       if (name === OTHER_WORDS_NAME) return OTHER_WORDS;
-      if (name === '-Xms' && javaBytes(to ?? '0') <= javaBytes(is.get('-Xmx')))
-        return { is: 'harmless', why: 'the first size of the heap is within its limit' };
-      if (YOUNG.test(name)) return judgeYoung(javaBytes(to), javaBytes(from), heap);
+      if (doubted.has(name)) return doubted.get(name);
+      if (name === '-Xms') return judgeFirstHeap(to, is.get('-Xmx'), context);
+      if (YOUNG.test(name))
+        return judgeYoung(javaBytes(to), javaBytes(from), javaBytes(is.get('-Xmx')));
       if (PROTECTION.test(name)) return judgeProtection(name, to !== undefined);
       if (CRASH_FILE.test(name) && to && !to.startsWith('/dev/')) return AFTER_CRASH;
-      if (!name.startsWith('-D'))
-        return riskOfOption(name, from, to) ?? judgeLogging(name, before, after, context);
+      if (MEMORY_LIMIT.test(name) && javaBytes(to) < javaBytes(from)) return LOW_LIMIT;
+      if (name === '-XX:+UseSerialGC' && to !== undefined) return ONE_THREAD;
+      if (to === undefined && (name.startsWith('--add-') || isJavaProperty(`${name}=${from}`)))
+        return MAY_BE_NEEDED;
+      if (!name.startsWith('-D')) return judgeLogging(name, before, after, context);
       const property = [name.slice(2), from, to] as const;
       return (
         context.judgeProperty(...property) ??
@@ -124,6 +116,20 @@ function withoutOption(text: string, name: string): string {
     .join(' ');
 }
 
+function nameOf(word: string): string {
+  return [...optionsIn(word).keys()].join();
+}
+
+function judgeFirstHeap(
+  size = '0',
+  limit: string | undefined,
+  { isPartial }: OptionContext,
+): Account | undefined {
+  if (javaBytes(size) <= javaBytes(limit))
+    return { is: 'harmless', why: 'the first size of the heap is within its limit' };
+  return isPartial || javaBytes(size) <= 2 ** 30 ? undefined : UNKNOWN_HEAP;
+}
+
 function judgeProtection(name: string, isAdded: boolean): Account {
   if (name.startsWith('-XX:+') === isAdded) return AFTER_CRASH;
   return {
@@ -134,11 +140,35 @@ function judgeProtection(name: string, isAdded: boolean): Account {
   };
 }
 
+const risk = (why: string, check: string): Account => ({ is: 'unknown', isRisk: true, why, check });
+const DOUBTS: Readonly<Record<JavaDoubt['kind'], Account>> = {
+  release: risk(
+    'some releases of Java do not start with it, and yours may be one of them',
+    'name your release, as with `--software java=11`',
+  ),
+  folder: risk(
+    'a Java after 8 does not start unless it can write to the folder of its log',
+    `${TRY_JAVA} on each kind of host, as the daemon's user`,
+  ),
+  unusual: risk(
+    'it is not known that a daemon starts and works with it',
+    'start one daemon with it',
+  ),
+};
+const LOW_LIMIT = risk(
+  'memory is not simulated, and a daemon fails if it needs more than this limit',
+  'check its unit, and compare it with what a running daemon uses',
+);
+const ONE_THREAD = risk('with one thread, a collection may outlast the time-outs', TRY_UNDER_LOAD);
+const MAY_BE_NEEDED = risk(
+  'a daemon may not start or connect without it',
+  'start one daemon without it',
+);
 const AFTER_CRASH: Account = { is: 'harmless', why: 'it matters only after a crash' };
 const OTHER_OPTION: Account = {
   is: 'unknown',
-  why: 'the simulation has no JVM: your Java may refuse it, or pause for longer with it',
-  check: `${TRY_JAVA}, then ${TRY_UNDER_LOAD}`,
+  why: 'the simulation has no JVM: a real one may pause for longer with it',
+  check: TRY_UNDER_LOAD,
 };
 const OTHER_WORDS: Account = {
   is: 'unknown',
@@ -175,23 +205,18 @@ function judgeLogging(
   { variables, logging }: OptionContext,
 ): Account | undefined {
   const [old, next] = [wordsOf(before), wordsOf(after)];
-  const logFolders = Object.entries(variables).flatMap(([own, value]) =>
-    own.endsWith('_LOG_DIR') ? [value, `$${own}`] : [],
+  const changed = [...old, ...next].filter(
+    (word) => old.includes(word) !== next.includes(word) && nameOf(word) === name,
   );
-  const shared = logging.flatMap(({ commandOptions = [] }) => commandOptions);
-  const context = {
-    ofCommands: shared
-      .flatMap((own) => wordsOf(variables[own] ?? ''))
-      .filter((word) => next.includes(word)),
-    old,
-    next,
-    logFolders,
-    javaHome: variables.JAVA_HOME,
-  };
-  const accounts = [...old, ...next]
-    .filter((word) => old.includes(word) !== next.includes(word) && optionsIn(word).has(name))
-    .map((word) => judgeGcLogging(word, context) ?? OTHER_OPTION);
-  return accounts.length > 0 ? worstAccount(accounts) : undefined;
+  if (!changed.every((word) => GC_LOGGING.test(word))) return undefined;
+  const ofCommands = logging
+    .flatMap(({ commandOptions = [] }) => commandOptions)
+    .flatMap((own) => wordsOf(variables[own] ?? ''))
+    .filter((word) => next.includes(word));
+  if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logFolderOf))
+    return { is: 'harmless', why: 'it changes only the log of garbage collections' };
+  const why = 'commands get it too, and print the log into the output that scripts read';
+  return { is: 'unknown', why, check: 'set it for the daemons alone' };
 }
 
 export function isDnsProperty(name: string): boolean {
@@ -251,23 +276,4 @@ export function wordsOf(text: string): string[] {
     part.replaceAll(' ', '_'),
   );
   return joined.split(/[ \t\n]+/).filter((word) => word !== '' && word !== '\\');
-}
-
-/** Returns the first line with which Java refuses the options. */
-function startError(text: string, { isPartial }: OptionContext): string | undefined {
-  const isKnown = (word: string) => !/[$`{]/.test(word);
-  const isHeap = (word: string) => /^-Xm[sx]/.test(word);
-  const all = wordsOf(text);
-  const isHeapKnown = all.filter(isHeap).every(isKnown);
-  // The name of a flag can be checked without its value.
-  const named = all.map((word) => (isKnown(word) ? word : word.replace(/^(-XX:\w+=).*/s, '$1…')));
-  const words = named.filter((word) => isKnown(word) && (isHeapKnown || !isHeap(word)));
-  return (
-    javaStartError([...(isPartial ? UNLOCKS : []), ...words].join(' '))
-      ?.split('\n')
-      .find((line) => !line.startsWith('Error occurred'))
-      ?.replace(/^Error: |\.$/g, '')
-      // The value of an option may be a secret.
-      ?.replace(/=.*?('?)$/, '=…$1')
-  );
 }

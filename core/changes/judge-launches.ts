@@ -7,7 +7,6 @@ import {
   hasJavaOptions,
   isHeapVariable,
   judgeHeap,
-  judgeJavaRelease,
   type OptionContext,
 } from './java-options.ts';
 import { worstAccount } from './judge-settings.ts';
@@ -43,14 +42,19 @@ type VariableChange = Pick<LaunchChange, 'name' | 'before' | 'after'>;
 
 export function judgeLaunchChange(
   change: LaunchChange,
-  given: Pick<OptionContext, 'limitBytes' | 'logging' | 'judgeProperty'>,
+  given: Pick<OptionContext, 'limitBytes' | 'logging' | 'judgeProperty' | 'java'>,
 ): Finding[] {
   const { kind, name, before, after, scripts, daemons, variant } = change;
   if (kind === 'commands')
     return [
       { kind: 'file', name, place: '', change: changeOf(before, after), account: OTHER_COMMANDS },
     ];
-  const context = { ...given, variables: variant.next, isPartial: kind !== 'options' };
+  const javaOf = (side: 'old' | 'next') => ({
+    named: given.java[side].named,
+    place: variant[side].JAVA_HOME ?? given.java[side].place,
+  });
+  const java = { old: javaOf('old'), next: javaOf('next') };
+  const context = { ...given, java, variables: variant.next, isPartial: kind !== 'options' };
   const place = daemons?.role ?? scripts.at(-1) ?? '';
   const findings =
     kind === 'options'
@@ -92,20 +96,13 @@ export function isRiskyVariable(name: string, after: string | undefined): boolea
 }
 
 function judgeOptions(change: LaunchChange, place: string, context: OptionContext): Finding[] {
-  const { name: heapVariable, before = '', after = '', variant } = change;
-  const findings = optionFindings(change, place, context).map(
+  const { name: heapVariable } = change;
+  return optionFindings(change, place, context).map(
     (finding): Finding =>
       heapVariable && finding.name === '-Xmx'
         ? { ...finding, kind: 'variable', name: heapVariable, values: undefined }
         : finding,
   );
-  const refusedBefore = judgeJavaRelease(before, variant.old.JAVA_HOME);
-  for (const [name, account] of judgeJavaRelease(after, variant.next.JAVA_HOME)) {
-    const same = findings.find((finding) => finding.name === name);
-    if (!refusedBefore.has(name))
-      findings.push({ kind: 'option', name, place, change: 'changed', ...same, account });
-  }
-  return findings;
 }
 
 function optionFindings(

@@ -1,6 +1,7 @@
 /** Decides whether the simulation shows the effect of a changed key or file. */
 
 import { posix } from 'node:path';
+import { JAVA_PRODUCT } from '../java/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { SettingChange } from '../plugin/declarations/procedure.ts';
 import { TRY_UNDER_LOAD } from '../plugin/keys/change-rules.ts';
@@ -102,7 +103,9 @@ export function judgeValues(
   );
   const filled = { ...change, before, after };
   // Of other releases, only some defaults are known.
-  const isModelled = Object.keys(host.release?.versions ?? {}).length === 0;
+  const isModelled = Object.keys(host.release?.versions ?? {}).every(
+    (name) => name === JAVA_PRODUCT,
+  );
   if (key !== undefined && before === after && (isModelled || catalogue.isSimulated(change)))
     return { is: 'harmless', why: 'it has the default value on both sides' };
   if (catalogue.isMissing(change, host)) return UNKNOWN.missing;

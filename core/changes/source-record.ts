@@ -11,7 +11,6 @@ import { unique } from '../util/lists.ts';
 import { type Checksums, checksum, checksumsOf, type OwnedValue } from './checksums.ts';
 import { isStartField } from './containers.ts';
 import { isRiskyField, MEMBERS } from './differences.ts';
-import { javaReleaseOf } from './gc-logging.ts';
 import { hasJavaOptions, isHeapVariable, wordsOf } from './java-options.ts';
 import { isRiskyVariable } from './judge-launches.ts';
 import {
@@ -34,6 +33,7 @@ export interface SourceRecord {
 }
 
 const SIZE = /^(-X(m[sxn]|ss))?[\d.]+[a-z]{0,2}$/i;
+const JAVA_IN_PATH = /(?:java|jdk|jre)-?(?:1\.)?(8|[12]\d)(?!\d)/i;
 const SWITCH = /^(true|false|yes|no)$/;
 const NAMED_OPTION = /^(-XX:[+-]?\w+|-D[\w.-]+)(?:=(.*))?$/s;
 
@@ -158,7 +158,7 @@ function withoutSecrets(
 }
 
 function publicVariables(variables: Variables, launch: JavaLaunch): Variables {
-  const release = javaReleaseOf(variables.JAVA_HOME);
+  const [, release] = JAVA_IN_PATH.exec(variables.JAVA_HOME ?? '') ?? [];
   const kept: Record<string, string> = release ? { JAVA_HOME: `jdk-${release}` } : {};
   for (const [name, value] of Object.entries(variables))
     if (isRiskyVariable(name, value)) kept[name] = value && checksum(publicValue(name, value));

@@ -15,9 +15,3 @@ export interface JavaFlag {
 export function findJavaFlag(name: string): JavaFlag | undefined {
   return groups.find(({ names }) => ` ${names} `.includes(` ${name} `));
 }
-
-/** Whether the release is a recorded one, and lacks a flag that others have. */
-export function lacksJavaFlag(release: number, name: string): boolean {
-  const isRecorded = groups.some(({ releases }) => releases.includes(release));
-  return isRecorded && findJavaFlag(name)?.releases.includes(release) === false;
-}

@@ -14,4 +14,5 @@ export * from './launch-options.ts';
 export * from './numbers.ts';
 export * from './options.ts';
 export * from './pauses.ts';
-export { JAVA_VERSION } from './version.ts';
+export { isJavaProperty, logFolderOf } from './usual-options.ts';
+export * from './version.ts';

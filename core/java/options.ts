@@ -1,13 +1,39 @@
-/** Says why Java refuses its options, in the words of OpenJDK 17. Options that only some releases know are not refused. */
+/** Says whether Java starts with its options. A refusal has the words of OpenJDK 17. */
 
+import { compact, uniqueBy } from '../util/lists.ts';
 import { findJavaFlag } from './flags.ts';
 import { bytesOf, heapFlagError } from './heap.ts';
+import { isAboveRange, isUsualOption, logFolderOf } from './usual-options.ts';
+import { recordedJavas } from './version.ts';
+
+export type JavaStart =
+  | { readonly starts: true }
+  | { readonly starts: false; readonly output: string }
+  | { readonly starts: 'unknown'; readonly doubts: readonly JavaDoubt[] };
+
+export interface JavaDoubt {
+  readonly word: string;
+  /** Some of the releases refuse it, it needs a folder that may be missing, or nothing is known of it. */
+  readonly kind: 'release' | 'folder' | 'unusual';
+}
+
+interface Refusal {
+  readonly word: string;
+  readonly output: string;
+}
 
 const NOT_CREATED =
   'Error: Could not create the Java Virtual Machine.\nError: A fatal exception has occurred. Program will exit.';
-const COLLECTORS = ['Serial', 'Parallel', 'ConcMarkSweep', 'G1', 'Z', 'Shenandoah', 'Epsilon'].map(
-  (name) => `Use${name}GC`,
-);
+/** The flags that select a collector. Those of one list go together. */
+const COLLECTORS = [
+  ['Serial'],
+  ['Parallel', 'ParallelOld'],
+  ['ConcMarkSweep', 'ParNew'],
+  ['G1'],
+  ['Z'],
+  ['Shenandoah'],
+  ['Epsilon'],
+].map((names) => names.map((name) => `Use${name}GC`));
 const SIZE_FLAGS = new Map([
   ['-Xmn', 'initial young generation'],
   ['-Xss', 'thread stack'],
@@ -18,21 +44,80 @@ const MIN_STACK_BYTES = 64 * 1_024;
 const BAD_NUMBER = /^(?!0x)\d+([a-z]{2,}|[^\dkmgt]|\.\d+[a-z]*)$/i;
 /** Such as `-xmx1g` or `-XX+UseG1GC`. */
 const BAD_PREFIX = /^-(x|XM|X:|Xx|XX[^:])/;
+const AFTER_JAVA_8 = /^(-Xlog(:|$)|--(add-(opens|exports|modules|reads)|illegal-access)\b)/;
 
-/** @returns what Java prints if it does not start with the space-separated `options` */
-export function javaStartError(options: string): string | undefined {
-  const words = options.split(/\s+/);
-  const isLenient = isOn('IgnoreUnrecognizedVMOptions', words);
-  for (const [at, word] of words.entries()) {
-    const error = sizeError(word) ?? (isLenient ? undefined : flagError(word, words.slice(0, at)));
-    if (error) return `${error}\n${NOT_CREATED}`;
+/**
+ * @param releases those of `JAVA_RELEASES` that the hosts may have
+ * @param folders those to which Java is known to be able to write
+ */
+export function javaStart(
+  words: readonly string[],
+  releases: readonly number[],
+  folders: readonly string[] = [],
+): JavaStart {
+  const refusals = releases.map((release) => refusalsOf(words, release));
+  if (refusals.every((own) => own.length > 0)) {
+    const isShared = ({ output }: Refusal) =>
+      refusals.every((own) => own.some((other) => other.output === output));
+    return { starts: false, output: (refusals.flat().find(isShared) ?? refusals[0]![0]!).output };
   }
-  const stackBytes = bytesOf(words.findLast((word) => word.startsWith('-Xss')) ?? '');
-  if (stackBytes && stackBytes < MIN_STACK_BYTES)
-    return `The Java thread stack size specified is too small. Specify at least 136k\n${NOT_CREATED}`;
-  if (COLLECTORS.filter((name) => isOn(name, words)).length > 1)
-    return 'Error occurred during initialization of VM\nMultiple garbage collectors selected';
-  return heapFlagError(options);
+  const doubts = [
+    ...refusals.flat().map(({ word }): JavaDoubt => ({ word, kind: 'release' })),
+    ...releases.flatMap((release) => doubtsOf(words, release, folders)),
+  ];
+  if (doubts.length === 0) return { starts: true };
+  return { starts: 'unknown', doubts: uniqueBy(doubts, ({ word }) => word) };
+}
+
+/**
+ * For simulated programs, which start unless Java is known not to.
+ * @param version that of `java` under `software:`
+ * @returns what Java prints if it does not start with the space-separated `options`
+ */
+export function javaStartError(options: string, version?: string): string | undefined {
+  const start = javaStart(options.match(/\S+/g) ?? [], recordedJavas(version));
+  return start.starts === false ? start.output : undefined;
+}
+
+function refusalsOf(words: readonly string[], release: number): Refusal[] {
+  const isLenient = isOn('IgnoreUnrecognizedVMOptions', words);
+  const ofWords = words.flatMap((word, at) => {
+    const error =
+      sizeError(word) ?? (isLenient ? undefined : flagError(word, words.slice(0, at), release));
+    return error ? { word, output: `${error}\n${NOT_CREATED}` } : [];
+  });
+  const stack = words.findLast((word) => word.startsWith('-Xss')) ?? '';
+  const collectors = COLLECTORS.flatMap(
+    (names) =>
+      names.find((name) => isOn(name, words) && findJavaFlag(name)?.releases.includes(release)) ??
+      [],
+  );
+  const heapError = heapFlagError(words.join(' '));
+  return compact([
+    ...ofWords,
+    (bytesOf(stack) || MIN_STACK_BYTES) < MIN_STACK_BYTES && {
+      word: stack,
+      output: `The Java thread stack size specified is too small. Specify at least 136k\n${NOT_CREATED}`,
+    },
+    collectors.length > 1 && {
+      word: `-XX:+${collectors[1]}`,
+      output: 'Error occurred during initialization of VM\nMultiple garbage collectors selected',
+    },
+    heapError !== undefined && { word: '-Xmx', output: heapError },
+  ]);
+}
+
+function doubtsOf(
+  words: readonly string[],
+  release: number,
+  folders: readonly string[],
+): JavaDoubt[] {
+  return words.flatMap((word): JavaDoubt[] => {
+    if (!isUsualOption(word, release, words)) return [{ word, kind: 'unusual' }];
+    // Java 8 only warns of a log that it cannot open.
+    const folder = release > 8 && logFolderOf(word);
+    return folder && !folders.includes(folder) ? [{ word, kind: 'folder' }] : [];
+  });
 }
 
 function isOn(name: string, words: readonly string[]): boolean {
@@ -44,13 +129,14 @@ function sizeError(word: string): string | undefined {
   return what && BAD_NUMBER.test(word.slice(4)) ? `Invalid ${what} size: ${word}` : undefined;
 }
 
-function flagError(word: string, earlier: readonly string[]): string | undefined {
-  if (BAD_PREFIX.test(word)) return `Unrecognized option: ${word}`;
+function flagError(word: string, earlier: readonly string[], release: number): string | undefined {
+  if (BAD_PREFIX.test(word) || (release === 8 && AFTER_JAVA_8.test(word)))
+    return `Unrecognized option: ${word}`;
   // A name with `{` or `$` is that of a template.
   const [, sign, option, name, value] = /^-XX:([+-]?)(([^={$]+)(?:=(.*))?)$/.exec(word) ?? [];
   if (name === undefined) return undefined;
   const flag = findJavaFlag(name);
-  if (!flag) return `Unrecognized VM option '${option}'`;
+  if (!flag?.releases.includes(release)) return `Unrecognized VM option '${option}'`;
   const { type, lock } = flag;
   const unlock = `Unlock${lock === 'diagnostic' ? 'Diagnostic' : 'Experimental'}VMOptions`;
   if (lock && !isOn(unlock, earlier))
@@ -60,6 +146,8 @@ function flagError(word: string, earlier: readonly string[]): string | undefined
   if (!sign && type === 'switch') return `Missing +/- setting for VM option '${option}'`;
   const isProper = sign
     ? value === undefined
-    : value !== undefined && !(type === 'integer' && BAD_NUMBER.test(value));
+    : value !== undefined &&
+      !(type === 'integer' && BAD_NUMBER.test(value)) &&
+      !isAboveRange(name, word, release);
   return isProper ? undefined : `Improperly specified VM option '${option}'`;
 }

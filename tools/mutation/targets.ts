@@ -59,7 +59,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   },
   differences: {
     sources: [
-      'core/changes/{differences,launch-changes,judge-launches,java-options,gc-logging,log-settings,sizes}.ts',
+      'core/changes/{differences,launch-changes,judge-launches,java-options,java-starts,log-settings,sizes}.ts',
       'core/rehearse/remarks.ts',
     ],
     tests: ['test/core/rehearse/{differences,java-options,key-rules,runbook}.test.ts'],

@@ -7,6 +7,7 @@ import { SIZE_LIMITS } from '../../errors/limits.ts';
 import { english, type Facts, type Text } from '../../errors/message.ts';
 import { fillPlaceholders } from '../../errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../errors/table.ts';
+import { JAVA_PRODUCT, javaReleaseOf } from '../../java/version.ts';
 import { VERSION_PATTERN, type Versions } from '../../plugin/declarations/releases.ts';
 import { PRODUCTS } from '../../plugin/loading/reserved.ts';
 import { parseDuration } from '../../plugin/values/duration.ts';
@@ -82,7 +83,9 @@ export function readVersions(texts: string, before: Versions | undefined): Versi
   const pairs = texts.split(',').map((text) => {
     const [, name = '', version = ''] = /^\s*([^=\s]+)\s*=\s*(\S+)\s*$/.exec(text) ?? [];
     const product = name.toLowerCase();
-    if (PRODUCTS.includes(product) && VERSION_PATTERN.test(version)) return [product, version];
+    const isVersion =
+      product === JAVA_PRODUCT ? javaReleaseOf(version) : VERSION_PATTERN.test(version);
+    if (PRODUCTS.includes(product) && isVersion) return [product, version];
     return throwInvalidValue('real/bad-software', { text, products: formatList(PRODUCTS) });
   });
   return { ...before, ...Object.fromEntries(pairs) };

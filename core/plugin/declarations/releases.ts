@@ -1,5 +1,6 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
+import { JAVA_PRODUCT } from '../../java/version.ts';
 import { compareVersions, type Release, versionNumbers } from '../../machine/release.ts';
 import { maxBy } from '../../util/lists.ts';
 import type { AffectedVerdicts, Assumption } from './assumption.ts';
@@ -60,6 +61,11 @@ type Plugins = readonly {
 export function declaredProducts(plugins: Plugins): Product[] {
   const products = plugins.flatMap(({ releases }) => releases?.product ?? []);
   return [...new Map(products.map((product) => [product.name, product])).values()];
+}
+
+/** The keys of `software:`. Java is no product of a plugin, since only its options depend on its release. */
+export function softwareNames(plugins: Plugins): string[] {
+  return [...declaredProducts(plugins).map(({ name }) => name), JAVA_PRODUCT];
 }
 
 /** Returns the products whose plugins define at least one of these roles. */

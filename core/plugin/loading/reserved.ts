@@ -39,7 +39,7 @@ export function builtInPluginOf(role: string): string | undefined {
 }
 
 /** The product names that `--software` accepts. `hbase-shell` is versioned separately only with `--executor real`. */
-export const PRODUCTS: readonly string[] = ['zookeeper', 'hadoop', 'hbase', 'hbase-shell'];
+export const PRODUCTS: readonly string[] = ['zookeeper', 'hadoop', 'hbase', 'hbase-shell', 'java'];
 
 /** The built-in plugin that cannot load in a browser, because it needs Node.js and the user's files. */
 export const NODE_ONLY_PLUGIN = 'node';

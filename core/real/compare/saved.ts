@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { QuorateError } from '../../errors/quorate-error.ts';
 import { readText } from '../../input/text.ts';
+import { JAVA_PRODUCT, javaReleaseOf } from '../../java/version.ts';
 import { createParentFolder, replaceFile } from '../../output/write-file.ts';
 import { describeSelector } from '../../plugin/checks/selector.ts';
 import type { ConfPlan } from '../../plugin/cluster-plan.ts';
@@ -59,8 +60,10 @@ export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none'
 }
 
 function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): boolean {
-  return Object.entries(cluster.software ?? {}).every(
-    ([name, version]) => versions[name] === version,
+  return Object.entries(cluster.software ?? {}).every(([name, version]) =>
+    name === JAVA_PRODUCT
+      ? javaReleaseOf(versions[name]) === javaReleaseOf(version)
+      : versions[name] === version,
   );
 }
 

@@ -1,11 +1,13 @@
 /** Parses a cluster's `software:`, and warns about releases that the simulation does not cover. */
 
 import { msg } from '../../errors/message.ts';
+import { JAVA_PRODUCT, javaReleaseOf } from '../../java/version.ts';
 import {
   declaredProducts,
   fullVersion,
   releaseLine,
   simulatedVersion,
+  softwareNames,
   VERSION_PATTERN,
   type Versions,
 } from '../../plugin/declarations/releases.ts';
@@ -24,7 +26,7 @@ export function overrideProductVersions(
   given: Versions,
   { plugins }: Registry,
 ): MapNode {
-  const names = declaredProducts(plugins).map(({ name }) => name);
+  const names = softwareNames(plugins);
   const own = Object.entries(given).filter(([name]) => names.includes(name));
   if (own.length === 0) return root;
   const layer = toSourceNode({ software: Object.fromEntries(own) }, syntheticSpan('--software'));
@@ -42,8 +44,11 @@ export function readProductVersions(
   const versions: Record<string, string> = {};
   for (const { key: name, keyAt, value } of map?.entries ?? []) {
     const product = products.find((known) => known.name === name);
-    if (!product) {
-      const names = products.map((known) => known.name);
+    if (name === JAVA_PRODUCT) {
+      if (value.kind === 'scalar' && javaReleaseOf(value.text)) versions[name] = value.text;
+      else report(reporter, 'cluster/bad-version', { name, example: '11.0.22' }, value.at);
+    } else if (!product) {
+      const names = softwareNames(plugins);
       const parameters = { name, products: formatList(names) };
       report(reporter, 'cluster/unknown-product', parameters, keyAt, didYouMean(name, names));
     } else if (value.kind !== 'scalar' || !VERSION_PATTERN.test(value.text)) {

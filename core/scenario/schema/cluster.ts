@@ -2,7 +2,7 @@
 
 import { WARNINGS } from '../../errors/warnings.ts';
 import type { ConfigurationFile, Options } from '../../plugin/declarations/define.ts';
-import { declaredProducts } from '../../plugin/declarations/releases.ts';
+import { softwareNames } from '../../plugin/declarations/releases.ts';
 import { matchesNamePattern } from '../../plugin/keys/configuration-keys.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import {
@@ -246,7 +246,7 @@ const STAGE: JsonSchema = {
 };
 
 function softwareSchema({ plugins }: Registry): JsonSchema {
-  const names = declaredProducts(plugins).map(({ name }) => name);
+  const names = softwareNames(plugins);
   const versions = Object.fromEntries(names.map((name) => [name, TEXT_SCHEMA]));
   return closedObject(versions, `The products are ${quotedList(names)}.`);
 }

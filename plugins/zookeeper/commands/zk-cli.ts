@@ -53,7 +53,10 @@ async function run(sys: System, invocation: Invocation): Promise<number> {
   const ended = await readEnvironment(sys, resolvePath(sys.cwd, dirname(sys.argv[0] ?? '')));
   if (typeof ended === 'number') return ended;
   const flags = JAVA_VARIABLES.map((name) => sys.env.get(name) ?? '').join(' ');
-  const refusal = javaStartError(`-Xmx${sys.env.get('ZK_CLIENT_HEAP') || 256}m ${flags}`);
+  const refusal = javaStartError(
+    `-Xmx${sys.env.get('ZK_CLIENT_HEAP') || 256}m ${flags}`,
+    sys.release.versions.java,
+  );
   if (refusal !== undefined) return sys.fail(1, refusal);
   sys.stdout.write(`Connecting to ${server}\n`);
   const properties = clientProperties(sys, invocation.clientConfiguration);

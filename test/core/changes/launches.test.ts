@@ -116,11 +116,14 @@ test.each([
   ['«|-version»', 'risk'],
   ['«|-Xms2g -Xmz4g»', 'risk'],
   ['«|-agentlib:jdwp=transport=dt_socket,server=y»', 'risk'],
-  ['«-Xint|-server -Xss512k --add-opens=java.base/java.io=ALL-UNNAMED»', 'unknown'],
+  ['«-Xint|-server -Xss512k»', 'unknown'],
+  ['«|--add-opens=java.base/java.io=ALL-UNNAMED»', 'risk'],
+  ['-Xlog:gc «|--add-opens=java.base/java.io=ALL-UNNAMED»', 'unknown'],
+  ['«|-XX:+UnlockExperimentalVMOptions -XX:+UseEpsilonGC»', 'risk'],
 ])('beside a heap of 8 GB, the options %s count as %s', async (options, worst) => {
   const [old, next] = sides({ 'java.env': `JVMFLAGS="-Xmx8g ${options}"` });
   const accounts = Object.values(await judged({ ...ZOO, ...old }, next));
-  expect(new Set(accounts.filter((is) => is !== 'harmless'))).toEqual(new Set([worst]));
+  expect(['fatal', 'risk', 'unknown'].find((is) => accounts.includes(is))).toBe(worst);
 });
 
 test.each(['user: nobody', 'read_only: true', 'entrypoint: /bin/true'])(

@@ -2,7 +2,8 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { javaStartError } from '../../../core/java/options.ts';
+import { javaStart, javaStartError, recordedJavas } from '../../../core/java/index.ts';
+import { play } from '../../../core/play/index.ts';
 
 test.each([
   ['-XX:+HeapDumpOnOutOfMemoryError', undefined],
@@ -43,3 +44,48 @@ test.each([
 ])('-XX:%s is taken, since some release starts with it', (flag) =>
   expect(javaStartError(`-XX:${flag}`)).toBeUndefined(),
 );
+
+test.each<[string, string | undefined, boolean | string]>([
+  ['-XX:+UseG1GC -XX:MaxGCPauseMillis=200 -Xss512k -Da=b', undefined, true],
+  ['-Xlog:gc', '8', false],
+  ['-Xlog:gc', '11.0.22', true],
+  ['-Xlog:gc', undefined, 'release'],
+  ['-Xlog:gc:file=/logs/gc.log', '17', true],
+  ['-Xlog:gc:file=/other/gc.log', '17', 'folder'],
+  ['-Xloggc:/other/gc.log', '1.8.0_392', true],
+  ['--add-opens=java.base/java.io=ALL-UNNAMED', '8', false],
+  ['-XX:+UseConcMarkSweepGC', '17', false],
+  ['-XX:+UseConcMarkSweepGC', '14', 'release'],
+  ['-XX:+UseParNewGC -XX:+UseConcMarkSweepGC', '8', true],
+  ['-XX:+UseParNewGC -XX:+UseG1GC', '8', false],
+  ['-XX:InitiatingHeapOccupancyPercent=450', '17', false],
+  ['-XX:MaxTenuringThreshold=32', undefined, false],
+  ['-XX:-UseG1GC', '17', 'unusual'],
+  ['-XX:ConcGCThreads=4', '17', 'unusual'],
+  ['-XX:ConcGCThreads=4 -XX:ParallelGCThreads=8', '17', true],
+  ['-XX:+UnlockExperimentalVMOptions -XX:+UseEpsilonGC', '17', 'unusual'],
+  ['-javaagent:/opt/agent.jar', '17', 'unusual'],
+])('whether `%s` starts on Java %s: %s', (options, version, answer) => {
+  const start = javaStart(options.split(' '), recordedJavas(version), ['/logs']);
+  expect(start.starts === 'unknown' ? start.doubts[0]!.kind : start.starts).toBe(answer);
+});
+
+test.each([
+  [8, 'gone'],
+  [11, 'running'],
+])('with Java %s under `software`, a server with `-Xlog` is %s', async (java, is) => {
+  const run = await play({
+    cluster: {
+      software: { java },
+      hosts: { z: { roles: ['QuorumPeerMain'] } },
+      conf: { 'java.env': 'export JVMFLAGS=-Xlog:gc\n' },
+    },
+    start: 'configured',
+    timeline: [
+      { host: 'z', run: 'zkServer.sh start || true' },
+      { wait: '5s' },
+      { expect: { process: 'QuorumPeerMain', host: 'z', is } },
+    ],
+  });
+  run.expectPassed();
+});

@@ -10,7 +10,7 @@ const JAVA_8 = { JAVA_HOME: '/usr/lib/jvm/java-1.8.0-openjdk' };
 const JAVA_17 = { JAVA_HOME: '/opt/jdk-17', HADOOP_LOG_DIR: '/logs' };
 const STAMPS = '-XX:+PrintGCDateStamps';
 
-test.each<[string, string, string, object?, string?]>([
+test.each<[string, string, string, Record<string, string>?, string?]>([
   ['-Xmx2g', '-Xmx4g', 'harmless'],
   ['-Xmx2g', '-Xmx1g', 'unknown'],
   ['-Xmx2g', '-Xmx6g', 'unknown'],
@@ -53,6 +53,7 @@ test.each<[string, string, string, object?, string?]>([
       logging: [HADOOP_LOGGING],
       limitBytes: 5 * 2 ** 30,
       variables: { ...earlier, [variable]: after },
+      java: { old: { place: earlier.JAVA_HOME }, next: { place: earlier.JAVA_HOME } },
       judgeProperty: () => undefined,
     });
     expect(changes.map(({ account }) => account.is)).toEqual([is]);
