@@ -170,7 +170,7 @@ function withHosts(
   return added.every(isNew) ? { ...draft, hosts: [...draft.hosts, ...added] } : undefined;
 }
 
-/** Docker's delays are the shortest, so no other way to restart helps more. */
+/** Docker's delays stay the shortest, so no other way to restart helps more. */
 function withRestarts(draft: ClusterDraft, hosts: readonly string[]): ClusterDraft {
   const policy = {
     hosts,

@@ -58,19 +58,20 @@ const downFor = (fault: string, time: string) => [
   { expect: { ...SERVER, is: 'gone' }, for: time },
 ];
 const BACK = { expect: { ...SERVER, is: 'running' }, within: '3s' };
+const BACK_AT_ONCE = [{ fault: 'kill', ...SERVER }, { wait: '1s' }, BACK];
 
 test.each([
   [
-    'Kubernetes doubles its delay, until a daemon has run for ten minutes',
+    'Kubernetes restarts at once, then doubles its delay, until a daemon has run for ten minutes',
     { runtime: 'kubernetes' },
     [
+      ...BACK_AT_ONCE,
       ...downFor('kill', '9s'),
       BACK,
       ...downFor('kill', '19s'),
       BACK,
       { wait: '11m' },
-      ...downFor('kill', '9s'),
-      BACK,
+      ...BACK_AT_ONCE,
     ],
   ],
   [

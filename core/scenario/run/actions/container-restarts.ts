@@ -2,10 +2,13 @@
 
 import type { RestartPolicy } from '../../cluster-model.ts';
 
-/** The delay doubles with each restart up to `maxUs`, and begins anew once a container has run for `resetUs`. */
+/**
+ * The first restart comes after `firstUs`. From then on the delay doubles, between `minUs` and `maxUs`. It begins anew
+ * once a container has run for `resetUs`. The kubelet has no back-off for a container until it has restarted it once.
+ */
 const BACK_OFF = {
-  docker: { firstUs: 100_000, maxUs: 60_000_000, resetUs: 10_000_000 },
-  kubernetes: { firstUs: 10_000_000, maxUs: 300_000_000, resetUs: 600_000_000 },
+  docker: { firstUs: 100_000, minUs: 100_000, maxUs: 60_000_000, resetUs: 10_000_000 },
+  kubernetes: { firstUs: 0, minUs: 10_000_000, maxUs: 300_000_000, resetUs: 600_000_000 },
 };
 /** SIGTERM stands for an operator who stops the container, which no policy undoes. A JVM then exits with 143. */
 const STOPS: readonly unknown[] = ['TERM', 143, 'POWER'];
@@ -33,10 +36,10 @@ export class ContainerRestarts {
     const { runtime, restart, retries = Number.POSITIVE_INFINITY } = this.policy;
     const isDone = exit === 0 && restart === 'on-failure';
     if (isDone || STOPS.includes(exit) || this.count >= retries) return undefined;
-    const { firstUs, maxUs, resetUs } = BACK_OFF[runtime];
+    const { firstUs, minUs, maxUs, resetUs } = BACK_OFF[runtime];
     const wasStable = nowUs - this.startedAtUs >= resetUs;
     this.count++;
-    this.delayUs = wasStable ? firstUs : Math.min(2 * this.delayUs, maxUs);
+    this.delayUs = wasStable ? firstUs : Math.min(Math.max(2 * this.delayUs, minUs), maxUs);
     this.startedAtUs = nowUs + this.delayUs;
     return this.startedAtUs;
   }
