@@ -43,7 +43,16 @@ interface Image {
   readonly keys: Readonly<Record<string, readonly [variable: string | undefined, usual?: string]>>;
   /** The variable that lists the servers. */
   readonly servers: string;
+  /** The names of the image itself, and where it splits that list. */
+  readonly own?: { readonly name: RegExp; readonly separator: RegExp };
+  /** The first part of numbered keys -> the variable that lists their values, between semicolons. */
+  readonly lists?: Readonly<Record<string, string>>;
+  /** The variables that take `yes` for `true`. */
+  readonly switches?: readonly string[];
 }
+
+/** An image that only resembles a known one may use any of their separators. `;2181` is a client port. */
+const ANY_SEPARATOR = /[\s,]+|;(?!\d+(?![\w.:]))/;
 
 const OFFICIAL: Image = {
   keys: {
@@ -61,6 +70,7 @@ const OFFICIAL: Image = {
     clientPort: ['ZOO_PORT', '2181'],
   },
   servers: 'ZOO_SERVERS',
+  own: { name: OFFICIAL_NAME, separator: /\s+/ },
 };
 
 const OFFICIAL_LAYOUT: ImageLayout = {
@@ -90,20 +100,50 @@ const BITNAMI: Image = {
     maxSessionTimeout: ['ZOO_MAX_SESSION_TIMEOUT', '40000'],
     '4lw.commands.whitelist': ['ZOO_4LW_COMMANDS_WHITELIST', 'srvr, mntr'],
     clientPort: ['ZOO_PORT_NUMBER', '2181'],
+    dataLogDir: ['ZOO_DATA_LOG_DIR'],
+    preAllocSize: ['ZOO_PRE_ALLOC_SIZE'],
+    snapCount: ['ZOO_SNAPCOUNT'],
+    maxCnxns: ['ZOO_MAX_CNXNS'],
+    'autopurge.purgeInterval': ['ZOO_AUTOPURGE_INTERVAL'],
+    'autopurge.snapRetainCount': ['ZOO_AUTOPURGE_RETAIN_COUNT'],
+    peerType: ['ZOO_PEER_TYPE'],
+    reconfigEnabled: ['ZOO_RECONFIG_ENABLED'],
+    quorumListenOnAllIPs: ['ZOO_LISTEN_ALLIPS_ENABLED'],
   },
   servers: 'ZOO_SERVERS',
+  own: { name: /bitnami/, separator: /[\s,;]+/ },
+  switches: ['ZOO_RECONFIG_ENABLED', 'ZOO_LISTEN_ALLIPS_ENABLED'],
 };
 
 const CONFLUENT: Image = {
   keys: {
     dataDir: [undefined, '/var/lib/zookeeper/data'],
+    dataLogDir: [undefined, '/var/lib/zookeeper/log'],
     tickTime: ['ZOOKEEPER_TICK_TIME', '3000'],
     initLimit: ['ZOOKEEPER_INIT_LIMIT', '10'],
     syncLimit: ['ZOOKEEPER_SYNC_LIMIT', '5'],
     maxSessionTimeout: ['ZOOKEEPER_MAX_SESSION_TIMEOUT'],
     clientPort: ['ZOOKEEPER_CLIENT_PORT', '2181'],
+    clientPortAddress: ['ZOOKEEPER_CLIENT_PORT_ADDRESS'],
+    minSessionTimeout: ['ZOOKEEPER_MIN_SESSION_TIMEOUT'],
+    maxClientCnxns: ['ZOOKEEPER_MAX_CLIENT_CNXNS'],
+    globalOutstandingLimit: ['ZOOKEEPER_GLOBAL_OUTSTANDING_LIMIT'],
+    preAllocSize: ['ZOOKEEPER_PRE_ALLOC_SIZE'],
+    snapCount: ['ZOOKEEPER_SNAP_COUNT'],
+    'autopurge.purgeInterval': ['ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL'],
+    'autopurge.snapRetainCount': ['ZOOKEEPER_AUTOPURGE_SNAP_RETAIN_COUNT'],
+    syncEnabled: ['ZOOKEEPER_SYNC_ENABLED'],
+    electionAlg: ['ZOOKEEPER_ELECTION_ALG'],
+    leaderServes: ['ZOOKEEPER_LEADER_SERVES'],
+    cnxTimeout: ['ZOOKEEPER_CNX_TIMEOUT'],
+    forceSync: ['ZOOKEEPER_FORCE_SYNC'],
+    skipACL: ['ZOOKEEPER_SKIP_ACL'],
+    quorumListenOnAllIPs: ['ZOOKEEPER_QUORUM_LISTEN_ON_ALL_IPS'],
+    '4lw.commands.whitelist': ['ZOOKEEPER_4LW_COMMANDS_WHITELIST'],
   },
   servers: 'ZOOKEEPER_SERVERS',
+  own: { name: /cp-zookeeper/, separator: /\s*;\s*/ },
+  lists: { group: 'ZOOKEEPER_GROUPS', weight: 'ZOOKEEPER_WEIGHTS' },
 };
 
 /** The image of the Kubernetes examples, whose start script numbers the pods. */
@@ -116,6 +156,7 @@ const KUBERNETES_EXAMPLE: Image = {
     syncLimit: ['ZK_SYNC_LIMIT', '5'],
     minSessionTimeout: ['ZK_MIN_SESSION_TIMEOUT'],
     maxSessionTimeout: ['ZK_MAX_SESSION_TIMEOUT'],
+    maxClientCnxns: ['ZK_MAX_CLIENT_CNXNS'],
     clientPort: ['ZK_CLIENT_PORT', '2181'],
   },
   servers: 'ZK_SERVERS',
@@ -230,12 +271,16 @@ function imageKeys(container: Container): ImageKey[] {
     const flag = flags.get(variable ?? '');
     if (flag) return [{ file: FILE, key, value: flag }];
     const value = variables.get(variable ?? '');
+    if (value && image.switches?.includes(variable!))
+      return [{ file: FILE, key, value: `${/^(1|yes|true)$/i.test(value)}`, variable }];
     if (value) return [{ file: FILE, key, value, variable }];
     return usual ? [{ file: FILE, key, value: usual }] : [];
   });
-  const lines = (variables.get(image.servers) ?? '')
-    .split(image === OFFICIAL ? /\s+|,(?=server\.)/ : /[\s,]+|;(?!\d+\b)/)
-    .filter((line) => line.includes(':'));
+  const listed = Object.entries(image.lists ?? {}).flatMap(([stem, variable]) => {
+    const values = variables.get(variable)?.match(/[^;]+/g) ?? [];
+    return values.map((value, at) => ({ file: FILE, key: `${stem}.${at + 1}`, value, variable }));
+  });
+  const lines = serversIn(container, image);
   const servers = lines.map((line, at) => {
     const [, id = `${at + 1}`] = /^server\.(\d+)=/.exec(line) ?? /::(\d+)$/.exec(line) ?? [];
     const value = line.replace(/^server\.\d+=|::\d+$/g, '');
@@ -270,9 +315,18 @@ function imageKeys(container: Container): ImageKey[] {
   return [
     ...keys.filter(({ key }) => key !== 'clientPort' || !isInLines),
     ...servers,
+    ...listed,
     ...pods,
     ...extra,
   ];
+}
+
+/** A list that the real image splits into nonsense stays nonsense. */
+function serversIn({ variables, image: name }: Container, image: Image): string[] {
+  const list = variables.get(image.servers)?.trim() ?? '';
+  if (image.own?.name.test(name)) return list.split(image.own.separator).filter(Boolean);
+  const separator = image === OFFICIAL ? /\s+|,(?=server\.)/ : ANY_SEPARATOR;
+  return list.split(separator).filter((line) => line.includes(':'));
 }
 
 export function namedHosts(host: HostPlan): NamedHost[] {
