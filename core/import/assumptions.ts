@@ -26,8 +26,8 @@ export interface Finding {
   readonly hit: readonly string[];
   /** What fails. `nothing` is for the run without a fault, and for a plan. */
   readonly fails: 'host' | 'process' | 'nothing';
-  /** True if several hosts fail together, as in a rack. */
-  readonly isOfSeveral?: boolean;
+  /** True for the loss of a rack. */
+  readonly isOfRack?: boolean;
   /** False if the others notice the failure at once, as when a process is killed. */
   readonly isSilent: boolean;
   readonly holds: boolean;
@@ -103,7 +103,7 @@ function isAffected(affects: AffectedVerdicts, finding: Finding): boolean {
     case 'hosts':
       return fails === 'host' || (fails === 'nothing' && !holds);
     case 'racks':
-      return holds && finding.isOfSeveral === true;
+      return holds && finding.isOfRack === true;
     case 'defaults':
       return holds ? isNarrowPass : !followsFromSource;
     case 'failures':

@@ -18,6 +18,7 @@ export interface HostEntry {
   readonly words: {
     readonly ip?: string | undefined;
     readonly aliases?: readonly string[] | undefined;
+    readonly rack?: string | undefined;
     readonly roles?: readonly string[] | undefined;
     readonly daemons?: readonly string[] | undefined;
   };

@@ -37,19 +37,13 @@ import { ConfLayers } from './layers.ts';
 import { formatAddress, isUrl, parseAddresses } from './live/address.ts';
 import { readRunningCluster, readSavedPages } from './live/running-cluster.ts';
 import { NamedFiles } from './named-files.ts';
-import {
-  addNamedHosts,
-  assignAddresses,
-  fullyQualifiedName,
-  unmatchedAddresses,
-  unpublishedRacks,
-} from './named-hosts.ts';
+import { addNamedHosts, fullyQualifiedName, unmatchedAddresses } from './named-hosts.ts';
 import { buildSourcePatch } from './patch.ts';
 import { fillInPlaceholders } from './placeholders.ts';
 import { Placement } from './placement.ts';
 import { choosePlugins } from './plugins.ts';
 import { type Pod, withLostFolders } from './pods.ts';
-import { findTopology, importRacks } from './racks.ts';
+import { importRacks } from './racks.ts';
 import { readSource } from './read-source.ts';
 import { readSmallFiles, type SourceContents } from './reading.ts';
 import { restartPoliciesOf } from './restart-policies.ts';
@@ -150,7 +144,6 @@ async function clusterOf(
   const racked = loaded.flatMap(
     ({ importing }) => importing?.racks?.(files.anywhere, source) ?? [],
   );
-  const statedRacks = compact([...racked, ...hosts.all].map(({ rack }) => rack));
   const joined = addNamedHosts(hosts, files.named, racked);
   checkHostCount(hosts, input);
   correctHosts(hosts, corrections, 'address');
@@ -169,16 +162,17 @@ async function clusterOf(
   checkNodeNames(hosts, files.named, placement);
   const [first, second] = placement.hosts;
   if (!first) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });
-  const topology = findTopology(loaded, placement.hosts.map(files.of));
-  const ofScript = await importRacks(topology, placement.hosts, {
+  const racks = await importRacks(placement.hosts, {
     input,
     texts,
-    stated: statedRacks,
+    plugins: loaded,
+    known: hosts,
+    racked,
+    isPublished: reading.usesRacks === true,
+    corrections,
+    filesOf: files.of,
   });
-  for (const host of placement.hosts) host.rack ??= ofScript.racks.get(host.name);
-  layers.assumed.push(...ofScript.conf);
-  const hasRacks = statedRacks.length + ofScript.racks.size > 0;
-  assignAddresses(placement.hosts);
+  layers.assumed.push(...racks.conf);
   for (const plugin of loaded) {
     const missing = plugin.importing?.complete?.(placement.cluster) ?? [];
     layers.assumed.push(...withTouched(missing, plugin, loaded));
@@ -207,8 +201,7 @@ async function clusterOf(
     ...joined,
     ...unmatched,
     ...placement.assumptions,
-    ...ofScript.assumptions,
-    ...(reading.usesRacks ? unpublishedRacks(placement.hosts, hasRacks) : []),
+    ...racks.assumptions,
   ];
   const remarks = [...new Set(own.map(({ why }) => why))];
   const open = layers.assumed.filter((assumption) => !isSettled(assumption, corrections));
@@ -249,7 +242,7 @@ async function clusterOf(
       ...cluster.loaded,
       ...texts.asked,
       ...layers.assumedTexts,
-      ...ofScript.usedTexts,
+      ...racks.usedTexts,
       ...[...texts].filter(([name]) => releases.some(({ file }) => file === name)),
     ],
   };

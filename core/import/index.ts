@@ -28,6 +28,12 @@ export {
   type Readiness,
   type Workload,
 } from './pods.ts';
-export { findTopology, OWN_RACKS, racksOfScript, type ScriptRacks } from './racks.ts';
+export {
+  findTopology,
+  OWN_RACKS,
+  racksOfScript,
+  type ScriptRacks,
+  unrackedDaemons,
+} from './racks.ts';
 export { interpolate } from './sources/env-file.ts';
 export { servicesOf, standInsOf } from './stand-ins.ts';

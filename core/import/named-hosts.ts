@@ -3,7 +3,6 @@
 import { isIPv4 } from 'node:net';
 import { type Assumption, stated } from '../plugin/declarations/assumption.ts';
 import type { NamedHost, RackedHost } from '../plugin/declarations/define.ts';
-import { formatList } from '../plugin/values/problem.ts';
 import { groupBy } from '../util/lists.ts';
 import { type Host, type HostRegistry, LOCALHOST, shortName, validHostName } from './hosts.ts';
 
@@ -86,24 +85,6 @@ export function fullyQualifiedName(name: string, names: readonly string[]): stri
     (candidate) => candidate[name.length] === '.' && shortName(candidate) === shortName(name),
   );
   return longer.toSorted((a, b) => b.length - a.length)[0] ?? name;
-}
-
-/**
- * Notes the racks that a running cluster has and does not publish: NameNodes up to Hadoop 3.2 publish none, and no
- * daemon those of masters. @param isAnyKnown true also if all known hosts are in one rack
- */
-export function unpublishedRacks(hosts: readonly Host[], isAnyKnown: boolean): Assumption[] {
-  const table = 'the table of racks beside the saved pages';
-  if (!isAnyKnown) {
-    const why = 'The NameNode knows racks, but does not publish them, so no rack fails here.';
-    const supply = `the URL of the active ResourceManager too, or ${table}`;
-    return [{ why, affects: { verdicts: 'hosts' }, supply }];
-  }
-  const unracked = hosts.filter(({ rack }) => !rack).map(({ name }) => name);
-  if (unracked.length === 0 || unracked.length === hosts.length) return [];
-  const why = `No daemon publishes the racks of ${formatList(unracked, 'and', 6)}, so the loss of a rack spares them here.`;
-  const supply = `their racks, in the cluster file that \`quorate init --conf URL\` writes, or ${table}`;
-  return [{ why, affects: { verdicts: 'racks' }, supply }];
 }
 
 /** Gives fixed addresses to hosts with racks, so that a rack table does not depend on the order of the hosts. */

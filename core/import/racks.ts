@@ -1,17 +1,25 @@
-/** Finds the racks of hosts by running the cluster's topology script, and says what stays in doubt. */
+/**
+ * Keeps two facts apart: where each host stands, which is its `rack`, and what the masters believe, which follows from
+ * the user's keys. A stand-in replaces only a script or a table that these keys name.
+ */
 
+import { isIPv4 } from 'node:net';
 import { basename, posix } from 'node:path';
-import { type Assumption, outside, stated } from '../plugin/declarations/assumption.ts';
+import { type Assumption, equivalent, outside, stated } from '../plugin/declarations/assumption.ts';
 import type {
   HostPlan,
   MissingConf,
   PluginDefinition,
+  RackedHost,
   Topology,
 } from '../plugin/declarations/define.ts';
 import { formatList } from '../plugin/values/problem.ts';
+import type { Corrections } from '../scenario/source.ts';
 import { compact, unique } from '../util/lists.ts';
-import type { Host } from './hosts.ts';
+import { correctHosts } from './corrections.ts';
+import type { Host, HostRegistry } from './hosts.ts';
 import type { ImportInput } from './input.ts';
+import { assignAddresses } from './named-hosts.ts';
 import {
   isShellScript,
   likelyPaths,
@@ -27,6 +35,17 @@ const STRANGER = '192.0.2.0';
 
 export const OWN_RACKS =
   'the `rack` of each host, in the cluster file that `quorate init --conf` writes';
+
+const ALL_IN_DEFAULT_RACK =
+  'The source has all hosts in the default rack, so its topology script is left out.';
+const AS_IN_SOURCE = 'A table tells the masters the racks that the source names.';
+const AS_BY_SCRIPT = 'A table tells the masters what the topology script has answered.';
+/** NameNodes up to Hadoop 3.2 publish no racks. */
+const UNPUBLISHED: Assumption = {
+  why: 'The NameNode knows racks, but does not publish them, so no rack fails here.',
+  affects: { verdicts: 'hosts' },
+  supply: 'the URL of the active ResourceManager too, or the table of racks beside the saved pages',
+};
 
 interface AskedHost {
   readonly name: string;
@@ -52,32 +71,116 @@ export function findTopology(
   return undefined;
 }
 
-export interface ImportedRacks extends ScriptRacks {
+export interface RackSource {
+  readonly input: ImportInput;
+  readonly texts: ReadonlyMap<string, string>;
+  readonly plugins: readonly PluginDefinition[];
+  readonly known: HostRegistry;
+  /** The rows of the source's tables. */
+  readonly racked: readonly RackedHost[];
+  /** True if running daemons know racks, of which they may publish only some. */
+  readonly isPublished: boolean;
+  readonly corrections: Corrections;
+  filesOf(host: Host): HostPlan;
+}
+
+export interface ImportedRacks {
+  readonly assumptions: readonly Assumption[];
   readonly conf: readonly MissingConf[];
   /** The script and its files, if it was run. */
   readonly usedTexts: TopologyScript['files'];
 }
 
-/** Runs the script of a source whose hosts have no racks yet. `stated` are the racks in its tables and lists of hosts. */
+/** Gives the hosts their racks, and addresses to those with a rack. */
 export async function importRacks(
-  topology: Topology | undefined,
   hosts: readonly Host[],
-  source: { input: ImportInput; texts: ReadonlyMap<string, string>; stated: readonly string[] },
+  source: RackSource,
 ): Promise<ImportedRacks> {
-  const nothing = { racks: new Map(), assumptions: [], conf: [], usedTexts: new Map() };
-  if (!topology?.script || hosts.some(({ rack }) => rack)) return nothing;
-  const isAllDefault = source.stated.every((rack) => /^\/default(-rack)?$/.test(rack));
-  if (topology.turnedOff && source.stated.length > 0 && isAllDefault) {
-    const why = 'The source has all hosts in the default rack, so its topology script is left out.';
-    return {
-      ...nothing,
-      conf: [{ ...stated(why), ...topology.turnedOff }],
-    };
-  }
-  const files = scriptFiles(topology.script, source.input, source.texts);
-  const found = await racksOfScript(topology, files, hosts);
-  const assumptions = [...found.assumptions, ...ambiguousFiles(files, source.input)];
-  return { ...nothing, ...found, assumptions, ...(found.hasRun && { usedTexts: files }) };
+  const { input, plugins, known, racked, isPublished } = source;
+  const plans = hosts.map(source.filesOf);
+  const master = plans.find((plan) => findTopology(plugins, [plan])) ?? plans[0]!;
+  const topology = findTopology(plugins, [master]);
+  const listed = compact(known.all.map(({ machine }) => machine?.rack));
+  const inSource = [...listed, ...racked.map(({ rack }) => rack)];
+  const isOff = topology?.turnedOff && inSource.length > 0 && inSource.every(isDefaultRack);
+  const ofHosts = racksOf(hosts);
+  const isTold = ofHosts.size > 0 && (isPublished || topology?.turnedOff !== undefined);
+  const script = isOff || isTold ? undefined : topology?.script;
+  const files = script ? scriptFiles(script, input, source.texts) : new Map();
+  const found = script ? await racksOfScript(topology!, files, hosts) : undefined;
+  for (const host of hosts) host.rack ??= found?.racks.get(host.name);
+  correctHosts(known, source.corrections, 'rack');
+  const isUseless =
+    topology?.table !== undefined && isTableUseless(topology.table, master, hosts, source);
+  assignAddresses(hosts);
+
+  const standIn = (racks: ScriptRacks['racks'], assumption: Assumption): MissingConf[] => {
+    const rows = hosts.flatMap(({ name, address }) => {
+      const rack = racks.get(name);
+      return rack && address ? { name, address, rack } : [];
+    });
+    if (rows.length === 0) return [];
+    const files = plugins.flatMap(({ importing }) => importing?.rackStandIn?.(master, rows) ?? []);
+    return files.map((own) => ({ ...assumption, ...own }));
+  };
+  const belief = (): MissingConf[] => {
+    if (isOff) return [{ ...stated(ALL_IN_DEFAULT_RACK), ...topology.turnedOff! }];
+    // A cluster manager that lists racks writes the keys itself.
+    if (isTold || (!topology && listed.length > 0))
+      return standIn(ofHosts, equivalent(AS_IN_SOURCE));
+    if (found?.racks.size) return standIn(found.racks, equivalent(AS_BY_SCRIPT));
+    if (!topology || (topology.table !== undefined && !isUseless)) return [];
+    return standIn(racksOf(hosts), unseenMapping(topology));
+  };
+  return {
+    conf: belief(),
+    assumptions: compact([
+      ...(found?.assumptions ?? []),
+      ...ambiguousFiles(files, input),
+      isPublished && inSource.length + racksOf(hosts).size === 0 && UNPUBLISHED,
+    ]),
+    usedTexts: found?.hasRun ? files : new Map(),
+  };
+}
+
+function racksOf(hosts: readonly Host[]): Map<string, string> {
+  return new Map(hosts.flatMap(({ name, rack }) => (rack ? [[name, rack]] : [])));
+}
+
+function isDefaultRack(rack: string): boolean {
+  return /^\/default(-rack)?$/.test(rack);
+}
+
+/** True if the source lacks the table, or if its addresses may be those of hosts that have none here. */
+function isTableUseless(
+  table: string,
+  { conf }: HostPlan,
+  hosts: readonly Host[],
+  { racked, known }: RackSource,
+): boolean {
+  if (!Object.values(conf).some(({ path }) => path === table)) return true;
+  const hasUnknownAddress = racked.some(({ name }) => isIPv4(name) && !known.find(name));
+  return hasUnknownAddress && hosts.some(({ rack, address }) => rack && !address);
+}
+
+function unseenMapping({ key }: Topology): Assumption {
+  return {
+    why: `What \`${key}\` names cannot be asked here. It is taken to tell the \`rack\` of each host.`,
+    affects: { verdicts: 'racks' },
+    supply:
+      'it as a table or a shell script, with a copy of `/etc/hosts`; or list this under `settled`',
+  };
+}
+
+/** Without the rack of each daemon, the loss of a rack may hit more than it does here. */
+export function unrackedDaemons(
+  hosts: readonly { name: string; rack?: string; daemons: readonly unknown[] }[],
+): Assumption[] {
+  const servers = hosts.filter(({ daemons }) => daemons.length > 0);
+  const names = servers.filter(({ rack }) => !rack).map(({ name }) => name);
+  if (names.length === 0 || names.length === servers.length) return [];
+  const why = `No rack is known for ${formatList(names, 'and', MAX_LISTED)}, so the loss of a rack spares them here.`;
+  return [{ why, affects: { verdicts: 'racks' }, supply: OWN_RACKS }];
 }
 
 /** The script and its tables are found by name alone, so the cluster may use another file of that name. */
@@ -143,7 +246,7 @@ export async function racksOfScript(
     const racks = knownRacks(hosts, answers);
     if (new Set(racks.values()).size < 2) continue;
     const isByName = hosts.some(({ address }, at) => address !== args[at]);
-    return { racks, hasRun: true, assumptions: doubtsOf(subject, hosts, racks, isByName) };
+    return { racks, hasRun: true, assumptions: isByName ? [askedByName(subject)] : [] };
   }
   const hint =
     lines.length < hosts.length
@@ -165,24 +268,10 @@ function knownRacks(
   return racks;
 }
 
-function doubtsOf(
-  subject: string,
-  hosts: readonly AskedHost[],
-  racks: ScriptRacks['racks'],
-  isByName: boolean,
-): Assumption[] {
-  const unracked = hosts.map(({ name }) => name).filter((name) => !racks.has(name));
-  const affects = { verdicts: 'racks' } as const;
-  return compact<Assumption>([
-    isByName && {
-      why: `${subject} tells racks for the names of hosts. The real cluster passes it addresses, and may learn no racks.`,
-      affects,
-      supply: 'a copy of `/etc/hosts` with addresses that the script knows',
-    },
-    unracked.length > 0 && {
-      why: `${subject} has no rack for ${formatList(unracked, 'and', MAX_LISTED)}, so the loss of a rack spares them here.`,
-      affects,
-      supply: OWN_RACKS,
-    },
-  ]);
+function askedByName(subject: string): Assumption {
+  return {
+    why: `${subject} tells racks for the names of hosts. The real cluster passes it addresses, and may learn no racks.`,
+    affects: { verdicts: 'racks' },
+    supply: 'a copy of `/etc/hosts` with addresses that the script knows',
+  };
 }

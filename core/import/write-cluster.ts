@@ -77,7 +77,7 @@ function entriesOf(
     const aliases = host.aliases.size > 0 ? [...host.aliases] : undefined;
     return {
       name: host.name,
-      words: { ip: host.address, aliases, ...wordsOf(host) },
+      words: { ip: host.address, aliases, rack: host.rack, ...wordsOf(host) },
       conf: layers.ofHost(host.name),
       remark: guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined,
     };

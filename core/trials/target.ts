@@ -21,6 +21,7 @@ import {
   type ScriptRacks,
   type SourceFile,
   sourceForLoader,
+  unrackedDaemons,
 } from '../import/index.ts';
 import { listFilesBelow } from '../input/folder.ts';
 import { findNamed } from '../plugin/cluster-plan.ts';
@@ -95,10 +96,8 @@ export async function readUserCluster(
   });
   if ('problems' in read) return read;
   const { registry, model } = read.cluster;
-  const more = releaseAssumptions(
-    registry.plugins.filter((plugin) => isPluginDeployed(plugin, model)),
-    model.software,
-  );
+  const deployed = registry.plugins.filter((plugin) => isPluginDeployed(plugin, model));
+  const more = [...unrackedDaemons(read.hosts), ...releaseAssumptions(deployed, model.software)];
   return {
     ...read,
     assumed: [...read.assumed, ...more],

@@ -129,14 +129,14 @@ function withDoubt(mode: ResolvedFailureMode, evidence: Evidence): ResolvedFailu
 
 function findingOf(
   cell: Cell,
-  { hosts, role, fault }: Injection,
+  { hosts, role, fault, isOfRack = false }: Injection,
   { down = [] }: Outcome,
   setting: TrialConfig,
 ) {
   return {
     hit: role ? [role] : hosts.flatMap(({ roles }) => roles),
     fails: role ? 'process' : 'host',
-    isOfSeveral: hosts.length > 1,
+    isOfRack,
     isSilent: fault.fault !== 'kill' && fault.fault !== 'stop',
     holds: cell.holds,
     shareOfLimit: (cell.outageMs ?? 0) / limitOf(setting, cell.service),

@@ -35,6 +35,7 @@ export interface Injection {
   /** Steps that run right after the fault and bring the daemons back up. */
   readonly followUp?: readonly object[];
   readonly hosts: readonly HostPlan[];
+  readonly isOfRack?: boolean;
   /** If set, only this daemon fails rather than the whole host. */
   readonly role?: string;
   /** The roles whose leader must be on the first host when the fault begins. */
@@ -230,7 +231,7 @@ function rackFailures(layout: ClusterLayout): SingleFailure[] {
     const name = describe(nameOf(hosts));
     const fault = { fault: 'power-off', host: hosts.map((host) => host.name) };
     const alike = racks.map(nameOf).filter((rack) => rack !== nameOf(hosts));
-    const injections = groupInjections({ name, fault, hosts }, layout);
+    const injections = groupInjections({ name, fault, hosts, isOfRack: true }, layout);
     return [{ name, group: 'rack', alike, otherNames: alike.map(describe), injections }];
   });
 }

@@ -39,7 +39,7 @@ export type AffectedVerdicts =
   | { readonly verdicts: 'narrow-passes' | 'replacements'; readonly roles: readonly string[] }
   /** Daemons may share other hosts than simulated: the loss of a whole host, and a service that does not start. */
   | { readonly verdicts: 'hosts' }
-  /** A rack may have more hosts than simulated: a pass of the loss of several hosts. */
+  /** A rack may have more hosts than simulated, or the masters may not know it: a pass of the loss of a rack. */
   | { readonly verdicts: 'racks' }
   /** None, since `assess` also tries the loss of these hosts together: they are one machine. */
   | { readonly verdicts: 'machine'; readonly hosts: readonly string[] }

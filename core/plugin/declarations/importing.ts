@@ -153,6 +153,8 @@ export interface Topology {
   readonly key: string;
   /** The path of a program that prints the rack of the address in its argument. */
   readonly script?: string;
+  /** The path of a table with the rack of each address. */
+  readonly table?: string;
   /** Only for the script that a cluster manager sets up even if nobody has entered a rack: what turns it off. */
   readonly turnedOff?: Pick<MissingConf, 'conf' | 'without'>;
   /** The variables that the script gets. */
@@ -207,6 +209,8 @@ export interface ImportHints {
   racks?(host: HostPlan, source: Pick<ImportSource, 'texts'>): readonly RackedHost[];
   /** Returns how this host's files configure racks. Undefined if they do not. */
   topology?(host: HostPlan): Topology | undefined;
+  /** Returns a stand-in for the script or table that this host's keys name, which tells these racks by address. */
+  rackStandIn?(host: HostPlan, racks: readonly RackedHost[]): Pick<MissingConf, 'conf' | 'without'>;
   /** Returns the cluster's name according to its configuration files, for report titles. */
   clusterName?(host: HostPlan): string | undefined;
   /** Returns a reason to skip this system, e.g. that it cannot be simulated or its files contain only defaults. */

@@ -16,7 +16,7 @@ import { imageKeys, variableFor, withoutKnownEdits } from './images.ts';
 import { installation } from './installation.ts';
 import { ownAddresses } from './own-addresses.ts';
 import { zooKeeperMembers } from './published.ts';
-import { racks, rackTable, topology } from './racks.ts';
+import { rackFiles, rackStandIn, racks, racksWithoutSiteFile, topology } from './racks.ts';
 import { releaseOf } from './release.ts';
 import { assumedConf, STOCK_IMAGE } from './shared.ts';
 
@@ -49,6 +49,7 @@ export const importing: ImportHints = {
   ],
   racks,
   topology,
+  rackStandIn,
   namedFiles,
   javaOptions: (variable) =>
     /^(HADOOP|HDFS|YARN|MAPRED)_[A-Z_]*OPTS$/.test(variable)
@@ -56,7 +57,7 @@ export const importing: ImportHints = {
       : undefined,
   members: zooKeeperMembers,
   complete: (cluster) => [
-    ...rackTable(cluster),
+    ...racksWithoutSiteFile(cluster),
     ...installation(cluster),
     ...ownAddresses(cluster),
   ],
@@ -80,6 +81,7 @@ function namedFiles(host: HostPlan, source: ImportSource): NamedFile[] {
   const folders = { HADOOP_HOME, HADOOP_CONF_DIR };
   return [
     ...paths.filter(isPlainPath).map((path) => ({ path, isNeeded: true })),
+    ...rackFiles(host),
     ...filesNamedInScripts(host, source, ['hadoop-env.sh', 'yarn-env.sh'], folders),
   ];
 }

@@ -1,14 +1,15 @@
-/** Reads the tables of racks, and names the topology script, which the import runs. */
+/** Reads the tables of racks, names the topology script, and stands in for either if it is of no use here. */
 
 import type {
   DraftCluster,
   HostPlan,
   ImportSource,
   MissingConf,
+  NamedFile,
   RackedHost,
   Topology,
 } from '../../../core/plugin/index.ts';
-import { equivalent } from '../../../core/plugin/internal.ts';
+import { isPlainPath } from '../../zookeeper/api.ts';
 import { plannedKeys } from '../conf/planned.ts';
 import { TABLE_MAPPING } from '../net/rack-mapping.ts';
 import { rackTableFiles } from '../net/rack-table.ts';
@@ -28,7 +29,8 @@ const NO_RACKS = {
 export function topology(host: HostPlan): Topology | undefined {
   const keys = plannedKeys(host);
   const mapping = keys.get(MAPPING)?.trim();
-  if (mapping === TABLE_MAPPING) return keys.get(TABLE) ? { key: TABLE } : undefined;
+  const table = keys.get(TABLE)?.trim();
+  if (mapping === TABLE_MAPPING) return table ? { key: TABLE, table } : undefined;
   if (mapping && !mapping.includes('.ScriptBasedMapping')) return { key: MAPPING };
   const script = keys.get(SCRIPT)?.trim();
   if (!script) return undefined;
@@ -80,9 +82,26 @@ function withAddresses(rows: readonly RackedHost[]): RackedHost[] {
   });
 }
 
-export function rackTable({ hosts }: DraftCluster): MissingConf[] {
-  const conf = rackTableFiles(hosts);
-  if (!conf) return [];
-  const why = 'A table tells the NameNodes the racks that the source names.';
-  return [{ ...equivalent(why), conf, without: ['hadoop-common/rack-script'] }];
+export function rackFiles(host: HostPlan): NamedFile[] {
+  const path = plannedKeys(host).get(TABLE)?.trim() ?? '';
+  return isPlainPath(path) ? [{ path }] : [];
+}
+
+/** A table stands in also for a script, since a rollout can tell what a change of a table means. */
+export function rackStandIn(
+  host: HostPlan,
+  racked: readonly RackedHost[],
+): Pick<MissingConf, 'conf' | 'without'> {
+  const { table = '' } = topology(host) ?? {};
+  const hosts = racked.map(({ address = '', rack }) => ({ address, rack }));
+  if (isPlainPath(table)) return { conf: { [table]: rackTableFiles(hosts, table)![table]! } };
+  return { conf: rackTableFiles(hosts)!, without: NO_RACKS.without };
+}
+
+/** Hosts with a `rack` get a table by default, unless a real `core-site.xml` says what Hadoop knows. */
+export function racksWithoutSiteFile({ hosts, source }: DraftCluster): MissingConf[] {
+  if (source.isManaged || source.texts.has('core-site.xml') || !hosts.some(({ rack }) => rack))
+    return [];
+  const why = 'There is no `core-site.xml`. Hadoop is taken to know the racks.';
+  return [{ why, affects: { verdicts: 'racks' }, supply: 'that file', conf: {} }];
 }

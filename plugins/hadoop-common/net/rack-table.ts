@@ -10,7 +10,7 @@ import type {
 import { HADOOP_CONF_DIR } from '../conf/places.ts';
 import { type PlannedConf, plannedHosts } from '../conf/planned.ts';
 import { commonKeys } from '../keys.ts';
-import { DEFAULT_RACK, TABLE_MAPPING } from './rack-mapping.ts';
+import { DEFAULT_RACK, parseRackTable, TABLE_MAPPING } from './rack-mapping.ts';
 
 const TABLE_PATH = `${HADOOP_CONF_DIR}/racks.table`;
 const MAPPING = commonKeys['net.topology.node.switch.mapping.impl'];
@@ -18,7 +18,10 @@ const SCRIPT = commonKeys['net.topology.script.file.name'];
 const TABLE = commonKeys['net.topology.table.file.name'];
 
 /** The table and the keys that name it. Undefined if no host has a rack. */
-export function rackTableFiles(hosts: readonly HostPlan[], path = TABLE_PATH) {
+export function rackTableFiles(
+  hosts: readonly Pick<HostPlan, 'address' | 'rack'>[],
+  path = TABLE_PATH,
+) {
   const lines = hosts.flatMap(({ address, rack }) => (rack ? `${address} ${rack}\n` : []));
   if (lines.length === 0) return undefined;
   const keys = { [MAPPING.name]: TABLE_MAPPING, [TABLE.name]: path };
@@ -47,6 +50,15 @@ export const unknownRacks: AdviceDefinition = {
         at: unaware.at(TABLE),
       };
     }
+    for (const planned of nameNodes) {
+      const unlisted = unlistedDataNode(planned, cluster);
+      if (!unlisted) continue;
+      yield {
+        reason: `the table of racks lacks the address of \`${unlisted.name}\`, so HDFS has it in \`${DEFAULT_RACK}\``,
+        fix: 'List each DataNode by its address: Hadoop looks up no names there.',
+        at: planned.at(TABLE),
+      };
+    }
     const unracked = cluster.hosts.find(({ rack, roles }) => !rack && roles.includes('DataNode'));
     if (unracked && nameNodes.some((planned) => planned.get(TABLE) === TABLE_PATH)) {
       yield {
@@ -60,4 +72,16 @@ export const unknownRacks: AdviceDefinition = {
 function hasTopology({ get, host }: PlannedConf): boolean {
   if (get(MAPPING) !== TABLE_MAPPING) return Boolean(get(SCRIPT));
   return Object.values(host.conf).some(({ path }) => path === get(TABLE));
+}
+
+function unlistedDataNode(
+  { get, host }: PlannedConf,
+  { hosts }: ClusterPlan,
+): HostPlan | undefined {
+  const file = Object.values(host.conf).find(({ path }) => path === get(TABLE));
+  if (!file || get(MAPPING) !== TABLE_MAPPING) return undefined;
+  const table = parseRackTable(file.text);
+  return hosts.find(
+    ({ rack, roles, address }) => rack && roles.includes('DataNode') && !table.has(address),
+  );
 }

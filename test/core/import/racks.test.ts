@@ -1,7 +1,10 @@
 /** Topology scripts are run, so their racks are those that a NameNode would learn. */
 
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { imported, site, type Texts } from './support.ts';
+import { unrackedDaemons } from '../../../core/import/index.ts';
+import { readUserCluster, type UserCluster } from '../../../core/trials/target.ts';
+import { folderWith, imported, site, type Texts } from './support.ts';
 
 const HOSTS = '10.0.1.1 ash\n10.0.1.2 w1\n10.0.2.3 w2\n';
 const RACKS = { ash: '/a', w1: '/a', w2: '/b' };
@@ -62,9 +65,9 @@ test.each<Texts>([{}, { hosts: HOSTS }])(
 
 test('a host that the script does not know is in no rack, and is a doubt', async () => {
   const script = BY_NAME.replace('ash|w1', '10.0.1.2').replace('w2', '10.0.2.3');
-  const { racks, doubts } = await withScript(script, { hosts: HOSTS });
+  const { racks, hosts } = await withScript(script, { hosts: HOSTS });
   expect(racks).toEqual({ w1: '/a', w2: '/b' });
-  expect(doubts).toMatchObject([{ why: expect.stringContaining('`ash`') }]);
+  expect(unrackedDaemons(hosts)).toMatchObject([{ why: expect.stringContaining('`ash`') }]);
 });
 
 test.each([
@@ -98,4 +101,41 @@ test('two different tables of one name are a doubt', async () => {
     'old/our.data': table.replace('/a', '/b'),
   });
   expect(doubts).toMatchObject([{ why: expect.stringContaining('`old/our.data`') }]);
+});
+
+const TABLE = { 'net.topology.table.file.name': '/etc/hadoop/racks.txt' };
+const MAPPED = {
+  ...TABLE,
+  'net.topology.node.switch.mapping.impl': 'org.apache.hadoop.net.TableMapping',
+};
+const PYTHON = { 'net.topology.script.file.name': '/etc/hadoop/where.py' };
+const ADDRESSES = '10.0.1.1 /a\n10.0.1.2 /a\n10.0.2.3 /b\n';
+const NAMES = 'ash /a\nw1 /a\nw2 /b\n';
+const CORRECTED = 'hosts: { ash: { rack: /a }, w1: { rack: /a }, w2: { rack: /b } }';
+
+test.each<[string, Texts, Texts, string, 'known' | 'warned' | 'doubted']>([
+  ['a table', MAPPED, { hosts: HOSTS, 'racks.txt': ADDRESSES }, '', 'known'],
+  ['a table without its class', TABLE, { hosts: HOSTS, 'racks.txt': ADDRESSES }, '', 'warned'],
+  ['a table of names', MAPPED, { hosts: HOSTS, 'racks.txt': NAMES }, '', 'warned'],
+  ['a table of unknown addresses', MAPPED, { 'racks.txt': NAMES + ADDRESSES }, '', 'doubted'],
+  ['an unread table', {}, { 'topology_mappings.data': NAMES.replaceAll(' ', '=') }, '', 'warned'],
+  ['corrections and no keys', {}, {}, CORRECTED, 'warned'],
+  ['corrections and a missing table', MAPPED, {}, CORRECTED, 'doubted'],
+  ['corrections and a script in Python', PYTHON, {}, CORRECTED, 'doubted'],
+])('with %s, hosts have their racks and the keys stay', async (_, keys, files, corrections, is) => {
+  const core = { 'fs.defaultFS': 'hdfs://ash', ...keys };
+  const folder = folderWith({
+    'core-site.xml': site(core),
+    workers: 'w1\nw2\n',
+    'cluster.yaml': `source: .\n${corrections}`,
+    ...files,
+  });
+  const { cluster, assumed } = (await readUserCluster(join(folder, 'cluster.yaml'))) as UserCluster;
+  const servers = cluster.model.hosts.filter(({ roles }) => roles.length > 0);
+  expect(Object.fromEntries(servers.map(({ name, rack }) => [name, rack]))).toEqual(RACKS);
+  if (keys !== PYTHON) expect(servers[0]!.conf['core-site.xml']!.keys).toEqual(core);
+  expect({
+    warned: cluster.warnings.some(({ code }) => code.includes('rack')),
+    doubted: assumed.some(({ affects }) => affects?.verdicts === 'racks'),
+  }).toEqual({ warned: is === 'warned', doubted: is === 'doubted' });
 });

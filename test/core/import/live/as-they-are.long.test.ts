@@ -63,7 +63,7 @@ describe('older releases', () => {
         why.includes('racks') ? affects?.verdicts : [],
       );
     expect(await ofRacks(hdfs)).toEqual(['hosts']);
-    expect(await ofRacks({ ...hdfs, 'racks.table': 'm2 /left\nm3 /right\n' })).toEqual(['racks']);
+    expect(await ofRacks({ ...hdfs, 'racks.table': 'm2 /left\nm3 /right\n' })).toEqual([]);
     expect(await ofRacks({ ...hdfs, 'racks.table': 'm1 /a\nm2 /a\nm3 /b\n' })).toEqual([]);
   });
 });
