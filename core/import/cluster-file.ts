@@ -35,6 +35,7 @@ export interface ClusterEntries {
   /** Assumptions of the import that are not tied to a `conf:` layer. */
   readonly remarks?: readonly string[];
   readonly assumed?: readonly Assumption[];
+  readonly diskGb?: number | undefined;
   /** In milliseconds, by role. */
   readonly startTimes?: Readonly<Record<string, number>> | undefined;
   readonly restartPolicies?: readonly RestartPolicy[];
@@ -47,7 +48,7 @@ export function formatClusterFile(entries: ClusterEntries): string {
 # \`npx quorate explain ${CLUSTER_FILE}\` lists the daemons of each host, and says why they run there.
 ${remarks.map(comment).join('')}plugins: ${flow(plugins)}
 ${Object.keys(software).length > 0 ? stringify({ software }) : ''}hosts:
-${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
+${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${diskText(entries)}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
 }
 
 /** The empty entries of the hosts and the comments show what can be corrected. */
@@ -72,6 +73,10 @@ source: ${flow(relativeReference(into, resolve(path)))}
 # A host takes \`rack\`, \`site\`, \`ip\` and \`daemons\`, or is \`removed\`. An empty entry changes nothing.
 hosts:
 ${indented(entries.join(''))}${open.length > 0 ? doubts : ''}`;
+}
+
+function diskText({ diskGb }: ClusterEntries): string {
+  return diskGb === undefined ? '' : `disk: { capacity: ${diskGb}GB }\n`;
 }
 
 function restartPoliciesText({ restartPolicies = [] }: ClusterEntries): string {

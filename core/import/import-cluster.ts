@@ -21,6 +21,7 @@ import {
   placedHosts,
   withoutCorrected,
 } from './corrections.ts';
+import { assumedDisk } from './disks.ts';
 import { DraftLoader, ImportAborted } from './draft.ts';
 import { accountForFiles, WatchedTexts } from './file-use.ts';
 import {
@@ -184,6 +185,7 @@ async function clusterOf(
   const releases = found.filter(({ product }) => running.includes(product));
   const drafted = placement.cluster.hosts;
   const restarts = restartPoliciesOf(drafted, podsOf(placement, drafted, systems));
+  const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
   const own: Assumption[] = [
     ...releases.map(describeRelease).map(stated),
     ...unknownReleases(
@@ -198,6 +200,7 @@ async function clusterOf(
     ...ofContainers,
     ...namedFiles.assumptions,
     ...restarts.assumptions,
+    ...(disk ? [disk.assumption] : []),
     ...joined,
     ...unmatched,
     ...placement.assumptions,
@@ -216,6 +219,7 @@ async function clusterOf(
     remarks,
     software: versionsByProduct(releases),
     assumed,
+    diskGb: disk?.capacityGb,
     startTimes: reading.startTimes,
     restartPolicies: restarts.policies,
   };

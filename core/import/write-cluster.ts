@@ -17,6 +17,7 @@ export interface PlacedCluster {
   readonly remarks: readonly string[];
   readonly software: Versions;
   readonly assumed: readonly Assumption[];
+  readonly diskGb: number | undefined;
   readonly startTimes: Readonly<Record<string, number>> | undefined;
   readonly restartPolicies: readonly RestartPolicy[];
 }
@@ -67,7 +68,7 @@ function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[]
 /** Builds the cluster file's entries. `wordsOf` returns a host's YAML keys, and gets no host for the added client. */
 function entriesOf(
   { layers }: DraftLoader,
-  { placement, client, remarks, software, assumed, startTimes, restartPolicies }: PlacedCluster,
+  { placement, client, remarks, ...sections }: PlacedCluster,
   wordsOf: (host?: Host) => HostEntry['words'],
 ) {
   const hosts = placement.hosts.map((host): HostEntry => {
@@ -91,10 +92,7 @@ function entriesOf(
   );
   return {
     hosts,
-    software,
-    assumed,
-    startTimes,
-    restartPolicies,
+    ...sections,
     remarks: [...remarks, ...bare.map(({ why }) => why)],
     without,
   };

@@ -101,6 +101,8 @@ export interface DaemonHints {
   readonly published?: PublishedHints;
   /** The folders in which the daemon keeps its data on this host. */
   dataFolders?(host: HostPlan): readonly DataFolder[];
+  /** The space that the daemon keeps free on this host, if a key sets it. */
+  reservedSpace?(host: HostPlan): { readonly key: string; readonly bytes: number } | undefined;
   /** Corrects or completes the hosts found in the files and the deployment source. Undefined keeps them. */
   place?(cluster: DraftCluster): Placement | undefined;
 }

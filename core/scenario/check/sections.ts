@@ -28,9 +28,14 @@ export const NETWORK_OPTIONS = {
   }),
 };
 
+export const DEFAULT_DISK_GB = 100;
+
 export const DISK_OPTIONS = {
   fsync: t.duration({ about: 'duration of an fsync', default: '2ms' }),
-  capacity: t.bytes({ about: 'capacity of the disk of each host', default: '100GB' }),
+  capacity: t.bytes({
+    about: 'capacity of the disk of each host',
+    default: `${DEFAULT_DISK_GB}GB`,
+  }),
   'write-back': durationOrNever({
     about:
       'unsynced data of this age survive a power loss: 35s by default, as in Linux, or `never`',

@@ -12,7 +12,9 @@ import type {
 import { equivalent } from '../../../core/plugin/internal.ts';
 import { expandVariables } from '../conf/expand.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
+import type { RoleFiles } from '../conf/hadoop-site.ts';
 import { commaSeparatedItems, plannedKeys } from '../conf/planned.ts';
+import { readSize } from '../conf/values.ts';
 
 const BUILT_IN: Readonly<Record<string, string>> = {
   'hadoop.tmp.dir': '/tmp/hadoop-root',
@@ -95,6 +97,15 @@ export function foldersIn(
       .map((folder) => folder.replace(/^(\[\w+\])?(file:\/*(?=\/))?|\/+$/g, ''))
       .filter((path) => /^\/[^'$]+$/.test(path))
       .map((path) => ({ path, isDefault }));
+  };
+}
+
+/** Returns a function that reads the space that this key keeps free. */
+export function spaceReservedBy({ name }: HadoopKey<number>, role: RoleFiles, unitBytes = 1) {
+  return (host: HostPlan) => {
+    const value = plannedKeys(host, role).get(name)?.trim() ?? '';
+    const isSize = /^\d{1,18}[kmgt]?$/i.test(value);
+    return isSize ? { key: name, bytes: readSize(value) * unitBytes } : undefined;
   };
 }
 

@@ -23,11 +23,12 @@ import {
   placeWorkers,
   plannedKeys,
   quorumOf,
+  spaceReservedBy,
   unmatchedHostList,
   unsetKeys,
   workersOf,
 } from '../../hadoop-common/api.ts';
-import { hdfsKeys } from '../keys/index.ts';
+import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 import {
   isHAEnabled,
   nameNodeAddress,
@@ -56,6 +57,7 @@ export const hdfsImportHints: ImportHints = {
     NameNode: {
       names: ['namenode', 'nn'],
       published: nameNodePages,
+      reservedSpace: spaceReservedBy(hdfsKeys['dfs.namenode.resource.du.reserved'], HDFS_FILES),
       dataFolders: foldersIn(hdfsKeys['dfs.namenode.name.dir'], hdfsKeys['dfs.namenode.edits.dir']),
       namedIn: 'the `core-site.xml` and `hdfs-site.xml` of a NameNode',
     },
@@ -65,6 +67,7 @@ export const hdfsImportHints: ImportHints = {
       namedIn: 'the file `workers`',
       place: (cluster) => admittedWorkers(cluster, LISTS, dataNodes(cluster)),
       published: dataNodePages,
+      reservedSpace: spaceReservedBy(hdfsKeys['dfs.datanode.du.reserved'], HDFS_FILES),
       dataFolders: foldersIn(hdfsKeys['dfs.datanode.data.dir']),
     },
     SecondaryNameNode: {

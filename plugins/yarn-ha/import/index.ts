@@ -24,10 +24,12 @@ import {
   plannedHostList,
   plannedKeys,
   quorumOf,
+  spaceReservedBy,
   unmatchedHostList,
   unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { PORTS } from '../client/rm-addresses.ts';
+import { YARN_FILES, yarnKeys } from '../keys/index.ts';
 import { plannedManagerOn, plannedManagers } from '../resourcemanager/placement.ts';
 import { managerKeys } from '../wiring.ts';
 import { resourceManagerPages, yarnMembers } from './published.ts';
@@ -52,6 +54,11 @@ export const importing: ImportHints = {
       names: ['nodemanager', 'nodemanagers', 'nm'],
       namedIn: 'the file `workers`',
       place: (cluster) => admittedWorkers(cluster, LISTS, nodeManagers(cluster)),
+      reservedSpace: spaceReservedBy(
+        yarnKeys['yarn.nodemanager.disk-health-checker.min-free-space-per-disk-mb'],
+        YARN_FILES,
+        1024 ** 2,
+      ),
       published: { beans: ['Hadoop:service=NodeManager,name=NodeManager*'] },
     },
   },
