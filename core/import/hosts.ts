@@ -98,6 +98,13 @@ export class HostRegistry {
     );
   }
 
+  /** Gives a longer form of a name to all containers that share the short one, such as the pods of a Service. */
+  addSharedAlias(name: string): void {
+    const alike = [...(this.#index.get(shortName(name)) ?? [])];
+    for (const host of alike.filter(({ machine }) => machine?.aliases?.includes(shortName(name))))
+      this.addAlias(host, name);
+  }
+
   /** Whether the user's `/etc/hosts` has this name or address. */
   isInHostsFile(name: string): boolean {
     return this.#lines.has(name.toLowerCase());

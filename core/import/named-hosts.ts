@@ -22,6 +22,7 @@ export function addNamedHosts(
   for (const name of names.filter((candidate) => candidate !== LOCALHOST)) {
     const own = byAddress.get(name) ?? name;
     hosts.addAlias(hosts.add(fullyQualifiedName(own, alike.get(shortName(own)) ?? [])), name);
+    hosts.addSharedAlias(name);
   }
   for (const { name, rack, address } of racked) {
     const host = hosts.find(name);

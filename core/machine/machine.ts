@@ -189,6 +189,8 @@ export class Machine implements Host {
     const [tag, body] = message.body as PlainValue[];
     if (tag === 'packet') this.net.receive(body as unknown as Packet);
     else if (tag === 'datagram') this.net.datagrams.receive(body as unknown as Datagram);
+    else if (tag === 'listening')
+      this.net.shared.noteListening(...(body as [string, number[]]), this.lane.now);
     else this.control.execute(decodeHostCommand(body!));
   }
 

@@ -241,7 +241,7 @@ function machinesOf(
     return replicaNames(name, count, 1).map((replica, at) => ({
       ...common,
       name: replica,
-      aliases: [...(at === 0 ? [name, ...aliases] : []), ...generated(at + 1)],
+      aliases: [name, ...aliases, ...generated(at + 1)],
     }));
   }
   // Prefer an alias without `_`, since Java rejects `_` in a URI's host name.

@@ -143,9 +143,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
         groups.get(nameOf(service))!.includes(machine.name),
       );
       const pod = readPod(machine.name, workload, services, words, systems);
-      const names = [...groups]
-        .filter(([, hosts]) => hosts[0] === machine.name)
-        .map(([name]) => name);
+      const names = services.flatMap((service) => namesInDns(nameOf(service), service));
       return { ...machine, pod, aliases: [...(machine.aliases ?? []), ...names] };
     }),
   );
@@ -319,6 +317,10 @@ function workloadOf(
   const node = spec.get('nodeName').text ?? spec.get('nodeSelector', 'kubernetes.io/hostname').text;
   const aliases = common.hasNodeName && node !== undefined && names.length === 1 ? [node] : [];
   const subdomain = owner.get('spec', 'serviceName').text ?? spec.get('subdomain').text;
+  const inDns = (name: string) =>
+    subdomain && (kind === 'StatefulSet' || spec.has('hostname'))
+      ? namesInDns(`${name}.${subdomain}`, owner)
+      : [];
   const domain = subdomain && `${subdomain}.${namespaceOf(owner) ?? 'default'}.svc.cluster.local`;
   return {
     owner,
@@ -330,7 +332,12 @@ function workloadOf(
     ),
     machines: pods.flatMap(({ hosts, pod }) => {
       const start = containerStartContext(pod.specs, systems, domain);
-      return hosts.map((name) => ({ ...common, name, aliases, start }));
+      return hosts.map((name) => ({
+        ...common,
+        name,
+        aliases: [...aliases, ...inDns(name)],
+        start,
+      }));
     }),
     copies: pods.flatMap(({ hosts, pod }) => {
       // Give precedence to the first container's files, since it is usually the main container.
@@ -345,6 +352,12 @@ function workloadOf(
         line.get('hostnames').texts.map((name) => ({ name, address: line.get('ip').text ?? '' })),
       ),
   };
+}
+
+/** A name, and the longer ones that the search path of a pod completes it to. */
+function namesInDns(name: string, object: DocumentNode): string[] {
+  const inNamespace = `${name}.${namespaceOf(object) ?? 'default'}`;
+  return [name, inNamespace, `${inNamespace}.svc`, `${inNamespace}.svc.cluster.local`];
 }
 
 function externalName(service: DocumentNode): string | undefined {

@@ -15,6 +15,8 @@ export type SiteLatencies = Readonly<Record<string, Readonly<Record<string, numb
 export interface NetworkOptions {
   readonly seed: number;
   readonly hosts: readonly PeerHost[];
+  /** Each alias that several hosts have, in lower case -> the names of these hosts. */
+  readonly sharedNames?: ReadonlyMap<string, readonly string[]>;
   /** Lanes that are notified of the hosts' listening ports, so that they can refuse connections. */
   readonly portObservers?: readonly PeerHost[];
   /** One-way latency between different hosts, microseconds. */

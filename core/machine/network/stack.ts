@@ -29,6 +29,7 @@ import {
 import { ANY_ADDRESS, acceptsAddress, HostNames } from './names.ts';
 import { type Packet, replyTo } from './packet.ts';
 import type { NetworkOptions, PeerHost } from './peers.ts';
+import { SharedNames } from './shared-names.ts';
 import { Socket } from './socket.ts';
 
 /** Latency within a host, microseconds. */
@@ -53,6 +54,7 @@ export class NetworkStack implements LocalNetwork {
   /** Called for each incoming SYN. A custom handler may delay accepting the connection. */
   onSyn: (syn: Packet) => void = (syn) => this.accept(syn);
   readonly names: HostNames;
+  readonly shared: SharedNames;
 
   reachesLoopback = false;
 
@@ -63,6 +65,7 @@ export class NetworkStack implements LocalNetwork {
     readonly machine: NetworkHost,
   ) {
     this.names = new HostNames(self, options.hosts, machine.hostsFile);
+    this.shared = new SharedNames(this.names, options);
   }
 
   private get self(): PeerHost {
@@ -89,7 +92,7 @@ export class NetworkStack implements LocalNetwork {
 
   /** Looks up a name, through the cache of `owner` if it is a JVM. @throws SystemError ENOTFOUND */
   resolve(owner: Process, host: string): string {
-    const address = this.lookUp(owner, host);
+    const address = this.shared.resolve(host) ?? this.lookUp(owner, host);
     if (address !== undefined) return address;
     throw new SystemError('ENOTFOUND', host);
   }
@@ -128,7 +131,9 @@ export class NetworkStack implements LocalNetwork {
     options: ConnectOptions = {},
     sourcePort = this.nextPort++,
   ): Socket {
-    const address = options.resolved ? options.resolved.address : this.lookUp(owner, host);
+    const address = options.resolved
+      ? options.resolved.address
+      : (this.shared.connectTo(host, port, this.lane.now) ?? this.lookUp(owner, host));
     const peer = address === undefined ? undefined : this.names.hostAt(address);
     const socket = this.open(owner, peer ?? this.self, {
       remoteName: host,
@@ -195,6 +200,12 @@ export class NetworkStack implements LocalNetwork {
     const time = this.lane.now + this.options.latency;
     for (const { lane } of this.options.portObservers ?? []) {
       this.lane.send(lane, time, ['ports', [this.self.name, this.powered, this.listeners.ports]]);
+    }
+    if (!this.shared.isMember) return;
+    const { ports } = this.listeners;
+    for (const { lane, isOutside } of this.options.hosts) {
+      if (lane === this.self.lane) this.shared.noteListening(this.hostName, ports, this.lane.now);
+      else if (!isOutside) this.lane.send(lane, time, ['listening', [this.hostName, ports]]);
     }
   }
 

@@ -130,7 +130,8 @@ export const HOST_KEYWORDS = {
     example: 'ip: 192.168.0.2',
   },
   aliases: {
-    about: 'Other names of this host in the `/etc/hosts` of all hosts',
+    about:
+      'Other names of this host in the `/etc/hosts` of all hosts. One that several hosts have leads to any of them',
     takes: 'texts',
     example: 'aliases: [namenode1, master.example.com]',
   },

@@ -117,7 +117,22 @@ export function networkOptionsFor({ cluster, seed, outside }: RunSpecification):
     site,
   }));
   const hosts = [...peers, ...outside.map((host) => ({ ...host, isOutside: true }))];
-  return { seed, hosts, portObservers: outside.slice(0, 1), ...cluster.network };
+  const sharedNames = sharedNamesOf(cluster.hosts);
+  const portObservers = outside.slice(0, 1);
+  return {
+    seed,
+    hosts,
+    portObservers,
+    ...(sharedNames.size > 0 && { sharedNames }),
+    ...cluster.network,
+  };
+}
+
+function sharedNamesOf(hosts: readonly HostPlan[]): Map<string, string[]> {
+  const owners = new Map<string, string[]>();
+  for (const { name, aliases = [] } of hosts)
+    for (const alias of aliases) getOrCreate(owners, alias.toLowerCase(), () => []).push(name);
+  return new Map([...owners].filter(([, names]) => names.length > 1));
 }
 
 /** Returns the file trees that make up a host's initial file system, in the order in which they are applied. */

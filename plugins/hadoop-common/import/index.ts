@@ -9,9 +9,9 @@ import type {
 } from '../../../core/plugin/index.ts';
 import { equivalent } from '../../../core/plugin/internal.ts';
 import { filesNamedInScripts, isPlainPath } from '../../zookeeper/api.ts';
-import { hostOf, hostsToImport, isLocal, ZOOKEEPER_QUORUM_KEYS } from '../conf/named-hosts.ts';
+import { hostOf, hostsToImport, isLocal } from '../conf/named-hosts.ts';
 import { HADOOP_CONF_DIR, HADOOP_HOME } from '../conf/places.ts';
-import { commaSeparatedItems, plannedKeys } from '../conf/planned.ts';
+import { plannedKeys } from '../conf/planned.ts';
 import { imageKeys, variableFor, withoutKnownEdits } from './images.ts';
 import { installation } from './installation.ts';
 import { ownAddresses } from './own-addresses.ts';
@@ -87,11 +87,7 @@ function namedFiles(host: HostPlan, source: ImportSource): NamedFile[] {
 }
 
 export function missingConf(host: HostPlan, _texts: unknown, source: ImportSource): MissingConf[] {
-  return [
-    ...formerRelease(host, source),
-    ...quorumsBehindOneName(host, source),
-    ...otherEnsemble(host, source),
-  ];
+  return [...formerRelease(host, source), ...otherEnsemble(host, source)];
 }
 
 function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
@@ -134,19 +130,4 @@ function otherEnsemble(host: HostPlan, { listsHosts, texts }: ImportSource): Mis
   const why = `\`zoo.cfg\` has servers such as \`${servers[0]}\`, but clients name only others, such as \`${asked[0]}\`. They are taken to be different hosts.`;
   const supply = 'the `zoo.cfg` of this cluster, or a copy of `/etc/hosts` beside the other files';
   return [{ why, supply, affects: { verdicts: 'hosts' }, conf: {} }];
-}
-
-function quorumsBehindOneName({ conf }: HostPlan, { groups }: ImportSource): MissingConf[] {
-  return Object.values(conf).flatMap(({ name: file, keys }) =>
-    ZOOKEEPER_QUORUM_KEYS.flatMap((key) => {
-      const [only = '', ...more] = commaSeparatedItems(keys[key]);
-      const [, name = '', rest = ''] = /^([^.:/]*)[^:/]*(.*)/.exec(only)!;
-      const hosts = more.length === 0 ? groups.get(name) : undefined;
-      if (!hosts) return [];
-      const value =
-        hosts.map((host) => host + rest.replace(/\/.*/, '')).join(',') + rest.replace(/^[^/]*/, '');
-      const why = `\`${name}\` stands for several servers of ZooKeeper. Clients get all their names instead.`;
-      return [{ ...equivalent(why), conf: { [file]: { [key]: value } } }];
-    }),
-  );
 }
