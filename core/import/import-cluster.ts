@@ -51,7 +51,7 @@ import { restartPoliciesOf } from './restart-policies.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { withStartScripts } from './scripts/start-scripts.ts';
 import { checkHostCount, reportTooManyReplicas } from './size.ts';
-import { isAtStandIn, withTouched } from './stand-ins.ts';
+import { assumptionsAt, isStandIn, withTouched } from './stand-ins.ts';
 import { PluginCatalog } from './systems.ts';
 import { loadWithExplicitDaemons, loadWithImpliedRoles } from './write-cluster.ts';
 
@@ -283,7 +283,10 @@ async function clusterOf(
       const isDerived = layers.derived.has(found.file) && !reading.isPublished;
       return at.file === CLUSTER_FILE || isDerived ? undefined : found;
     },
-    isAtStandIn: (at) => isAtStandIn(at, clusterLines, layers.assumed),
+    isAtStandIn: (at) => assumptionsAt(at, clusterLines, layers.assumed).some(isStandIn),
+    isComposed: (at) =>
+      assumptionsAt(at, clusterLines, layers.assumed).length > 0 ||
+      (!reading.isPublished && layers.isComposed(at)),
     patch: (edits) => buildSourcePatch(input, systems, reading, edits),
   };
 }

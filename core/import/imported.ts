@@ -44,6 +44,8 @@ export interface ImportedCluster {
   placeInSource(at: Span): Span | undefined;
   /** Whether a location in `files` is a value that the import chose itself. */
   isAtStandIn(at: Span): boolean;
+  /** Whether it is any value that the source does not have in these words. */
+  isComposed(at: Span): boolean;
   /** Applies the edits to in-memory copies of the user's files. Writes nothing to disk. */
   patch(edits: readonly ConfEdit[]): Patch;
 }

@@ -2,7 +2,7 @@
 
 import { basename, posix, resolve } from 'node:path';
 import type { MissingConf } from '../plugin/declarations/define.ts';
-import type { Problem } from '../plugin/values/source.ts';
+import type { Problem, Span } from '../plugin/values/source.ts';
 import { DISK_FILES } from '../scenario/load/disk-files.ts';
 import { relativeReference } from '../util/paths.ts';
 import type { HostRegistry } from './hosts.ts';
@@ -133,6 +133,17 @@ export class ConfLayers {
       .keysIn(copy.name, copy.text)
       .findLast(({ line }) => line <= problem.at.line)?.key;
     return { ...problem, at: copy.locate?.(problem.at, key) ?? problem.at };
+  }
+
+  /** Whether a key of an extracted file has a value that none of the user's files has as a whole. */
+  isComposed({ file, line }: Span): boolean {
+    const copy = this.derived.get(file);
+    const entry =
+      copy && this.systems.keysIn(copy.name, copy.text).findLast((key) => key.line <= line);
+    if (!entry) return false;
+    const value = entry.value.trim().replace(/[^\w\s]/g, '\\$&');
+    const whole = new RegExp(`(^|[\\s="'>])${value}($|[\\s"'<,}\\]])`);
+    return !this.input.readPaths.some((path) => whole.test(this.input.text(path) ?? ''));
   }
 
   /** Converts one of the loader's project-relative paths to a path relative to the current folder. */

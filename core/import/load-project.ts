@@ -37,5 +37,6 @@ export function sourceForLoader(imported: ImportedCluster, cwd: string): Importe
       return found && { ...found, file: displayPath(cwd, resolve(found.file)) };
     },
     isAtStandIn: (at) => imported.isAtStandIn(inImport(at)),
+    isComposed: (at) => imported.isComposed(inImport(at)),
   };
 }

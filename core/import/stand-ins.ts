@@ -10,7 +10,7 @@ import { CLUSTER_FILE } from './imported.ts';
 const OWN_VALUES = 'the real values, in the cluster file that `quorate init --conf` writes';
 
 /** Whether the import chose this, although the source says nothing or something else. */
-function isStandIn({ affects }: Assumption): boolean {
+export function isStandIn({ affects }: Assumption): boolean {
   // Servers that shared a machine keep all their keys.
   if (affects?.verdicts === 'machine') return false;
   return affects?.verdicts !== 'none' || ['equivalent', 'guess'].includes(affects.because);
@@ -59,15 +59,15 @@ export function standInsOf(
   return { why: unique(touching.map(({ why }) => why)).join(' '), supply: supplies.join('; or ') };
 }
 
-/** Whether a place in the written cluster file is a value that the import chose, so that no warning is the user's. */
-export function isAtStandIn(
+/** The assumptions that set the key at a place in the written cluster file. */
+export function assumptionsAt(
   { file, line }: Span,
   clusterLines: readonly string[],
   missing: readonly MissingConf[],
-): boolean {
-  if (file !== CLUSTER_FILE) return false;
+): MissingConf[] {
+  if (file !== CLUSTER_FILE) return [];
   const [, key] = /^[\s-]*([^\s:]+):/.exec(clusterLines[line - 1] ?? '') ?? [];
-  const sets = ({ conf }: MissingConf) =>
-    Object.values(conf).some((keys) => typeof keys !== 'string' && Object.hasOwn(keys, key ?? ''));
-  return missing.some((entry) => isStandIn(entry) && sets(entry));
+  return missing.filter(({ conf }) =>
+    Object.values(conf).some((keys) => typeof keys !== 'string' && Object.hasOwn(keys, key ?? '')),
+  );
 }

@@ -47,6 +47,8 @@ export interface ImportedSource {
   /** Undefined for a value that the import has assumed. */
   placeInSource(at: Span): Span | undefined;
   isAtStandIn(at: Span): boolean;
+  /** Whether the import has composed the value at this place, so that it proves no mistake of the user. */
+  isComposed(at: Span): boolean;
 }
 
 export interface SourceProblems {

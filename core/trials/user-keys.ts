@@ -11,6 +11,8 @@ import type { ClusterDraft } from './cluster-files.ts';
 const WITHOUT_EFFECT = ['conf/not-modelled', 'conf/unknown-key'];
 /** Codes of warnings that are harmless in production. */
 const UNIMPORTANT = ['conf/deprecated'];
+/** A log has values as short as this by chance. */
+const MAX_CHANCE_LENGTH = 5;
 
 /** The user's keys that have no effect in the simulation. */
 export interface IgnoredKeys {
@@ -120,6 +122,7 @@ export function warningsInLog(
   const words = new Set(dotted.flatMap((word) => [word, ...word.split('.')]));
   const isProven = ({ message, at }: Problem) =>
     userPlace(at, original) !== undefined &&
+    !original.imported?.isComposed(at) &&
     [...message.matchAll(/`([^`]+)`/g)].some(([, word = '']) => words.has(word));
   const sentences = (some: readonly Problem[]) =>
     uniqueBy(some, sentenceOf).map(
@@ -137,8 +140,28 @@ export function hasFatalMistake(
   cluster: LoadedCluster,
 ): boolean {
   return stoppingWarnings(plugin, cluster).some(
-    ({ code }) => !cluster.registry.advice.get(code)?.definition.needsLog,
+    ({ code, at }) =>
+      !cluster.registry.advice.get(code)?.definition.needsLog && !cluster.imported?.isComposed(at),
   );
+}
+
+/** Leaves out the lines that quote a key or a value that an import has composed. */
+export function linesAboutUsersText(
+  log: readonly string[],
+  { model, origins, imported }: LoadedCluster,
+): string[] {
+  const quotesImport = (line: string) =>
+    model.hosts.some(({ name: host, conf }) =>
+      Object.values(conf).some(({ name, keys }) =>
+        Object.entries(keys).some(([key, value]) => {
+          const isQuoted =
+            line.includes(key) || (value.length > MAX_CHANCE_LENGTH && line.includes(value));
+          const origin = isQuoted ? origins.get(host)?.get(name)?.get(key) : undefined;
+          return origin?.kind === 'written' && imported?.isComposed(origin.at);
+        }),
+      ),
+    );
+  return log.filter((line) => !quotesImport(line));
 }
 
 function stoppingWarnings(

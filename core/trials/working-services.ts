@@ -28,7 +28,7 @@ import {
   type TestedService,
 } from './services.ts';
 import { type BlockingKey, blockingKeys, isUsersOwn, refusesValue } from './start-rules.ts';
-import { findKeysInLog, hasFatalMistake, warningsInLog } from './user-keys.ts';
+import { findKeysInLog, hasFatalMistake, linesAboutUsersText, warningsInLog } from './user-keys.ts';
 import { ClusterVariant, type VariantContext } from './variant.ts';
 import { toPlainData } from './yaml-text.ts';
 
@@ -172,7 +172,7 @@ async function explainFailure(
     isUsersOwn(plugin, draft) ||
     proven.length > 0 ||
     missing !== undefined ||
-    refusesValue(log) ||
+    refusesValue(linesAboutUsersText(log, draft.original)) ||
     isKnownViolation(run, registry, model) ||
     (!needsProof && hasFatalMistake(plugin, draft.original)) ||
     needed.some(({ isNotSimulated }) => !isNotSimulated);

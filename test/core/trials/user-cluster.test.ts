@@ -272,7 +272,7 @@ describe("the user's keys", () => {
   const draftOf = (warnings: readonly object[], more: object = {}) => {
     const placeInSource = (span: { line: number }) => (span.line === 9 ? undefined : span);
     return {
-      original: { warnings, imported: { placeInSource }, ...more },
+      original: { warnings, imported: { placeInSource, isComposed: () => false }, ...more },
       secrets: new Secrets(),
     } as unknown as ClusterDraft;
   };
