@@ -18,6 +18,7 @@ import {
   isLocal,
   plannedKeys,
   releaseOf,
+  showsAllKeys,
   webAddress,
 } from '../hadoop-common/api.ts';
 
@@ -95,7 +96,8 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
     homes.some((value) => value.includes('HADOOP_MAPRED_HOME')) ||
     /(^|[,:\s])(\/|\$\{?HADOOP_(COMMON_)?HOME)[^,:]*mapreduce|MR2_CLASSPATH/.test(paths);
   const release = releaseOf(host, source);
-  if (isUsual || (!isConfigured && release?.major === 3 && !source.isManaged)) return [];
+  const isSetElsewhere = source.isManaged && !showsAllKeys(source, 'NodeManager');
+  if (isUsual || (!isConfigured && release?.major === 3 && !isSetElsewhere)) return [];
   const why =
     isConfigured || release
       ? 'Jobs find MapReduce where the simulated hosts have it.'

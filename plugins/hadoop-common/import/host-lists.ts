@@ -56,7 +56,18 @@ export function unmatchedHostList(cluster: DraftCluster, lists: HostLists): Miss
   if (!unlisted || !entries.some(isNormal) || !hasUnknownHosts(names, cluster)) return [];
   const why = `\`${path}\` lacks \`${unlisted.name}\`, and has hosts that no other file names. These are taken to be the same, so all workers may join.`;
   const supply = 'a copy of `/etc/hosts`, beside the other files';
-  return [{ ...equivalent(why), supply, conf: { [path]: EMPTY_HOST_LIST[format] } }];
+  // An address may well be that of a name. Among names alone, the list may just be out of date.
+  const hasAddress = [...names, ...(unlisted.aliases ?? []), unlisted.name].some((name) =>
+    /^(host-)?[\d.-]+$/.test(name),
+  );
+  const doubt = { why, affects: { verdicts: 'services', roles: [lists.worker] } } as const;
+  return [
+    {
+      ...(hasAddress ? equivalent(why) : doubt),
+      supply,
+      conf: { [path]: EMPTY_HOST_LIST[format] },
+    },
+  ];
 }
 
 function listOf({ hosts }: DraftCluster, role: string, key: string) {

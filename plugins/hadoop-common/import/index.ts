@@ -96,8 +96,9 @@ function formerRelease(host: HostPlan, source: ImportSource): MissingConf[] {
   const why = source.releases?.hadoop
     ? 'Hadoop 2 reads `slaves`, and its scripts need no variables for users.'
     : `These are files of Hadoop 2 (${release.sign}). Hadoop 3.3.6 is simulated with them, unless you name the release: \`--software hadoop=2.10\`.`;
+  const isLenient = /^3\.[0-4]\b/.test(source.releases?.zookeeper ?? '3.4');
   const padded = Object.entries(host.conf['zoo.cfg']?.keys ?? {}).filter(
-    ([key, value]) => key.startsWith('server.') && value !== value.trim(),
+    ([key, value]) => isLenient && key.startsWith('server.') && value !== value.trim(),
   );
   const trimmed = Object.fromEntries(padded.map(([key, value]) => [key, value.trim()]));
   return [

@@ -53,14 +53,17 @@ function standIn(name: string, text: string): MissingConf[] {
   );
   const lines = plain.map(([variable, value]) => `export ${variable}="${value}"\n`);
   const why = `\`${name}\` ${reason}. Its plain assignments stand in for it.`;
-  return [{ ...equivalent(why), conf: { [name]: lines.join('') } }];
+  // The hosts may have the script with other line ends than this copy, or may really fail.
+  const doubt = { why, supply: `\`${name}\` with the line ends that it has on the hosts` };
+  const assumption = text.includes('\r\n') ? doubt : equivalent(why);
+  return [{ ...assumption, conf: { [name]: lines.join('') } }];
 }
 
 function whyNotRunnable(text: string): string | undefined {
+  if (text.includes('\r\n')) return 'has the line ends of Windows, with which a real shell fails';
   const findsJava = text.match(JAVA_LINE)?.some((line) => /`|\$\(|\{\{|=["']?[A-Z]:/.test(line));
   if (findsJava) return 'looks for Java on the real host';
   if (/^[^#\n]*\{[{%]/m.test(text) && !text.includes('CDH_')) return 'is a template';
-  if (text.includes('\r\n')) return 'has the line ends of Windows, with which a real shell fails';
   const construct = findUnmodelledConstruct(text)?.construct;
   return construct && `has what the simulated shell lacks (${construct})`;
 }

@@ -47,6 +47,11 @@ export function isWrittenElsewhere(
 /** Images whose own site files set nothing, so that variables and mounts show all keys. */
 export const STOCK_IMAGE = /^(docker\.io\/)?(apache|bde2020)\//;
 
+/** Whether the role runs in such an image, so that a key which the source lacks is really missing. */
+export function showsAllKeys({ listed }: ImportSource, role: string): boolean {
+  return listed.some(({ shown, image = '' }) => shown.includes(role) && STOCK_IMAGE.test(image));
+}
+
 /** Notes that `file` is only in the image of `role`, where the import cannot read it. */
 export function fileOnlyInImage(
   { texts, listed }: ImportSource,
@@ -163,6 +168,8 @@ export function assignDistinctIds(
 ): MissingConf[] {
   const texts = new Set(hosts.map(({ conf }) => conf[file]?.text));
   if (texts.size > 1 || hosts[0]?.conf[file]?.keys[key] === undefined) return [];
+  // These containers do get the same file.
+  if (hosts.every(({ kind = '' }) => STOCK_IMAGE.test(kind))) return [];
   const why = `All hosts have the same \`${key}\`, as in files from one of them. Each gets its own; if the real hosts have the same, the second daemon fails.`;
   return hosts.flatMap((host) => {
     const id = idOf(host);

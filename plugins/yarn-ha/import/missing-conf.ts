@@ -9,6 +9,7 @@ import {
   isWrittenElsewhere,
   plannedKeys,
   releaseOf,
+  showsAllKeys,
   unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
@@ -94,6 +95,7 @@ function webAddresses(host: HostPlan, source: ImportSource): MissingConf[] {
 
 /** Adds the keys of NodeManagers, which client files lack and cluster managers set elsewhere. */
 function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
+  if (showsAllKeys(source, 'NodeManager')) return [];
   const { isManaged, texts } = source;
   const ofNodes = /^yarn\.nodemanager\.(?!remote-app-log)/;
   const hdfs = texts.get('hdfs-site.xml') ?? '';
