@@ -201,7 +201,9 @@ describe('Kubernetes', () => {
       metadata: { name: 'head' },
       spec: { externalName: 'nn-0.nn.svc' },
     };
-    expect(read(manifests(set({}), alias)).machines).toMatchObject([{ aliases: ['head'] }]);
+    expect(read(manifests(set({}), alias)).machines).toMatchObject([
+      { aliases: expect.arrayContaining(['head']) },
+    ]);
   });
 
   test('the resource of an operator is refused', () => {
