@@ -9,12 +9,15 @@ import type { Jiti, JitiOptions } from 'jiti';
 import { readText } from '../../input/text.ts';
 
 const MAP_COMMENT = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';
-/** What jiti puts before the first line. V8 counts it in all offsets. */
-const WRAPPER =
-  'function (exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve) { ';
+const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve';
 
 /** Node forgets a source map when its module is collected. */
 const registered = new Map<string, Module>();
+
+/** What jiti puts before the first line. V8 counts it in all offsets. */
+export function wrapperOf(isAsync: boolean): string {
+  return `(${isAsync ? 'async ' : ''}function (${PARAMETERS}) { `;
+}
 
 export function isCoverageOn(): boolean {
   return Boolean(process.env.NODE_V8_COVERAGE);
@@ -44,7 +47,7 @@ export function registerSourceMaps(jiti: Jiti, files: readonly string[], async: 
     if (commentAt < 0) continue;
     const [encoded = ''] = translated.slice(commentAt + MAP_COMMENT.length).split(/\s/);
     const map = JSON.parse(Buffer.from(encoded, 'base64').toString());
-    const prefix = `(${async ? 'async ' : ''}${WRAPPER}`;
+    const prefix = wrapperOf(async);
     map.sources = [pathToFileURL(filename).href];
     map.mappings = shiftFirstLine(map.mappings, prefix.length);
     const comment = MAP_COMMENT + Buffer.from(JSON.stringify(map)).toString('base64');
