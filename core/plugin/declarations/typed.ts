@@ -3,16 +3,12 @@
  * time, core treats the same object as a {@link PluginDefinition}.
  */
 
-import type { Text } from '../../errors/message.ts';
-import type { System, TraceValue } from '../../machine/system.ts';
-import type { Truth } from '../../util/truth.ts';
+import type { System } from '../../machine/system.ts';
 import type { Selector } from '../checks/selector.ts';
 import type { Values } from '../values/types.ts';
 import type { DocumentSpec } from './configuration-file.ts';
 import type {
-  BoundValues,
   CheckWorld,
-  ClusterPlan,
   CommandDefinition,
   ConfigurationSpec,
   EventDefinition,
@@ -22,15 +18,13 @@ import type {
   InvariantDefinition,
   Options,
   PluginDefinition,
-  Probe,
   ProcessView,
   RoleDefinition,
   Trace,
   TraceEvent,
-  Verdict,
 } from './define.ts';
 import type { Standing } from './role.ts';
-import type { MeasureDefinition, Operations, WorkloadDefinition } from './workload.ts';
+import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
 export type Events = Readonly<Record<string, EventDefinition>>;
 export type Configuration = Readonly<Record<string, ConfigurationSpec>>;
@@ -51,6 +45,34 @@ export type EventData<E extends Events, K extends keyof E> = string extends keyo
 type EventOf<E extends Events, K> = K extends keyof E ? TraceEvent<EventData<E, K>> : TraceEvent;
 
 type EventName<E extends Events> = (keyof E & string) | `${string}/${string}`;
+
+// --- deriving types from the declarations ---------------------------------------------------
+
+/** The type of a parameter in a declaration, and the one that it has inside `definePlugin`. */
+type Swap = readonly [declared: unknown, typed: unknown];
+
+type Swapped<P, W extends Swap> = unknown extends P
+  ? P
+  : [Replacement<P, W>] extends [never]
+    ? P
+    : Replacement<P, W>;
+type Replacement<P, W extends Swap> = W extends unknown
+  ? [P, W[0]] extends [W[0], P]
+    ? W[1]
+    : never
+  : never;
+
+/** A method stays a method, so that a plugin may annotate its parameters with narrower types. */
+type TypedMember<M, W extends Swap> = M extends (...all: infer P) => infer R
+  ? Method<{ [K in keyof P]: Swapped<P[K], W> }, R>['call']
+  : M;
+
+interface Method<P extends readonly unknown[], R> {
+  call(...all: P): R;
+}
+
+/** The declaration `D`, with swapped parameters in all its methods. */
+type Typed<D, W extends Swap> = { readonly [K in keyof D]: TypedMember<D[K], W> };
 
 // --- roles and commands ----------------------------------------------------------------------
 
@@ -91,8 +113,6 @@ export interface PluginSystem<
   hook(name: Hook): boolean;
 }
 
-type Exit = Promise<number | undefined | void> | number | undefined | void;
-
 interface RoleSpec<
   E extends Events,
   C extends Configuration,
@@ -102,7 +122,10 @@ interface RoleSpec<
   readonly states: readonly State[];
   /** The category of each state, for chart colours. Default: `follows`. */
   readonly standing?: { readonly [K in NoInfer<State>]?: Standing };
-  main(sys: PluginSystem<E, C, NoInfer<State>, NoInfer<Hook>>, args: readonly string[]): Exit;
+  readonly main: TypedMember<
+    RoleDefinition['main'],
+    [System, PluginSystem<E, C, NoInfer<State>, NoInfer<Hook>>]
+  >;
 }
 
 /** Separate from {@link RoleSpec}, so that hook names are inferred from this type. */
@@ -112,7 +135,7 @@ type HooksSpec<H> = {
 
 interface CommandSpec<E extends Events, C extends Configuration>
   extends Omit<CommandDefinition, 'main'> {
-  main(sys: PluginSystem<E, C>, args: readonly string[]): Exit;
+  readonly main: TypedMember<CommandDefinition['main'], [System, PluginSystem<E, C>]>;
 }
 
 // --- faults, checks, measures and workloads --------------------------------------------------
@@ -148,55 +171,44 @@ interface PluginFaultWorld<E extends Events, S extends States, H extends Hooks>
   process<N extends keyof S & string>(role: N, host: Selector): PluginProcess<HooksOf<H, N>>;
 }
 
-interface FaultSpec<O extends Options, E extends Events, S extends States, H extends Hooks>
-  extends Omit<FaultDefinition, 'options' | 'noEffect' | 'begin' | 'end' | 'tookEffect'> {
+type FaultSpec<O extends Options, E extends Events, S extends States, H extends Hooks> = {
   readonly options: O;
-  noEffect?(world: PluginFaultWorld<E, S, H>, options: BoundValues<O>): Text | undefined;
-  begin(world: PluginFaultWorld<E, S, H>, options: BoundValues<O>): void;
-  end?(world: PluginFaultWorld<E, S, H>, options: BoundValues<O>): void;
-  tookEffect?(trace: PluginTrace<E>, options: BoundValues<O>): boolean;
-}
+} & Typed<
+  Omit<FaultDefinition<NoInfer<O>>, 'options'>,
+  [FaultWorld, PluginFaultWorld<E, S, H>] | [Trace, PluginTrace<E>]
+>;
 
-interface ExpectationSpec<O extends Options, E extends Events>
-  extends Omit<ExpectationDefinition<O>, 'options' | 'probes' | 'check'> {
+/** Released plugins read any event in `furtherProbes`, so it keeps the plain world. */
+type ExpectationSpec<O extends Options, E extends Events> = { readonly options: O } & Pick<
+  ExpectationDefinition<NoInfer<O>>,
+  'furtherProbes'
+> &
+  Typed<
+    Omit<ExpectationDefinition<NoInfer<O>>, 'options' | 'furtherProbes'>,
+    [CheckWorld, PluginCheckWorld<E>]
+  >;
+
+/** Event -> the declared handler `H`, with the data of that event. */
+type Handlers<H, E extends Events> = {
+  readonly [K in keyof E]?: TypedMember<H, [TraceEvent, EventOf<E, K>]>;
+} & { readonly [K in `${string}/${string}`]?: H };
+
+/** TypeScript infers nothing from a `start` whose parameter has no annotation. The state is then not checked. */
+// biome-ignore lint/suspicious/noExplicitAny: with `unknown`, no handler could use its state
+type StateOf<S> = NoInfer<unknown extends S ? any : S>;
+
+/** A declaration `D` with a state `S`, which is inferred from `start`, and with handlers of events. */
+type WithState<D extends { start(...all: never[]): unknown }, S, E extends Events> = {
+  start(...all: Parameters<D['start']>): S;
+} & {
+  readonly [K in keyof D as Exclude<K, 'start'>]: K extends 'on' | 'background'
+    ? Handlers<NonNullable<D[K]>[keyof NonNullable<D[K]>], E>
+    : TypedMember<D[K], [CheckWorld, PluginCheckWorld<E>]>;
+};
+
+type WorkloadSpec<O extends Options, E extends Events, C extends Configuration> = {
   readonly options: O;
-  probes?(options: BoundValues<O>, trace: PluginCheckWorld<E>): readonly Probe[];
-  check(
-    options: BoundValues<O>,
-    trace: PluginCheckWorld<E>,
-    answers: readonly TraceValue[],
-    probes?: readonly Probe[],
-  ): Verdict<Truth>;
-}
-
-type Fail = (why: Text) => void;
-
-type InvariantHandlers<S, E extends Events> = {
-  readonly [K in keyof E]?: (state: S, event: EventOf<E, K>, fail: Fail) => void;
-} & { readonly [K in `${string}/${string}`]?: (state: S, event: TraceEvent, fail: Fail) => void };
-
-interface InvariantSpec<S, E extends Events> extends Omit<InvariantDefinition, 'start' | 'on'> {
-  start(): S;
-  readonly on: InvariantHandlers<NoInfer<S>, E>;
-}
-
-interface MeasureOf<S, E extends Events>
-  extends Omit<MeasureDefinition<NoInfer<S>>, 'start' | 'on' | 'onChange'> {
-  start(): S;
-  readonly on: {
-    readonly [K in keyof E]?: (state: NoInfer<S>, event: EventOf<E, K>) => void;
-  } & { readonly [K in `${string}/${string}`]?: (state: NoInfer<S>, event: TraceEvent) => void };
-  onChange?(state: NoInfer<S>, world: PluginCheckWorld<E>, time: number): void;
-}
-
-interface WorkloadSpec<O extends Options, E extends Events, C extends Configuration>
-  extends Omit<WorkloadDefinition, 'options' | 'model' | 'fromCluster' | 'placeOfKeys' | 'main'> {
-  readonly model?: WorkloadDefinition<O>['model'];
-  readonly options: O;
-  fromCluster?(options: Values<O>, cluster: ClusterPlan): Partial<Values<O>>;
-  placeOfKeys?(options: Values<O>, host: string, cluster: ClusterPlan): string;
-  main(sys: PluginSystem<E, C>, options: Values<O>, operations: Operations): Exit;
-}
+} & Typed<Omit<WorkloadDefinition<NoInfer<O>>, 'options'>, [System, PluginSystem<E, C>]>;
 
 // --- the plugin ------------------------------------------------------------------------------
 
@@ -233,9 +245,13 @@ export interface PluginSpec<
   readonly commands?: Readonly<Record<string, CommandSpec<E, C>>>;
   readonly faults?: { readonly [N in keyof F]: FaultSpec<F[N], E, S, H> };
   readonly expectations?: { readonly [N in keyof X]: ExpectationSpec<X[N], E> };
-  readonly invariants?: { readonly [N in keyof I]: InvariantSpec<I[N], E> };
+  readonly invariants?: {
+    readonly [N in keyof I]: WithState<InvariantDefinition<StateOf<I[N]>>, I[N], E>;
+  };
   readonly workloads?: { readonly [N in keyof W]: WorkloadSpec<W[N], E, C> };
-  readonly measures?: { readonly [N in keyof M]: MeasureOf<M[N], E> };
+  readonly measures?: {
+    readonly [N in keyof M]: WithState<MeasureDefinition<StateOf<M[N]>>, M[N], E>;
+  };
 }
 
 /** The result of `definePlugin`: the definition for core, and the types of its events. */
