@@ -187,6 +187,19 @@ export const WARNINGS = {
     message: 'it ended with exit code {code} on {host}, so it did only a part of its work',
     hint: 'Read its errors with `--trace`. If it is meant to give up, turn this note off under `without` of the cluster.',
   },
+  'check/shared-memory': {
+    message:
+      'all hosts and processes share `{name}`, so one can read what another holds only in memory',
+    hint: 'Keep state in `main` or on `sys.disk`. In a test, let the cluster name the file of the plugin, and pass no object for it.',
+  },
+  'check/unknown-option': {
+    message: '`{call}` of the ZooKeeper client has no option `{option}`, and ignored it',
+    hint: 'Remove it, or use one of these: {known}.',
+  },
+  'check/misplaced-option': {
+    message: '`{call}` of the ZooKeeper client ignored `{option}`, which belongs under `options`',
+    hint: 'Move it into the key `options` of that operation.',
+  },
   'check/one-seed': {
     message: 'its limits were not checked, since they need several seeds',
     hint: 'Run it with `quorate run --seeds 1..20`.',

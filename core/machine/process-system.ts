@@ -9,6 +9,7 @@ import { findExecutable } from './executables.ts';
 import type { Host, ProcessStreams, StartOptions } from './host.ts';
 import { parseProgramHeader } from './image.ts';
 import { EVENT_KIND } from './kinds.ts';
+import { annotateMistake, type Mistake } from './mistakes.ts';
 import { PROCESS_ENDED, type Process } from './process.ts';
 import { ProcessDisk } from './process-disk.ts';
 import { attachStreams, childStreams, standardStreams } from './process-streams.ts';
@@ -207,6 +208,11 @@ export class ProcessSystem implements System {
   ranOut(key: string, amount: number): void {
     this.guard('ranOut');
     this.machine.lane.annotateOnce(`${RAN_OUT_TAG} ${key}`, [RAN_OUT_TAG, key, String(amount)]);
+  }
+
+  reportMistake(mistake: Mistake): void {
+    this.guard('reportMistake');
+    annotateMistake(this.machine.lane, { ...mistake, program: this.process.program.name });
   }
 
   reportCapped(capped: CappedTime): void {

@@ -13,6 +13,7 @@ import type { PlainValue } from '../kernel/plain-value.ts';
 import type { CappedTime } from './capped.ts';
 import type { Caveat } from './caveat.ts';
 import type { Shown } from './diagram.ts';
+import type { Mistake } from './mistakes.ts';
 import type { Published } from './published.ts';
 import type { Release } from './release.ts';
 
@@ -537,6 +538,11 @@ export interface System {
    * its sessions. It changes neither the verdict nor the trace.
    */
   reportCapped(capped: CappedTime): void;
+  /**
+   * Notes in the result that this program has called a client wrongly. The ZooKeeper client does so for options
+   * that it does not know. It does not change the trace, but can fail `--strict`.
+   */
+  reportMistake(mistake: Mistake): void;
   /**
    * Adds a message or a lock to the browser's diagram of the hosts. It changes neither the verdict nor
    * the trace. Use it for a few important messages, such as votes.

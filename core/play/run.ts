@@ -69,7 +69,7 @@ export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
     return this.result.failure;
   }
 
-  /** The warnings about the scenario's files, as `quorate validate` prints them. */
+  /** The warnings about the scenario's files, as `quorate validate` prints them, and about its plugins' code. */
   get warnings(): readonly Problem[] {
     return this.#data.warnings ?? [];
   }

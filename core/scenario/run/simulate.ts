@@ -13,6 +13,7 @@ import type { Annotation } from '../../kernel/trace.ts';
 import { CAPPED_TAG } from '../../machine/capped.ts';
 import { CERTAIN_BUG } from '../../machine/caveat.ts';
 import { DIAGRAM_TAG } from '../../machine/diagram.ts';
+import { MISTAKE_TAG } from '../../machine/mistakes.ts';
 import { OutsideHost } from '../../machine/outside.ts';
 import { RAN_OUT_TAG } from '../../machine/time-out.ts';
 import type { PluginSource } from '../../plugin/loading/plugin-source.ts';
@@ -40,6 +41,7 @@ import {
   webPorts,
 } from './live/serving.ts';
 import { loadClusterRegistry, networkOptionsFor } from './machines.ts';
+import { collectMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import type { FailureDraft } from './outcome.ts';
 import { createRunSpecification, type RunSpecification } from './specification.ts';
@@ -164,7 +166,11 @@ export async function simulate(
     const result: ScenarioResult = {
       ...blankResult(scenario, options),
       interrupted,
-      vacuous: [...runner.notes.all, ...(found ? [] : vacuousInvariants())],
+      vacuous: [
+        ...runner.notes.all,
+        ...(found ? [] : vacuousInvariants()),
+        ...collectMistakes(annotations, scenario),
+      ],
       ...(hasOtherRuns && exercised.length > 0 && { exercised }),
       workloads: runner.workloads.results.map((result) => histories.addTo(result)),
       ...(aborts && { aborts }),
@@ -316,7 +322,7 @@ function collectCaveats(
 ): Pick<ScenarioResult, 'caveats'> {
   const byName = new Map<string, CaveatResult>();
   for (const { time, lane, words } of annotations) {
-    if ([CAPPED_TAG, DIAGRAM_TAG, RAN_OUT_TAG].includes(words[0]!)) continue;
+    if ([CAPPED_TAG, DIAGRAM_TAG, MISTAKE_TAG, RAN_OUT_TAG].includes(words[0]!)) continue;
     const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
     const message = messageFromNotes(words, text);
     const first =

@@ -1,5 +1,6 @@
 /** The ZooKeeper client for simulated programs ({@link connect}), with helpers that tolerate lost replies. */
 import type { System } from '../../machine/system.ts';
+import { unique } from '../../util/lists.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';
 import type { Stat } from '../protocol/records.ts';
 import { type Guard, guardedAdd } from './guarded-addition.ts';
@@ -7,15 +8,9 @@ import { is, KeeperException } from './keeper-exception.ts';
 import { AwaitableWatcher, Deadline, isOutcomeUnknown, retrying, statAfterSync } from './loss.ts';
 import { Lost } from './lost.ts';
 import { type CreateOptions, type Data, type NodeData, writeCreate } from './operations.ts';
-import type { ClientOptions } from './options.ts';
+import { checkOptions, OPTIONS_OF } from './option-checks.ts';
+import type { ConnectOptions } from './options.ts';
 import { ZooKeeper } from './zookeeper.ts';
-
-export interface ConnectOptions extends Omit<ClientOptions, 'timeoutMs' | 'renew' | 'session'> {
-  /** Requested session time-out, milliseconds. Default: 30 s, as in zkCli.sh. */
-  readonly timeout?: number;
-  /** How long to try connecting before failing with ConnectionLoss. Default: forever, as daemons do. */
-  readonly waitMs?: number;
-}
 
 /**
  * Connects and waits for the session. `quorum` is a connect string or a list of `host:port`. If the
@@ -27,10 +22,20 @@ export async function connect(
   quorum: string | readonly string[],
   options: ConnectOptions = {},
 ): Promise<Client> {
-  const { timeout, waitMs, ...others } = options;
+  const { timeout, waitMs } = options;
+  // The options of the constructor work here too, except that sessions are always renewed.
+  const others = Object.entries(options).filter(([name, value]) =>
+    name === 'renew' ? value === true : OPTIONS_OF.ZooKeeper.includes(name),
+  );
+  checkOptions(
+    sys,
+    'connect',
+    options,
+    unique([...OPTIONS_OF.connect, ...others.map(([name]) => name)]),
+  );
   const servers = typeof quorum === 'string' ? quorum : quorum.join(',');
   const client = new Client(sys, servers, {
-    ...others,
+    ...Object.fromEntries(others),
     ...(timeout !== undefined && { timeoutMs: timeout }),
     renew: true,
   });
@@ -80,6 +85,7 @@ export class Client extends ZooKeeper {
     }
   }
 
+  /** Like `getData`, but returns undefined if the znode does not exist. */
   async tryGet(path: string): Promise<NodeData | undefined> {
     try {
       return await this.getData(path);

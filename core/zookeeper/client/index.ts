@@ -4,7 +4,7 @@ export { Code } from '../protocol/codes.ts';
 export { EventType, KeeperState } from '../protocol/opcodes.ts';
 export type { Acl, Id, Stat } from '../protocol/records.ts';
 export { OPEN_ACL } from '../protocol/records.ts';
-export { Client, type ConnectOptions, connect } from './client.ts';
+export { Client, connect } from './client.ts';
 export type { SessionTicket } from './client-session.ts';
 export type { ClientState } from './events.ts';
 export { eventText, type WatchedEvent, type Watcher } from './events.ts';
@@ -22,7 +22,7 @@ export type {
   ReadOpResult,
   ServerChange,
 } from './operations.ts';
-export type { ClientOptions } from './options.ts';
+export type { ClientOptions, ConnectOptions, RemoveOptions } from './options.ts';
 export { PathError } from './paths.ts';
 export { Barrier, DoubleBarrier, type Inside } from './recipes/barrier.ts';
 export { Counter } from './recipes/counter.ts';

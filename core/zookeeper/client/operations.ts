@@ -10,29 +10,37 @@ import { MAX_TTL_MS } from '../tree/ephemeral-owner.ts';
 import { KeeperException } from './keeper-exception.ts';
 import { PathError, validatePath, withChroot, withoutChroot } from './paths.ts';
 
+/** The kind of a new znode. */
 export type Mode = keyof typeof CreateMode;
 /** The data of a znode: bytes, text (as UTF-8) or none. */
 export type Data = Uint8Array | string | null;
 
 export interface CreateOptions {
+  /** Default: `persistent`. */
   readonly mode?: Mode;
-  /** Default: `OPEN_ACL_UNSAFE`. */
+  /** Default: `OPEN_ACL`. */
   readonly acl?: readonly Acl[];
   /** The znode's time to live. Required for the two TTL modes. */
   readonly ttlMs?: number;
 }
 
-/** An operation of a {@link ZooKeeper.multi}. Its first key selects the type. */
+/**
+ * An operation of a {@link ZooKeeper.multi}. Its first key selects the type. An ephemeral znode is
+ * `{ create: path, options: { mode: 'ephemeral' } }`.
+ */
 export type MultiOp =
   | { readonly create: string; readonly data?: Data; readonly options?: CreateOptions }
   | { readonly delete: string; readonly version?: number }
   | { readonly set: string; readonly data: Data; readonly version?: number }
   | { readonly check: string; readonly version: number };
 
+/** `path` for a create, `stat` for a set. */
 export type MultiOpResult = { readonly path?: string; readonly stat?: Stat };
 
+/** An operation of `multiRead`. */
 export type ReadOp = { readonly get: string } | { readonly children: string };
 
+/** The result of a `get`, of `children`, or of a read that failed. */
 export type ReadOpResult =
   | NodeData
   | { readonly children: readonly string[] }

@@ -28,4 +28,17 @@ export interface ClientOptions {
   readonly session?: SessionTicket;
 }
 
+/** The options of `connect`. It also takes those of `ClientOptions`, except `timeoutMs`, `renew` and `session`. */
+export interface ConnectOptions extends Omit<ClientOptions, 'timeoutMs' | 'renew' | 'session'> {
+  /** Requested session time-out, milliseconds. Default: 30 s, as in zkCli.sh. */
+  readonly timeout?: number;
+  /** How long to try connecting before failing with ConnectionLoss. Default: forever, as daemons do. */
+  readonly waitMs?: number;
+}
+
+export interface RemoveOptions {
+  /** Removes the watch even if no server can be reached. */
+  readonly local?: boolean;
+}
+
 export const DEFAULT_TIMEOUT_MS = 30_000;

@@ -48,7 +48,15 @@ import {
   withText,
   writeCreate,
 } from './operations.ts';
-import type { ClientOptions } from './options.ts';
+import {
+  checkChoice,
+  checkCreateOptions,
+  checkOptions,
+  checkRead,
+  checkWrite,
+  OPTIONS_OF,
+} from './option-checks.ts';
+import type { ClientOptions, RemoveOptions } from './options.ts';
 import type { Request } from './packets.ts';
 import { parseConnectString, validatePath, withChroot, withoutChroot } from './paths.ts';
 import type { WatchKind } from './watches.ts';
@@ -79,6 +87,7 @@ export class ZooKeeper {
     quorum: string,
     options: ClientOptions = {},
   ) {
+    checkOptions(sys, 'new ZooKeeper', options, OPTIONS_OF.ZooKeeper);
     this.defaultWatcher = (event) => {
       options.watcher?.(event);
       if (event.path === null) for (const listener of [...this.#listeners]) listener(event);
@@ -183,12 +192,14 @@ export class ZooKeeper {
   async create(path: string, data: Data, options: CreateOptions = {}): Promise<string> {
     const withStat = options.mode?.endsWith('WithTtl') || options.mode === 'container';
     if (withStat) return (await this.create2(path, data, options)).path;
+    checkCreateOptions(this.sys, 'create', options);
     const write = writeCreate(this.chroot, path, data, options);
     return this.call(Op.create, path, write, (body) => this.clientPath(PathRecord.read(body).path));
   }
 
   /** Like {@link create}, but returns the Stat of the new znode too. */
   async create2(path: string, data: Data, options: CreateOptions = {}): Promise<Create2Response> {
+    checkCreateOptions(this.sys, 'create', options);
     const write = writeCreate(this.chroot, path, data, options);
     return this.call(createOp(options.mode), path, write, (body) => {
       const { path: created, stat } = Create2Response.read(body);
@@ -196,7 +207,7 @@ export class ZooKeeper {
     });
   }
 
-  /** @param version -1 matches any version */
+  /** Deletes a znode without children. The version -1 matches any. */
   async delete(path: string, version = -1): Promise<void> {
     validatePath(path);
     const record = { path: this.serverPath(path), version };
@@ -212,10 +223,12 @@ export class ZooKeeper {
     });
   }
 
+  /** Reads a znode. The watch fires once, on change or deletion. @throws KeeperException NoNode */
   async getData(path: string, watch?: Watcher | boolean): Promise<NodeData> {
     return this.#read(Op.getData, path, 'data', watch, nodeData);
   }
 
+  /** Replaces the data. The version -1 matches any. @throws KeeperException NoNode, BadVersion */
   async setData(path: string, data: Data, version = -1): Promise<Stat> {
     validatePath(path);
     const record = { path: this.serverPath(path), data: dataToBytes(data), version };
@@ -252,7 +265,7 @@ export class ZooKeeper {
     return this.#callWithPath(Op.getACL, path, GetAclResponse.read);
   }
 
-  /** @param version compared with `aversion`; -1 matches any version */
+  /** Replaces the ACL. `version` is compared with `aversion`, and -1 matches any. */
   async setACL(path: string, acl: readonly Acl[], version = -1): Promise<Stat> {
     validatePath(path);
     validateAcl(acl);
@@ -267,6 +280,7 @@ export class ZooKeeper {
 
   /** Runs the operations atomically. On failure, rejects with the failed operation's code and all `results`. */
   async multi(operations: readonly MultiOp[]): Promise<readonly MultiOpResult[]> {
+    for (const operation of operations) checkWrite(this.sys, operation);
     const records = operations.map((operation) => multiOperation(this.chroot, operation));
     if (records.length === 0) return [];
     const write = (out: JuteWriter) => MultiRequest.write(out, records);
@@ -277,6 +291,7 @@ export class ZooKeeper {
 
   /** Several reads at the same point in time. A failed read does not affect the others. */
   async multiRead(operations: readonly ReadOp[]): Promise<readonly ReadOpResult[]> {
+    for (const operation of operations) checkRead(this.sys, operation);
     const records = operations.map((operation) => readOperation(this.chroot, operation));
     if (records.length === 0) return [];
     const write = (out: JuteWriter) => MultiRequest.write(out, records);
@@ -296,10 +311,11 @@ export class ZooKeeper {
    */
   async addWatch(
     path: string,
-    mode: keyof typeof WATCH_MODES,
+    mode: 'persistent' | 'recursive',
     watcher: Watcher = this.defaultWatcher,
   ): Promise<void> {
     validatePath(path);
+    checkChoice(this.sys, 'addWatch', mode, WATCH_MODES);
     const record = { path: this.serverPath(path), type: WATCH_MODES[mode] };
     const write = (out: JuteWriter) => PathTypeRequest.write(out, record);
     const watch = { table: mode, path, watcher };
@@ -309,25 +325,24 @@ export class ZooKeeper {
   /**
    * Removes one watcher on the client. The server only confirms that the watch exists (checkWatches) and keeps
    * it, so the client ignores its later events. Only the kind `any` removes persistent watches.
-   * @param options `local`: remove it even if no server can be reached
    * @throws KeeperException NoWatcher
    */
   async removeWatches(
     path: string,
     watcher: Watcher,
     kind: WatchKind = 'any',
-    options: { readonly local?: boolean } = {},
+    options: RemoveOptions = {},
   ): Promise<void> {
-    return this.#unwatch(Op.checkWatches, path, watcher, kind, options.local);
+    return this.#unwatch(Op.checkWatches, path, watcher, kind, options);
   }
 
   /** Removes all watchers of a path, also on the server. @throws KeeperException NoWatcher */
   async removeAllWatches(
     path: string,
     kind: WatchKind = 'any',
-    options: { readonly local?: boolean } = {},
+    options: RemoveOptions = {},
   ): Promise<void> {
-    return this.#unwatch(Op.removeWatches, path, undefined, kind, options.local);
+    return this.#unwatch(Op.removeWatches, path, undefined, kind, options);
   }
 
   /** Returns the configuration of the ensemble. A reconfiguration triggers the watch. */
@@ -344,6 +359,7 @@ export class ZooKeeper {
    * configuration. Pass `joining` (`server.…` lines) and `leaving` (ids), or all `members`.
    */
   async reconfig(change: ServerChange): Promise<NodeData> {
+    checkOptions(this.sys, 'reconfig', change, OPTIONS_OF.reconfig);
     const record = {
       joiningServers: change.joining?.join(',') ?? null,
       leavingServers: change.leaving?.join(',') ?? null,
@@ -421,8 +437,12 @@ export class ZooKeeper {
     path: string,
     watcher: Watcher | undefined,
     kind: WatchKind,
-    local = false,
+    options: RemoveOptions,
   ): Promise<void> {
+    const call = watcher ? 'removeWatches' : 'removeAllWatches';
+    checkChoice(this.sys, call, kind, WatcherType);
+    checkOptions(this.sys, call, options, OPTIONS_OF.removeWatches);
+    const { local = false } = options;
     validatePath(path);
     const record = { path: this.serverPath(path), type: WatcherType[kind] };
     const write = (out: JuteWriter) => PathTypeRequest.write(out, record);

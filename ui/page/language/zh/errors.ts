@@ -499,6 +499,18 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '它在 {host} 上以退出码 {code} 结束，只完成了一部分工作',
     '请用 `--trace` 查看它的错误。如果它本该放弃，请在集群的 `without` 中关闭这条提示。',
   ],
+  'check/shared-memory': [
+    '所有主机和进程共用 `{name}`，所以一个进程能读到另一个进程只存在内存里的内容',
+    '请把状态放在 `main` 里或 `sys.disk` 上。在测试中，请让集群写出插件的文件，不要传入插件对象。',
+  ],
+  'check/unknown-option': [
+    'ZooKeeper 客户端的 `{call}` 没有选项 `{option}`，已将其忽略',
+    '请删除它，或改用以下选项之一：{known}。',
+  ],
+  'check/misplaced-option': [
+    'ZooKeeper 客户端的 `{call}` 忽略了 `{option}`，它应写在 `options` 之下',
+    '请把它移到该操作的 `options` 键中。',
+  ],
   'check/one-seed': [
     '这些限制需要多个种子，所以没有被检查',
     '请用 `quorate run --seeds 1..20` 运行。',

@@ -1,0 +1,29 @@
+/** A probable mistake in a plugin's code that a run has met. It is stored as a trace annotation, and not hashed. */
+
+import type { WarningCode } from '../errors/warnings.ts';
+import type { Lane } from '../kernel/lane.ts';
+
+export interface Mistake {
+  readonly code: WarningCode;
+  /** The facts of the warning's message. */
+  readonly facts: Readonly<Record<string, string>>;
+  /** A name that the code has used, and the valid ones, from which the note suggests the nearest. */
+  readonly spelling?: { readonly given: string; readonly known: readonly string[] };
+  /** The note only informs, and `--strict` accepts it, unless `spelling` shows what was meant. */
+  readonly isMinor?: boolean;
+}
+
+export interface ProgramMistake extends Mistake {
+  readonly program: string;
+}
+
+export const MISTAKE_TAG = 'mistake';
+
+export function annotateMistake(lane: Lane, mistake: ProgramMistake): void {
+  const words = [MISTAKE_TAG, JSON.stringify(mistake)];
+  lane.annotateOnce(words.join(' '), words);
+}
+
+export function fromMistakeAnnotation([, mistake]: readonly string[]): ProgramMistake {
+  return JSON.parse(mistake!);
+}

@@ -1,0 +1,55 @@
+/** Turns the mistakes that a run has met in a plugin's code into notes, which reports show and `--strict` judges. */
+
+import type { Annotation } from '../../kernel/trace.ts';
+import { fromMistakeAnnotation, MISTAKE_TAG, type ProgramMistake } from '../../machine/mistakes.ts';
+import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
+import { warning } from '../../plugin/values/problem.ts';
+import { uniqueBy } from '../../util/lists.ts';
+import type { ScenarioModel } from '../model.ts';
+import type { ScenarioResult, VacuousCheck } from '../result.ts';
+import { toNote } from '../strict.ts';
+
+export function collectMistakes(
+  annotations: readonly Annotation[],
+  scenario: ScenarioModel,
+): VacuousCheck[] {
+  const tagged = annotations.filter(({ words }) => words[0] === MISTAKE_TAG);
+  return toNotes(
+    tagged.map(({ words }) => fromMistakeAnnotation(words)),
+    scenario,
+  );
+}
+
+/** Adds notes for mistakes that were found from outside the hosts, unless the run has them already. */
+export function withMistakes(
+  result: ScenarioResult,
+  mistakes: readonly ProgramMistake[],
+  scenario: ScenarioModel,
+): ScenarioResult {
+  const known = result.vacuous.map(({ why }) => why);
+  const added = toNotes(mistakes, scenario).filter(({ why }) => !known.includes(why));
+  return added.length === 0 ? result : { ...result, vacuous: [...result.vacuous, ...added] };
+}
+
+function toNotes(mistakes: readonly ProgramMistake[], scenario: ScenarioModel): VacuousCheck[] {
+  const notes = mistakes
+    .filter(({ code }) => !scenario.silencedNotes?.includes(code))
+    .map(({ program, code, facts, spelling, isMinor }) => {
+      const meant = spelling && meantName(spelling.given, spelling.known);
+      const note = toNote(program, warning(code, facts, scenario.at, formatSuggestion(meant)));
+      return isMinor && meant === undefined ? { ...note, isMinor } : note;
+    });
+  return uniqueBy(notes, ({ why }) => why);
+}
+
+/** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */
+function meantName(given: string, known: readonly string[]): string | undefined {
+  const words = (name: string) =>
+    name.split(/(?=[A-Z][a-z])|[^A-Za-z]+/).map((word) => word.toLowerCase());
+  const isPart = (part: string, whole: string) =>
+    words(part).every((word) => word === 'ms' || words(whole).includes(word));
+  return (
+    nearestStrictly(given, known) ??
+    known.find((name) => isPart(name, given) || isPart(given, name))
+  );
+}
