@@ -4,6 +4,7 @@ import { globSync } from 'tinyglobby';
 import { PUBLIC_MODULES } from '../../core/plugin/loading/public-modules.ts';
 import { t } from '../../core/plugin/values/types.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
+import { CreateMode } from '../../core/zookeeper/protocol/opcodes.ts';
 import { code, filledIn } from './markdown.ts';
 import {
   type Described,
@@ -11,6 +12,7 @@ import {
   exportsOf,
   functionsNamed,
   interfaceOf,
+  reExportedNames,
   typesMissingIn,
 } from './plugin-api.ts';
 
@@ -109,6 +111,20 @@ const HISTORY: readonly string[] = [
   'CheckResult',
   'Counterexample',
 ];
+const ZOOKEEPER_FIRST: readonly string[] = [
+  'connect',
+  'ConnectOptions',
+  'ClientOptions',
+  'ZooKeeper',
+  'Client',
+  'CreateOptions',
+];
+const ZOOKEEPER_RESULTS: readonly string[] = [
+  'Create2Response',
+  'GetChildren2Response',
+  'GetAclResponse',
+  'ClientLogger',
+];
 const CLIENTS: readonly string[] = ['http', 'rpc', 'elector', 'hdfs', 'hbase', 'yarn'];
 
 export function pluginApiPage(): string {
@@ -125,6 +141,7 @@ export function pluginApiPage(): string {
     disk: sections(DISK.map(interfaceOf)),
     network: sections(NETWORK.map(interfaceOf)),
     history: sections(HISTORY.map(interfaceOf)),
+    zookeeper: zookeeperClient(),
     ...Object.fromEntries(CLIENTS.map((name) => [name, client(name)])),
   };
   const { lines, interfaces } = typesMissingIn(Object.values(parts).join('\n'));
@@ -162,6 +179,31 @@ function client(name: string): string {
   return `${lines.map(line).join('\n')}\n\n${sections(interfaces)}`;
 }
 
+/** The client's files also export its internals, so the list is that of its index, with the types of some results. */
+function zookeeperClient(): string {
+  const names = [...reExportedNames('core/zookeeper/client/index.ts'), ...ZOOKEEPER_RESULTS];
+  const files = globSync([
+    'core/zookeeper/client/**/*.ts',
+    'core/zookeeper/protocol/{records,requests}.ts',
+  ]);
+  const all = exportsOf(files.sort());
+  const rank = ({ name }: { readonly name: string }) =>
+    ZOOKEEPER_FIRST.includes(name) ? ZOOKEEPER_FIRST.indexOf(name) : ZOOKEEPER_FIRST.length;
+  const listed = <T extends { readonly name: string }>(items: readonly T[]) =>
+    items.filter(({ name }) => names.includes(name)).sort((a, b) => rank(a) - rank(b));
+  const lines = listed(all.lines).map((one) =>
+    one.name === 'Mode'
+      ? {
+          ...one,
+          type: Object.keys(CreateMode)
+            .map((mode) => `'${mode}'`)
+            .join(' | '),
+        }
+      : one,
+  );
+  return `${lines.map(line).join('\n')}\n\n${sections(listed(all.interfaces))}`;
+}
+
 function sections(all: readonly DescribedInterface[]): string {
   return all
     .map(
@@ -177,7 +219,7 @@ function members({ about, members }: DescribedInterface): string {
 
 function line({ name, optional, type, about }: Described): string {
   const said = about === '' ? '.' : `: ${asSentence(about)}`;
-  // A mapped type is unreadable, so show only its description.
-  const shown = type.includes(' in keyof ') ? '' : ` ${code(type)}`;
+  // A mapped type, or that of a record of the protocol, is unreadable, so show only its description.
+  const shown = / in keyof |^ValueOf</.test(type) ? '' : ` ${code(type)}`;
   return `- **\`${name}${optional ? '?' : ''}\`**${shown}${said}`;
 }

@@ -25,13 +25,15 @@ export interface DescribedInterface {
 
 const FILES = globSync([
   'core/plugin/**/*.ts',
-  'core/machine/{system,call-faults,caveat,diagram,image,release,disk/device,network/links}.ts',
+  'core/machine/{system,call-faults,caveat,diagram,image,mistakes,release,disk/device,network/links}.ts',
   'core/util/truth.ts',
 ]).sort();
 /** Only built-in plugins use what these files describe. */
 const INTERNAL = /\/(importing|programs|releases|published|source|problem)\.ts$/;
 /** The page has its own words for the first four, and the last is for built-in checks. */
 const DESCRIBED_ELSEWHERE = ['Type', 'TypeSpec', 'ProgramError', 'SystemError', 'Doubt'];
+/** Plugins get objects of these classes, and need no constructor. */
+const MADE_BY_QUORATE = /(Error|Exception|^Held|^Lost|^Taken)$/;
 
 const sourceOf = (file: string) =>
   ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest, true);
@@ -66,6 +68,16 @@ export function exportsOf(files: readonly string[]) {
   return { lines, interfaces };
 }
 
+/** The names that a file of re-exports makes public. */
+export function reExportedNames(file: string): string[] {
+  return sourceOf(file)
+    .statements.filter(ts.isExportDeclaration)
+    .flatMap(({ exportClause }) =>
+      exportClause && ts.isNamedExports(exportClause) ? [...exportClause.elements] : [],
+    )
+    .map(({ name }) => name.text);
+}
+
 /** Describes the exported types that `page` names without a section or line for them, and those that these name. */
 export function typesMissingIn(page: string): ReturnType<typeof exportsOf> {
   const all = exportsOf(FILES.filter((file) => !INTERNAL.test(file)));
@@ -93,11 +105,7 @@ function described(
   node: ts.InterfaceDeclaration | ts.ClassDeclaration,
   source: ts.SourceFile,
 ): DescribedInterface {
-  const fields = ts.isClassDeclaration(node)
-    ? node.members
-        .filter(ts.isConstructorDeclaration)
-        .flatMap(({ parameters }) => parameters.filter(({ modifiers }) => modifiers))
-    : node.members;
+  const fields = ts.isClassDeclaration(node) ? publicMembersOf(node) : node.members;
   const bases = node.heritageClauses?.flatMap(({ types }) =>
     types.filter(({ expression }) => expression.getText(source) !== 'Omit'),
   );
@@ -108,27 +116,65 @@ function described(
   return { name: node.name!.text, about: `${docOf(node)}${more}`.trim(), members };
 }
 
+/** The fields that the constructor declares come first. The `name` of an error says nothing. */
+function publicMembersOf(node: ts.ClassDeclaration): Member[] {
+  const isMadeByPlugins = !MADE_BY_QUORATE.test(node.name!.text);
+  const hidden = ts.ModifierFlags.NonPublicAccessibilityModifier;
+  const isPublic = (member: ts.ClassElement | ts.ParameterDeclaration) =>
+    !(ts.getCombinedModifierFlags(member) & hidden) &&
+    (ts.isConstructorDeclaration(member)
+      ? isMadeByPlugins
+      : !/^(#|name$)/.test(member.name?.getText() ?? ''));
+  const fields = node.members
+    .filter(ts.isConstructorDeclaration)
+    .flatMap(({ parameters }) => parameters.filter(({ modifiers }) => modifiers));
+  return [...fields, ...node.members].filter(isPublic);
+}
+
 type Member =
   | ts.TypeElement
+  | ts.ClassElement
   | ts.ParameterDeclaration
   | ts.FunctionDeclaration
   | ts.TypeAliasDeclaration;
 
 function describe(member: Member, source: ts.SourceFile): Described[] {
+  if (ts.isConstructorDeclaration(member)) {
+    const type = `(${parametersOf(member, source)})`;
+    return [
+      { name: 'new', optional: false, type: type.replace(/\s+/g, ' '), about: docOf(member) },
+    ];
+  }
   if (!member.name || ts.getJSDocDeprecatedTag(member)) return [];
   const name = member.name.getText(source).replace(/^'|'$/g, '');
   const optional = 'questionToken' in member && member.questionToken !== undefined;
   const result = (member as { type?: ts.TypeNode }).type?.getText(source);
   const type =
-    ts.isMethodSignature(member) || ts.isFunctionDeclaration(member)
-      ? `${member.typeParameters ? `<${member.typeParameters.map(({ name }) => name.text).join(', ')}>` : ''}(${member.parameters.map((parameter) => parameterOf(parameter, source)).join(', ')}) => ${result ?? 'void'}`
+    ts.isMethodSignature(member) ||
+    ts.isMethodDeclaration(member) ||
+    ts.isFunctionDeclaration(member)
+      ? `${member.typeParameters ? `<${member.typeParameters.map(({ name }) => name.text).join(', ')}>` : ''}(${parametersOf(member, source)}) => ${result ?? 'void'}`
       : (result ?? '');
   return [
-    { name, optional, type: type.replace(/\s+/g, ' ').replace(/^\| /, ''), about: docOf(member) },
+    {
+      name,
+      optional,
+      type: type
+        .replace(/\/\*\*.*?\*\//g, '')
+        .replace(/\s+/g, ' ')
+        .replace(/^\| /, ''),
+      about: docOf(member),
+    },
   ];
 }
 
+function parametersOf({ parameters }: ts.SignatureDeclaration, source: ts.SourceFile): string {
+  return parameters.map((parameter) => parameterOf(parameter, source)).join(', ');
+}
+
 function parameterOf(parameter: ts.ParameterDeclaration, source: ts.SourceFile): string {
+  if (parameter.modifiers)
+    return `${parameter.name.getText(source)}: ${parameter.type?.getText(source)}`;
   if (!parameter.initializer || !parameter.type) return parameter.getText(source);
   const name = ts.isIdentifier(parameter.name) ? parameter.name.text : 'options';
   return `${name}?: ${parameter.type.getText(source)}`;

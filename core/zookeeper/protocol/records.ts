@@ -4,6 +4,7 @@ import type { Codec } from './jute.ts';
 import { int, long, longNumber, nullableList, record, text, type ValueOf } from './record.ts';
 
 export const Id = record({ scheme: text, id: text });
+/** An identity: `{ scheme, id }`. */
 export type Id = ValueOf<typeof Id>;
 
 /** An entry of an access control list. `perms` are the bits of `Perm`. */
@@ -47,6 +48,10 @@ const STAT_FIELDS = {
 
 /** The Stat of a znode as sent to clients. */
 export const Stat = record({ ...STAT_FIELDS, dataLength: int, numChildren: int, pzxid: long });
+/**
+ * The bigints `czxid`, `mzxid`, `pzxid` and `ephemeralOwner`, and the numbers `ctime`, `mtime`, `version`, `cversion`,
+ * `aversion`, `dataLength` and `numChildren`.
+ */
 export type Stat = ValueOf<typeof Stat>;
 
 /** The Stat of a znode as stored by servers. Here `cversion` counts only child creations, not deletions. */

@@ -94,17 +94,20 @@ export const SaslToken = record({ token: buffer });
 
 /** create2, createContainer, createTTL. */
 export const Create2Response = record({ path: text, stat: Stat });
+/** `{ path, stat }` of the new znode. */
 export type Create2Response = ValueOf<typeof Create2Response>;
 
 export const GetDataResponse = record({ data: buffer, stat: Stat });
 export type GetDataResponse = ValueOf<typeof GetDataResponse>;
 
 export const GetAclResponse = record({ acl: list(Acl), stat: Stat });
+/** `{ acl, stat }` of a znode. */
 export type GetAclResponse = ValueOf<typeof GetAclResponse>;
 
 export const GetChildrenResponse = record({ children: texts });
 
 export const GetChildren2Response = record({ children: texts, stat: Stat });
+/** `{ children, stat }`: the names of the children, and the Stat of their parent. */
 export type GetChildren2Response = ValueOf<typeof GetChildren2Response>;
 
 /** The reply to whoAmI. Each `id` contains only the user name. */
