@@ -1,10 +1,11 @@
 /** Evaluates a user's TypeScript or JavaScript module, and all that it imports, as often as needed. */
 
 import { createRequire } from 'node:module';
-import type { ModuleCache } from 'jiti';
+import type { Jiti, JitiOptions, ModuleCache } from 'jiti';
 import { readText } from '../input/text.ts';
 import { hiddenFromCoverage, isCoverageOn, registerSourceMaps } from './loading/coverage.ts';
 import { PUBLIC_MODULES } from './loading/public-modules.ts';
+import { isVitestCoverageOn, translatedByVitest } from './loading/vitest-coverage.ts';
 import { didYouMean } from './values/names.ts';
 
 interface Exports {
@@ -17,10 +18,15 @@ export interface UserModule {
   readonly reload: (() => Exports) | undefined;
   /** The files that jiti evaluated. Excludes files loaded by Node itself. */
   readonly files: readonly string[];
+  /** The CommonJS and JSON files that Node loaded for it. */
+  readonly filesOfNode: readonly string[];
 }
 
 /** Thrown to abort a synchronous evaluation that needs a public module. It is retried once that module is imported. */
 class NotImported extends Error {}
+
+/** jiti loads its translator when it first needs it. */
+const OF_JITI = /node_modules.jiti.dist/;
 
 const imported = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
@@ -40,16 +46,17 @@ export async function importUserModule(
   { isCovered = true }: { readonly isCovered?: boolean } = {},
 ): Promise<UserModule> {
   const { createJiti } = await import('jiti');
-  const sourceMaps = isCovered && isCoverageOn();
+  const sourceMaps = isCovered && isCoverageOn() && !isVitestCoverageOn();
   const jiti = createJiti(import.meta.url, {
     moduleCache: false,
     virtualModules: publicModules(),
     ...(sourceMaps && { sourceMaps }),
-    ...(!isCovered && hiddenFromCoverage(createJiti(import.meta.url))),
+    ...(await coverageOptions(() => createJiti(import.meta.url), given, isCovered)),
   });
   const path = jiti.resolve(given);
   const source = readText(path);
   let cache: ModuleCache = {};
+  const filesOfNode = new Set<string>();
   const evaluate = (async = false) => {
     cache = {};
     for (const file of leftToNode) delete nodeCache[file];
@@ -58,21 +65,38 @@ export async function importUserModule(
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
     } finally {
       // Leave native add-ons in the cache, because they can be loaded only once.
-      for (const file of Object.keys(nodeCache))
-        if (!before.has(file) && !file.endsWith('.node')) leftToNode.add(file);
+      for (const file of Object.keys(nodeCache)) {
+        if (before.has(file) || file.endsWith('.node')) continue;
+        leftToNode.add(file);
+        if (!OF_JITI.test(file)) filesOfNode.add(file);
+      }
     }
   };
+  const files = () => ({ files: Object.keys(cache), filesOfNode: [...filesOfNode] });
   try {
     const exports = await evaluateWithImports(evaluate);
     if (sourceMaps) registerSourceMaps(jiti, Object.keys(cache), false);
-    return { exports, reload: evaluate, files: Object.keys(cache) };
+    return { exports, reload: evaluate, ...files() };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     // Retry asynchronously: this supports top-level `await`, and gives Node's better messages for syntax errors.
     const exports = await evaluateWithImports(() => evaluate(true));
     if (sourceMaps) registerSourceMaps(jiti, Object.keys(cache), true);
-    return { exports, reload: undefined, files: Object.keys(cache) };
+    return { exports, reload: undefined, ...files() };
   }
+}
+
+async function coverageOptions(
+  createTranslator: () => Jiti,
+  given: string,
+  isCovered: boolean,
+): Promise<JitiOptions> {
+  if (isCovered && !isVitestCoverageOn()) return {};
+  const translator = createTranslator();
+  const hidden = hiddenFromCoverage(translator);
+  if (!isCovered) return hidden;
+  const transform = await translatedByVitest(translator.resolve(given), hidden.transform!);
+  return { ...hidden, transform };
 }
 
 /** Imports public modules on demand, because most of them pull in a part of Hadoop. */
