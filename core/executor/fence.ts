@@ -3,6 +3,7 @@
 import { PROCESS_ENDED } from '../machine/process.ts';
 import { trapCommonNodeApis } from './forbidden-calls.ts';
 import type { InlineExecutor } from './inline.ts';
+import { setHostsOfThread } from './process-globals.ts';
 
 let current: InlineExecutor | undefined;
 let isInstalled = false;
@@ -10,6 +11,7 @@ let isInstalled = false;
 /** Routes this thread's forbidden calls and unhandled rejections to `executor`. Installs traps on the first call. */
 export function setCurrentExecutor(executor: InlineExecutor | undefined): void {
   current = executor;
+  setHostsOfThread(executor);
   if (isInstalled) return;
   isInstalled = true;
   trapCommonNodeApis(() => current?.active);

@@ -6,6 +6,7 @@ import { BUILT_IN_PLUGINS } from './reserved.ts';
 type Evaluate = () => { readonly default?: unknown };
 
 const evaluators = new WeakMap<object, Evaluate>();
+const evaluatedOnce = new WeakSet<object>();
 
 /** Registers the function that re-evaluates the modules of a loaded plugin. */
 export function registerReloader(plugin: PluginDefinition, evaluate: Evaluate): PluginDefinition {
@@ -13,9 +14,20 @@ export function registerReloader(plugin: PluginDefinition, evaluate: Evaluate): 
   return plugin;
 }
 
+/** For a plugin that cannot be evaluated again: `enter` is called by each of its processes, at the start. */
+export function registerStart(plugin: PluginDefinition, enter: () => void): PluginDefinition {
+  evaluatedOnce.add(plugin);
+  return registerReloader(plugin, () => {
+    enter();
+    return { default: plugin };
+  });
+}
+
 /** Whether hosts can share this plugin object, because no process keeps state in it. */
 export function isShareable(plugin: PluginDefinition): boolean {
-  return evaluators.has(plugin) || BUILT_IN_PLUGINS.includes(plugin.name);
+  return (
+    (evaluators.has(plugin) && !evaluatedOnce.has(plugin)) || BUILT_IN_PLUGINS.includes(plugin.name)
+  );
 }
 
 /** Returns a factory that yields a fresh role, command or workload definition for each process. */

@@ -1,14 +1,27 @@
 /** Imports plugins. Each load of a user's plugin creates a new module instance. */
 
 import { QuorateError, throwAll } from '../../errors/quorate-error.ts';
+import {
+  type Addition,
+  additionsToBuiltIns,
+  allAdditions,
+  type PluginCode,
+} from '../../executor/built-in-objects.ts';
 import { trapAllNodeApis } from '../../executor/forbidden-calls.ts';
+import {
+  separateEnvironment,
+  separateProperty,
+  separateRunningProcess,
+} from '../../executor/process-globals.ts';
 import { whileLoading } from '../../executor/traps.ts';
 import { readText } from '../../input/text.ts';
+import { unique } from '../../util/lists.ts';
 import { toPosixPath } from '../../util/paths.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { importFromPackage, importUserModule } from '../user-module.ts';
-import { registerReloader } from './fresh-plugin.ts';
+import { registerReloader, registerStart } from './fresh-plugin.ts';
 import { findModuleState } from './module-state.ts';
+import { readPluginCode } from './plugin-code.ts';
 import { loadPluginsFrom, type PluginSource, validatePlugin } from './plugin-source.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
 import { resolveSpecifier } from './resolve.ts';
@@ -36,16 +49,35 @@ export async function importPlugin(
     return validatePlugin(module.default, resolved);
   }
   checkModule(resolved);
+  separateEnvironment();
   trapAllNodeApis();
-  const { exports, reload, files } = await wrapLoadError(
+  const before = allAdditions();
+  const { exports, reload, files, filesOfNode } = await wrapLoadError(
     resolved,
     importUserModule(resolved, { isCovered }),
   );
   const plugin = validatePlugin(exports.default, resolved);
-  if (reload) return registerReloader(plugin, () => whileLoading(reload));
+  const code = readPluginCode(resolved, unique([resolved, ...files, ...filesOfNode]));
+  if (reload) {
+    separateAdditions(code, before);
+    return registerReloader(plugin, () => {
+      separateRunningProcess(code);
+      return whileLoading(reload);
+    });
+  }
   // The plugin cannot be reloaded, so its processes share every module. None of the modules may hold state.
   for (const file of files) checkModule(file);
-  return plugin;
+  return registerStart(plugin, () => separateRunningProcess(code));
+}
+
+/** Each process will repeat what the plugin did to the built-in objects while it loaded, and must get its own values. */
+function separateAdditions(code: PluginCode, before: readonly Addition[]): void {
+  for (const { holder, key, name } of additionsToBuiltIns(code)) {
+    const value: unknown = Reflect.get(holder, key);
+    const isPolyfill = holder !== globalThis && ['function', 'symbol'].includes(typeof value);
+    if (!isPolyfill && !before.some((old) => old.name === name))
+      separateProperty(holder, key, value);
+  }
 }
 
 function wrapLoadError<T>(name: string, module: Promise<T>): Promise<T> {

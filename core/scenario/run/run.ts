@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { compiledModule } from '../../executor/compiled.ts';
 import { MAX_HOST_THREADS } from '../../executor/default-executor.ts';
 import { ignoreExitRejections, setCurrentExecutor } from '../../executor/fence.ts';
+import { findSharedProperties, setHostsOfThread } from '../../executor/process-globals.ts';
 import { ThreadsExecutor } from '../../executor/threads.ts';
 import { ProgressBoard } from '../../executor/watch.ts';
 import type { Executor } from '../../kernel/executor.ts';
@@ -17,6 +18,7 @@ import type { ScenarioResult } from '../result.ts';
 import type { RunCourse } from './course.ts';
 import type { RunCoverage } from './coverage.ts';
 import { createInlineExecutor } from './machines.ts';
+import { withMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import { simulate } from './simulate.ts';
 import type { RunSpecification } from './specification.ts';
@@ -48,8 +50,10 @@ export async function runScenario(
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
   const { result, reader, errors, footprints, course } = await simulate(scenario, run);
+  const shared = options.executor === 'inline' ? findSharedProperties() : [];
+  if (options.executor === 'inline') setHostsOfThread(undefined);
   return {
-    result,
+    result: withMistakes(result, shared, scenario),
     trace: options.keepTrace ? reader.trace : [],
     chart: options.keepChart ? reader.chart() : undefined,
     reach: options.keepReach ? { ...reader.reach(), ...(footprints && { footprints }) } : undefined,
@@ -83,6 +87,7 @@ async function createExecutor(
     });
   }
   const hosts = await createInlineExecutor(spec, plugins, watch);
+  setHostsOfThread(hosts);
   if (fenced) setCurrentExecutor(hosts);
   else ignoreExitRejections();
   return hosts;

@@ -1,0 +1,72 @@
+/** Finds the properties that a plugin has put on `globalThis`, `Math` and the like, which all hosts of a thread share. */
+
+/** What the text of a plugin's files tells about it. */
+export interface PluginCode {
+  readonly usesGlobals: boolean;
+  /** The words of its own files, without those of npm packages. */
+  readonly words: ReadonlySet<string>;
+}
+
+export interface Addition {
+  readonly holder: object;
+  readonly key: string | symbol;
+  /** For messages: `Math.notes`. */
+  readonly name: string;
+}
+
+interface BuiltIn {
+  readonly name: string;
+  readonly holder: object;
+  readonly ownKeys: ReadonlySet<string | symbol>;
+}
+
+const CLASSES =
+  'Object Function Array String Number Map Set Promise Error RegExp Date Symbol Buffer';
+const NAMESPACES = 'globalThis Math JSON Reflect console process';
+/** Node's own properties of these objects look like added ones, since they are enumerable. */
+const OF_NODE = ['process', 'console', 'Error', 'Buffer', 'Buffer.prototype'];
+
+let builtIns: readonly BuiltIn[] | undefined;
+
+function listBuiltIns(): BuiltIn[] {
+  const named = (name: string): [string, object] => [name, Reflect.get(globalThis, name)];
+  const classes = CLASSES.split(' ').map(named);
+  const prototypes = classes.map(([name, holder]): [string, object] => [
+    `${name}.prototype`,
+    Reflect.get(holder, 'prototype'),
+  ]);
+  return [...NAMESPACES.split(' ').map(named), ...classes, ...prototypes].map(([name, holder]) => {
+    const isOwn = (key: string | symbol) =>
+      OF_NODE.includes(name) ||
+      key === 'global' ||
+      !Object.prototype.propertyIsEnumerable.call(holder, key);
+    return { name, holder, ownKeys: new Set(Reflect.ownKeys(holder).filter(isOwn)) };
+  });
+}
+
+/** Returns the properties with a plain value that the built-in objects do not have by themselves. */
+export function allAdditions(): Addition[] {
+  builtIns ??= listBuiltIns();
+  return builtIns.flatMap(({ name, holder, ownKeys }) =>
+    Reflect.ownKeys(holder)
+      .filter((key) => !ownKeys.has(key) && Reflect.getOwnPropertyDescriptor(holder, key)?.writable)
+      .map((key) => ({ holder, key, name: `${name}.${nameOf(key)}` })),
+  );
+}
+
+/** Returns those additions that the plugin's code names. The others are those of Node, a test runner or another plugin. */
+export function additionsToBuiltIns({ words, usesGlobals }: PluginCode): Addition[] {
+  return allAdditions().filter(
+    ({ holder, key }) =>
+      (usesGlobals || holder !== globalThis) &&
+      wordsOf(nameOf(key)).every((word) => words.has(word)),
+  );
+}
+
+export function wordsOf(text: string): string[] {
+  return text.match(/[\p{L}\d_$]+/gu) ?? [];
+}
+
+function nameOf(key: string | symbol): string {
+  return typeof key === 'string' ? key : (key.description ?? 'Symbol()');
+}

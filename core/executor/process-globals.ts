@@ -1,0 +1,125 @@
+/**
+ * Gives each process of a user's plugin its own new globals and environment variables. The processes of a thread share
+ * one `globalThis` and one `process.env`, so a host could otherwise read what another holds only in memory.
+ */
+
+import { annotateMistake, type ProgramMistake } from '../machine/mistakes.ts';
+import { additionsToBuiltIns, type PluginCode } from './built-in-objects.ts';
+import type { InlineExecutor } from './inline.ts';
+
+/** Variable or property -> value. A removed environment variable is undefined. */
+type Values = Map<string | symbol, unknown>;
+
+interface ProcessMemory {
+  /** By the object that they are properties of. */
+  readonly properties: Map<object, Values>;
+  readonly environment: Values;
+}
+
+/** Coverage tools count in globals that all processes must share. */
+const OF_COVERAGE = /^__(vitest|coverage)/i;
+
+const memories = new WeakMap<object, ProcessMemory>();
+const plainPrototype: object = Object.getPrototypeOf(globalThis);
+let hosts: InlineExecutor | undefined;
+/** The code of the plugins that have had a process in this run -> the first such program. */
+const started = new Map<PluginCode, string>();
+let isEnvironmentSeparate = false;
+
+/** Names the hosts that this thread runs from now on. */
+export function setHostsOfThread(executor: InlineExecutor | undefined): void {
+  hosts = executor;
+  started.clear();
+  Object.setPrototypeOf(globalThis, plainPrototype);
+}
+
+/** The memory of the running process, if it has its own. */
+function ownMemory(): ProcessMemory | undefined {
+  const running = hosts?.active?.lane.current;
+  return running && memories.get(running);
+}
+
+/** Must be called by a starting process, before it evaluates its plugin. */
+export function separateRunningProcess(code: PluginCode): void {
+  const machine = hosts?.active;
+  const running = machine?.currentProcess;
+  if (!machine || !running || memories.has(running)) return;
+  memories.set(running, { properties: new Map(), environment: new Map() });
+  if (code.usesGlobals) catchNewGlobals();
+  const program = running.program.name;
+  if (!started.has(code)) started.set(code, program);
+  for (const mistake of sharedProperties(code, program)) annotateMistake(machine.lane, mistake);
+}
+
+/** Returns what the processes of this run may have shared all the same. */
+export function findSharedProperties(): ProgramMistake[] {
+  return [...started].flatMap(([code, program]) => sharedProperties(code, program));
+}
+
+function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
+  return additionsToBuiltIns(code)
+    .filter(({ holder, key }) => !['function', 'symbol'].includes(typeof Reflect.get(holder, key)))
+    .map(({ holder, name }) => ({
+      program,
+      code: 'check/shared-memory',
+      facts: { name },
+      // A test may have made this global on purpose, to count in it.
+      isMinor: holder === globalThis,
+    }));
+}
+
+/** Turns a property into one of which each process has its own value. All other code shares `shared`. */
+export function separateProperty(holder: object, key: string | symbol, shared: unknown): void {
+  let value = shared;
+  Reflect.defineProperty(holder, key, {
+    configurable: true,
+    enumerable: false,
+    get() {
+      const memory = ownMemory();
+      return memory ? memory.properties.get(holder)?.get(key) : value;
+    },
+    set(to: unknown) {
+      const properties = ownMemory()?.properties;
+      if (properties) properties.set(holder, (properties.get(holder) ?? new Map()).set(key, to));
+      else value = to;
+    },
+  });
+}
+
+/**
+ * An assignment to a missing property asks the object's prototype, so a trap there costs nothing until it happens.
+ * V8 then also accepts an assignment to an undeclared variable, which is why only plugins that use globals get it.
+ */
+function catchNewGlobals(): void {
+  if (Object.getPrototypeOf(globalThis) !== plainPrototype) return;
+  const set = (target: object, key: string | symbol, value: unknown, receiver: object) => {
+    if (!ownMemory() || OF_COVERAGE.test(String(key)))
+      return Reflect.set(target, key, value, receiver);
+    separateProperty(globalThis, key, undefined);
+    return Reflect.set(globalThis, key, value);
+  };
+  Object.setPrototypeOf(globalThis, new Proxy(plainPrototype, { set }));
+}
+
+/** Keeps a process's changes of `process.env` to itself. Call it before a user's module can keep a reference. */
+export function separateEnvironment(): void {
+  if (isEnvironmentSeparate) return;
+  isEnvironmentSeparate = true;
+  const real = process.env;
+  const visible = (): object => {
+    const changes = ownMemory()?.environment;
+    if (!changes?.size) return real;
+    const all = Object.entries({ ...real, ...Object.fromEntries(changes) });
+    return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+  };
+  const change = (name: string | symbol, value: string | undefined) =>
+    ownMemory()?.environment.set(name, value) !== undefined;
+  process.env = new Proxy(real, {
+    get: (_, name) => Reflect.get(visible(), name),
+    has: (_, name) => Reflect.has(visible(), name),
+    ownKeys: () => Reflect.ownKeys(visible()),
+    getOwnPropertyDescriptor: (_, name) => Reflect.getOwnPropertyDescriptor(visible(), name),
+    set: (_, name, to) => change(name, String(to)) || Reflect.set(real, name, to),
+    deleteProperty: (_, name) => change(name, undefined) || Reflect.deleteProperty(real, name),
+  });
+}

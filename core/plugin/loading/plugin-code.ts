@@ -1,0 +1,32 @@
+/** Reads from the text of a plugin's files which globals it may use, so that other plugins pay nothing for them. */
+
+import { type PluginCode, wordsOf } from '../../executor/built-in-objects.ts';
+import { readText } from '../../input/text.ts';
+import { toPosixPath } from '../../util/paths.ts';
+
+/** `global` counts only before a member, a cast or the end of an expression, since it is also a word of comments. */
+const GLOBAL_OBJECT = /\bglobalThis\b|\bglobal(\.\w|\[| as |[,;)])/;
+
+/** @param files the plugin's main file, and those that it imports */
+export function readPluginCode(main: string, files: readonly string[]): PluginCode {
+  const ownPackage = packageFolderOf(main);
+  const texts = files.map((file) => ({ file, text: readIfPossible(file) }));
+  const own = texts.filter(({ file }) => ['', ownPackage].includes(packageFolderOf(file)));
+  return {
+    usesGlobals: texts.some(({ text }) => GLOBAL_OBJECT.test(text)),
+    words: new Set(own.flatMap(({ text }) => wordsOf(text))),
+  };
+}
+
+/** Empty for a file outside `node_modules`. */
+function packageFolderOf(file: string): string {
+  return /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(toPosixPath(file))?.[0] ?? '';
+}
+
+function readIfPossible(file: string): string {
+  try {
+    return readText(file);
+  } catch {
+    return '';
+  }
+}

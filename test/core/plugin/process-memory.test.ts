@@ -1,0 +1,57 @@
+/** In a test, each process of a plugin that the cluster names as a file has its own memory. */
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { play } from '../../../core/play/index.ts';
+import { FILES, SEPARATE, STUCK } from './process-memory.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-memory-'));
+for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+  for (const key of ['madeAtLoad', 'madeLater', 'waited', Symbol.for('tally.count')])
+    Reflect.deleteProperty(globalThis, key);
+  Reflect.deleteProperty(JSON, 'madeAtLoad');
+});
+
+test('modules, static fields, globals and the environment are those of one process', async () => {
+  const prototype = Object.getPrototypeOf(globalThis);
+  const run = await play(SEPARATE, { folder, strict: true });
+  expect(run.expectPassed().warnings).toEqual([]);
+  expect(process.env.TALLY_MARK).toBeUndefined();
+  expect(Object.getPrototypeOf(globalThis)).toBe(prototype);
+});
+
+test('a plugin with a top-level `await` cannot share a new global either', async () => {
+  const main = '(sys) => sys.print(String((globalThis.waited = (globalThis.waited ?? 0) + 1)))';
+  const commands = `{ count: { summary: 'Counts', usage: 'count', main: ${main} } }`;
+  const text = `await null;\nexport default { name: 'waits', summary: 'Waits', commands: ${commands} };`;
+  writeFileSync(join(folder, 'waits.ts'), text);
+  const cluster = { plugins: ['./waits.ts'], hosts: ['m1', 'm2'] };
+  const timeline = ['m1', 'm2', 'm1'].map((host) => ({ host, run: 'count', expect: '1' }));
+  (await play({ cluster, timeline }, { folder })).expectPassed();
+});
+
+test('a property that a process puts on a built-in object fails `strict`', async () => {
+  const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => {
+    emit.mockRestore();
+    Reflect.deleteProperty(Math, 'stuck');
+  });
+  const run = await play(STUCK, { folder, strict: true });
+  expect(run.expectFailed('check/shared-memory').message).toContain('`Math.stuck`');
+});
+
+test('a global that the test has made stays shared, and gets a warning', async () => {
+  const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => emit.mockRestore());
+  Reflect.deleteProperty(globalThis, 'madeLater');
+  Reflect.set(globalThis, 'madeLater', 10);
+  const timeline = [{ host: 'm1', run: 'count', expect: '2 2 2 2 12 2' }];
+  const run = await play({ ...SEPARATE, timeline }, { folder, strict: true });
+  expect(run.expectPassed().warnings[0]?.message).toContain('`globalThis.madeLater`');
+  expect(Reflect.get(globalThis, 'madeLater')).toBe(12);
+});
