@@ -19,14 +19,16 @@ import { skippedResult } from '../scenario/blank.ts';
 import type { LoadedFiles } from '../scenario/load-files.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../scenario/result.ts';
+import { withMistakes } from '../scenario/run/mistakes.ts';
 import type { RunOptions } from '../scenario/run/options.ts';
 import { type RunReport, runScenario } from '../scenario/run/run.ts';
 import { applyStrict, NotesOfFile, withNotesOfInvocation } from '../scenario/strict.ts';
 import { withEarlyCheckVerified } from '../scenario/too-soon.ts';
 import { objectPluginSource } from './object-plugins.ts';
 import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
-import { invalidScenarioError, WrongScenario } from './problems.ts';
+import { invalidScenarioError, WrongScenario, warnOfMistakes } from './problems.ts';
 import { PlayedRun } from './run.ts';
+import { SharedMemory } from './shared-memory.ts';
 import { readSource, type ScenarioSource } from './source.ts';
 
 export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []>
@@ -174,7 +176,12 @@ async function runOne<P extends readonly PluginDefinition[]>(
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
   const run = (model: ScenarioModel) => {
-    const start = () => runWithTimeout(model, { seed, executor, plugins }, options.timeoutMs);
+    const start = async () => {
+      const { value, shared } = await SharedMemory.watch(options.plugins ?? [], (afterStep) =>
+        runWithTimeout(model, { seed, executor, plugins }, options.timeoutMs, afterStep),
+      );
+      return { ...value, result: withMistakes(value.result, shared, model) };
+    };
     const running = executor === 'inline' ? lastInlineRun.then(start) : start();
     if (executor === 'inline') lastInlineRun = running.catch(() => {});
     return running;
@@ -190,7 +197,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
     result: { ...result, failure },
     trace: toTraceEvents(trace, scenario),
     kinds: [...events],
-    warnings,
+    warnings: [...warnings, ...warnOfMistakes(result)],
     readFile: (file) => sources.get(file),
   });
 }
@@ -199,6 +206,7 @@ async function runWithTimeout(
   scenario: ScenarioModel,
   options: Pick<RunOptions, 'seed' | 'executor'> & { readonly plugins: PluginSource },
   timeoutMs: number | undefined,
+  afterStep: () => void,
 ): Promise<Pick<RunReport, 'result' | 'trace'>> {
   const startedAt = performance.now();
   const steps: StepResult[] = [];
@@ -213,7 +221,10 @@ async function runWithTimeout(
       watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => deadline.error !== undefined,
       abort: abort.signal,
-      onStep: (step) => steps.push(step),
+      onStep: (step) => {
+        steps.push(step);
+        afterStep();
+      },
       onProgress: () => {},
     });
     return { result: deadline.applyTo(scenario, result), trace };
