@@ -6,7 +6,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { play } from '../../../core/play/index.ts';
 import { isAssigned, isRead } from '../../../core/play/variable-uses.ts';
-import type { System } from '../../../core/plugin/index.ts';
+import { type System, t } from '../../../core/plugin/index.ts';
 import * as store from './store.ts';
 import { addNote, nextNumber } from './store.ts';
 
@@ -84,7 +84,12 @@ test('a check that reads what a host has only written gets the warning', async (
     summary: 'Notes',
     commands: { note: { summary: 'Notes', usage: 'note', main } },
     expectations: {
-      kept: { summary: 'Is kept', options: {}, example: { 'notes/kept': null }, check },
+      kept: {
+        summary: 'Is kept',
+        options: { kept: t.text() },
+        example: { 'notes/kept': 'all' },
+        check,
+      },
     },
   };
   const run = await play(SCENARIO, { plugins: [plugin] });
