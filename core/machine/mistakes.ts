@@ -4,6 +4,7 @@ import type { WarningCode } from '../errors/warnings.ts';
 import type { Lane } from '../kernel/lane.ts';
 
 export interface Mistake {
+  /** The code of the note, such as `check/unknown-option`. */
   readonly code: WarningCode;
   /** The facts of the warning's message. */
   readonly facts: Readonly<Record<string, string>>;

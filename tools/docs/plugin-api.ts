@@ -160,7 +160,7 @@ function describe(member: Member, source: ts.SourceFile): Described[] {
       name,
       optional,
       type: type
-        .replace(/\/\*\*.*?\*\//g, '')
+        .replace(/\/\*\*.*?\*\/(?=\s*\|)/g, '')
         .replace(/\s+/g, ' ')
         .replace(/^\| /, ''),
       about: docOf(member),

@@ -6,7 +6,9 @@ import type { ZooKeeper } from './zookeeper.ts';
 
 /** The condition for a guarded write: the node exists and has this czxid. */
 export interface Guard {
+  /** The path of the znode. */
   readonly held: string;
+  /** The zxid that created it, which tells it from a later znode at that path. */
   readonly czxid: bigint;
 }
 

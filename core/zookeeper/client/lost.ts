@@ -12,6 +12,7 @@ export class Lost implements PromiseLike<string> {
     });
   }
 
+  /** True once the loss has been signalled. */
   get settled(): boolean {
     return this.#settled;
   }

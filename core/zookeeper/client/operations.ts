@@ -49,6 +49,7 @@ export type ReadOpResult =
 export interface ServerChange {
   /** One line for each new or changed server: `server.4=m4:2888:3888;2181`. */
   readonly joining?: readonly string[];
+  /** The ids of the servers to remove. */
   readonly leaving?: readonly (string | number)[];
   /** The complete new list of servers, instead of `joining` and `leaving`. */
   readonly members?: readonly string[];
@@ -57,9 +58,11 @@ export interface ServerChange {
 }
 
 export interface NodeData {
+  /** Null if the znode has no data. */
   readonly data: Uint8Array | null;
   /** The data as UTF-8, empty if there is none. */
   readonly text: string;
+  /** Its versions, times and owner. */
   readonly stat: Stat;
 }
 

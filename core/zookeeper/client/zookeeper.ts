@@ -83,6 +83,7 @@ export class ZooKeeper {
    * without a chroot. @throws PathError if it is malformed
    */
   constructor(
+    /** The process that owns the client. */
     readonly sys: System,
     quorum: string,
     options: ClientOptions = {},
@@ -104,10 +105,12 @@ export class ZooKeeper {
     this.#cnxn = this.#open(this.#options);
   }
 
+  /** The state of the connection. */
   get state(): ClientState {
     return this.#cnxn.state;
   }
 
+  /** False once the session has ended, or its authentication has failed. */
   get isAlive(): boolean {
     return this.#cnxn.isAlive;
   }

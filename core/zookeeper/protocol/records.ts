@@ -9,8 +9,11 @@ export type Id = ValueOf<typeof Id>;
 
 /** An entry of an access control list. `perms` are the bits of `Perm`. */
 export interface Acl {
+  /** The sum of read 1, write 2, create 4, delete 8 and admin 16. */
   readonly perms: number;
+  /** Such as `world`, `digest` or `ip`. */
   readonly scheme: string;
+  /** Who is meant in that scheme, such as `anyone`. */
   readonly id: string;
 }
 

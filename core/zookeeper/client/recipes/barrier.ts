@@ -27,10 +27,12 @@ export class Barrier {
     this.#path = path;
   }
 
+  /** Creates the znode, so that callers of `pass` wait. */
   async raise(): Promise<void> {
     await this.#zk.ensure(this.#path);
   }
 
+  /** Deletes the znode, so that they go on. */
   async lower(): Promise<void> {
     await deleteIfExists(this.#zk, this.#path);
   }

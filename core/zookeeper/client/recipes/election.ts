@@ -5,6 +5,7 @@ import type { Held } from './held.ts';
 import { WaitQueue } from './wait-queue.ts';
 
 export interface Leader extends NodeData {
+  /** The znode of the leader. */
   readonly path: string;
   /** The number of the term, higher than that of all earlier leaders. */
   readonly token: bigint;

@@ -9,6 +9,7 @@ import type { ProtectedNode } from './protected-node.ts';
 export class Held implements Guard {
   /** The path of the znode, which is never reused. */
   readonly held: string;
+  /** The zxid that created the znode. */
   readonly czxid: bigint;
   readonly #zk: Client;
   readonly #session: bigint;

@@ -45,7 +45,9 @@ export interface SideOfLock {
  * reader must release before it can write. The limitations of {@link Mutex} apply.
  */
 export class ReadWriteLock {
+  /** Held by any number of readers at once. */
   readonly read: SideOfLock;
+  /** Held by one writer, and then by no reader. */
   readonly write: SideOfLock;
 
   constructor(zk: Client, path: string) {

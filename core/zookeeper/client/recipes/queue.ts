@@ -107,7 +107,9 @@ interface Claim {
 }
 
 export class Taken {
+  /** The item, as it was put. */
   readonly data: Uint8Array | null;
+  /** The item as UTF-8. */
   readonly text: string;
   readonly #zk: Client;
   readonly #claim: Claim;
@@ -149,6 +151,7 @@ export class Taken {
     return isInDoubt && !(await statAfterSync(this.#zk, item)) ? undefined : false;
   }
 
+  /** Gives up the claim, so that another consumer can take the item. */
   async putBack(): Promise<void> {
     this.lost.settle('it was given back');
     await deleteOwnEphemeral(this.#zk, this.#claim.claim, this.#claim.session);
