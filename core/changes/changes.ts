@@ -5,7 +5,7 @@ import { keyCatalogue } from '../plugin/keys/key-catalogue.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';
 import { groupBy, uniqueBy } from '../util/lists.ts';
-import type { Account, Change, Changes } from './account.ts';
+import { type Account, type Change, type Changes, type Difference, reasonFor } from './account.ts';
 import { listOtherDifferences } from './differences.ts';
 import { OTHER_WORDS_NAME } from './java-options.ts';
 import { judgeSetting, worstAccount } from './judge-settings.ts';
@@ -43,12 +43,15 @@ export function listRolloutChanges(
   const { target, next } = subject;
   const unused = new Set(Object.keys(accepted).filter((name) => !isInChangedScript(name, subject)));
   const unknownNames: string[] = [];
-  const withConsent = (name: string, account: Account): Account => {
+  const withConsent = (names: Pick<Difference, 'name' | 'paths'>, account: Account): Account => {
+    const all = [names.name, ...(names.paths ?? [])];
     // A difference that an earlier version did not know may still be accepted.
-    if (account.is !== 'fatal' && account.is !== 'must-agree') unused.delete(name);
+    if (account.is !== 'fatal' && account.is !== 'must-agree')
+      for (const name of all) unused.delete(name);
     if (account.is !== 'unknown') return account;
-    unknownNames.push(name);
-    return Object.hasOwn(accepted, name) ? { ...account, accepted: accepted[name]! } : account;
+    unknownNames.push(...all);
+    const reason = reasonFor(names, accepted);
+    return reason === undefined ? account : { ...account, accepted: reason };
   };
   const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
@@ -85,13 +88,13 @@ export function listRolloutChanges(
         keyCatalogue(roles.registry).isSimulated(change) && unread === 'harmless'
           ? undefined
           : unread,
-      account: withConsent(change.key ?? change.file, isUnread ? NO_READER : account),
+      account: withConsent({ name: change.key ?? change.file }, isUnread ? NO_READER : account),
     };
   });
   const { added, removed } = daemonChanges(subject);
   const others = listOtherDifferences(subject, roles, settings).map((other) => ({
     ...other,
-    account: withConsent(other.name, other.account),
+    account: withConsent(other, other.account),
   }));
   throwAll(
     [...unused].map(
@@ -112,10 +115,13 @@ function isInChangedScript(name: string, { sourceChanges }: RolloutClusters): bo
 }
 
 /** Returns the name and the account of each difference. */
-export function listAccounts({ settings, others }: Changes): { name: string; account: Account }[] {
-  const all = [
+export function listAccounts({
+  settings,
+  others,
+}: Changes): Pick<Difference, 'name' | 'paths' | 'account'>[] {
+  const all: Pick<Difference, 'name' | 'paths' | 'account'>[] = [
     ...settings.map(({ key, file, account }) => ({ name: key ?? file, account })),
     ...others,
   ];
-  return uniqueBy(all, ({ name, account }) => `${name} ${account.why}`);
+  return uniqueBy(all, ({ name, paths, account }) => `${name} ${paths} ${account.why}`);
 }

@@ -2,97 +2,65 @@
 
 import { posix } from 'node:path';
 import type { Logging } from '../plugin/declarations/procedure.ts';
-import { MAX_FACTOR } from '../plugin/keys/amounts.ts';
-import { TRY_UNDER_LOAD } from '../plugin/keys/change-rules.ts';
 import { hasRange } from '../plugin/values/host-range.ts';
 import type { UserCluster } from '../trials/target.ts';
 import { groupBy, unique } from '../util/lists.ts';
-import { type Account, type Change, changeOf, type Difference, type Finding } from './account.ts';
-import { isStartField, judgeImage } from './containers.ts';
+import {
+  type Account,
+  type Change,
+  changeOf,
+  type Difference,
+  type Finding,
+  outOfScope,
+} from './account.ts';
+import { amountOf, judgeHarmlessField, MEMORY_LIMIT } from './harmless-fields.ts';
 import { isRangeFieldCovered } from './host-fields.ts';
 import { isDnsProperty, type OptionContext } from './java-options.ts';
-import { judgeLaunchChange, judgeVariable, NOT_SIMULATED } from './judge-launches.ts';
+import { judgeLaunchChange, judgeVariable } from './judge-launches.ts';
 import { isRiskyKeyChange, judgeValues, worstAccount } from './judge-settings.ts';
 import type { LaunchChange } from './launch-changes.ts';
 import { isLogFile, judgeLogFile } from './log-settings.ts';
 import type { Roles } from './roles.ts';
+import { Scope } from './scope.ts';
 import type { Variables } from './scripts.ts';
-import { dockerBytes, kubernetesBytes } from './sizes.ts';
+import { listUpgrades } from './software.ts';
 import type { ValueChange } from './source-changes.ts';
-import { isManifestPath, namesKey, ownerOf } from './source-values.ts';
+import { isManifestPath, namesKey, objectOf, ownerOf } from './source-values.ts';
 import { judgeStartCommand } from './start-commands.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';
 
-/** Patterns for the fields that lead to a value, joined by blanks. The first match counts. */
-const FIELDS: readonly (readonly [RegExp, Account])[] = [
-  [
-    /^\S+\/\S* metadata (annotations|labels) | annotations \S*(checksum|restartedAt)|^services \S+ (labels|annotations)\b|^version$/,
-    { is: 'harmless', why: 'it only describes the object' },
-  ],
-  [
-    / template metadata annotations [^\s/]+$/,
-    { is: 'harmless', why: 'an annotation without a prefix is private to its user' },
-  ],
-  [
-    / (readinessProbe|livenessProbe|startupProbe|updateStrategy|minReadySeconds|terminationGracePeriodSeconds|stop_grace_period)\b/,
-    { is: 'simulated', why: 'the pods are replaced as NEW says' },
-  ],
-  [
-    /^services \S+ depends_on\b/,
-    { is: 'harmless', why: 'the runbook replaces each container by itself' },
-  ],
-  [
-    / (volumes|volumeMounts|volumeClaimTemplates|tmpfs)\b/,
-    {
-      is: 'unknown',
-      isRisk: true,
-      why: 'a simulated host keeps its data wherever a volume is mounted, but a real daemon may start without them',
-      check: 'compare the mounts with the folders of the data',
-    },
-  ],
-  [
-    /^services \S+ (user|read_only)$| securityContext (runAsUser|readOnlyRootFilesystem)$/,
-    {
-      is: 'unknown',
-      isRisk: true,
-      why: 'a real daemon may no longer be allowed to write its files',
-      check: 'check the owners and mounts of the folders for data, logs and configuration',
-    },
-  ],
-  [
-    /^hosts \S+ ip$|ipv[46]_address$/,
-    {
-      is: 'unknown',
-      why: 'the plan keeps the old address, and peers, firewalls and caches of names may keep it too',
-      check: 'list who knows the host by its address, and move one host at a time',
-    },
-  ],
-];
-const unknown = (why: string, check = TRY_UNDER_LOAD): Account => ({ is: 'unknown', why, check });
-const risk = (why: string, check: string): Account => ({ ...unknown(why, check), isRisk: true });
-const OTHER_START = risk(
-  'the container may no longer start its daemon',
-  'start one container with it',
+export const IMAGE_OF_CLIENT: Account = {
+  is: 'harmless',
+  why: 'the verdict covers only the cluster, which does not depend on this client; test the client yourself',
+};
+const OTHER_IMAGE = outOfScope(
+  'what is in an image is not known, and its daemon may not start or may change its data',
+  'start it on a copy of the data',
 );
-const MAY_STAY_DOWN = risk(
+const OTHER_ADDRESS = outOfScope(
+  'the plan keeps the old address, and peers, firewalls and caches of names may keep it too',
+  'list who knows the host by its address, and move one host at a time',
+);
+const MAY_STAY_DOWN = outOfScope(
   'a container that ends may then stay down',
   'check what else starts it again',
 );
+const OF_ROLLOUT: Account = {
+  is: 'simulated',
+  isRisk: true,
+  isOutOfScope: true,
+  why: 'only `rehearse` replaces the pods as NEW says',
+};
+/** Patterns for the fields that lead to a value, joined by blanks. */
+const ROLLOUT_FIELD =
+  / (readinessProbe|livenessProbe|startupProbe|updateStrategy|minReadySeconds|terminationGracePeriodSeconds|stop_grace_period)\b/;
+const ADDRESS = /^hosts \S+ ip$|ipv[46]_address$/;
 const DEPLOY_POLICY = /^services \S+ deploy restart_policy /;
 const RESTART_POLICY = /^services \S+ restart$/;
-const MEMORY_LIMIT = /(limits memory|mem_limit)$/;
 /** What says how many daemons there are, and where. */
 export const MEMBERS =
   /^(host_groups|hosts|.* (roles|replicas|scale))\b|(SERVERS|REPLICAS|--servers)$/;
 const PUBLIC_VALUE = / (image|mountPath|volumes|replicas|memory|mem_limit|cpu|ip|restart)$/;
-
-/** Whether a change of this field of a manifest may cost memory, data or protection. */
-export function isRiskyField(path: readonly string[]): boolean {
-  const patterns = FIELDS.flatMap(([pattern, { isRisk }]) => (isRisk ? pattern : []));
-  return [...patterns, RESTART_POLICY, DEPLOY_POLICY, MEMORY_LIMIT].some((pattern) =>
-    pattern.test(path.join(' ')),
-  );
-}
 
 export function listOtherDifferences(
   subject: RolloutClusters,
@@ -108,9 +76,13 @@ export function listOtherDifferences(
   const likeness = ({ kind, name, change, values }: Finding) =>
     JSON.stringify([kind, name, change, values]);
   return groupBy(findings, likeness).map((group) => {
-    const { place: _, ...first } = group[0]!;
+    const { place: _, paths: __, ...first } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
-    return { ...first, places, account: worstAccount(group.map(({ account }) => account)) };
+    const account = worstAccount(group.map((finding) => finding.account));
+    const paths = unique(
+      group.flatMap((own) => (own.account.is === account.is && own.paths) || []),
+    );
+    return { ...first, places, ...(paths.length > 0 && { paths }), account };
   });
 }
 
@@ -118,6 +90,7 @@ class DifferenceJudge {
   /** The hosts that gain or lose a daemon. */
   private readonly moved: readonly string[];
   private readonly logging: readonly Logging[];
+  private readonly scope: Scope;
 
   constructor(
     private readonly subject: RolloutClusters,
@@ -126,6 +99,7 @@ class DifferenceJudge {
   ) {
     const { added, removed } = daemonChanges(subject);
     this.logging = roles.order.flatMap((role) => roles.procedureOf(role)?.logging ?? []);
+    this.scope = new Scope(subject);
     this.moved = [...added, ...removed].map(({ host }) => host);
   }
 
@@ -140,8 +114,40 @@ class DifferenceJudge {
   }
 
   ofValue(value: ValueChange): Finding[] {
-    const { kind, name, file, path, owner, before, after } = value;
     if (this.isAccountedElsewhere(value)) return [];
+    const isApart = !this.concernsDaemons(value);
+    return this.findingsOf(value).map((finding) => {
+      const { isOutOfScope, isRisk: _, ...asNote } = finding.account;
+      if (isApart && (isOutOfScope || objectOf(value.path)) && finding.account !== IMAGE_OF_CLIENT)
+        return { ...finding, account: asNote };
+      return isOutOfScope ? { ...finding, paths: this.pathsOf(value) } : finding;
+    });
+  }
+
+  /** Also true if another container has found the daemons by this value. */
+  private concernsDaemons(value: ValueChange): boolean {
+    const { kind, path, before } = value;
+    if (this.scope.has(value)) return true;
+    const isOfClient = kind === 'variable' && this.sidesWith(path) === 2;
+    return isOfClient && this.scope.isNamedBy([{ ...value, path: [], value: before ?? '' }]);
+  }
+
+  private pathsOf({ kind, name, file, path }: ValueChange): string[] {
+    if (this.sidesWith(path) === 1) return [objectOf(path)!];
+    if (path.length === 0) return [kind === 'file' ? file : `${file}:${name}`];
+    return [[...path, ...(kind === 'flag' || kind === 'key' ? [name] : [])].join('.')];
+  }
+
+  /** How many sides have the object of this value. 0 if it is in none. */
+  private sidesWith(path: readonly string[]): number {
+    const { old, next } = this.subject.sourceChanges;
+    const object = objectOf(path);
+    const has = (side: typeof old) => side.some((value) => objectOf(value.path) === object);
+    return object === undefined ? 0 : [old, next].filter(has).length;
+  }
+
+  private findingsOf(value: ValueChange): Finding[] {
+    const { kind, name, file, path, owner, before, after } = value;
     const container = path[path.indexOf('containers') + 1];
     const within = isManifestPath(path)
       ? [path.includes('containers') && container, path[0]]
@@ -160,12 +166,9 @@ class DifferenceJudge {
         java: this.javaOf(owner),
         judgeProperty: () => undefined,
       });
-      const isOfStart = isStartField(path, this.subject.pods);
-      return findings.map((finding) => {
-        if (finding.kind !== 'variable') return finding;
-        const isUnknownFlag = isOfStart && finding.account === NOT_SIMULATED;
-        return { ...finding, kind, account: isUnknownFlag ? OTHER_START : finding.account };
-      });
+      return findings.map((finding) =>
+        finding.kind === 'variable' ? { ...finding, kind } : finding,
+      );
     }
     const isPublic =
       kind === 'field' && PUBLIC_VALUE.test(path.join(' ')) && !path[0]!.startsWith('Secret/');
@@ -224,18 +227,15 @@ class DifferenceJudge {
     const { kind, name, path, before, after } = value;
     const fields = path.join(' ');
     if (kind === 'key')
-      return unknown(
+      return outOfScope(
         'the simulated hosts do not get this value',
         'check which hosts get this file',
       );
-    if (kind === 'file' && isLogFile(name)) return judgeLogFile(name, before, after, this.logging);
-    if (kind === 'file') return unknown('the simulation does not read it, and real daemons may');
+    if (kind === 'file') return this.judgeFile(value);
     if (RESTART_POLICY.test(fields)) return judgeRestartPolicy(before, after);
     if (DEPLOY_POLICY.test(fields)) return judgeDeployPolicy(value, this.subject);
-    const [, account] =
-      (kind === 'field' && FIELDS.find(([pattern]) => pattern.test(fields))) || [];
-    if (account) return account;
-    if (kind === 'field' && name === 'image') return judgeImage(value, this.subject);
+    const ofField = kind === 'field' ? this.judgeField(value) : undefined;
+    if (ofField) return ofField;
     const ofScript = judgeStartCommand(value, this.subject);
     if (ofScript) return ofScript;
     const key = this.keySetBy(name) ?? this.keyListedIn(value);
@@ -243,9 +243,54 @@ class DifferenceJudge {
     const isOfHost = this.subject.old.isClusterFile && path[0] === 'hosts';
     if (this.moved.length > 0 && !isOfHost && MEMBERS.test(kind === 'field' ? fields : name))
       return { is: 'simulated', why: 'it says where daemons run' };
-    if (MEMORY_LIMIT.test(fields)) return judgeMemoryLimit(path, before, after);
-    if (kind !== 'field') return undefined;
-    return isStartField(path, this.subject.pods) ? OTHER_START : NOT_SIMULATED;
+    if (kind === 'field') return outOfScope();
+    return this.isSameAsKey(value)
+      ? { is: 'harmless', why: 'its key has this value on both sides' }
+      : undefined;
+  }
+
+  private judgeFile({ name, before, after }: ValueChange): Account {
+    if (!isLogFile(name))
+      return outOfScope('the simulation does not read it, and real daemons may');
+    const account = judgeLogFile(name, before, after, this.logging);
+    return account.is === 'unknown' ? outOfScope(account.why, account.check) : account;
+  }
+
+  private judgeField(value: ValueChange): Account | undefined {
+    const { name, path } = value;
+    const harmless = judgeHarmlessField(value, this.subject.sourceChanges);
+    if (harmless) return harmless;
+    if (ROLLOUT_FIELD.test(path.join(' '))) return OF_ROLLOUT;
+    if (ADDRESS.test(path.join(' '))) return OTHER_ADDRESS;
+    if (path[2] === 'depends_on' && !this.scope.isMember(value))
+      return { is: 'harmless', why: 'the runbook replaces each container by itself' };
+    return name === 'image' ? this.judgeImage(value) : undefined;
+  }
+
+  private judgeImage(value: ValueChange): Account {
+    const { path, owner, before = '', after = '' } = value;
+    const { old, next = old, sourceChanges } = this.subject;
+    if (repositoryOf(before) !== repositoryOf(after)) return OTHER_IMAGE;
+    if (this.scope.has(value)) {
+      // An upgrade is a risk under the name of its product, and need not be accepted twice.
+      const [was = {}, is = {}] = [old, next].map(({ cluster }) => cluster.model.software);
+      const isUpgrade = listUpgrades(was, is).some(
+        ({ name }) => is[name] && after.includes(is[name]),
+      );
+      return isUpgrade ? { ...OTHER_IMAGE, isRisk: false, isOutOfScope: false } : OTHER_IMAGE;
+    }
+    const own = sourceChanges.next.filter((other) => ownerOf(other.path) === owner);
+    return path[0] === 'services' && this.scope.isNamedBy(own) ? IMAGE_OF_CLIENT : OTHER_IMAGE;
+  }
+
+  /** Whether a variable comes or goes that only repeats the default of its image. */
+  private isSameAsKey({ name, before, after }: ValueChange): boolean {
+    const { old, next = old } = this.subject;
+    const hasKey = ({ cluster }: UserCluster) =>
+      cluster.model.hosts
+        .flatMap(({ conf }) => Object.values(conf).flatMap(({ keys }) => Object.entries(keys)))
+        .some(([key, own]) => own === (before ?? after) && namesKey(name, key));
+    return changeOf(before, after) !== 'changed' && hasKey(old) && hasKey(next);
   }
 
   private keySetBy(name: string): string | undefined {
@@ -310,7 +355,7 @@ class DifferenceJudge {
       ({ path }) => MEMORY_LIMIT.test(path.join(' ')) && (owners?.includes(ownerOf(path)) ?? true),
     );
     return Math.min(
-      ...limits.map((limit) => limitBytes(limit.path, limit.value) || Number.POSITIVE_INFINITY),
+      ...limits.map((limit) => amountOf(limit.path, limit.value) || Number.POSITIVE_INFINITY),
     );
   }
 }
@@ -329,14 +374,12 @@ function judgeRestartPolicy(before = 'no', after = 'no'): Account {
 
 /** Its fields have defaults and override `restart`, so the policies that result are compared. */
 function judgeDeployPolicy(
-  { name, owner, after }: ValueChange,
+  { name, owner }: ValueChange,
   { old, next = old }: RolloutClusters,
 ): Account {
   const [was, is] = [restartPolicyOf(old, owner), restartPolicyOf(next, owner)];
   const isTime = name === 'delay' || name === 'window';
-  if (!was || !is) return isTime || after === 'any' ? NOT_SIMULATED : MAY_STAY_DOWN;
-  const account = judgeRestartPolicy(was, is);
-  return isTime && !account.isRisk ? NOT_SIMULATED : account;
+  return isTime || !was || !is ? outOfScope() : judgeRestartPolicy(was, is);
 }
 
 /** In the notation of `restart`. Undefined for a service without a daemon. */
@@ -347,18 +390,6 @@ function restartPolicyOf({ pods }: UserCluster, owner: string | undefined): stri
   return retries === undefined ? when : `${when}:${retries}`;
 }
 
-function limitBytes(path: readonly string[], size: string | undefined): number {
-  return isManifestPath(path) ? kubernetesBytes(size) : dockerBytes(size);
-}
-
-function judgeMemoryLimit(path: readonly string[], before?: string, after?: string): Account {
-  const growth = limitBytes(path, after) / limitBytes(path, before);
-  if (growth >= 1 && growth <= MAX_FACTOR)
-    return { is: 'harmless', why: 'the limit only grows; check that the nodes have the memory' };
-  return risk(
-    'a container is killed if it needs more than its limit, and may not start if no node has that much',
-    isManifestPath(path)
-      ? 'check the unit: `Mi` is a mebibyte, and `m` a thousandth of a byte'
-      : 'compare it with `docker stats`',
-  );
+function repositoryOf(image: string): string {
+  return image.replace(/(:[^/@]*)?(@.*)?$/, '');
 }

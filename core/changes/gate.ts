@@ -1,14 +1,14 @@
 /** Says which differences keep `assess --against` from passing, whatever its runs show. */
 
+import { posix } from 'node:path';
 import { BROKEN_WITHOUT_FAULT, openAssumption } from '../import/index.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { SettingChange } from '../plugin/declarations/procedure.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
-import type { Account, Changes, Refusal } from './account.ts';
+import { type Account, type Changes, outOfScope, type Refusal } from './account.ts';
 import { listChangedNames } from './checksums.ts';
-import { IMAGE_OF_CLIENT } from './containers.ts';
-import { listOtherDifferences } from './differences.ts';
+import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
 import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
 import { compareLaunches } from './launch-changes.ts';
 import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
@@ -29,6 +29,9 @@ export interface Objection {
   readonly why: string;
   /** True if it is about the change as a whole, so that `name` is nothing in the files. */
   readonly isGeneral?: boolean;
+  /** The whole paths of the fields. `--accept` takes these too. */
+  readonly paths?: readonly string[] | undefined;
+  readonly isOutOfScope?: boolean;
 }
 
 /** What a report says about its cluster. */
@@ -44,20 +47,28 @@ export interface ReportedCluster {
 /** @param unmodelledKeys those of both sides */
 export function listObjections(
   { settings, others }: Changes,
-  { old, next }: RolloutClusters,
+  { old, next, sourceChanges }: RolloutClusters,
   unmodelledKeys: readonly string[],
 ): Objection[] {
-  const ofSettings = settings.flatMap((change) =>
-    weighSetting(change, change.account, unmodelledKeys),
-  );
+  const ofSettings = settings.flatMap((change) => {
+    const { file, key, account } = change;
+    const isEditedFile =
+      key === undefined &&
+      !isScript(file) &&
+      sourceChanges.values.some(({ conf }) => conf === posix.basename(file));
+    const isUnjudged = isEditedFile && account.is === 'unknown' && !isRiskyKeyChange(account);
+    return isUnjudged
+      ? weigh(file, outOfScope(account.why), true)
+      : weighSetting(change, account, unmodelledKeys);
+  });
   // Between a snapshot and its source, each value seems to come or go. Only an option that OLD has is known on both sides.
   const isSameForm = old.isClusterFile === next?.isClusterFile;
-  const ofOthers = others.flatMap(({ kind, name, change, account }) =>
+  const ofOthers = others.flatMap(({ kind, name, paths, change, account }) =>
     weigh(
       name,
       account,
       account.isRisk === true && (isSameForm || (kind === 'option' && change !== 'added')),
-    ),
+    ).map((objection) => ({ ...objection, paths })),
   );
   return [...ofSettings, ...ofOthers];
 }
@@ -235,6 +246,7 @@ function weighSetting(
 function weigh(name: string, account: Account, isRisk: boolean): Objection[] {
   const { is, why } = account;
   if (account === IMAGE_OF_CLIENT) return [{ name, weight: 'note', why }];
+  if (account.isOutOfScope && isRisk) return [{ name, weight: 'risk', isOutOfScope: true, why }];
   if (is === 'simulated' || is === 'harmless') return [];
   if (is === 'fatal') return [{ name, weight: 'fatal', why }];
   return [{ name, weight: isRisk || is === 'must-agree' ? 'risk' : 'note', why }];

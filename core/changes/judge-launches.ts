@@ -1,7 +1,6 @@
 /** Judges the changed options and variables of daemons, scripts and containers. */
 
-import { TRY_UNDER_LOAD } from '../plugin/keys/change-rules.ts';
-import { type Account, changeOf, type Finding } from './account.ts';
+import { type Account, changeOf, type Finding, outOfScope } from './account.ts';
 import {
   compareJavaOptions,
   hasJavaOptions,
@@ -14,11 +13,6 @@ import type { LaunchChange } from './launch-changes.ts';
 import { judgeLogSetting } from './log-settings.ts';
 import { inherited } from './scripts.ts';
 
-export const NOT_SIMULATED: Account = {
-  is: 'unknown',
-  why: 'its effect is not simulated, and real daemons may depend on it',
-  check: TRY_UNDER_LOAD,
-};
 const OTHER_COMMANDS: Account = {
   is: 'unknown',
   isRisk: true,
@@ -30,13 +24,11 @@ const OVERRIDDEN: Account = {
   why: 'another variable or option overrides it for each daemon, so it may not do what you expect',
   check: 'look at the command line of a running daemon',
 };
-const OTHER_PLACE: Account = {
+const LONGER_PATH: Account = {
   is: 'unknown',
-  isRisk: true,
-  why: 'a daemon may no longer find its programs, its configuration or its data',
-  check: 'start one daemon with it, and check which files it uses',
+  why: 'other programs may be found first',
+  check: 'look into the new folder',
 };
-const PLACE_OF_FILES = /(DATA\w*DIR|CONF_?DIR|CFG|CFGDIR)$/;
 
 type VariableChange = Pick<LaunchChange, 'name' | 'before' | 'after'>;
 
@@ -80,19 +72,17 @@ export function judgeVariable(
   if (options.length > 0) return options;
   const account = isHeapVariable(name)
     ? judgeHeap(before, after, context.limitBytes, 'm')
-    : (judgeLogSetting(name, before, after, context.logging) ?? judgeOtherVariable(change));
+    : judgeOtherVariable(change, context);
   return [{ kind: 'variable', name, place, change: changeOf(before, after), account }];
 }
 
-function judgeOtherVariable({ name, after }: VariableChange): Account {
-  return isRiskyVariable(name, after) ? OTHER_PLACE : NOT_SIMULATED;
-}
-
-/** Whether a daemon may miss its files once the variable has changed to this value. */
-export function isRiskyVariable(name: string, after: string | undefined): boolean {
-  const isEmptiedHome = name.endsWith('_HOME') && after === '';
-  const dropsPath = name === 'PATH' && after !== undefined && !after.includes(inherited(name));
-  return PLACE_OF_FILES.test(name) || isEmptiedHome || dropsPath;
+function judgeOtherVariable(
+  { name, before, after }: VariableChange,
+  { logging }: OptionContext,
+): Account {
+  if (name === 'PATH' && after?.includes(inherited(name))) return LONGER_PATH;
+  const ofLog = judgeLogSetting(name, before, after, logging);
+  return ofLog?.is === 'harmless' ? ofLog : outOfScope(ofLog?.why);
 }
 
 function judgeOptions(change: LaunchChange, place: string, context: OptionContext): Finding[] {

@@ -42,7 +42,8 @@ export interface SourceChanges {
   }[];
   /** The workloads whose pod template changes, which makes Kubernetes replace their pods. */
   readonly templates: ReadonlySet<string>;
-  /** All values of NEW. */
+  /** All values of each side. */
+  readonly old: readonly SourceValue[];
   readonly next: readonly SourceValue[];
 }
 
@@ -65,6 +66,7 @@ export async function compareSources(
       launchScripts: new Set(),
       files: [],
       templates: new Set(),
+      old: [],
       next: [],
     };
   const [was, is] = [readSide(old), readSide(next)];
@@ -97,6 +99,7 @@ export async function compareSources(
     ...(await compareScripts(was, is, values, runner)),
     files: uniqueBy(files, (file) => JSON.stringify(file)),
     templates: new Set(templates),
+    old: [...was.values.values()],
     next: [...is.values.values()],
   };
 }

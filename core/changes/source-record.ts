@@ -9,10 +9,8 @@ import type { UserCluster } from '../trials/target.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';
 import { unique } from '../util/lists.ts';
 import { type Checksums, checksum, checksumsOf, type OwnedValue } from './checksums.ts';
-import { isStartField } from './containers.ts';
-import { isRiskyField, MEMBERS } from './differences.ts';
+import { MEMBERS } from './differences.ts';
 import { hasJavaOptions, isHeapVariable, wordsOf } from './java-options.ts';
-import { isRiskyVariable } from './judge-launches.ts';
 import {
   type ClusterLaunches,
   type DaemonLaunch,
@@ -36,6 +34,12 @@ const SIZE = /^(-X(m[sxn]|ss))?[\d.]+[a-z]{0,2}$/i;
 const JAVA_IN_PATH = /(?:java|jdk|jre)-?(?:1\.)?(8|[12]\d)(?!\d)/i;
 const SWITCH = /^(true|false|yes|no)$/;
 const NAMED_OPTION = /^(-XX:[+-]?\w+|-D[\w.-]+)(?:=(.*))?$/s;
+/** These must stay as they are, since the checksums of stored reports cover what they match. */
+const RISKY_FIELD =
+  / (volumes|volumeMounts|volumeClaimTemplates|tmpfs)\b|^services \S+ (user$|read_only$|restart$|deploy restart_policy )|( securityContext (runAsUser|readOnlyRootFilesystem)|limits memory|mem_limit)$/;
+const START_FIELD =
+  /^(services|.* (containers|initContainers)) \S+ (image|command|args|entrypoint)$/;
+const PLACE_OF_FILES = /(DATA\w*DIR|CONF_?DIR|CFG|CFGDIR)$/;
 
 export async function recordSources(user: UserCluster, runner: TrialRunner): Promise<SourceRecord> {
   const values = readSourceValues(user);
@@ -103,11 +107,11 @@ function riskyValues(
     MEMBERS.test(flag) || keys.some((key) => namesKey(flag, key));
   const textOf = (own: SourceValue): string | undefined => {
     const { kind, name, value, path, script, argv } = own;
-    const isOfStart = isStartField(path, pods);
+    const isOfStart = START_FIELD.test(path.join(' ')) && owners.includes(ownerOf(path) ?? '');
     if (script !== undefined) return scripts.has(value) ? undefined : publicScript(script);
     if (argv && isOfStart) return publicScript(commandLine(own, values), false);
     if (kind === 'field')
-      return isOfStart || isRiskyField(path) ? publicValue('', value) : undefined;
+      return isOfStart || RISKY_FIELD.test(path.join(' ')) ? publicValue('', value) : undefined;
     if (kind === 'key' || (launched.includes(name) && owners.includes(ownerOf(path) ?? '')))
       return undefined;
     if (isHeapVariable(name) || isRiskyVariable(name, value)) return publicValue(name, value);
@@ -123,6 +127,13 @@ function riskyValues(
     const fields = ownerOf(own.path) === undefined ? [] : own.path.slice(2);
     return { owner: ownerOrFile(own), name: own.name, value: [...fields, text].join(' ') };
   });
+}
+
+/** Whether a daemon may miss its files once the variable has changed to this value. */
+function isRiskyVariable(name: string, after: string | undefined): boolean {
+  const isEmptiedHome = name.endsWith('_HOME') && after === '';
+  const dropsPath = name === 'PATH' && after !== undefined && !after.includes(inherited(name));
+  return PLACE_OF_FILES.test(name) || isEmptiedHome || dropsPath;
 }
 
 /** Arguments follow the container's entry point, so that the first is not taken for a program. */

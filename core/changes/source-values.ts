@@ -48,6 +48,13 @@ export function ownerOf(path: readonly string[]): string | undefined {
   return path[0] === 'services' ? path[1] : undefined;
 }
 
+/** The Kubernetes object, or the service or other resource of Compose, such as `Service/zk` or `volumes.data`. */
+export function objectOf(path: readonly string[]): string | undefined {
+  if (isManifestPath(path)) return path[0];
+  const isResource = /^(services|volumes|networks|configs|secrets)$/.test(path[0] ?? '');
+  return isResource && path.length > 1 ? `${path[0]}.${path[1]}` : undefined;
+}
+
 /** Whether an image or a manager derives the key from this name, as `syncLimit` from `ZOO_SYNC_LIMIT`. */
 export function namesKey(name: string, key: string): boolean {
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, '');
@@ -146,6 +153,9 @@ export class SourceSplitter {
     const [parent = '', name = ''] = [path.at(-2), path.at(-1)];
     const below = (key: string, child: unknown) =>
       this.ofNode(child, { file, path: [...path, key] });
+    // An empty selector or rule selects everything.
+    if (isRecord(node) && Object.keys(node).length === 0 && /Selector$|^\d+$/.test(name))
+      return [{ kind: 'field', name, value: '{}', file, path }];
     if (isRecord(node)) return Object.entries(node).flatMap(([key, child]) => below(key, child));
     const items: readonly unknown[] = Array.isArray(node) ? node : [node];
     if (items.some(isRecord)) return namedItems(items).flatMap(([key, item]) => below(key, item));

@@ -35,6 +35,8 @@ export class ImportInput {
   readonly isPlain: boolean;
   readonly problems: Problem[] = [];
   readonly sources: Sources;
+  /** The project's files that containers mount, also those that no reader asks for. */
+  readonly mounted = new Set<string>();
   readonly #outside = new Map<string, readonly string[]>();
   /** Path -> why it cannot be read. */
   readonly #brokenLinks = new Map<string, string>();
@@ -126,7 +128,7 @@ export class ImportInput {
       }
     };
     return new Map(
-      [...this.folderFiles, ...this.readPaths].map((path) => [
+      [...this.folderFiles, ...this.readPaths, ...this.mounted].map((path) => [
         this.nameOf(path),
         this.text(path) ?? this.#brokenLinks.get(path) ?? standIn(path),
       ]),

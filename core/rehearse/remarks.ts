@@ -1,5 +1,6 @@
 /** The notes that accompany a rehearsal's verdict: assumptions, warnings, and reasons for uncertainty. */
 
+import { labelsOf } from '../changes/account.ts';
 import { listAccounts } from '../changes/changes.ts';
 import { changesBetween } from '../changes/settings.ts';
 import { daemonChanges, hostNamed } from '../changes/subject.ts';
@@ -184,11 +185,12 @@ export function listUncertainties(
   const texts = compact([
     ...ofFailure,
     ...listPodDoubts(context.subject, plan, trial),
-    ...unsimulated.map(({ name, account: { is, why } }) =>
-      is === 'unknown'
-        ? `The change of \`${name}\` is not judged: ${why}. If you have tried it, pass \`--accept '${name}=your reason'\`.`
-        : `The plan never mixes the two values of \`${name}\`, but the effect of the new one is not simulated.`,
-    ),
+    ...unsimulated.map(({ account: { is, why }, ...names }) => {
+      const { shown, toAccept } = labelsOf(names);
+      return is === 'unknown'
+        ? `The change of ${shown} is not judged: ${why}. If you have tried it, pass \`--accept '${toAccept}=your reason'\`.`
+        : `The plan never mixes the two values of ${shown}, but the effect of the new one is not simulated.`;
+    }),
     ...prerequisites.flatMap(({ text, isDoubtful }) => (isDoubtful ? text : [])),
     !hasNewClients &&
       changesClients &&

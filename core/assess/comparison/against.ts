@@ -1,5 +1,6 @@
 /** `assess --against`: compares an assessment with that of the old files, and passes only what was measured as no worse. */
 
+import { labelsOf, reasonFor } from '../../changes/account.ts';
 import type { Objection, Untouched } from '../../changes/gate.ts';
 import type { Status } from '../../report/document/document.ts';
 import { capitalized } from '../../report/document/wording.ts';
@@ -151,18 +152,32 @@ function describeObjections(
     doubts: [],
     notes: [],
   };
-  for (const { name, weight, why, isGeneral } of uniqueBy(objections, (one) =>
-    JSON.stringify(one),
-  )) {
+  // A new object is one line, whatever its fields.
+  const open = objections.filter((one) => reasonFor(one, accepted) === undefined);
+  const lines = uniqueBy([...open, ...objections], (one) =>
+    one.isOutOfScope ? labelsOf(one).shown : JSON.stringify(one),
+  );
+  for (const objection of lines) {
+    const { name, weight, why, isGeneral, isOutOfScope } = objection;
+    const { shown, toAccept } = labelsOf(objection);
+    const reason = reasonFor(objection, accepted);
     if (weight === 'fatal') texts.problems.push(`with \`${name}\`, ${why}`);
-    else if (Object.hasOwn(accepted, name))
-      texts.notes.push(`The change of \`${name}\` is accepted: ${accepted[name]}`);
+    else if (reason !== undefined)
+      texts.notes.push(`The change of ${shown} is accepted: ${reason}`);
     else if (isGeneral && weight === 'risk')
       texts.doubts.push(`${why} (to accept this, name \`${name}\`)`);
     else if (isGeneral) texts.notes.push(`${capitalized(why)}.`);
-    else if (weight === 'risk') texts.doubts.push(`\`${name}\` has changed, and ${why}`);
-    else texts.notes.push(`The change of \`${name}\` is not judged: ${why}.`);
+    else if (weight === 'note') texts.notes.push(`The change of ${shown} is not judged: ${why}.`);
+    else if (isOutOfScope)
+      texts.doubts.push(
+        `the change of ${shown} is outside the scope: ${why}${objection.paths && toAccept === name ? ` (to accept this, name \`${name}\`)` : ''}`,
+      );
+    else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
   }
+  if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
+    texts.notes.push(
+      'Only keys, Java options and hosts are judged. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
+    );
   if (texts.doubts.length > 0)
     texts.notes.push("To accept a change that you have tried, pass `--accept 'NAME=your reason'`.");
   return texts;

@@ -53,6 +53,11 @@ const KEYS = {
     shape: 'risks',
     about: 'For `assess`: the failures whose outages are accepted, each with its reason',
   },
+  outOfScope: {
+    shape: 'text',
+    about:
+      'For `assess --against`: whether a change [outside its scope](docs/your-cluster.md#the-scope) is `unknown` or a `note`',
+  },
 } as const satisfies Readonly<Record<string, Partial<ConfigKey>>>;
 
 /** All configuration keys. Each sets the command-line option of the same name, unless its entry names another. */

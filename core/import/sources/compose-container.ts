@@ -155,6 +155,9 @@ export class ComposeContainer {
     const { systems } = this;
     const { input } = this.model;
     const kind = DISK_FILES.kindOf(path);
+    const isOfProject = !input.isOutside(path) || (kind === 'file' && named.text?.startsWith('..'));
+    if (kind && isOfProject)
+      for (const file of kind === 'file' ? [path] : input.below(path)) input.mounted.add(file);
     if (kind !== 'folder') {
       const name = [target, path]
         .map((file) => systems.declaredName(basename(file)))

@@ -48,9 +48,9 @@ test.each<[string, string, Record<string, string>]>([
   [
     'JAVA_HOME=/opt/jdk-«8|17»',
     'JVMFLAGS=-XX:+UseParNewGC',
-    { JAVA_HOME: 'unknown', '-XX:+UseParNewGC': 'risk' },
+    { JAVA_HOME: 'risk', '-XX:+UseParNewGC': 'risk' },
   ],
-  ['', 'FILES=«65536|64»; ulimit -n $FILES', { FILES: 'unknown', 'java.env': 'risk' }],
+  ['', 'FILES=«65536|64»; ulimit -n $FILES', { FILES: 'risk', 'java.env': 'risk' }],
   [
     '',
     '{% if big %}\nJVMFLAGS=-Xmx«8g|1g»\n{% else %}\nJVMFLAGS=-Xmx1g\n{% endif %}',
@@ -137,7 +137,7 @@ test.each([
   ['ZOO_DATADIR=«/a|/b»', 'risk'],
   ['«A=1|ZOOCFG=other.cfg»', 'risk'],
   ['JAVA_HOME=«/opt/java|»', 'risk'],
-  ['JAVA_HOME=«/opt/java|/usr/java»', 'unknown'],
+  ['JAVA_HOME=«/opt/java|/opt/java/bin/java»', 'risk'],
   ['PATH=/opt/bin«:$PATH|»', 'risk'],
   ['PATH=«/opt/bin|/srv/bin»:$PATH', 'unknown'],
 ])('the variable %s counts as %s', async (line, worst) => {

@@ -35,7 +35,7 @@ import { ProgressBar } from '../../output/progress-bar.ts';
 import type { NameFilter } from '../../selection/filters.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { readSourceArgument } from '../../source-argument.ts';
-import { findObjectionsToFiles, findObjectionsToReport } from './objections.ts';
+import { findObjectionsToFiles, findObjectionsToReport, type OutOfScope } from './objections.ts';
 import { checkComparable, readOldReport } from './old-report.ts';
 import { buildPatchFile } from './patch.ts';
 import { showProgress } from './progress.ts';
@@ -60,6 +60,7 @@ export interface AssessFlags extends DocumentFlags, Pick<RunFlags, 'software' | 
   readonly against?: string;
   /** The reason for each accepted difference, by its name. */
   readonly accept?: Readonly<Record<string, string>>;
+  readonly outOfScope?: OutOfScope;
   readonly patch?: string;
   readonly out?: string;
 }
@@ -146,7 +147,15 @@ export async function assessCommand(
       (hasJson || oldReport) && (await recordSources(target, new TrialRunner(pool, '', root)));
     const assessment = { ...found.assessment, ...(sources && { sources }) };
     const next = { files: target, assessment };
-    const context = { pool, root, record: [], store, startTimes, accepted: flags.accept ?? {} };
+    const context = {
+      pool,
+      root,
+      record: [],
+      store,
+      startTimes,
+      accepted: flags.accept ?? {},
+      outOfScope: flags.outOfScope,
+    };
     const judged = ofOldFiles
       ? await findObjectionsToFiles(
           { files: oldFiles, assessment: ofOldFiles.assessment },

@@ -21,6 +21,9 @@ Examples:
   $ quorate assess etc --patch fix.diff --reporter html=report.html
   $ quorate assess cluster.yaml --only 'loses power' --out rows
 
+The judging of changes to Compose files and manifests is experimental: check volumes,
+selectors, ports and probes by hand.
+
 Exit codes:
   0  all failures are survived
   1  at least one is not
@@ -58,13 +61,19 @@ export const addAssess: AddCommand = (program, lazy) =>
     .addOption(
       new Option(
         '--against <path>',
-        'compare with the old files or their JSON report, and fail only for what got worse',
+        'compare with the old files (or, less thoroughly, their JSON report), and fail only for what got worse',
       ).conflicts(['patch', 'allowUnsafe', 'margins']),
     )
     .option(
       '--accept <name=reason>',
       'with --against: accept a difference whose risk the runs cannot show; can be repeated',
       readAcceptance,
+    )
+    .addOption(
+      new Option(
+        '--out-of-scope <verdict>',
+        'with --against: what a change gives that is no key, Java option or host (default: unknown)',
+      ).choices(['unknown', 'note']),
     )
     .addOption(startupOption())
     .option('--all-hosts', 'simulate all workers, not only six of those that are alike')

@@ -2,6 +2,7 @@
 
 import type { Assessment } from '../../../assess/assessment.ts';
 import { type JudgedChange, keyDifferences } from '../../../assess/comparison/against.ts';
+import { reasonFor } from '../../../changes/account.ts';
 import { listRolloutChanges } from '../../../changes/changes.ts';
 import {
   isClearOfAssumptions,
@@ -28,9 +29,13 @@ import type { UserCluster } from '../../../trials/target.ts';
 import { Interrupted, type VariantContext } from '../../../trials/variant.ts';
 import { unique } from '../../../util/lists.ts';
 
+/** What a change outside the scope gives. */
+export type OutOfScope = 'unknown' | 'note';
+
 interface GateContext extends VariantContext {
   readonly startTimes: StartTimes;
   readonly accepted: Readonly<Record<string, string>>;
+  readonly outOfScope: OutOfScope | undefined;
 }
 
 interface Side {
@@ -72,10 +77,10 @@ export async function findObjectionsToFiles(
   );
   const objections = [
     ...refusals.map(objectionOf),
-    ...listObjections(changes, subject, unmodelledKeys),
+    ...listObjections(changes, subject, unmodelledKeys).map((one) => asConfigured(one, context)),
   ];
   const isDecided = objections.some(
-    ({ name, weight }) => weight !== 'note' && !Object.hasOwn(context.accepted, name),
+    (one) => one.weight !== 'note' && reasonFor(one, context.accepted) === undefined,
   );
   const moved = [...changes.added, ...changes.removed];
   const isPlannable = refusals.length === 0 && moved.every(({ role }) => roles.procedureOf(role));
@@ -116,11 +121,17 @@ export async function findObjectionsToReport(
     known,
     subject,
     roles,
-  );
+  ).map((one) => asConfigured(one, context));
   const isSame = (known ?? []).every(({ file }) => isScript(file));
   if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
   const services = assessment.broken.map(({ service }) => service);
   return { objections, untouched: { failures: true, services }, isClearOfAssumptions: true };
+}
+
+function asConfigured(objection: Objection, { outOfScope }: GateContext): Objection {
+  return objection.isOutOfScope && outOfScope === 'note'
+    ? { ...objection, weight: 'note' }
+    : objection;
 }
 
 /** Each side may work by itself, while old and new daemons do not work together. */

@@ -17,6 +17,9 @@ Examples:
   $ quorate rehearse etc etc-new --out change
   $ quorate rehearse etc --plan restart.yaml --startup NameNode=10m
 
+This command is experimental: check each step of its runbook by hand against how your
+cluster is deployed, and try it on a staging cluster first.
+
 Exit codes:
   0  the plan works
   1  it fails, or that is not known
@@ -27,7 +30,9 @@ Exit codes:
 export const addRehearse: AddCommand = (program, lazy) =>
   program
     .command('rehearse')
-    .description('plan a change or a rolling restart of a real cluster, and run it under load')
+    .description(
+      'plan a change or a rolling restart of a real cluster, and run it under load (experimental)',
+    )
     .argument(
       '<old>',
       'the cluster as it is: a cluster file, configuration files or URLs, as for assess',
