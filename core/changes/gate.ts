@@ -12,6 +12,7 @@ import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
 import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
 import { compareLaunches } from './launch-changes.ts';
 import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
+import { describeRenamedHosts } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';
 import { normalizedScript } from './script-outline.ts';
 import { withEdits } from './settings.ts';
@@ -47,7 +48,7 @@ export interface ReportedCluster {
 /** @param unmodelledKeys those of both sides */
 export function listObjections(
   { settings, others }: Changes,
-  { old, next, sourceChanges }: RolloutClusters,
+  { old, next, sourceChanges, renamed }: RolloutClusters,
   unmodelledKeys: readonly string[],
 ): Objection[] {
   const ofSettings = settings.flatMap((change) => {
@@ -70,7 +71,9 @@ export function listObjections(
       account.isRisk === true && (isSameForm || (kind === 'option' && change !== 'added')),
     ).map((objection) => ({ ...objection, paths })),
   );
-  return [...ofSettings, ...ofOthers];
+  const why = describeRenamedHosts(renamed);
+  const ofNames: Objection[] = why ? [{ name: 'hosts', weight: 'note', isGeneral: true, why }] : [];
+  return [...ofSettings, ...ofOthers, ...ofNames];
 }
 
 /**

@@ -10,6 +10,7 @@ import { BUILT_IN_PLUGINS } from '../plugin/loading/reserved.ts';
 import { isSecretName } from '../reduce/secrets.ts';
 import { maxBy } from '../util/lists.ts';
 import type { Account } from './account.ts';
+import { withOldNames } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';
 import { normalizedScript } from './script-outline.ts';
 import { settingValue, withEdits } from './settings.ts';
@@ -66,7 +67,7 @@ export function worstAccount(accounts: readonly Account[]): Account {
 export function judgeSetting(
   change: SettingChange,
   host: HostPlan,
-  { old, next = old, sourceChanges }: RolloutClusters,
+  { old, next = old, sourceChanges, renamed }: RolloutClusters,
   roles: Roles,
 ): Account {
   const name = posix.basename(change.file);
@@ -75,7 +76,9 @@ export function judgeSetting(
     sourceChanges.launches.some(({ scripts }) => scripts.includes(name));
   if (isScript(name) && isSplit())
     return { is: 'simulated', why: 'its parts are judged one by one' };
-  const [was, is] = [old, next].map(({ cluster }) => hostNamed(cluster.model.hosts, host.name));
+  const [was, is] = [old, next].map(({ cluster }) =>
+    hostNamed(withOldNames(cluster.model.hosts, renamed), host.name),
+  );
   const own = was &&
     is && { before: settingValue(was.conf, change), after: settingValue(is.conf, change) };
   if (own && isScript(name) && isSameScript(own.before, own.after))

@@ -19,6 +19,7 @@ import { ClusterVariant, type VariantContext } from '../trials/variant.ts';
 import { groupBy } from '../util/lists.ts';
 import { listDaemons, subtractDaemons } from './daemons.ts';
 import { listOpaqueFiles, type OpaqueFile } from './opaque-files.ts';
+import { listRenamedHosts, type RenamedHost, withOldNames } from './renamed-hosts.ts';
 import { changesBetween, settingValue, withEdits } from './settings.ts';
 import { listSoftwareChanges } from './software.ts';
 import { compareSources, type SourceChanges } from './source-changes.ts';
@@ -46,6 +47,7 @@ export interface RolloutClusters {
   readonly nextDraft: ClusterDraft;
   readonly client: string;
   readonly pods: ReadonlyMap<string, Pod>;
+  readonly renamed: readonly RenamedHost[];
   /** Groups of workers that are not simulated. `like` is the simulated host that represents the group. */
   readonly leftOut: readonly { readonly like: string; readonly hosts: readonly string[] }[];
 }
@@ -70,7 +72,11 @@ export async function loadRolloutClusters(
   requireDaemons(old);
   requireDaemons(next ?? old);
   if (!allowsOtherSoftware) throwUnsupported(listSoftwareChanges(from, to));
-  const { client, before, after } = withClients(from.model.hosts, to.model.hosts);
+  const renamed = listRenamedHosts(from.model.hosts, to.model.hosts);
+  const { client, before, after } = withClients(
+    withOldNames(from.model.hosts, renamed),
+    withOldNames(to.model.hosts, renamed),
+  );
   const leftOut = allHosts ? [] : alikeWorkers(before, after, old);
   const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const isRun = ({ name }: HostPlan) => !skipped.has(name);
@@ -114,6 +120,7 @@ export async function loadRolloutClusters(
       client,
       pods,
       leftOut,
+      renamed,
       sourceChanges,
       prerequisites,
     },

@@ -2,10 +2,11 @@
 
 import { labelsOf } from '../changes/account.ts';
 import { listAccounts } from '../changes/changes.ts';
+import { describeRenamedHosts } from '../changes/renamed-hosts.ts';
 import { changesBetween } from '../changes/settings.ts';
 import { daemonChanges, hostNamed } from '../changes/subject.ts';
 import { BROKEN_WITHOUT_FAULT, describeOpenAssumption, openAssumption } from '../import/index.ts';
-import { joinNames } from '../report/document/wording.ts';
+import { capitalized, joinNames } from '../report/document/wording.ts';
 import { humanDuration } from '../report/units.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import { isUndecided } from '../trials/facts.ts';
@@ -19,6 +20,7 @@ import { POD_DOWN_MS } from './plan/pods.ts';
 import type { Changes, Problem } from './rehearsal.ts';
 import { daemonsRunningAt, processEvents, stepTimes } from './runs/outcome.ts';
 import { listPodDoubts } from './runs/pod-limits.ts';
+import { listReliedKeysWithoutEffect } from './runs/relied-keys.ts';
 import type { RehearsalContext, RehearsalTrial } from './runs/trial.ts';
 
 const MAX_NAMES = 6;
@@ -43,9 +45,11 @@ export function listRehearsalAssumptions(
     Object.values(daemonChanges(subject)).flatMap((all) => all.map(({ host }) => host)),
   );
   const isGenerated = plan.path === undefined;
+  const renamed = describeRenamedHosts(subject.renamed);
   return compact([
     ...new Set(imported),
     guessed.size > 0 && `Guessed: ${joinNames([...guessed], MAX_NAMES)}.`,
+    renamed && `${capitalized(renamed)}.`,
     added.length > 0 &&
       `Before the first step, the software and NEW's files are installed on ${joinNames(added, MAX_NAMES)}.`,
     ...leftOut.map(
@@ -184,6 +188,9 @@ export function listUncertainties(
   const unverified = services.filter((service) => reachedEnd && !countLosses(service, result));
   const texts = compact([
     ...ofFailure,
+    ...listReliedKeysWithoutEffect(context, plan, changes, result.caveats).map(
+      (key) => `The plan relies on \`${key}\`, whose value has no effect here.`,
+    ),
     ...listPodDoubts(context.subject, plan, trial),
     ...unsimulated.map(({ account: { is, why }, ...names }) => {
       const { shown, toAccept } = labelsOf(names);

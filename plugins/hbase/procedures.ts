@@ -67,6 +67,7 @@ const server: Procedure = {
   stoppedWith: 'hbase-daemon.sh stop regionserver',
   launch: () => launchOf('hbase', 'regionserver'),
   ...readsHBaseKeysBack(SERVER, 'hbase.regionserver.info.port', 16030),
+  reliesOn: { step: ['hbase.master.loadbalancer.class'] },
   confFolder,
   reads: settingsIn(HBASE_FILES, 'hbase-env.sh'),
   checksBeforeStop: (host, cluster) => [isSettled(host, cluster)],

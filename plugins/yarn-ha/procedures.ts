@@ -55,6 +55,13 @@ const manager: Procedure = {
   ...hadoopDaemon('yarn', 'resourcemanager'),
   ...readsYarnKeysBack(MANAGER, { http: 8088, https: 8090 }),
   judges: judgeHadoopChange,
+  reliesOn: {
+    step: [
+      'yarn.resourcemanager.store.class',
+      'yarn.resourcemanager.configuration.provider-class',
+      'yarn.scheduler.configuration.store.class',
+    ],
+  },
   reads: (setting, host) =>
     managerReads(setting, host) ||
     isRackTable(setting, host) ||
@@ -139,6 +146,7 @@ const node: Procedure = {
   ...hadoopDaemon('yarn', 'nodemanager'),
   ...readsYarnKeysBack(NODE, { http: 8042, https: 8044 }),
   reads: settingsIn(YARN_FILES, ...OTHER_FILES),
+  reliesOn: { members: ['yarn.resourcemanager.configuration.provider-class'] },
   isMemberList: (setting, host) => isHostList(setting, host, [INCLUDE, EXCLUDE]),
   lostByStop: (host) =>
     isOn(host, 'yarn.nodemanager.recovery.enabled') &&

@@ -16,6 +16,11 @@ export interface Procedure {
   readonly logging?: Logging;
   /** The name of a file that holds only the daemon's id, and so comes and goes with its host. */
   readonly idFile?: string;
+  /**
+   * The keys that decide whether the commands work: those of any `step` for this role, and those that add or remove `members`.
+   * If one is set and has no effect in the simulation, the verdict of a rehearsal is unknown.
+   */
+  readonly reliesOn?: Partial<Record<'step' | 'members', readonly string[]>>;
   /** What the operator must provide before the first step of the rollout from `old` to `next`. */
   needs?(old: ClusterPlan, next: ClusterPlan): readonly Prerequisite[];
   /** Whether a running daemon must restart or refresh to use a new value of this setting. */

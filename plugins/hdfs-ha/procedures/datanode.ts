@@ -49,6 +49,13 @@ export const dataNode: Procedure = {
   ...hadoopDaemon('hdfs', 'datanode'),
   ...readsBack(webServerOf, ...SITE_FILES),
   reads: settingsIn(HDFS_FILES, 'hdfs_jaas.conf'),
+  reliesOn: {
+    members: [
+      'dfs.namenode.hosts.provider.classname',
+      'dfs.namenode.decommission.monitor.class',
+      'dfs.block.replicator.classname',
+    ],
+  },
   isMemberList: (setting, host) => isHostList(setting, host, HOST_LISTS),
   refuses: (change) =>
     change.key === 'dfs.datanode.data.dir' && dropsDirectory(change)

@@ -68,6 +68,7 @@ export const nameNode: Procedure = {
   ...readsBack(webServerOf, ...SITE_FILES),
   needs: (cluster) => [...loginNeeds(cluster), ...beanNeeds(cluster)],
   judges: judgeHadoopChange,
+  reliesOn: { step: ['dfs.ha.fencing.methods', 'dfs.namenode.edits.journal-plugin.qjournal'] },
   reads: (setting, host) =>
     reads(setting, host) || isRackTable(setting, host) || isHostList(setting, host, HOST_LISTS),
   isMemberList: isNameNodeList,

@@ -7,6 +7,27 @@ import { change, titlesOf } from './project.ts';
 const restart = (daemon: string) => `hdfs --daemon stop ${daemon} && hdfs --daemon start ${daemon}`;
 const plan = (...steps: object[]) => ({ 'plan.yaml': JSON.stringify({ steps }) });
 
+test('a plan that sets a key without effect is unknown', async () => {
+  const key = 'dfs.namenode.decommission.monitor.class';
+  const files = {
+    'core-site.xml': { 'fs.defaultFS': 'hdfs://m:8020' },
+    'hdfs-site.xml': { 'dfs.replication': '1' },
+    workers: 'w\n',
+  };
+  const steps = plan(
+    { host: 'm', configure: 'hdfs-site.xml', set: { [key]: 'com.example.Monitor' } },
+    { host: 'm', run: restart('namenode') },
+    { host: 'm', configure: 'hdfs-site.xml', unset: [key] },
+  );
+  const { unknowns } = await change(files, {}, steps).rehearse(
+    'old',
+    '--plan',
+    'plan.yaml',
+    '--no-faults',
+  );
+  expect(unknowns).toContainEqual(expect.stringContaining(`relies on \`${key}\``));
+});
+
 describe('ZooKeeper', () => {
   const three = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3']) };
   const five = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4', 'z5']) };
