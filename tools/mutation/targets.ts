@@ -39,10 +39,11 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   },
   rehearse: {
     sources: [
-      'core/rehearse/*/{diagnose,excuses,failovers,fatal-differences,faults,judge-settings,outcome}.ts',
+      'core/rehearse/*/{diagnose,excuses,failovers,fatal-differences,faults,outcome,relied-keys}.ts',
+      'core/changes/judge-settings.ts',
     ],
     tests: [
-      'test/core/rehearse/{diagnose,excuses,failovers,faults,judge-settings,outcome}.test.ts',
+      'test/core/rehearse/{diagnose,excuses,failovers,faults,judge-settings,outcome,relied-keys}.test.ts',
       'test/core/trials/edges.test.ts',
     ],
   },
@@ -59,10 +60,13 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   },
   differences: {
     sources: [
-      'core/changes/{differences,launch-changes,judge-launches,java-options,java-starts,log-settings,sizes}.ts',
+      'core/changes/{differences,gate,harmless-fields,scope,launch-changes,judge-launches,java-options,java-starts,log-settings,sizes}.ts',
       'core/rehearse/remarks.ts',
     ],
-    tests: ['test/core/rehearse/{differences,java-options,key-rules,runbook}.test.ts'],
+    tests: [
+      'test/core/rehearse/{differences,java-options,key-rules,runbook}.test.ts',
+      'test/core/changes/{judge,launches,reach,scope.long}.test.ts',
+    ],
   },
   runbook: {
     sources: [

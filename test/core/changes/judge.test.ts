@@ -113,3 +113,24 @@ test('an HDFS key that is not simulated may be written with its default', async 
   const { accounts } = await planned(HA, { 'etc/hdfs-site.xml': { ...HA_HDFS, [key]: '4194304' } });
   expect(accounts).toEqual({ [key]: 'harmless' });
 });
+
+test('a key on which daemons must agree is a risk for the gate', async () => {
+  const key = 'quorum.auth.serverRequireSasl';
+  const sasl = `quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\n${key}=true\n`;
+  const { accounts, changes, context } = await planned(
+    { 'zoo.cfg': ZOO },
+    { 'zoo.cfg': ZOO + sasl },
+  );
+  expect(accounts[key]).toBe('must-agree');
+  expect(listObjections(changes(), context.subject, [])).toContainEqual(
+    expect.objectContaining({ name: key, weight: 'risk' }),
+  );
+});
+
+test.each([
+  ['z1.example.org', []],
+  ['z4.example.org', ['z1']],
+])('if z1 becomes %s, the daemons of %j go', async (name, hosts) => {
+  const { changes } = await planned({ 'zoo.cfg': ZOO }, { 'zoo.cfg': ZOO.replace('z1', name) });
+  expect(changes().removed.map(({ host }) => host)).toEqual(hosts);
+});

@@ -44,6 +44,9 @@ test.each<[string, string, Record<string, string>]>([
   ],
   ['JVMFLAGS=-Xmx8g', `[ -d /big ] && JVMFLAGS="«$JVMFLAGS|» ${DUMP}"`, { '-Xmx': 'risk' }],
   ['JVMFLAGS=-Xmx8g', 'JVMFLAGS="$JVMFLAGS «|-XX:MaxHeapSize=1g»"', { '-XX:MaxHeapSize': 'risk' }],
+  ['', 'if [ -d /big ]; then JVMFLAGS="«|-XX:+UseG1Gc»"; fi', { '-XX:+UseG1Gc': 'risk' }],
+  ['JAVA_HOME=/opt/temurin-11', 'JVMFLAGS="«|-Xlog:gc»"', { '-Xlog': 'harmless' }],
+  ['JAVA_HOME=/opt/zulu8', 'JVMFLAGS="«|-Xlog:gc»"', { '-Xlog': 'risk' }],
   ['', 'JVMFLAGS="«|Xss1m»"', { 'other words': 'risk' }],
   [
     'JAVA_HOME=/opt/jdk-«8|17»',

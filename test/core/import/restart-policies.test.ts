@@ -27,6 +27,7 @@ test.each([
   [compose("restart: always, command: [sh, -c, 'zkServer.sh start; sleep 9d']"), undefined, true],
   [pod(''), { runtime: 'kubernetes', restart: 'always' }, false],
   [pod('restartPolicy: Never'), undefined, false],
+  [pod('').replace('persistentVolumeClaim: { claimName: d }', 'emptyDir: {}'), undefined, true],
 ])(
   'the source states a policy, leaves a doubt, or has neither: %#',
   async (text, policy, isDoubt) => {

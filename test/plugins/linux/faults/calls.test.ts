@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { play } from '../../../../core/play/index.ts';
-import { definePlugin, t } from '../../../../core/plugin/index.ts';
+import { definePlugin, type System, t } from '../../../../core/plugin/index.ts';
 import { connectRpc, type RpcError, serveRpc } from '../../../../core/plugin/rpc.ts';
 import { connect } from '../../../../core/plugin/zookeeper.ts';
 
@@ -201,3 +201,31 @@ test.each([
     { expect: [znode('/n1', exists), { process: 'Writer', is: 'gone' }] },
   ),
 );
+
+test('a fault at a call spares the same call of another process on the host', async () => {
+  const Twin = {
+    summary: 'Writes a znode before the writer does',
+    states: ['up'],
+    async main(sys: System) {
+      const zk = await connect(sys, 'm1:2181');
+      sys.state('up');
+      while (!sys.disk.exists('/tmp/go')) await sys.sleep(100);
+      await zk.create('/twin', 'x').catch(() => {});
+      await sys.forever();
+    },
+  };
+  const twin = definePlugin({
+    name: 'twin',
+    summary: 'Also writes',
+    requires: { zookeeper: '^1' },
+    roles: { Twin },
+  });
+  const cluster = { hosts: { ...hosts, w1: { roles: ['Writer', 'Twin'] } } };
+  const timeline = [
+    { fault: 'fail-call', process: 'Writer', method: 'create' },
+    { host: 'w1', run: 'touch /tmp/go' },
+    failure('ConnectionLoss for /n'),
+    { expect: znode('/twin', true) },
+  ];
+  (await play({ cluster, timeline }, { plugins: [app, twin] })).expectPassed();
+});
