@@ -1,6 +1,14 @@
 /** Combines verdicts, and creates verdicts from the matchers in options. */
 
-import { joinTexts, mapText, messageAt, msg, render, type Text } from '../../errors/message.ts';
+import {
+  english,
+  joinTexts,
+  mapText,
+  messageAt,
+  msg,
+  render,
+  type Text,
+} from '../../errors/message.ts';
 import type { TraceValue } from '../../machine/system.ts';
 import { mapValues } from '../../util/records.ts';
 import { every, type Truth } from '../../util/truth.ts';
@@ -46,18 +54,53 @@ export function combineVerdicts<H extends Truth>(
   };
 }
 
+/** Returns the verdict of `any` or `not`, which describes all of its checks, and only when it is asked. */
+export function describedBy(verdicts: readonly Verdict<Truth>[], holds: Truth): Verdict<Truth> {
+  return {
+    holds,
+    get absent() {
+      return missingSubjects(verdicts);
+    },
+    get saw() {
+      return english(joinObservations(verdicts, '; '));
+    },
+    get messages() {
+      return render({ saw: joinObservations(verdicts, '; ') }).messages;
+    },
+    get evidence() {
+      return collectEvidence(verdicts);
+    },
+  };
+}
+
 /** Joins the `saw` texts of verdicts, and keeps them translatable. */
-export function joinObservations(verdicts: readonly Verdict<Truth>[], separator: string): Text {
+function joinObservations(verdicts: readonly Verdict<Truth>[], separator: string): Text {
   const texts = verdicts.map((verdict) => messageAt(verdict, 'saw'));
   return joinTexts(texts, separator);
 }
 
-export function collectEvidence(verdicts: readonly Verdict<Truth>[]): readonly EventPlace[] {
+/**
+ * Adds evidence that is looked up only for a report. A check that looked up the last events of daemons itself would be
+ * evaluated again at each of their heartbeats.
+ */
+export function withEvidence<V extends Verdict<Truth>>(
+  verdict: V,
+  find: () => Verdict['evidence'],
+): V {
+  return {
+    ...verdict,
+    get evidence() {
+      return find();
+    },
+  };
+}
+
+function collectEvidence(verdicts: readonly Verdict<Truth>[]): readonly EventPlace[] {
   return verdicts.flatMap(({ evidence, about }) => evidence ?? (about ? [about] : []));
 }
 
 /** Lists the missing subjects (such as a process that never ran), but only if every verdict has `absent` set. */
-export function missingSubjects(verdicts: readonly Verdict<Truth>[]): string | undefined {
+function missingSubjects(verdicts: readonly Verdict<Truth>[]): string | undefined {
   const absences = verdicts.map(({ absent }) => absent);
   return absences.includes(undefined) ? undefined : [...new Set(absences)].join(', ');
 }

@@ -19,7 +19,9 @@ export const regions = defineExpectation({
   kinds: () => OpenRegions.kinds,
   check({ regions: table, open }, world) {
     const state = OpenRegions.of(world);
-    const paused = world.processes().filter(({ stopped }) => stopped);
+    const paused = ['HRegionServer', 'HMaster']
+      .flatMap((role) => world.processes(role))
+      .filter(({ stopped }) => stopped);
     const all = open.test(state.countOpen(table));
     const served = state.countOpen(table, paused);
     if (world.test(open, served) === all.holds) return all;

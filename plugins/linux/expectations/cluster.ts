@@ -19,6 +19,7 @@ import {
   msg,
   render,
   type Text,
+  withEvidence,
 } from '../../../core/plugin/internal.ts';
 import { mayBeLockedOut, planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
@@ -50,7 +51,7 @@ export const cluster = defineExpectation({
   probes: ({ cluster }, world) => (cluster === 'serving' ? askSystems(world) : []),
   check(options, world, answers, probes = []) {
     const { cluster } = options;
-    if (cluster === 'serving') return withEvidence(checkServing(world, answers, probes), world);
+    if (cluster === 'serving') return explained(checkServing(world, answers, probes), world);
     const hasUnready = cluster === 'whole' && hasUnreadyDaemon(world, searchOf(options));
     const others = [
       ...(cluster === 'whole' ? duplicateLeaders(world) : []),
@@ -102,16 +103,19 @@ function withUnreadyDaemons(world: CheckWorld, others: readonly Defect[]): Verdi
       return details().violations;
     },
     get evidence() {
-      return details().evidence;
+      // A heartbeat moves the last event of a daemon, and leaves the verdict as it is.
+      return failureOf(unreadyDaemons(world)).evidence;
     },
   };
 }
 
 /** The explanation starts from a role without a leader, or else from a daemon that is not ready. */
-function withEvidence(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
+function explained(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
   if (verdict.holds !== false || verdict.evidence) return verdict;
-  const [defect] = [...leaderlessRoles(world), ...unreadyDaemons(world)];
-  return defect?.changed ? { ...verdict, evidence: [defect.changed] } : verdict;
+  return withEvidence(verdict, () => {
+    const [defect] = [...leaderlessRoles(world), ...unreadyDaemons(world)];
+    return defect?.changed && [defect.changed];
+  });
 }
 
 function describe({ violation, deposed = [], among }: Defect): Text {

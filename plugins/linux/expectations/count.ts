@@ -33,12 +33,13 @@ export const count = defineExpectation({
       world.isAmong(count, name) &&
       (!host || setOf(world.hosts(host)).has(name)) &&
       !(except && setOf(world.hosts(except)).has(name));
-    const counted =
+    const findCounted = () =>
       role === undefined
         ? []
         : processesOf(world, role).filter(
             (view) => isIncluded(view.host) && (wanted === undefined || view.state === wanted),
           );
+    const counted = findCounted();
     const seen =
       role === undefined
         ? world.hosts(count).filter((name) => world.isPowered(name) && isIncluded(name)).length
@@ -50,7 +51,6 @@ export const count = defineExpectation({
     const isDeposed =
       isLeading && isAnywhere && seen > 0 && !counted.some((view) => world.leads(view));
     const hosts = counted.map((view) => view.host).join(', ');
-    const last = role === undefined ? undefined : world.lastChange(role);
     const all = () => (role === undefined ? [] : processesOf(world, role));
     const saw = () => {
       const states = all().map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
@@ -76,7 +76,8 @@ export const count = defineExpectation({
       /** Each counted process's last state change, if the role's latest change is among them; else only that change. */
       get evidence() {
         if (isLeading && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();
-        const made = counted.map(({ changed }) => changed);
+        const last = role === undefined ? undefined : world.lastChange(role);
+        const made = findCounted().map(({ changed }) => changed);
         const isTheirs = made.some(
           (place) => place.sequence === last?.sequence && place.hostIndex === last.hostIndex,
         );

@@ -60,7 +60,7 @@ export function hostsWithRole(selector: Selector, role: string, world: CheckWorl
 
 /** Whether the host should run the role, or has run it. */
 export function hasRole(world: CheckWorld, host: string, role: string): boolean {
-  return world.lastChange(role, host) !== undefined || planOf(world, host).roles.includes(role);
+  return planOf(world, host).roles.includes(role) || world.lastChange(role, host) !== undefined;
 }
 
 export function narrowsHosts(subject: Selector): boolean {

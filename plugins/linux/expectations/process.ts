@@ -8,7 +8,7 @@ import {
   t,
   type Verdict,
 } from '../../../core/plugin/index.ts';
-import { joinTexts, msg, render } from '../../../core/plugin/internal.ts';
+import { joinTexts, msg, render, withEvidence } from '../../../core/plugin/internal.ts';
 import { planOf } from '../leaders.ts';
 import { defectOf } from '../readiness.ts';
 import {
@@ -42,8 +42,15 @@ export const process = defineExpectation({
   check(options, world) {
     const { process, is } = options;
     const stateOf = ({ stopped }: ProcessView) => (stopped ? 'stopped' : 'running');
-    const result = checkStates(world, process, options, stateOf, (state) => state === is);
-    return render({ ...result, absent: is === 'gone' ? undefined : result.absent });
+    const { result, evidence } = checkStates(
+      world,
+      process,
+      options,
+      stateOf,
+      (state) => state === is,
+    );
+    const absent = is === 'gone' ? undefined : result.absent;
+    return withEvidence(render({ ...result, absent }), evidence);
   },
 });
 
@@ -78,8 +85,11 @@ export const role = defineExpectation({
       const defect = defectOf(view, world);
       return ready === (defect === undefined) ? state : `${state} (${defect ?? 'ready'})`;
     };
-    const result = checkStates(world, role, options, stateOf, (state) => world.test(is, state));
-    return render({ ...result, doubt: result.doubt ?? deposedLeader(world, roleOf(role), result) });
+    const { result, evidence } = checkStates(world, role, options, stateOf, (state) =>
+      world.test(is, state),
+    );
+    const doubt = result.doubt ?? deposedLeader(world, roleOf(role), result);
+    return withEvidence(render({ ...result, doubt }), evidence);
   },
 });
 
@@ -121,14 +131,15 @@ function checkStates(
   const wrong = seen.filter(({ holds }) => !holds);
   const isAbsent = seen.every(({ state }) => state === 'gone');
   const states = seen.map(({ host, state }) => msg`[process-state] ${program} on ${host} ${state}`);
-  return {
+  const result = {
     ...overHosts(options, withoutBystanders(seen, program, options, world), subject),
-    evidence: wrong.flatMap(({ host }) => world.lastChange(program, host) ?? []),
     absent: isAbsent
       ? `no ${program} ran on ${seen.map(({ host }) => host).join(', ')}`
       : undefined,
     saw: joinTexts(states, ', '),
   };
+  const evidence = () => wrong.flatMap(({ host }) => world.lastChange(program, host) ?? []);
+  return { result, evidence };
 }
 
 /** A daemon is always gone from a host that never had it. That says nothing about "any host". */

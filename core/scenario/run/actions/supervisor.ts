@@ -124,9 +124,7 @@ export class Supervisor {
   async restart({ host, program, pid }: ProcessView): Promise<HungStart> {
     const { timeline, view, scenario } = this.context;
     const isGone = () =>
-      view.running(program).some((other) => other.host === host && other.pid === pid)
-        ? undefined
-        : true;
+      view.running(program, host).some((other) => other.pid === pid) ? undefined : true;
     if (!(await timeline.until(isGone, timeline.now + STOP_TIMEOUT_US))) {
       timeline.send(host, { verb: 'signal', pid, signal: 'KILL' });
       await timeline.until(isGone);
@@ -194,7 +192,7 @@ export class Supervisor {
     );
     const installed = this.members.installedOn(host);
     const isMissing = (role: string) =>
-      view.running(role).filter((processView) => processView.host === host.name).length <
+      view.running(role, host.name).length <
       installed.filter((candidate) => candidate === role).length;
     const startInOrder = async (before: Promise<unknown> | undefined) => {
       await Promise.all([before, timeline.sleepUntil(timeline.now)]);

@@ -11,11 +11,11 @@ import type { WorldView } from '../view/world-view.ts';
 /** Calls `check` without the answers of paused processes. If those were the only ones, nobody can tell. */
 export function askServers(
   questions: readonly WatchedProbe[],
-  view: Pick<WorldView, 'isAnyPaused' | 'runningOn'>,
+  view: Pick<WorldView, 'isAnyPaused' | 'running'>,
   check: (answers: readonly TraceValue[]) => Verdict<Truth>,
 ): Verdict<Truth> {
   const isPaused = ({ host, probe }: WatchedProbe) =>
-    probe.kind === 'view' && view.isAnyPaused && view.runningOn(host, probe.program)[0]?.stopped;
+    probe.kind === 'view' && view.isAnyPaused && view.running(probe.program, host)[0]?.stopped;
   const paused = new Set(questions.filter(isPaused));
   const answers = questions.map((question) => (paused.has(question) ? null : question.answer));
   if (paused.size === 0 || answers.some((answer) => answer !== null)) return check(answers);

@@ -3,13 +3,7 @@
 import { type Facts, messageAt, render } from '../../../errors/message.ts';
 import type { WarningCode } from '../../../errors/warnings.ts';
 import type { EventRef } from '../../../kernel/trace.ts';
-import {
-  bindMatchers,
-  collectEvidence,
-  combineVerdicts,
-  joinObservations,
-  missingSubjects,
-} from '../../../plugin/checks/verdict.ts';
+import { bindMatchers, combineVerdicts, describedBy } from '../../../plugin/checks/verdict.ts';
 import type {
   BoundValues,
   CheckWorld,
@@ -319,9 +313,7 @@ export class CheckRun {
     const verdicts = check.checks.map((inner) => this.verdictOf(inner));
     if (check.kind === 'all') return combineVerdicts(verdicts);
     const holds = COMBINATORS[check.kind](verdicts.map((verdict) => verdict.holds));
-    const saw = joinObservations(verdicts, '; ');
-    const absent = missingSubjects(verdicts);
-    return render({ holds, saw, absent, evidence: collectEvidence(verdicts) });
+    return describedBy(verdicts, holds);
   }
 
   private meant(check: Check): Truth {

@@ -145,6 +145,17 @@ export class UserCheck {
   }
 }
 
-function comparable({ holds, saw, absent, holdsOn, isFinal, doubt }: Verdict<Truth>): string {
-  return [holds, saw, absent, holdsOn, isFinal, doubt?.meant].map(String).join('\n');
+/** Also reads the fields that may be getters, so that their reads are tracked. */
+function comparable({
+  holds,
+  saw,
+  absent,
+  holdsOn,
+  isFinal,
+  doubt,
+  evidence,
+}: Verdict<Truth>): string {
+  return [holds, saw, absent, holdsOn, isFinal, doubt?.meant, evidence?.length]
+    .map(String)
+    .join('\n');
 }

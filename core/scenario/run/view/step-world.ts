@@ -173,7 +173,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   processesOn(host: string, program: string): readonly ProcessView[] {
-    return this.sources.view.runningOn(host, program);
+    return this.sources.view.running(program, host);
   }
 
   groupsOf(role: string): readonly RoleGroup[] {

@@ -9,7 +9,7 @@ import type { EventPlace, ProcessView, TraceEvent } from '../../../plugin/declar
 import { getOrCreate } from '../../../util/maps.ts';
 import { MAIN_TERMINAL } from '../actions/commands.ts';
 import type { TimelineHost } from '../timeline.ts';
-import { ProcessList } from './process-list.ts';
+import { LivingProcesses, type ProcessEdit } from './living-processes.ts';
 import type { ReadTracker, TrackedPart } from './reads.ts';
 
 /** The events that change a process, or the power of a host. */
@@ -26,30 +26,17 @@ export const PROCESS_KINDS: readonly string[] = [
 
 const NOTHING_PUBLISHED: Published = {};
 
-interface LivingProcess extends ProcessView {
-  readonly lane: number;
-  /** The terminal that the process runs in, inherited from its parent shell. Undefined for the default terminal. */
-  readonly terminal: string | undefined;
-}
-
 export class WorldView {
-  /** The running processes: all, and those of each host and each program. */
-  private readonly living = new ProcessList<LivingProcess>();
-  private readonly byHost = new Map<string, ProcessList<LivingProcess>>();
-  private readonly byProgram = new Map<string, ProcessList<LivingProcess>>();
+  private readonly living: LivingProcesses;
   private readonly powered = new Set<string>();
-  private readonly changes = new Map<string, EventPlace>();
   private readonly history = new Map<string, TraceEvent[]>();
   private lastConverted: { readonly record: TraceRecord; readonly event: TraceEvent } | undefined;
   /** By role and host: the last publication, which outlives its process. */
   private readonly publications = new Map<string, Map<string, Published>>();
   /** By lane and pid: what was published at the instant of the start, and so has arrived before it. */
   private readonly early = new Map<string, Published>();
-  private pausedCount = 0;
-  /** `processes` has the keys of `changes`, and the empty key for all. `power` is by host, `events` by kind. */
-  private readonly parts: Readonly<
-    Record<'processes' | 'paused' | 'power' | 'events', TrackedPart>
-  >;
+  /** `power` is by host, `events` by kind, and `publications` by role. */
+  private readonly parts: Readonly<Record<'power' | 'events' | 'publications', TrackedPart>>;
 
   /** `names`: host names by lane; 0 is the timeline. `maxEvents`: events kept per kind; default: all. */
   constructor(
@@ -59,9 +46,9 @@ export class WorldView {
     private readonly plans: readonly HostPlan[],
     private readonly maxEvents: number = Number.POSITIVE_INFINITY,
   ) {
+    this.living = new LivingProcesses(tracker);
     this.parts = {
-      processes: tracker.part('processes'),
-      paused: tracker.part('paused'),
+      publications: tracker.part('publications'),
       power: tracker.part('power'),
       events: tracker.part('events'),
     };
@@ -70,12 +57,12 @@ export class WorldView {
     timeline.on(EVENT_KIND.exited, (record) => {
       // The processes of a host end before it reports the loss of power.
       if (record.data.signal === 'POWER') this.setPower(record.lane, false);
-      this.change(record);
+      this.living.end(record.lane, record.pid, placeOf(record));
     });
-    timeline.on(EVENT_KIND.stopped, (record) => this.change(record, { stopped: true }));
-    timeline.on(EVENT_KIND.continued, (record) => this.change(record, { stopped: false }));
+    timeline.on(EVENT_KIND.stopped, (record) => this.edit(record, { stopped: true }));
+    timeline.on(EVENT_KIND.continued, (record) => this.edit(record, { stopped: false }));
     timeline.on(EVENT_KIND.state, (record) =>
-      this.change(record, { state: record.data.state as string, rank: record.data.rank as number }),
+      this.edit(record, { state: record.data.state as string, rank: record.data.rank as number }),
     );
     timeline.on(PUBLISHED_KIND, (record) => this.published(record));
     timeline.on(EVENT_KIND.booted, ({ lane }) => this.setPower(lane, true));
@@ -84,37 +71,27 @@ export class WorldView {
 
   /** All running processes, ordered by host and pid. */
   processes(): readonly ProcessView[] {
-    this.parts.processes.read();
     return this.living.all;
   }
 
-  running(program: string): readonly ProcessView[] {
-    this.parts.processes.read(`/${program}`);
-    return this.byProgram.get(program)?.all ?? [];
-  }
-
-  runningOn(host: string, program: string): readonly ProcessView[] {
-    this.parts.processes.read(`${host}/${program}`);
-    return this.byHost.get(host)?.all.filter((process) => process.program === program) ?? [];
+  running(program: string, host?: string): readonly ProcessView[] {
+    return this.living.of(program, host);
   }
 
   get isAnyPaused(): boolean {
-    this.parts.paused.read();
-    return this.pausedCount > 0;
+    return this.living.isAnyPaused;
   }
 
   hostOf(lane: number): string {
     return this.names[lane]!;
   }
 
-  lastChange(program: string, host = ''): EventPlace | undefined {
-    const key = `${host}/${program}`;
-    this.parts.processes.read(key);
-    return this.changes.get(key);
+  lastChange(program: string, host?: string): EventPlace | undefined {
+    return this.living.lastChange(program, host);
   }
 
   lastPublished(role: string, host: string): Published | undefined {
-    this.parts.processes.read(`${host}/${role}`);
+    this.parts.publications.read(role);
     return this.publications.get(role)?.get(host);
   }
 
@@ -150,7 +127,7 @@ export class WorldView {
   private toEvent(record: TraceRecord): TraceEvent {
     const host = this.names[record.lane]!;
     const { time, lane, sequence, pid, kind, data, cause } = record;
-    const process = this.find(lane, pid);
+    const process = this.living.find(lane, pid);
     const deletion = deletionFromNote(record.awaits[0]);
     return {
       time,
@@ -170,12 +147,12 @@ export class WorldView {
   private started(record: TraceRecord): void {
     const host = this.names[record.lane]!;
     const { ppid, terminal } = record.data;
-    const parent = this.find(record.lane, ppid as number);
+    const parent = this.living.find(record.lane, ppid as number);
     const own = terminal === '' || terminal === MAIN_TERMINAL ? undefined : (terminal as string);
     const key = `${record.lane}/${record.pid}`;
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
     this.early.delete(key);
-    this.replace(this.find(record.lane, record.pid), {
+    const fields = {
       lane: record.lane,
       host,
       pid: record.pid,
@@ -187,8 +164,8 @@ export class WorldView {
       published,
       stopped: false,
       startedAt: record.time,
-      changed: this.changed(record, record.data.program as string),
-    });
+    };
+    this.living.start(fields, placeOf(record));
   }
 
   /** A publication is no event. Only a new defect counts as a change of the process. */
@@ -199,19 +176,18 @@ export class WorldView {
     const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
     const published = withHostNames(data.published as Published, nameOf);
     getOrCreate(this.publications, role, () => new Map()).set(this.hostOf(lane), published);
-    this.processChanged(this.hostOf(lane), role);
-    const process = this.find(lane, pid);
+    this.parts.publications.changed(role);
+    const process = this.living.find(lane, pid);
     if (!process) {
       this.early.set(`${lane}/${pid}`, published);
       return;
     }
     const hasNewDefect = published.defect && published.defect !== process.published.defect;
-    const changed = hasNewDefect ? this.changed(record, role) : process.changed;
-    this.replace(process, { ...process, published, changed });
+    this.living.edit(lane, pid, { published }, hasNewDefect ? placeOf(record) : undefined);
   }
 
-  private processChanged(host: string, program: string): void {
-    for (const key of ['', `/${program}`, `${host}/${program}`]) this.parts.processes.changed(key);
+  private edit(record: TraceRecord, edit: ProcessEdit): void {
+    this.living.edit(record.lane, record.pid, edit, placeOf(record));
   }
 
   private setPower(lane: number, isOn: boolean): void {
@@ -221,46 +197,8 @@ export class WorldView {
     else this.powered.delete(host);
     this.parts.power.changed(host);
   }
+}
 
-  private find(lane: number, pid: number): LivingProcess | undefined {
-    return this.byHost.get(this.hostOf(lane))?.all.find((process) => process.pid === pid);
-  }
-
-  /** A process that starts has no `before`, and one that ends no `after`. */
-  private replace(before: LivingProcess | undefined, after: LivingProcess | undefined): void {
-    if (before && before.program !== after?.program)
-      for (const list of this.listsOf(before)) list.remove(before);
-    if (after) for (const list of this.listsOf(after)) list.put(after);
-    for (const process of [before, after])
-      if (process) this.processChanged(process.host, process.program);
-    if (!before?.stopped && !after?.stopped) return;
-    this.pausedCount += Number(after?.stopped ?? false) - Number(before?.stopped ?? false);
-    this.parts.paused.changed();
-  }
-
-  private listsOf({ host, program }: LivingProcess): ProcessList<LivingProcess>[] {
-    const create = () => new ProcessList<LivingProcess>();
-    return [
-      this.living,
-      getOrCreate(this.byHost, host, create),
-      getOrCreate(this.byProgram, program, create),
-    ];
-  }
-
-  private changed({ lane, sequence }: TraceRecord, program: string): EventPlace {
-    const place = { hostIndex: lane, sequence };
-    this.changes.set(`${this.names[lane]}/${program}`, place);
-    this.changes.set(`/${program}`, place);
-    this.processChanged(this.hostOf(lane), program);
-    return place;
-  }
-
-  /** Replaces the event's process with a copy that has `edit` applied, or removes the process if `edit` is omitted. */
-  private change(record: TraceRecord, edit?: Partial<LivingProcess>): void {
-    const { lane, pid } = record;
-    const process = this.find(lane, pid);
-    if (!process) return;
-    const place = this.changed(record, process.program);
-    this.replace(process, edit && { ...process, ...edit, changed: place });
-  }
+function placeOf({ lane, sequence }: TraceRecord): EventPlace {
+  return { hostIndex: lane, sequence };
 }
