@@ -15,6 +15,7 @@ import type { Truth } from '../../../util/truth.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { Reads, ReadTracker } from '../view/reads.ts';
 import { PROCESS_KINDS } from '../view/world-view.ts';
+import { mayHaveSideEffects } from './side-effects.ts';
 
 /** `fixed` never changes in a run. `tracked` reports its reads, or else says that it is untracked. */
 const MEMBERS: Readonly<Record<keyof CheckWorld, 'fixed' | 'tracked'>> = {
@@ -53,16 +54,6 @@ const MEMBERS: Readonly<Record<keyof CheckWorld, 'fixed' | 'tracked'>> = {
   any: 'tracked',
   all: 'tracked',
 };
-
-const DECLARATION = /\b(const|let|var)\s*(\w+|\{[^}]*\}|\[[^\]]*\])\s*=/g;
-const ASSIGNMENT = /\+\+|--|(?<![=!<>])=(?![=>])|<<=|>>=/;
-const CHANGING_CALL =
-  /\bdelete\b|\.(push|pop|shift|unshift|splice|add|set|clear|next|assign)\b|\[native code\]/;
-
-/** Whether the text of a function has anything that could change state, even if that is its own variable. */
-export function mayChangeState(source: string): boolean {
-  return ASSIGNMENT.test(source.replace(DECLARATION, '')) || CHANGING_CALL.test(source);
-}
 
 /** The state in the closures of the user's plugins. It can change whenever their code runs on the timeline. */
 export class UserState {
@@ -105,7 +96,10 @@ export class UserCheck {
     private readonly state: UserState,
   ) {
     // A plugin that is not loaded anew for each process shares its closures with the programs on the hosts.
-    this.isDoubted = !isShareable(plugin) || !!furtherProbes || mayChangeState(String(check));
+    this.isDoubted =
+      !isShareable(plugin) ||
+      !!furtherProbes ||
+      mayHaveSideEffects(String(check), Object.keys(MEMBERS));
     this.readsView = probes !== undefined;
   }
 
@@ -133,8 +127,8 @@ export class UserCheck {
     const isDue = this.isDoubted || !this.readsView || !reads.areCurrent;
     const isRepeat = !isDue && this.stateRevision === state.revision;
     this.repeats = isRepeat ? this.repeats + 1 : 0;
-    // A helper may hide state, so some of the repeats are evaluated too: the first four, the 8th, the 16th and so on.
-    if (this.repeats > 4 && !Number.isInteger(Math.log2(this.repeats))) return;
+    // A getter could still hide state, so some repeats are evaluated too: the first, the second, the fourth and so on.
+    if (isRepeat && !Number.isInteger(Math.log2(this.repeats))) return;
     const verdict = evaluate();
     const text = this.isDoubted ? '' : reads.include(() => comparable(verdict));
     const hasChanged = text !== this.lastVerdict;
