@@ -41,7 +41,7 @@ test.each<[string, (list: string[]) => PlainValue & object]>([
   const long = 'x'.repeat(4_100_000);
   let answer = immutable(answerOf([long, 'a', 'b', 'a']));
   const sent = watch(() => answer);
-  let known = sent()[0]!;
+  let known: PlainValue = sent()[0]!;
   for (const rest of ['aca', 'aa', 'a', 'aaa', 'baaab', '']) {
     answer = immutable(answerOf([long, ...rest]));
     const [part] = sent();

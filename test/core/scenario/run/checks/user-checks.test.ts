@@ -113,7 +113,7 @@ test('a plugin that is given as an object may share state between a program and 
         usage: 'beat',
         async main(sys) {
           for (seen.beats = 0; seen.beats < 100; seen.beats++) {
-            sys.observe('beat', {});
+            sys.observe('beat');
             await sys.sleep(10);
           }
         },
