@@ -42,6 +42,8 @@ export class LivingProcesses {
   private readonly selections = new Map<string, Selection>();
   /** By lane, and then by pid. */
   private readonly stored: Map<number, Stored>[] = [];
+  /** The last events of processes that have only repeated their state. Their copies are made when someone looks. */
+  private readonly repeated = new Map<Stored, EventPlace>();
   private pausedCount = 0;
   /** The first two have the keys of `selections`. */
   private readonly parts: Readonly<Record<'processes' | 'places' | 'paused', TrackedPart>>;
@@ -63,12 +65,14 @@ export class LivingProcesses {
   /** Ordered by host and pid. */
   get all(): readonly ProcessView[] {
     this.parts.processes.read(ALL);
+    this.storeRepeated();
     return this.everyProcess.all;
   }
 
   of(program: string, host = ''): readonly ProcessView[] {
     const key = `${host}/${program}`;
     this.parts.processes.read(key);
+    this.storeRepeated();
     return this.selections.get(key)?.list.all ?? [];
   }
 
@@ -84,7 +88,7 @@ export class LivingProcesses {
   }
 
   /** This read is not tracked. */
-  find(lane: number, pid: number): LivingProcess | undefined {
+  find(lane: number, pid: number): ProcessFields | undefined {
     return this.stored[lane]?.get(pid);
   }
 
@@ -101,26 +105,32 @@ export class LivingProcesses {
   edit(lane: number, pid: number, edit: ProcessEdit, place?: EventPlace): void {
     const before = this.stored[lane]?.get(pid);
     if (!before) return;
-    const after = this.store(before, place ?? before[PLACE], before[SELECTIONS], edit);
-    if (place) this.moved(after, place);
-    if (after.stopped !== before.stopped) this.countPaused(after.stopped ? 1 : -1);
-    const isSame =
-      after.state === before.state &&
-      after.rank === before.rank &&
-      after.stopped === before.stopped &&
-      after.published === before.published;
-    if (!isSame) this.changed(after);
+    if (place) this.moved(before, place);
+    const last = place ?? this.repeated.get(before) ?? before[PLACE];
+    const { state = before.state, rank = before.rank, stopped = before.stopped } = edit;
+    const isSame = state === before.state && rank === before.rank && stopped === before.stopped;
+    if (isSame && !edit.published) return void this.repeated.set(before, last);
+    this.repeated.delete(before);
+    if (stopped !== before.stopped) this.countPaused(stopped ? 1 : -1);
+    this.changed(this.store(before, last, before[SELECTIONS], edit));
   }
 
   end(lane: number, pid: number, place: EventPlace): void {
     const process = this.stored[lane]?.get(pid);
     if (!process) return;
     this.stored[lane]!.delete(pid);
+    this.repeated.delete(process);
     this.everyProcess.remove(process);
     for (const { list } of process[SELECTIONS]) list.remove(process);
     if (process.stopped) this.countPaused(-1);
     this.moved(process, place);
     this.changed(process);
+  }
+
+  private storeRepeated(): void {
+    if (this.repeated.size === 0) return;
+    for (const [process, place] of this.repeated) this.store(process, place, process[SELECTIONS]);
+    this.repeated.clear();
   }
 
   private store(
