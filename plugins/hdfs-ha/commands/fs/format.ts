@@ -32,11 +32,12 @@ export function parseTimestamp(text: string): number | undefined {
   return Date.UTC(year!, month! - 1, ...rest);
 }
 
+const RIGHTS = ['---', '--x', '-w-', '-wx', 'r--', 'r-x', 'rw-', 'rwx'];
+
 /** `FsPermission.toString`: `rwxr-x--T`. */
 export function permissionText(permission: number): string {
-  const text = 'rwxrwxrwx'.replace(/./g, (letter, at) =>
-    permission & (0o400 >> at) ? letter : '-',
-  );
+  const text =
+    RIGHTS[(permission >> 6) & 7]! + RIGHTS[(permission >> 3) & 7] + RIGHTS[permission & 7];
   if ((permission & 0o1000) === 0) return text;
   return text.slice(0, 8) + (permission & 1 ? 't' : 'T');
 }

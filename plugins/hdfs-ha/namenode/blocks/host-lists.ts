@@ -4,6 +4,7 @@
  */
 
 import { remembered, type System } from '../../../../core/plugin/index.ts';
+import { groupBy, memoize } from '../../../../core/plugin/internal.ts';
 import {
   addressOf,
   type HostEntry,
@@ -69,11 +70,11 @@ export class HostLists {
   }
 
   allows(node: DatanodeId): boolean {
-    return !this.included.some(isNormal) || this.included.some((entry) => matches(entry, node));
+    return !this.included.some(isNormal) || matching(this.included, node).length > 0;
   }
 
   excludes(node: DatanodeId): boolean {
-    return this.excluded.some((entry) => matches(entry, node));
+    return matching(this.excluded, node).length > 0;
   }
 
   /** The wall-clock time until which a node is to be in maintenance; 0 if it is not. */
@@ -90,7 +91,8 @@ export class HostLists {
 
   /** Returns the included hosts that match none of `nodes`. */
   absentFrom(nodes: readonly DatanodeId[]): readonly Entry[] {
-    return this.included.filter((entry) => !nodes.some((node) => matches(entry, node)));
+    const present = new Set(nodes.flatMap((node) => matching(this.included, node)));
+    return this.included.filter((entry) => !present.has(entry));
   }
 
   private readJson(file: HostListFile): Entry[] {
@@ -123,6 +125,19 @@ export class HostLists {
     }
     return [...entries.values()];
   }
+}
+
+const byAddress = memoize((entries: readonly Entry[]) => {
+  const groups = groupBy(entries, ({ address }) => address);
+  return new Map(groups.map((group) => [group[0]!.address, group]));
+});
+
+function matching(entries: readonly Entry[], node: DatanodeId): Entry[] {
+  return (
+    byAddress(entries)
+      .get(node.address)
+      ?.filter((entry) => matches(entry, node)) ?? []
+  );
 }
 
 function matches({ address, port }: Entry, node: DatanodeId): boolean {

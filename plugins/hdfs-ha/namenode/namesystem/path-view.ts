@@ -38,10 +38,11 @@ export type LayoutView = {
 
 export function exposePaths(ns: Namesystem, isServing: () => boolean): void {
   ns.sys.expose('path', (path) => pathView(ns.dir, path, isServing()));
-  ns.sys.expose('path-with-layout', (path) => ({
-    ...pathView(ns.dir, path, isServing()),
-    layout: isServing() ? layoutView(ns, path) : null,
-  }));
+  ns.sys.expose('path-with-layout', (path) => {
+    const view = pathView(ns.dir, path, isServing());
+    view.layout = isServing() ? layoutView(ns, path) : null;
+    return view;
+  });
 }
 
 function layoutView(ns: Namesystem, path: string): LayoutView | null {
@@ -82,21 +83,27 @@ function pathView(dir: FSDirectory, path: string, serving: boolean): Record<stri
   const inode = find(dir, path);
   if (!inode) return { path, serving, exists: false };
   const { owner, group, mode } = inode;
-  const common = { path, serving, exists: true, owner, group, permission: permissionText(mode) };
+  const permission = permissionText(mode);
+  // It is read after every heartbeat, and assigning fields is much faster than spreading them.
+  const view: Record<string, TraceValue> = {
+    path,
+    serving,
+    exists: true,
+    owner,
+    group,
+    permission,
+  };
   if (inode.kind === 'directory') {
-    const children = childNames(inode).map((name) =>
+    view.children = childNames(inode).map((name) =>
       inode.children.get(name)!.kind === 'directory' ? `${name}/` : name,
     );
-    return { ...common, children };
+    return view;
   }
-  const { replication, blocks, writer } = inode;
-  return {
-    ...common,
-    length: lengthOf(inode),
-    replication,
-    blocks: blocks.map(({ id }) => `blk_${blockIdText(id)}`).join(', '),
-    ...(writer && { 'being written': 'yes' }),
-  };
+  view.length = lengthOf(inode);
+  view.replication = inode.replication;
+  view.blocks = inode.blocks.map(({ id }) => `blk_${blockIdText(id)}`).join(', ');
+  if (inode.writer) view['being written'] = 'yes';
+  return view;
 }
 
 function find(dir: FSDirectory, path: string) {
