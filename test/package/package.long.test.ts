@@ -42,7 +42,7 @@ const TYPES = resolve('node_modules/@types');
 const PATIENCE_MS = 300_000;
 
 const root = makeRoot();
-afterAll(() => rmSync(root, { recursive: true }));
+afterAll(() => rmSync(root, { recursive: true }), PATIENCE_MS);
 
 const installLines = (page: string) =>
   /^```sh\n(mkdir .*npm pack[^`]*)\n```/m.exec(readFileSync(page, 'utf8'))![1]!.split('\n');
