@@ -1,14 +1,17 @@
-/** Counts the states, transitions and kinds of faults that storms have reached, out of all declared ones. */
+/** Counts the states, transitions, kinds of faults and points that storms have reached. */
 
+import type { ScenarioResult } from '../scenario/result.ts';
 import { ENDED_STATE, type RunCoverage, STARTING_STATE } from '../scenario/run/coverage.ts';
-import type { Counts, Coverage } from './exploration.ts';
-import type { Storm } from './storm/storm.ts';
+import { unique } from '../util/lists.ts';
+import { pointName } from './chain/link.ts';
+import type { Counts, Coverage, PointCounts } from './exploration.ts';
+import type { Storm, StormAction } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
 type Tree = { readonly [key: string]: number | Tree };
 
 /** Returns a coverage with every declared item at 0. */
-export function emptyCoverage({ cluster, registry, generator }: ScenarioUnderTest): Coverage {
+export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): Coverage {
   const zeros = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 0]));
   const roles = [...registry.roles].filter(([role]) =>
@@ -27,12 +30,14 @@ export function emptyCoverage({ cluster, registry, generator }: ScenarioUnderTes
       roles.map(([role, { definition }]) => [role, zeros(definition.states)]),
     ),
     transitions: Object.fromEntries(transitions),
-    kinds: zeros(generator.kinds),
+    kinds: zeros(kinds),
     pairs: {},
+    points: {},
   };
 }
 
-export function stormCoverage({ actions }: Storm, reach: RunCoverage): Coverage {
+export function stormCoverage(storm: Storm, result: ScenarioResult, reach: RunCoverage): Coverage {
+  const { actions } = storm;
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
   const byRole = (rows: readonly (readonly string[])[]) => {
@@ -49,7 +54,27 @@ export function stormCoverage({ actions }: Storm, reach: RunCoverage): Coverage 
     transitions: byRole(reach.transitions),
     kinds: ones(injected.flatMap(({ kind }) => kind ?? [])),
     pairs: ones(reach.pairs),
+    points: pointCoverage(storm, result, reach),
   };
+}
+
+/** A point is hit only if each step of its link did its part: the point came, and the fault struck. */
+function pointCoverage({ actions }: Storm, { steps }: ScenarioResult, reach: RunCoverage) {
+  const points: Record<string, Record<string, PointCounts>> = {};
+  const mark = (role: string, name: string, hit: number) => {
+    points[role] ??= {};
+    points[role][name] = { seen: 1, hit };
+  };
+  for (const point of reach.points ?? []) mark(point.role, pointName(point), 0);
+  const didItsPart = ({ step }: StormAction, path: string) =>
+    step.fault
+      ? reach.struck.includes(path)
+      : !steps.some((one) => one.path === path && one.skipped);
+  for (const link of unique(actions.flatMap((action) => action.link ?? []))) {
+    if (actions.every((action, at) => action.link !== link || didItsPart(action, `${at + 1}`)))
+      mark(link.role, link.point, 1);
+  }
+  return points;
 }
 
 export function addCoverage(a: Coverage, b: Coverage): Coverage {

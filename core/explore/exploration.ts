@@ -78,6 +78,13 @@ export interface Coverage {
   readonly kinds: Counts;
   /** Counts by pair of fault and the state it was injected in. Pairs that never occurred are absent. */
   readonly pairs: Counts;
+  /** By role, then by point: in how many storms that passed it was seen, and in how many a fault fired at it. */
+  readonly points?: Readonly<Record<string, Readonly<Record<string, PointCounts>>>>;
+}
+
+export interface PointCounts {
+  readonly seen: number;
+  readonly hit: number;
 }
 
 export type Counts = Readonly<Record<string, number>>;

@@ -49,6 +49,8 @@ export type ExploreResult = StormTotals &
  * result independent of the thread count, and keeps up to 32 threads busy.
  */
 export const MAX_STORMS_IN_FLIGHT = 32;
+/** The storms of a user's own service build on those just before them. So they begin with few, and gain one now and then. */
+const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const VERIFIED_EVERY = 20;
 
 interface Outcome {
@@ -101,10 +103,8 @@ class Explorer {
 
   async run(): Promise<ExploreResult> {
     // Run each scenario without faults first, since storms are pointless if it fails even then.
-    for (const subject of this.trials.subjects) {
-      const baseStorm = subject.baseStorm(new RandomStream(0, 'calm'));
-      await this.judge(0, await this.runAndDiagnose({ ...baseStorm, seed: subject.seed }, false));
-    }
+    for (const guide of this.guides)
+      await this.judge(0, await this.runAndDiagnose(guide.calm(), false));
     if (this.failed === 0) await this.runStorms();
     else this.notes.add('No storms were run, since the run without one fails.');
     const { storms, failed, coverage } = this;
@@ -129,6 +129,16 @@ class Explorer {
     return this.findings.all.some(this.options.isEnough);
   }
 
+  private get stormsInFlight(): number {
+    if (!this.trials.subjects.some(({ own }) => own)) return MAX_STORMS_IN_FLIGHT;
+    const { first, everyStorms } = GROWING_FLIGHT;
+    return Math.min(MAX_STORMS_IN_FLIGHT, first + Math.floor(this.drawn / everyStorms));
+  }
+
+  private drawAhead(judged: number): void {
+    while (this.drawn < judged + this.stormsInFlight) this.draw();
+  }
+
   private draw(): void {
     const { runs, seed, isGuided, shard = { index: 1, count: 1 } } = this.options;
     const index = this.drawn++;
@@ -142,7 +152,7 @@ class Explorer {
   /** Runs storms in parallel and judges them in order. While one is shrunk, the others leave it a thread. */
   private async runStorms(): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
-    while (this.drawn < MAX_STORMS_IN_FLIGHT) this.draw();
+    this.drawAhead(0);
     let running = 0;
     let unjudgedFailures = 0;
     const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;
@@ -166,7 +176,7 @@ class Explorer {
       await this.judge(this.queue.get(index)!.number, outcome);
       if (outcome.trial.symptom) unjudgedFailures--;
       this.queue.delete(index);
-      this.draw();
+      this.drawAhead(index + 1);
       scheduler.fill();
     }
   }
@@ -182,8 +192,9 @@ class Explorer {
     const guide = this.guides[storm.subject]!;
     if (number > 0) this.storms++;
     if (!result.passed) this.failed++;
-    if (reach) this.coverage = addCoverage(this.coverage, stormCoverage(storm, reach));
-    if (reach && result.passed && number > 0) guide.learn(storm, reach);
+    if (reach) this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, reach));
+    const teaches = number === 0 || this.options.isGuided;
+    if (reach && result.passed) guide.learn(storm, teaches ? reach : { ...reach, points: [] });
     for (const caveat of result.caveats ?? []) {
       if (this.caveats.has(caveat.name)) continue;
       this.caveats.add(caveat.name);

@@ -18,7 +18,7 @@ import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../t
 import { listServices, measuresThatMustBeZero, type TestedService } from '../trials/services.ts';
 import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
 import { withOwnService } from './own-service.ts';
-import { FaultGenerator } from './storm/fault-generator.ts';
+import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
 import { isUsersPlugin } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
 import type { Plain, Storm, StormAction } from './storm/storm.ts';
@@ -39,8 +39,7 @@ export async function prepareScenarioUnderTest(
   vary: boolean,
 ): Promise<ScenarioUnderTest> {
   const subject = await observeSubject(loaded, index, runner, vary);
-  // Only the run shows whether there is a call for a fault to hit.
-  if (subject.generator.kinds.length === 0)
+  if (subject.kinds.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: loaded.model.file });
   return subject;
 }
@@ -169,6 +168,9 @@ async function buildSubject(
     kinds: whole.kinds,
     except: invalid,
   });
+  const ofCalls = [...registry.faults].flatMap(([kind, { definition }]) =>
+    definition.isAtCall && isAllowed(kind, nemesis) ? kind : [],
+  );
   if (targets.roles.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: model.file });
   const ownActions = (random?: RandomStream) =>
@@ -192,6 +194,7 @@ async function buildSubject(
     addsWorkloads,
     targets,
     generator,
+    kinds: [...generator.kinds, ...ofCalls],
     seed: model.seed,
     head: Object.fromEntries(COPIED_KEYS.map((key) => [key, plain(key)])),
     eventually: [plain('eventually') ?? []].flat(),

@@ -14,6 +14,7 @@ import {
   systemsReachedFrom,
 } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
+import { withoutLongWait } from './storm/storm.ts';
 import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
 import type { OwnRole, ScenarioUnderTest } from './subject.ts';
 import { buildStormCluster } from './trial.ts';
@@ -31,17 +32,14 @@ export async function withOwnService(
   const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
   if (!main || !calm.result.passed || !calm.reach) return subject;
   const failover = await runFailover(subject, main, runner);
-  const startedMicros = (calm.result.steps.findLast(({ setup }) => setup)?.endMs ?? 0) * 1_000;
-  const runs = { calm: calm.reach, startedMicros, failover: failover?.reach };
+  const runs = { calm: calm.reach, failover: failover?.reach };
   const roles = ofUser.map((target) => {
     const use = readRoleUse(target.role, runs, registry);
     // A user who asks for faults of disks may know of a write that these runs did not reach.
     const usesDisk = use.usesDisk || (subject.nemesis.kinds?.includes('disk') ?? false);
     return { ...target, use: { ...use, usesDisk } };
   });
-  const pace = readPace(main, calm.result, failover);
-  const moments = pace.moments.filter((moment) => roles.some(({ role }) => role === moment.role));
-  const own = { roles, pace: { ...pace, moments } };
+  const own = { roles, pace: readPace(main, calm.result, failover) };
   return { ...withoutUnused(subject, roles, runs), own };
 }
 
@@ -56,7 +54,7 @@ async function runFailover(
   );
   const actions = failoverActions(role, losses);
   if (actions.length === 0) return undefined;
-  const base = subject.baseStorm(new RandomStream(0, 'calm'));
+  const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));
   const storm = { ...base, actions: [...base.actions, ...actions], skipsWaits: true };
   const written = buildStormCluster(storm, subject, true);
   const loaded = await runner.load(written, stormToScenario(storm, subject));
@@ -79,6 +77,11 @@ function withoutUnused(
     roles.some((target) => (role ?? target.role) === target.role && target.hosts.includes(host));
   const hosts = subject.targets.hosts.filter((host) => isHit(host));
   const targets: FaultTargets = { ...subject.targets, roles, hosts };
+  const generator = subject.generator.aimedAt(
+    targets,
+    (name) => !unused.includes(rootPluginOf(name)),
+  );
+  const isOfCall = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
   const notes = unused.map(
     (system) =>
       `No fault aims at \`${system}\`, since your service did not connect to it. \`nemesis.targets\` overrides that.`,
@@ -86,11 +89,8 @@ function withoutUnused(
   return {
     ...subject,
     targets,
-    generator: subject.generator.aimedAt(
-      targets,
-      nemesis,
-      (name) => !unused.includes(rootPluginOf(name)),
-    ),
+    generator,
+    kinds: subject.kinds.filter((kind) => generator.kinds.includes(kind) || isOfCall(kind)),
     lasting: subject.lasting.filter(({ victims = [] }) =>
       victims.every((victim) => victim.hosts.some((host) => isHit(host, victim.role))),
     ),

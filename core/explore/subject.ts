@@ -46,6 +46,8 @@ export interface ScenarioUnderTest {
   readonly maxEvents: number;
   readonly targets: FaultTargets;
   readonly generator: FaultGenerator;
+  /** The kinds of the generator, and the faults at calls, which only a chain can place. */
+  readonly kinds: readonly string[];
   /** Undefined if faults can hit only built-in roles. */
   readonly own?: OwnService | undefined;
   /** Faults that the cluster should survive without being healed. */

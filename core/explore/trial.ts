@@ -14,6 +14,7 @@ import {
   type TrialRunner,
 } from '../trials/runner.ts';
 import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
+import { pointsRequestOf } from './chain/windows.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -43,7 +44,13 @@ export function buildStormCluster(
 }
 
 /** Bounds the memory of an exploration that runs for hours. Scenarios repeat within the shrinking of one storm. */
-const MAX_REMEMBERED_RUNS = 1_000;
+const MAX_REMEMBERED_RUNS = 200;
+
+const LONG_TAIL = '1m';
+
+function hasEmptyHistory({ failure }: ScenarioResult): boolean {
+  return failure?.exit === 1 && failure.kind.startsWith('history/');
+}
 
 export class StormRunner {
   /** By cluster and scenario, oldest first. Storms that differ as data can be the same scenario. */
@@ -59,6 +66,9 @@ export class StormRunner {
     const scenario = requireFirstScenario(await this.load(storm));
     const trial = await this.runScenario(storm, scenario);
     const { result } = trial;
+    // A short storm can end before slow clients have written and read. That is no failure of the service.
+    if (storm.paced && storm.paced.repair !== LONG_TAIL && hasEmptyHistory(result))
+      return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
     if (!verifies || !result.passed) return trial;
     const { result: other } = await this.runner.run(scenario, { executor: 'threads' });
     if (other.interrupted || other.traceHash === result.traceHash) return trial;
@@ -82,7 +92,7 @@ export class StormRunner {
     return problems.length === 0 ? this.runScenario(storm, scenarios[0]!) : undefined;
   }
 
-  private load(storm: Storm): ReturnType<TrialRunner['load']> {
+  load(storm: Storm): ReturnType<TrialRunner['load']> {
     return this.runner.load(...this.sourceOf(storm));
   }
 
@@ -93,8 +103,11 @@ export class StormRunner {
 
   private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
     const { outputs } = this;
+    const subject = this.subjects[storm.subject]!;
     const key = JSON.stringify(this.sourceOf(storm));
-    const output = outputs.get(key) ?? this.runner.run(scenario);
+    const output =
+      outputs.get(key) ??
+      this.runner.run(scenario, { keepPoints: pointsRequestOf(storm, subject) });
     outputs.set(key, output);
     if (outputs.size > MAX_REMEMBERED_RUNS) outputs.delete(outputs.keys().next().value!);
     return output;

@@ -8,8 +8,8 @@ import { getOrCreate } from '../util/maps.ts';
 import { type CallSiteRecord, CallSites } from './call-sites.ts';
 import { type Deletion, deletionToNote } from './deletion.ts';
 import type { DiskDevice } from './disk/device.ts';
+import type { HostCalls } from './host-calls.ts';
 import type { Process } from './process.ts';
-import type { RemoteCall } from './system.ts';
 
 export type FileAction = 'written' | 'removed' | 'permissions';
 
@@ -31,16 +31,7 @@ export type ProgramUse = {
   readonly paths: [path: string, time: number][];
   readonly connections: [hostAndPort: string, time: number][];
   readonly listensOn: number[];
-  readonly diskCalls: [call: string, time: number][];
-  readonly calls: CallUse[];
-};
-
-/** A remote call, and when it was last made. `path` is empty if it has none. */
-export type CallUse = {
-  readonly protocol: string;
-  readonly method: string;
-  readonly path: string;
-  readonly time: number;
+  readonly changesDisk: boolean;
 };
 
 export type UncaughtError = {
@@ -60,9 +51,8 @@ interface Use {
   readonly paths: Map<string, number>;
   readonly connections: Map<string, number>;
   readonly listensOn: Set<number>;
-  readonly diskCalls: Map<string, number>;
-  /** By method, and then by path. */
-  readonly calls: Map<string, Map<string, CallUse>>;
+  /** Set only for roles. */
+  changesDisk: boolean;
 }
 
 interface OpenDeletion {
@@ -74,7 +64,6 @@ interface OpenDeletion {
 /** Bounds for runs that go on for days. */
 const MAX_ENTRIES = 200;
 const MAX_PATHS = 1_000;
-const MAX_PATHS_OF_METHOD = 100;
 const MAX_TEXT_BYTES = 131_072;
 
 export class HostAudit {
@@ -88,6 +77,7 @@ export class HostAudit {
     private readonly lane: Lane,
     private readonly disk: DiskDevice,
     private readonly living: ReadonlyMap<number, Process>,
+    readonly calls: HostCalls,
   ) {}
 
   /** Makes a change, and records it if it succeeds and is an operator's. An editor has no process. */
@@ -130,27 +120,16 @@ export class HostAudit {
     this.useOf(process).connections.set(`${host}:${port}`, this.lane.now);
   }
 
-  /** What a child process writes counts for the role that has started it. */
   changesDisk(process: Process, call: string): void {
-    if (process.program.kind === 'role') this.useOf(process).diskCalls.set(call, this.lane.now);
-    const parent = this.living.get(process.ppid);
-    if (parent) this.changesDisk(parent, call);
-  }
-
-  /** Records only the calls of users' programs, since reading the paths of all would slow every run. */
-  calls(process: Process, call: RemoteCall): void {
-    if (!process.program.keepsCallSites) return;
-    const { protocol, method } = call;
-    const paths = call.paths();
-    const uses = getOrCreate(this.useOf(process).calls, `${protocol}/${method}`, () => new Map());
-    for (const named of paths.length > 0 ? paths : ['']) {
-      const path = uses.size < MAX_PATHS_OF_METHOD || uses.has(named) ? named : '';
-      uses.set(path, { protocol, method, path, time: this.lane.now });
-    }
+    this.calls.system(process, call);
+    // What a child process writes counts for the role that has started it.
+    for (let one: Process | undefined = process; one; one = this.living.get(one.ppid))
+      if (one.program.kind === 'role') this.useOf(one).changesDisk = true;
   }
 
   listens(process: Process, port: number): void {
     this.useOf(process).listensOn.add(port);
+    this.calls.listens(process, port);
   }
 
   emits(process: Process, kind: string): void {
@@ -175,13 +154,12 @@ export class HostAudit {
       return { ...change, after: next ? next.before : this.textOf(change.path) };
     });
     const uses = [...this.uses].map(
-      ([program, { paths, connections, listensOn, diskCalls, calls }]) => ({
+      ([program, { paths, connections, listensOn, changesDisk }]) => ({
         program,
         paths: [...paths],
         connections: [...connections],
         listensOn: [...listensOn],
-        diskCalls: [...diskCalls],
-        calls: [...calls.values()].flatMap((byPath) => [...byPath.values()]),
+        changesDisk,
       }),
     );
     return { changes, uses, uncaught: this.uncaught, sites: this.sites.records };
@@ -200,8 +178,7 @@ export class HostAudit {
   }
 
   private filledFoldersOfDaemons(): string[] {
-    // Only roles have disk calls.
-    const daemons = [...this.uses.values()].filter(({ diskCalls }) => diskCalls.size > 0);
+    const daemons = [...this.uses.values()].filter(({ changesDisk }) => changesDisk);
     const files = daemons.flatMap(({ paths }) => [...paths.keys()]);
     const folders = new Set(files.map((path) => path.slice(0, path.lastIndexOf('/')) || '/'));
     return [...folders].filter((folder) => this.disk.hasEntries(folder));
@@ -236,8 +213,7 @@ function emptyUse(): Use {
     paths: new Map(),
     connections: new Map(),
     listensOn: new Set(),
-    diskCalls: new Map(),
-    calls: new Map(),
+    changesDisk: false,
   };
 }
 

@@ -73,7 +73,7 @@ function matches(fault: CallFault, { pid }: Process, stage: Stage, call: RemoteC
   return path === null || call.paths().some((candidate) => matchesPath(path, candidate));
 }
 
-function matchesPath(pattern: string, path: string): boolean {
+export function matchesPath(pattern: string, path: string): boolean {
   const [first = '', ...middle] = pattern.split('*');
   const last = middle.pop();
   if (last === undefined) return path === pattern;

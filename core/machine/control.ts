@@ -114,6 +114,7 @@ export type HostProbe =
   | { readonly kind: 'all-complaints' }
   | { readonly kind: 'errors' }
   | { readonly kind: 'audit' }
+  | { readonly kind: 'calls' }
   /** The time-outs that are running. */
   | { readonly kind: 'time-outs' };
 

@@ -175,6 +175,7 @@ export class HostControl {
     const { powered, table } = this.machine;
     if (probe.kind === 'all-complaints') return this.machine.logWarnings.all;
     if (probe.kind === 'audit') return [this.machine.audit.record];
+    if (probe.kind === 'calls') return [this.machine.audit.calls.record];
     if (probe.kind === 'errors') return this.machine.logWarnings.errors;
     if (probe.kind === 'time-outs') return [...table.living.values()].flatMap(runningTimeOuts);
     if (!powered && probe.kind !== 'complaints') return null;

@@ -27,6 +27,8 @@ export interface MachineOptions {
   readonly programs: ReadonlyMap<string, Program>;
   /** Programs that start at boot (`sshd`). */
   readonly services: readonly string[];
+  /** Records every call of its processes. */
+  readonly keepsCalls?: boolean;
   /** Tests an event against the `filter` of an armed fault. */
   readonly passesEventFilter?: (filter: string, data: TraceData) => boolean;
 }

@@ -14,6 +14,7 @@ import { HostClock } from './clock.ts';
 import { decodeHostCommand } from './control.ts';
 import { DiskDevice } from './disk/device.ts';
 import type { Host, MachineOptions } from './host.ts';
+import { HostCalls } from './host-calls.ts';
 import { HostControl } from './host-control.ts';
 import { type FileTree, installImage } from './image.ts';
 import { EVENT_KIND, UNSYNCED_PREFIX } from './kinds.ts';
@@ -65,7 +66,9 @@ export class Machine implements Host {
       hostsFile: () => this.disk.fileAt(HOSTS_FILE),
     });
     this.table = new ProcessTable(this, this.random('start-up'));
-    this.audit = new HostAudit(this.lane, this.disk, this.table.living);
+    const hostAt = (address: string) => this.net.names.hostAt(address)?.name;
+    const calls = new HostCalls(this.lane, options.keepsCalls ?? false, hostAt);
+    this.audit = new HostAudit(this.lane, this.disk, this.table.living, calls);
     this.control = new HostControl(this);
     installImage(this.disk, image);
     this.lane.at(0, () => this.powerOn());

@@ -73,7 +73,10 @@ export class ProcessSystem implements System {
     options: StartOptions,
   ) {
     process.enterSyscall = (call) => this.guard(call);
-    process.leaveSyscall = (call) => this.checkTraps('after', call);
+    process.leaveSyscall = (call) => {
+      if (call === 'send') machine.audit.calls.system(process, call);
+      this.checkTraps('after', call);
+    };
     this.host = { name: machine.net.hostName, address: machine.net.address };
     const { jvm, cachesDns = jvm, javaVariables = [] } = process.program;
     // Read at the first look-up, because the script sets variables first.
@@ -279,14 +282,11 @@ export class ProcessSystem implements System {
   }
 
   beginCall(call: RemoteCall, connection: Connection): void {
-    this.machine.audit.calls(this.process, call);
-    this.process.whenRunning(() =>
-      this.machine.control.calls.pass(this.process, 'request', call, connection),
-    );
+    this.process.whenRunning(() => this.passCall('request', call, connection));
   }
 
   endCall(call: RemoteCall, connection: Connection): boolean {
-    return this.machine.control.calls.pass(this.process, 'answer', call, connection);
+    return this.passCall('answer', call, connection);
   }
 
   hook(name: string): boolean {
@@ -359,6 +359,12 @@ export class ProcessSystem implements System {
     }
     this.checkTraps('before', call);
     process.lastCall = call;
+  }
+
+  private passCall(stage: 'request' | 'answer', call: RemoteCall, connection: Connection): boolean {
+    const { machine, process } = this;
+    machine.audit.calls.remote(process, stage, call, connection);
+    return machine.control.calls.pass(process, stage, call, connection);
   }
 
   private checkTraps(when: 'before' | 'after', subject: string, data?: TraceData): void {

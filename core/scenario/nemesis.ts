@@ -22,7 +22,7 @@ export const NEMESIS_OPTIONS = {
     optional: true,
   }),
   faults: t.int({
-    about: 'the maximum number of faults and commands in a storm; unless it is set, in each round',
+    about: 'the maximum number of faults and commands in a storm',
     default: `${MAX_FAULTS}`,
     min: 1,
     max: 50,
@@ -41,8 +41,6 @@ export const NEMESIS_OPTIONS = {
 
 export interface Nemesis extends Partial<Values<typeof NEMESIS_OPTIONS>> {
   readonly faults: number;
-  /** Equal to `faults` if the user has set that. Its default limits only each round of a storm. */
-  readonly faultsInAllRounds?: number | undefined;
   /** Microseconds. */
   readonly within: number;
   /** Known causes of failure. A finding with one of these causes does not make `quorate explore` fail. */

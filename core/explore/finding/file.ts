@@ -34,10 +34,14 @@ export function formatFindingFile(
   const comment = (text: string, indent = '') =>
     wrapText(withoutControls(text), WIDTH - 2).map((line) => `${indent}# ${line}`);
   const steps = timeline.flatMap((step, at) => {
-    const isFault = storm.actions[at]?.kind !== undefined || step.fault !== undefined;
+    const { kind, link } = storm.actions[at] ?? {};
     const own = formatListItem(toSourceNode(step, syntheticSpan('')) as MapNode, WIDTH - 2);
-    const isNeeded = isFault && header.isMinimal;
-    const remark = isNeeded ? comment('The failure needs this step.', '  ') : [];
+    const isFault = kind !== undefined || step.fault !== undefined;
+    const isFirstOfLink = link !== undefined && storm.actions[at - 1]?.link !== link;
+    const remark = [
+      ...(isFirstOfLink ? [`At \`${link.point}\` of the ${link.role} on ${link.host}:`] : []),
+      ...(isFault && !link && header.isMinimal ? ['The failure needs this step.'] : []),
+    ].flatMap((text) => comment(text, '  '));
     return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];
   });
   const text = [

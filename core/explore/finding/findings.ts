@@ -9,10 +9,11 @@ import { isSameSymptom, slugify } from '../../trials/symptom.ts';
 import type { Claim } from '../../trials/verdict.ts';
 import { toPosixPath } from '../../util/paths.ts';
 import type { Finding } from '../exploration.ts';
-import { describeFaultVariant, formatAction, stormFaults } from '../storm/storm.ts';
+import { describeFaultVariant, formatAction, type Storm, stormFaults } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { applyFixToStorm, type Diagnosis, fixAsConfLayer } from './causes.ts';
 import { formatFindingFile } from './file.ts';
+import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
 
 /** The failed storms that have the same cause. */
@@ -123,7 +124,7 @@ export class FindingCollector {
       accepted,
       set: cause?.set?.map(({ file, key, value }) => ({ file, key, value })),
       saferFix: cause?.saferFix,
-      faults: faults.map(formatAction),
+      faults: faultSteps(storm),
       reasons: failureReasons(result.failure!),
       history: result.failure!.history,
       ...(accepted === undefined && {
@@ -138,7 +139,7 @@ export class FindingCollector {
   /** Reruns the saved scenario file, so that the explanation cites its line numbers. Also tests the fix. */
   private async withReplay(
     finding: Finding,
-    { storm }: Trial,
+    { storm, result }: Trial,
     cause: ResolvedFailureMode | undefined,
   ): Promise<Finding> {
     const { scenario } = finding;
@@ -151,13 +152,22 @@ export class FindingCollector {
       model && runner.run(model),
       fixed && this.trials.attempt(fixed),
     ]);
-    const failure = again?.result.interrupted ? undefined : again?.result.failure;
+    const [ran] = again?.result.interrupted ? (await this.trials.load(storm)).scenarios : [];
+    const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
     return {
       ...finding,
       ...(failure && { reasons: failureReasons(failure), history: failure.history }),
       ...(after && !after.result.interrupted && { isCured: after.result.passed }),
     };
   }
+}
+
+/** Lists the faults, each with the step that places it at its point. */
+function faultSteps({ actions, lasting }: Storm): string[] {
+  const placing = actions.filter(({ link }, at) => link && actions[at - 1]?.link !== link);
+  return [...actions, ...(lasting ? [lasting] : [])]
+    .filter((action) => action.kind !== undefined || placing.includes(action))
+    .map(formatAction);
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */

@@ -14,7 +14,6 @@ import {
   withoutActions,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
-import { withFewRounds } from './few-rounds.ts';
 import { pinRandomSelectors } from './freeze.ts';
 
 /** After this many runs, shrinking only removes faults. */
@@ -98,42 +97,54 @@ class Shrinker {
       await this.tryChange({ actions: this.storm.actions.filter(isUserAction) });
     if (this.storm.isRepeated) await this.tryChange({ isRepeated: undefined });
     if (this.storm.trigger) await this.tryChange({ trigger: undefined });
-    await this.dropRanges();
-    const isFault = ({ kind }: StormAction) => kind !== undefined;
-    // Removing one step can make another unnecessary, so repeat until nothing changes.
-    for (let before: Storm | undefined; before !== this.storm; ) {
-      before = this.storm;
-      await this.dropEach(isFault);
-      if (this.tried.size > MAX_RUNS) continue;
-      for (const layer of this.storm.keys)
-        await this.tryChange({ keys: this.storm.keys.filter((key) => key !== layer) });
-      await this.tryChange({ actions: withJoinedWaits(this.storm.actions) });
-      await this.dropEach((action) => !isFault(action));
-      for (const at of this.storm.actions.keys()) await this.simplify(at);
-      await this.dropClients();
-    }
+    if (this.storm.paced) await this.shrinkShort();
+    else await this.shrinkLong();
     this.isMinimal = !this.isInterrupted;
     const { actions, lasting } = this.storm;
     const certain = (action: StormAction) => withoutKey(action, IF_POSSIBLE);
     await this.tryChange({ actions: actions.map(certain), lasting: lasting && certain(lasting) });
   }
 
-  /** Removes what came after the failure, which a history shows only at the end, and then all rounds but a few. */
+  /** A round or a chain has few steps, and its times matter. So only whole steps are tried. */
+  private async shrinkShort(): Promise<void> {
+    const withAllSteps = this.storm;
+    await this.dropEach(isFault);
+    await this.dropKeys();
+    await this.dropEach((action) => !isFault(action));
+    await this.dropClients();
+    for (let before = withAllSteps; before !== this.storm; await this.dropEach(isFault))
+      before = this.storm;
+  }
+
+  private async shrinkLong(): Promise<void> {
+    await this.dropRanges();
+    // Removing one step can make another unnecessary, so repeat until nothing changes.
+    for (let before: Storm | undefined; before !== this.storm; ) {
+      before = this.storm;
+      await this.dropEach(isFault);
+      if (this.tried.size > MAX_RUNS) continue;
+      await this.dropKeys();
+      await this.tryChange({ actions: withJoinedWaits(this.storm.actions) });
+      await this.dropEach((action) => !isFault(action));
+      for (const at of this.storm.actions.keys()) await this.simplify(at);
+      await this.dropClients();
+    }
+  }
+
+  private async dropKeys(): Promise<void> {
+    for (const layer of this.storm.keys)
+      await this.tryChange({ keys: this.storm.keys.filter((key) => key !== layer) });
+  }
+
+  /** Removes what came after the failure, which a history shows only at the end. */
   private async cutAfterFailure(): Promise<void> {
     const { storm, result } = this.best;
     const { atMs } = result.failure!;
     const ended = result.steps.filter(({ setup, endMs }) => !setup && endMs <= atMs);
     const count = Math.max(0, ...ended.map(({ path }) => Number.parseInt(path, 10)));
     const actions = storm.actions.filter((action, at) => action.isOwn || at <= count);
-    if (actions.length === storm.actions.length && !actions.some(({ round }) => round)) return;
-    const isCut = actions.length < storm.actions.length;
-    const cut = { ...storm, actions, skipsWaits: true, ...(isCut && { lasting: undefined }) };
-    for (const few of withFewRounds(cut)) {
-      await this.tryChange(few);
-      if (this.storm !== storm) break;
-    }
-    if (this.storm === storm) await this.tryChange(cut);
-    this.tried.clear();
+    if (actions.length < storm.actions.length)
+      await this.tryChange({ actions, skipsWaits: true, lasting: undefined });
   }
 
   /** Delta debugging: removes halves, quarters and then single faults, each with the waits before it. */
@@ -177,7 +188,9 @@ class Shrinker {
       await this.tryChange({ lasting: undefined });
     for (let at = this.storm.actions.length - 1; at >= 0; at--) {
       const { actions } = this.storm;
-      if (isCandidate(actions[at]!)) await this.tryChange({ actions: actions.toSpliced(at, 1) });
+      const action = actions[at];
+      if (action && isCandidate(action))
+        await this.tryChange({ actions: withoutStep(actions, at) });
     }
   }
 
@@ -245,6 +258,21 @@ class Shrinker {
     this.isInterrupted = trial?.result.interrupted ?? false;
     return trial;
   }
+}
+
+function isFault({ kind }: StormAction): boolean {
+  return kind !== undefined;
+}
+
+/** A fault goes with the steps that place it and heal it. The steps that place it go together, too. */
+function withoutStep(actions: readonly StormAction[], gone: number): StormAction[] {
+  const { link, step, kind } = actions[gone]!;
+  const isOfLink = (action: StormAction) =>
+    link !== undefined && action.link === link && (kind !== undefined || !isFault(action));
+  const heals = (action: StormAction) => step.as !== undefined && action.step.heal === step.as;
+  return actions
+    .filter((action, at) => at !== gone && !isOfLink(action) && !heals(action))
+    .map((action) => (link && action.link === link ? { ...action, link: undefined } : action));
 }
 
 function keyOf({ actions, lasting, ...others }: Storm): string {

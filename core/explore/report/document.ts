@@ -199,7 +199,9 @@ function stepsText({ faults, isMinimal = true }: Finding): string {
 }
 
 function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
-  const { states, transitions, kinds, pairs } = coverage;
+  const { states, transitions, kinds, pairs, points = {} } = coverage;
+  const hits = (role: string): Counts =>
+    Object.fromEntries(Object.entries(points[role] ?? {}).map(([name, { hit }]) => [name, hit]));
   const names = (counts: Counts, isReached: boolean) =>
     Object.keys(counts).filter((name) => counts[name]! > 0 === isReached);
   const share = (counts: Counts) =>
@@ -209,7 +211,16 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
       .map((name) => `${name} (${counts[name]})`)
       .join(', ');
   const roles = Object.keys(states);
-  const rows = roles.map((role) => [role, share(states[role]!), share(transitions[role] ?? {})]);
+  const withPoints = roles.filter((role) => points[role]);
+  const rows = roles.map((role) => [
+    role,
+    share(states[role]!),
+    share(transitions[role] ?? {}),
+    ...(withPoints.length === 0 ? [] : [points[role] ? share(hits(role)) : '']),
+  ]);
+  const ofPoints = (text: (counts: Counts) => string) =>
+    withPoints.map((role) => [`points of ${role}`, text(hits(role))] as const);
+  const neverHit = (counts: Counts) => names(counts, false).sort().join(', ');
   const missed = roles.map((role) => {
     const never = names(states[role]!, false);
     // Omit transitions to or from an unreached state, since the state itself is already listed.
@@ -222,13 +233,17 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
     (role) => [role, counted({ ...states[role], ...transitions[role] })] as const,
   );
   const table = {
-    head: ['', 'states', 'transitions'],
+    head: ['', 'states', 'transitions', ...(withPoints.length > 0 ? ['points hit'] : [])],
     rows: rows.map((row) => row.map((text) => ({ text }))),
   };
   const text = `${share(kinds)} kinds of faults were injected, in ${pluralize(Object.keys(pairs).length, 'pair')} of fault and state.`;
   return {
     overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
-    missed: pairsBlock([...missed, ['faults', names(kinds, false).join(', ')]]),
-    reached: pairsBlock([...reached, ['faults', counted(kinds)]]),
+    missed: pairsBlock([
+      ...missed,
+      ...ofPoints(neverHit),
+      ['faults', names(kinds, false).join(', ')],
+    ]),
+    reached: pairsBlock([...reached, ...ofPoints(counted), ['faults', counted(kinds)]]),
   };
 }

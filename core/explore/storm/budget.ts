@@ -3,12 +3,7 @@
 import type { Quantifier, Selector } from '../../plugin/checks/selector.ts';
 import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
 import { parseDuration } from '../../plugin/values/duration.ts';
-import {
-  HEAL_EVERYTHING_ACTION,
-  RESTART_DAEMONS_ACTION,
-  type Storm,
-  type Victim,
-} from './storm.ts';
+import { RESTART_DAEMONS_ACTION, type Storm, type Victim } from './storm.ts';
 
 /** The assumed time from a daemon's start command until it serves again. */
 const START_MICROS = 15_000_000;
@@ -27,11 +22,9 @@ export function isWithinBudget(
 ): boolean {
   const fits = (victims: readonly Victim[]) =>
     spare.every((selector) => isSpared(selector, victims, cluster));
-  let downtimes: Downtime[] = [];
+  const downtimes: Downtime[] = [];
   let now = 0;
-  for (const [at, { step, victims, round, phase }] of actions.entries()) {
-    // A round ends with a check that all daemons are back.
-    if (round && phase && actions[at - 1]?.step === HEAL_EVERYTHING_ACTION.step) downtimes = [];
+  for (const { step, victims, isUntimed } of actions) {
     now += parseMicrosOrZero(step.wait);
     if (step === RESTART_DAEMONS_ACTION.step) {
       for (const downtime of downtimes.filter(({ faultEndsAt }) => faultEndsAt < now))
@@ -39,7 +32,7 @@ export function isWithinBudget(
     }
     if (!victims) continue;
     // Treat a fault as never ending if its times are not known in advance.
-    const isTimed = !(step.before || step.after || round);
+    const isTimed = !(step.before || step.after || isUntimed);
     const faultEndsAt = isTimed ? now + parseMicrosOrZero(step.for) : Infinity;
     downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
     if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))

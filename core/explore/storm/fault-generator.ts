@@ -9,7 +9,6 @@ import { areBuiltIn, STEP_KEYS } from '../../plugin/loading/reserved.ts';
 import type { Nemesis } from '../../scenario/nemesis.ts';
 import { BLACKOUT_FAULT, drawBlackout } from './blackout.ts';
 import { parseMicrosOrZero } from './budget.ts';
-import { CALL_FAULTS, drawAtUse } from './call-faults.ts';
 import {
   createWaitAction,
   formatStormDuration,
@@ -71,14 +70,9 @@ export class FaultGenerator {
     );
   }
 
-  /** Returns a generator for targets whose calls are known, with the faults and commands of only some plugins. */
-  aimedAt(
-    targets: FaultTargets,
-    rules: KindRules,
-    isKept: (plugin: string) => boolean,
-  ): FaultGenerator {
-    const { registry } = this;
-    const kinds = [...this.kinds, ...CALL_FAULTS.filter((kind) => isAllowed(kind, rules))];
+  /** Returns a generator for other targets, with the faults and commands of only some plugins. */
+  aimedAt(targets: FaultTargets, isKept: (plugin: string) => boolean): FaultGenerator {
+    const { registry, kinds } = this;
     const commands = this.commands.filter(({ plugin }) => isKept(plugin));
     const except = [...registry.faults].flatMap(([kind, { plugin }]) =>
       isKept(plugin) ? [] : kind,
@@ -114,9 +108,7 @@ export class FaultGenerator {
         definition.draw
           ? definition.draw(faultRandom)
           : drawFromExample(definition, faultRandom, roles);
-      const options = draw
-        ? draw(faultRandom)
-        : (drawAtUse(kind, targets.roles, preferred, faultRandom) ?? drawOwn());
+      const options = draw ? draw(faultRandom) : drawOwn();
       if (!options) return undefined;
       const lasts = faultLasts(definition) && { for: drawDuration(random) };
       const step = { fault: kind, ...options, ...lasts, [IF_POSSIBLE]: true };
@@ -266,7 +258,7 @@ export class FaultGenerator {
   }
 }
 
-function isAllowed(kind: string, { kinds, except }: KindRules): boolean {
+export function isAllowed(kind: string, { kinds, except }: KindRules): boolean {
   return (kinds?.includes(kind) ?? true) && !except?.includes(kind);
 }
 

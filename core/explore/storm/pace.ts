@@ -1,8 +1,10 @@
-/** Measures how fast a user's own service reacts, so that rounds of faults wait no longer than it needs. */
+/** Measures how fast a user's own service reacts, so that its storms wait no longer than it needs. */
 
+import type { RandomStream } from '../../kernel/random.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';
-import type { EventAfterStep, RunCoverage } from '../../scenario/run/coverage.ts';
-import { hitsLeader, untilState } from './fault-generator.ts';
+import type { RunCoverage } from '../../scenario/run/coverage.ts';
+import { WORKLOAD_KIND } from '../../scenario/run/workloads/operations.ts';
+import { hitsLeader, untilEvent, untilState } from './fault-generator.ts';
 import { createWaitAction, type StormAction } from './storm.ts';
 import type { TargetRole } from './storm-random.ts';
 
@@ -11,8 +13,6 @@ export interface Pace {
   readonly failoverMs: number;
   /** The longest time between two answers to clients without a fault. Undefined if there are no clients. */
   readonly answerMs: number | undefined;
-  /** The changes of state and other events of the daemons during a failover. */
-  readonly moments: readonly EventAfterStep[];
 }
 
 /** Assumed if the service survives no loss, or nothing shows when it has got over one. */
@@ -22,6 +22,27 @@ const MIN_FAILOVER_MS = 200;
 const MAX_ELECTION_MS = 60_000;
 /** Without a leader there is no event to wait for, so the whole time is simulated. */
 const MAX_OUTAGE_MS = 15_000;
+
+/** The built-in roles are not measured. Most of their time-outs are shorter than this. */
+const BUILT_IN_PACE: Pace = { failoverMs: 20_000, answerMs: undefined };
+
+export function paceOf({ own }: { readonly own?: { readonly pace: Pace } | undefined }): Pace {
+  return own?.pace ?? BUILT_IN_PACE;
+}
+
+/** Draws a time in ms from `min` to `max` failovers, rounded to two significant digits. */
+export function drawFailovers(pace: Pace, min: number, max: number, random: RandomStream): number {
+  const ms = (pace.failoverMs * random.int(min * 1_000, max * 1_000)) / 1_000;
+  return Math.max(1, Math.round(Number(ms.toPrecision(2))));
+}
+
+/** Waits until clients have had so many answers, or for a moment if there are no clients. */
+export function untilAnswers({ answerMs, failoverMs }: Pace, count: number): StormAction {
+  if (answerMs === undefined) return createWaitAction(Math.round(failoverMs / 4));
+  const times = count > 1 && { times: `at least ${count}` };
+  const answers = { event: WORKLOAD_KIND.ended, end: 'acknowledged', ...times };
+  return { step: untilEvent(answers, failoverMs + count * answerMs) };
+}
 
 /** Returns the steps of one failover of the role, or none. Prefers a pause, which only a time-out can detect. */
 export function failoverActions(
@@ -56,7 +77,6 @@ export function readPace(
   return {
     failoverMs: Math.max(MIN_FAILOVER_MS, elected?.delayMs ?? endedMs ?? USUAL_FAILOVER_MS),
     answerMs: longestMs(calm, 'longest-gap'),
-    moments,
   };
 }
 

@@ -1,17 +1,12 @@
 /** Builds one round of faults from steps that name their victims by state, and wait at the service's own pace. */
 
 import type { RandomStream } from '../../kernel/random.ts';
-import { EVENT_KIND } from '../../machine/kinds.ts';
 import type { FaultRandom } from '../../plugin/declarations/storms.ts';
-import { formatDuration } from '../../plugin/values/duration.ts';
-import { WORKLOAD_KIND } from '../../scenario/run/workloads/operations.ts';
 import type { OwnRole, ScenarioUnderTest } from '../subject.ts';
-import { callOptions, hasSession, SESSION_FAULT } from './call-faults.ts';
-import { untilEvent, untilState, withTrigger } from './fault-generator.ts';
-import type { Pace } from './pace.ts';
-import { type Peer, type RoleCall, type RoleUse, systemOf } from './role-use.ts';
+import { untilState } from './fault-generator.ts';
+import { drawFailovers, type Pace, untilAnswers } from './pace.ts';
+import { type RoleUse, systemOf } from './role-use.ts';
 import {
-  CHECK_NAMES,
   createWaitAction,
   HEAL_EVERYTHING_ACTION,
   type Plain,
@@ -30,17 +25,6 @@ const ANY_LOSS: readonly Loss[] = ['cut-off', 'cut-off', 'partition', 'pause', '
 /** One failover was measured. Another takes longer if its time-outs are random, or if an election has no winner. */
 const MAX_FAILOVERS = 2.5;
 const OFF_MS = 100;
-/** Most are in the middle of a change of a file: before a write, the file may just have been emptied. */
-const CRASH_POINTS = [
-  ['before', 'write'],
-  ['before', 'write'],
-  ['before', 'write'],
-  ['after', 'write'],
-  ['before', 'fsync'],
-  ['after', 'fsync'],
-  ['before', 'rename'],
-  ['after', 'send'],
-] as const;
 
 export class Round {
   readonly actions: StormAction[] = [];
@@ -50,8 +34,6 @@ export class Round {
   readonly follower: PreferredTarget;
   readonly followers: PreferredTarget;
   readonly all: PreferredTarget;
-  /** One daemon, by its host. */
-  readonly one: PreferredTarget;
 
   constructor(
     private readonly subject: ScenarioUnderTest,
@@ -71,7 +53,6 @@ export class Round {
     this.follower =
       following.length > 0 ? { role, state: random.pick(following) } : { role, host: second };
     this.followers = { ...this.follower, count: 'each' };
-    this.one = { role, host: first };
     this.all = { role, count: 'each' };
   }
 
@@ -91,10 +72,8 @@ export class Round {
     return this.random.chance(percent * 10_000);
   }
 
-  /** Draws a time from `min` to `max` failovers, rounded to two significant digits. */
-  drawMs(min: number, max: number): number {
-    const ms = (this.pace.failoverMs * this.random.int(min * 1_000, max * 1_000)) / 1_000;
-    return Math.max(1, Math.round(Number(ms.toPrecision(2))));
+  drawMs(minFailovers: number, maxFailovers: number): number {
+    return drawFailovers(this.pace, minFailovers, maxFailovers, this.random);
   }
 
   wait(minFailovers: number, maxFailovers: number): void {
@@ -102,30 +81,12 @@ export class Round {
   }
 
   untilAnswers(min: number, max = min): void {
-    const { answerMs, failoverMs } = this.pace;
-    if (answerMs === undefined) return this.wait(0, 0.5);
-    const count = this.random.int(min, max);
-    const times = count > 1 && { times: `at least ${count}` };
-    const answers = { event: WORKLOAD_KIND.ended, end: 'acknowledged', ...times };
-    this.actions.push({ step: untilEvent(answers, failoverMs + count * answerMs) });
+    this.actions.push(untilAnswers(this.pace, this.random.int(min, max)));
   }
 
   untilElected(): void {
     if (this.leader.state === undefined) return this.wait(0.5, 1.5);
-    this.actions.push({ step: untilState(this.leader, this.longestFailoverMs) });
-  }
-
-  /** Waits for something that a daemon does during a failover. Returns that daemon, as far as its state names it. */
-  untilMoment(): PreferredTarget {
-    const { moments } = this.pace;
-    if (moments.length === 0) {
-      this.wait(0, 1);
-      return this.successor;
-    }
-    const { event, role, state, from } = this.random.pick(moments);
-    const wait = state === undefined ? { event } : { event, role, state };
-    this.actions.push({ step: untilEvent(wait, this.longestFailoverMs) });
-    return { role, state: state ?? from, count: 'any' };
+    this.actions.push({ step: untilState(this.leader, MAX_FAILOVERS * this.pace.failoverMs) });
   }
 
   /** Injects a fault that lasts until it is healed, unless the rules of the storms forbid its kind. */
@@ -146,50 +107,6 @@ export class Round {
     const { generator, registry } = this.subject;
     const kinds = generator.pickKinds(this.random).filter((kind) => registry.faults.has(kind));
     if (kinds.length > 0) this.inject(kinds[0]!, target);
-  }
-
-  /** Ends a daemon inside its host, at one of its next system calls or events, and waits for that. */
-  crashAt(kind: Loss, target: PreferredTarget): void {
-    const { random, pace } = this;
-    const events = pace.moments
-      .filter(({ role, state }) => role === this.target.role && !state)
-      .map(({ event }) => ({ event }));
-    const [when, call] = random.pick(
-      CRASH_POINTS.filter(([, name]) => name === 'send' || this.use.diskCalls.includes(name)),
-    );
-    const place = events.length > 0 && this.chance(20) ? random.pick(events) : { call };
-    this.arm(kind, target, { [when]: { ...place, nth: random.pick([1, 1, 2, 3]) } });
-  }
-
-  /** Cuts the power while a daemon's next write is on its way to the disk. */
-  tearWrite(target: PreferredTarget): void {
-    const syncs = this.use.diskCalls.includes('fsync');
-    const trigger = syncs ? { before: { call: 'fsync' } } : { after: { call: 'write' } };
-    this.arm('power-off', target, { torn: true, ...trigger });
-  }
-
-  stopAtEvent(kind: Loss, target: PreferredTarget): void {
-    this.arm(kind, target, { after: { event: this.random.pick(this.use.events) } });
-  }
-
-  /** Sets a fault at the daemon's next such call, and waits for it. `provoke` adds the steps that lead to the call. */
-  atCall(kind: string, target: PreferredTarget, call: RoleCall, provoke?: () => void): void {
-    const armed = this.fault(kind, target, (random) => ({
-      ...random.process(this.target.role),
-      ...callOptions(call),
-    }));
-    this.untilFired(armed, provoke);
-  }
-
-  /** Ends the daemon's session, or the daemon if it has none. */
-  expire(target: PreferredTarget): void {
-    if (hasSession(this.use)) this.inject(SESSION_FAULT, target);
-    else this.lose(target, ['kill']);
-  }
-
-  cutFromPeer(target: PreferredTarget, { role, ports }: Peer): void {
-    const hosts = this.hostsOf((name) => name === role);
-    this.inject('partition', target, (random) => ({ between: [random.host(), hosts], ports }));
   }
 
   lose(target: PreferredTarget, ways: readonly Loss[] = ANY_LOSS): void {
@@ -230,32 +147,6 @@ export class Round {
     this.actions.push(HEAL_EVERYTHING_ACTION);
   }
 
-  /** Ends the round with a cluster that is whole again, so that the next one starts afresh. */
-  end(): void {
-    const { isWhole, nemesis } = this.subject;
-    if (this.actions.at(-1) !== HEAL_EVERYTHING_ACTION) this.heal();
-    if (!isWhole) return this.wait(1, 2);
-    const within = formatDuration(nemesis.within);
-    const step = { name: CHECK_NAMES['after-healing'], expect: { cluster: 'whole' }, within };
-    this.actions.push({ step, phase: 'after-healing' });
-  }
-
-  private get longestFailoverMs(): number {
-    return MAX_FAILOVERS * this.pace.failoverMs;
-  }
-
-  private arm(kind: Loss, target: PreferredTarget, trigger: Plain): void {
-    this.untilFired(this.fault(kind, target).flatMap((fault) => withTrigger(fault, trigger) ?? []));
-  }
-
-  private untilFired(armed: readonly StormAction[], provoke?: () => void): void {
-    if (armed.length === 0) return;
-    const withinMs = this.pace.failoverMs + 3 * (this.pace.answerMs ?? 0);
-    this.actions.push(...armed);
-    provoke?.();
-    this.actions.push({ step: untilEvent({ event: EVENT_KIND.fired }, withinMs) });
-  }
-
   private hostsOf(isWanted: (role: string) => boolean): string[] {
     const { hosts } = this.subject.cluster;
     return hosts.filter(({ roles }) => roles.some(isWanted)).map(({ name }) => name);
@@ -277,6 +168,6 @@ export class Round {
       generator.kinds.includes(kind) && generator.fault(kind, this.random, target, draw);
     if (!fault) return [];
     const { for: _, ...step } = fault.step;
-    return [{ ...fault, step }];
+    return [{ ...fault, step, isUntimed: true }];
   }
 }

@@ -56,9 +56,9 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
     storm.idle?.includes(handle) ? [] : { handle },
   );
   const served = (since?: string) => allServedChecks(clients, since);
-  const steps: Plain[] = actions.map(({ step, phase, round }) => {
+  const steps: Plain[] = actions.map(({ step, phase }) => {
     if (phase === 'before-faults' && !step.expect) return { ...step, expect: served(), within };
-    return phase && round ? { ...step, within } : step;
+    return step;
   });
   /** The index of a step -> its phase. */
   const phases = new Map(actions.map(({ phase }, at) => [at, phase]));
@@ -86,7 +86,7 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest) {
     if (skipsWaits) return;
     const recovery = { after, within, as, also, ...(!isTwice && { since: begun }) };
     for (const part of clientsRecoverSteps(clients, { ...recovery, name: CHECK_NAMES[phase] }))
-      add(phase, part);
+      add(phase, part.wait ? { ...part, wait: storm.paced?.[after] ?? part.wait } : part);
   };
   const heal = () => expectRecovery({ heal: 'everything' }, 'after-healing');
   const audit = (all: readonly Plain[]) => steps.push(...all.map((step) => ({ ...step, within })));

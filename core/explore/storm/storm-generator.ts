@@ -3,15 +3,18 @@
  * earlier one reaches the same states, and can inject a fault in the least covered of them.
  */
 
-import type { RandomStream } from '../../kernel/random.ts';
+import { RandomStream } from '../../kernel/random.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
 import type { EventAfterStep, RunCoverage } from '../../scenario/run/coverage.ts';
-import type { ScenarioUnderTest } from '../subject.ts';
+import { Chains } from '../chain/chains.ts';
+import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { isWithinBudget } from './budget.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
-import { drawRounds } from './rounds.ts';
+import { drawFailovers, untilAnswers } from './pace.ts';
+import { Rounds } from './rounds.ts';
 import {
   CHECK_NAMES,
+  createWaitAction,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
   IF_POSSIBLE,
@@ -20,8 +23,9 @@ import {
   type Storm,
   type StormAction,
   stormFaults,
-  UNTIL_WRITTEN_ACTION,
+  withoutLongWait,
 } from './storm.ts';
+import { mayHit } from './storm-random.ts';
 
 /** A kind of event at which a fault can be injected, such as the change of a NameNode to `active`. */
 interface InjectionPoint {
@@ -45,8 +49,16 @@ const MAX_DELAY_MS = 120_000;
 const AIMED = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
 /** A loss is seen only if it is read before the next write, so such a storm repeats its fault. */
 const MAX_REPEATS = 4;
-/** For a user's own service, only one storm in so many has long faults. The others have rounds. */
-const LONG_EVERY = 5;
+/** For a user's own service, one storm in so many has long faults. The others are rounds and chains. */
+const LONG_EVERY = 20;
+/** One storm in so many is a round: more if the service stands alone, since it then has few kinds of points. */
+const ROUND_EVERY = { alone: 2, withStorage: 4 };
+/** For built-in roles, every fourth storm is a chain. It lies between those that aim at data. */
+const CHAIN_TURN = { every: 4, at: 2 };
+/** So many rounds and chains in a hundred wait long after healing, and then lose a daemon for good. */
+const LASTING_PERCENT = 10;
+const CALM_MS = 10_000;
+const WARM_UP_ANSWERS = [2, 6] as const;
 
 export class StormGenerator {
   private readonly seen = new Set<string>();
@@ -56,16 +68,34 @@ export class StormGenerator {
   private readonly fixes: Plain[] = [];
   /** For each final (`lasting`) fault, the number of consecutive storms in which the cluster did not survive it. */
   private readonly failures = new Map<StormAction, number>();
+  private readonly chains: Chains;
+  private readonly rounds: Rounds | undefined;
   private drawn = 0;
+  private drawnLong = 0;
 
-  constructor(private readonly subject: ScenarioUnderTest) {}
+  constructor(private readonly subject: ScenarioUnderTest) {
+    this.chains = new Chains(subject);
+    this.rounds = subject.own && new Rounds(subject, subject.own);
+  }
+
+  /** The storm without a fault. The first chains begin with it. */
+  calm(): Storm {
+    const { own, seed } = this.subject;
+    const random = new RandomStream(0, 'calm');
+    const base = { ...this.subject.baseStorm(random), seed };
+    if (!own) return base;
+    const { actions } = warmedUp(base, own, random);
+    const watch = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
+    return { ...base, actions: [...actions, watch], paced: { repair: '1s' } };
+  }
 
   /** Records the coverage of a storm that passed. */
-  learn(storm: Storm, { pairs, transitions, moments }: RunCoverage): void {
+  learn(storm: Storm, { pairs, transitions, moments, points = [] }: RunCoverage): void {
     if (storm.lasting) this.failures.delete(storm.lasting);
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
-    // One of rounds has too many faults to add another.
-    if (storm.trigger || storm.actions.some(({ round }) => round)) return;
+    if (storm.trigger) return;
+    this.chains.learn(storm, points);
+    if (storm.paced || stormFaults(storm).every(isUserAction)) return;
     const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
     let newFeatures = [...pairs, ...transitions.map(String)].filter(isNew).length;
     for (const moment of moments) {
@@ -95,15 +125,11 @@ export class StormGenerator {
   }
 
   next(random: RandomStream, isGuided: boolean): Storm {
-    const { own } = this.subject;
-    const number = ++this.drawn;
-    const rounds = own && number % LONG_EVERY > 0 ? drawRounds(this.subject, own, random) : [];
-    if (rounds.length > 0) {
-      const baseStorm = this.baseStorm(random);
-      // The rounds wait for answers themselves.
-      const before = baseStorm.actions.filter((action) => action !== UNTIL_WRITTEN_ACTION);
-      return { ...baseStorm, actions: [...before, ...rounds] };
-    }
+    const short = this.nextShort(++this.drawn, random);
+    if (short) return short;
+    const number = this.rounds ? ++this.drawnLong : this.drawn;
+    // With only faults at calls, and no call, nothing can be injected.
+    if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
     const aimed = this.aimedAtData(number, random);
     if (aimed && this.isAllowed(aimed)) return aimed;
     for (let draws = 0; draws < MAX_DRAWS; draws++) {
@@ -114,6 +140,45 @@ export class StormGenerator {
       if (this.isAllowed(storm)) return storm;
     }
     return this.subject.baseStorm(random);
+  }
+
+  /** Draws a round or a chain, if it is the turn of one and the rules allow one. */
+  private nextShort(number: number, random: RandomStream): Storm | undefined {
+    const { own, generator } = this.subject;
+    const isLong = own ? number % LONG_EVERY === 0 : number % CHAIN_TURN.every !== CHAIN_TURN.at;
+    if (isLong && generator.kinds.length > 0) return undefined;
+    const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
+    const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
+    const [round, chain] = [() => this.round(random), () => this.chains.next(random)];
+    for (const draw of isRound ? [round, chain] : [chain, round]) {
+      for (let draws = 0; draws < MAX_DRAWS; draws++) {
+        const storm = draw();
+        if (storm && this.isAllowed(storm)) return this.withEnd(storm, random);
+      }
+    }
+    return undefined;
+  }
+
+  private round(random: RandomStream): Storm | undefined {
+    if (!this.rounds) return undefined;
+    const base = warmedUp(this.baseStorm(random), this.subject.own!, random);
+    return { ...base, actions: [...base.actions, ...this.rounds.next(random)] };
+  }
+
+  /** Lets a round or a chain end at the pace of the user's service. Only clients show that it has really returned. */
+  private withEnd(storm: Storm, random: RandomStream): Storm {
+    const { own } = this.subject;
+    if (own?.pace.answerMs === undefined) return { ...storm, paced: {} };
+    const time = (min: number, max: number) =>
+      formatStormDuration(drawFailovers(own.pace, min, max, random));
+    const losses = this.losses.filter(({ victims }) =>
+      own.roles.some((role) => mayHit(victims![0]!, role)),
+    );
+    if (losses.length > 0 && random.int(1, 100) <= LASTING_PERCENT) {
+      const longer = { ...storm, lasting: random.pick(losses), paced: { fault: time(1.3, 1.8) } };
+      if (this.isAllowed(longer)) return longer;
+    }
+    return { ...storm, paced: { repair: time(0.3, 1) } };
   }
 
   private isAllowed(storm: Storm): boolean {
@@ -246,6 +311,13 @@ export class StormGenerator {
   private get losses(): StormAction[] {
     return this.subject.lasting.filter((action) => (this.failures.get(action) ?? 0) < MAX_FAILURES);
   }
+}
+
+/** Clients first write something that can be lost. That takes a few answers, and not the usual long wait. */
+function warmedUp(storm: Storm, { pace }: OwnService, random: RandomStream): Storm {
+  const { actions } = withoutLongWait(storm);
+  const answers = untilAnswers(pace, random.int(...WARM_UP_ANSWERS));
+  return { ...storm, actions: [...actions, { ...answers, isOwn: true }] };
 }
 
 /** Returns the 1-based number of the action that precedes this event. */

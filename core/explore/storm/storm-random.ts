@@ -49,6 +49,11 @@ export function mayHit(victim: Victim, { role, hosts }: TargetRole): boolean {
   return (victim.role ?? role) === role && victim.hosts.some((host) => hosts.includes(host));
 }
 
+export function mayBeHit({ hosts, role }: Victim, targets: FaultTargets): boolean {
+  const allowed = role ? targets.roles.find((one) => one.role === role)?.hosts : targets.hosts;
+  return hosts.every((host) => allowed?.includes(host));
+}
+
 /** Thrown when a fault needs a victim, but every candidate is off limits. */
 export class NoTargetError extends Error {}
 

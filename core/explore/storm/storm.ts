@@ -23,6 +23,8 @@ export interface Storm {
   /** Workloads that the shrinker disabled, since the failure reproduces without them. */
   readonly idle?: readonly string[];
   readonly skipsAudits?: boolean;
+  /** Set for a round or a chain. A wait that it has replaces the usual one before that check of a recovery. */
+  readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
   /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */
   readonly skipsWaits?: boolean;
   /** A shorter limit for a recovery, with which the shrinker tries its candidates. No finding has it. */
@@ -45,8 +47,10 @@ export interface StormAction {
   readonly isOwn?: boolean;
   /** Set if the step checks that the service works. */
   readonly phase?: Phase | undefined;
-  /** In a storm of rounds: the number of the step's round, from 1. */
-  readonly round?: number;
+  /** The steps that put one fault of a chain at its point share this object. */
+  readonly link?: Readonly<Record<'role' | 'point' | 'host', string>> | undefined;
+  /** True for a fault that lasts until a step heals it, whenever that is. */
+  readonly isUntimed?: boolean;
   readonly victims?: readonly Victim[];
   readonly audit?: Plain | undefined;
   readonly undo?: Plain | undefined;
@@ -70,6 +74,10 @@ export const RESTART_DAEMONS_ACTION: StormAction = { step: { heal: 'daemons' } }
 export const HEAL_EVERYTHING_ACTION: StormAction = { step: { heal: 'everything' } };
 /** A history without a write does not pass, so even slow clients get the time for one before the first fault. */
 export const UNTIL_WRITTEN_ACTION: StormAction = { step: { wait: '30s' }, isOwn: true };
+
+export function withoutLongWait(storm: Storm): Storm {
+  return withoutActions(storm, (action) => action === UNTIL_WRITTEN_ACTION);
+}
 
 export function createWaitAction(ms: number): StormAction {
   return { step: { wait: formatStormDuration(ms) } };

@@ -29,8 +29,7 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
   const accept = readExemptions(map, 'cause', 'hdfs-ha/stale-read', scope, 'accept').map(
     ({ name, because }) => ({ cause: name.text, because }),
   );
-  const isLimited = entries.some(({ key }) => key === 'faults');
-  return values && { ...values, accept, ...(isLimited && { faultsInAllRounds: values.faults }) };
+  return values && { ...values, accept };
 }
 
 function checkKind(node: SourceNode, scope: Scope): void {

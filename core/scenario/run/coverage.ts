@@ -7,6 +7,7 @@ import { faultLasts } from '../../plugin/declarations/define.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import type { Step } from '../model.ts';
 import type { Footprint } from './footprints.ts';
+import type { Point } from './point.ts';
 import type { FaultRecord, FaultState } from './view/fault-state.ts';
 
 /** The implicit states of a process: before it first reports a state, and after it exits. */
@@ -30,6 +31,8 @@ export interface RunCoverage {
   readonly choices: readonly { step: string; selector: string; hosts: readonly string[] }[];
   /** Set with `keepFootprints`. */
   readonly footprints?: readonly Footprint[];
+  /** Set with `keepPoints`. */
+  readonly points?: readonly Point[];
 }
 
 export interface EventAfterStep {

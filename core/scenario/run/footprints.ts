@@ -1,15 +1,15 @@
 /** What each program of a run has touched, on all hosts together. `explore` puts its faults there. */
 
 import type { Coordinator } from '../../kernel/coordinator.ts';
-import type { AuditRecord, CallUse, ProgramUse } from '../../machine/audit.ts';
+import type { AuditRecord, ProgramUse } from '../../machine/audit.ts';
+import type { HostCallsRecord } from '../../machine/host-calls.ts';
+import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import { groupBy, unique } from '../../util/lists.ts';
 import { askHost } from './failure/log-quote.ts';
 
 export interface Footprint {
   readonly program: string;
-  /** The system calls that change a disk. Times are those of the last use on a host. */
-  readonly diskCalls: readonly (readonly [call: string, time: number])[];
-  readonly calls: readonly CallUse[];
+  readonly changesDisk: boolean;
   readonly listensOn: readonly number[];
   readonly connectsTo: readonly number[];
 }
@@ -26,12 +26,20 @@ export async function readFootprints(
   return groupBy(uses, ({ program }) => program).map(joinHosts);
 }
 
+export async function readHostCalls(coordinator: Coordinator, hosts: readonly HostPlan[]) {
+  const records: (HostCallsRecord & { name: string })[] = [];
+  for (const { name, index } of hosts) {
+    const [record] = await askHost<HostCallsRecord>(coordinator, index, { kind: 'calls' });
+    records.push({ name, calls: [], listeners: [], ...record });
+  }
+  return records;
+}
+
 function joinHosts(uses: readonly ProgramUse[]): Footprint {
   const addresses = uses.flatMap(({ connections }) => connections);
   return {
     program: uses[0]!.program,
-    diskCalls: uses.flatMap(({ diskCalls }) => diskCalls),
-    calls: uses.flatMap(({ calls }) => calls),
+    changesDisk: uses.some(({ changesDisk }) => changesDisk),
     listensOn: unique(uses.flatMap(({ listensOn }) => listensOn)),
     connectsTo: unique(addresses.map(([address]) => Number(address.split(':').at(-1)))),
   };

@@ -68,6 +68,7 @@ export async function buildMachines(
       },
       network,
       programs: sharedPrograms ?? programsOf(registry, spec),
+      keepsCalls: host.roles.some((role) => spec.recordedRoles?.includes(role)),
       services: registry.plugins.flatMap((plugin) => plugin.services ?? []),
     };
     const trees = systemd ? [...image, unitFiles(systemd, host, registry)] : image;
@@ -179,7 +180,7 @@ function prefixPaths(directory: string, tree: FileTree): FileTree {
 
 function programsOf(
   registry: Registry,
-  { cluster }: RunSpecification,
+  { cluster, recordedRoles }: RunSpecification,
 ): ReadonlyMap<string, Program> {
   const programs = new Map<string, Program>();
   const { plugins } = registry;
@@ -197,7 +198,8 @@ function programsOf(
     const { jvm = true, startup = ROLE_STARTUP } = definition;
     const fresh = freshDefinitionFactory(plugins, 'roles', definition);
     const main: Program['main'] = (sys, args) => fresh().main(sys, args);
-    const keepsCallSites = !areBuiltIn([plugin]);
+    // A search cannot afford the stacks. It runs each finding again without recording.
+    const keepsCallSites = !areBuiltIn([plugin]) && !recordedRoles;
     programs.set(name, {
       name,
       kind: 'role',

@@ -6,6 +6,7 @@ import type { PluginSource } from '../../plugin/loading/plugin-source.ts';
 import type { StepResult } from '../result.ts';
 import type { InteractiveClient } from './live/interactive-client.ts';
 import type { ExternalPeers } from './live/serving.ts';
+import type { PointsRequest } from './point.ts';
 import type { ReadTracker } from './view/reads.ts';
 
 export interface RunOptions {
@@ -27,8 +28,10 @@ export interface RunOptions {
   readonly keepChart?: boolean;
   /** Adds the coverage of the run to the report: its states, transitions and faults. */
   readonly keepReach?: boolean;
-  /** Adds what each program has written and called to that coverage. */
+  /** Adds what each program has used to that coverage. */
   readonly keepFootprints?: boolean;
+  /** Adds these points to that coverage, if the run passes. */
+  readonly keepPoints?: PointsRequest;
   /** Adds the last warnings of all logs to the result of a failed run. */
   readonly keepWarnings?: boolean;
   /** Lists the daemons that end by themselves with an error. */

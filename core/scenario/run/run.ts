@@ -49,14 +49,16 @@ export async function runScenario(
   const progress = new ProgressBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
-  const { result, reader, errors, footprints, course } = await simulate(scenario, run);
+  const { result, reader, errors, footprints, points, course } = await simulate(scenario, run);
   const shared = options.executor === 'inline' ? findSharedProperties() : [];
   if (options.executor === 'inline') setHostsOfThread(undefined);
   return {
     result: withMistakes(result, shared, scenario),
     trace: options.keepTrace ? reader.trace : [],
     chart: options.keepChart ? reader.chart() : undefined,
-    reach: options.keepReach ? { ...reader.reach(), ...(footprints && { footprints }) } : undefined,
+    reach: options.keepReach
+      ? { ...reader.reach(), ...(footprints && { footprints }), ...(points && { points }) }
+      : undefined,
     errors,
     course,
   };

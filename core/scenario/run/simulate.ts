@@ -26,11 +26,12 @@ import { applyExpectedFailure, NO_STEPS } from './checks/expected-failure.ts';
 import { GOALS_PATH, sometimesFailure } from './checks/final-checks.ts';
 import { watchInvariants } from './checks/invariants.ts';
 import { begunSteps, type RunCourse, spentLimits } from './course.ts';
+import { isCoverageKind } from './coverage.ts';
 import { withAwaitedTimeOuts } from './failure/awaited-time-outs.ts';
 import { explainFailure } from './failure/failure.ts';
 import { lastWarnings, loggedErrors } from './failure/log-quote.ts';
 import { explainWaits } from './failure/waits.ts';
-import { type Footprint, readFootprints } from './footprints.ts';
+import { type Footprint, readFootprints, readHostCalls } from './footprints.ts';
 import { InteractiveSession } from './live/interactive-session.ts';
 import { RunInspector } from './live/run-inspector.ts';
 import {
@@ -44,6 +45,8 @@ import { loadClusterRegistry, networkOptionsFor } from './machines.ts';
 import { collectMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import type { FailureDraft } from './outcome.ts';
+import type { Point } from './point.ts';
+import { readPoints } from './read-points.ts';
 import { createRunSpecification, type RunSpecification } from './specification.ts';
 import { TimelineHost } from './timeline.ts';
 import { TimelineRunner } from './timeline-runner.ts';
@@ -60,6 +63,7 @@ export interface SimulationResult {
   readonly reader: TraceReader;
   readonly errors?: readonly string[];
   readonly footprints?: readonly Footprint[];
+  readonly points?: readonly Point[] | undefined;
   readonly course?: RunCourse;
 }
 
@@ -82,7 +86,10 @@ export async function simulate(
 ): Promise<SimulationResult> {
   const startedAt = performance.now();
   const { outside } = options;
-  const spec = createRunSpecification(scenario, options.seed, outside?.neighbours);
+  const spec = {
+    ...createRunSpecification(scenario, options.seed, outside?.neighbours),
+    recordedRoles: options.keepPoints?.roles,
+  };
   const registry = await loadClusterRegistry(spec, options.plugins);
   const executor = await makeExecutor(spec, options);
   const hosts = scenario.cluster.hosts.map(({ name }) => name);
@@ -196,9 +203,20 @@ export async function simulate(
       traceEvents: outcome.events,
       virtualTimeMs: outcome.end / 1_000,
     };
+    const points =
+      options.keepPoints && result.passed
+        ? readPoints(options.keepPoints, {
+            registry,
+            hosts: await readHostCalls(coordinator, scenario.cluster.hosts),
+            trace: outcome.log.merged(isCoverageKind),
+            steps: runner.steps,
+            lookaheadUs: spec.lookahead,
+          })
+        : undefined;
     return {
       result,
       reader,
+      points,
       ...(options.keepErrors && { errors: await loggedErrors(coordinator, lanes) }),
       ...(options.keepFootprints && { footprints: await readFootprints(coordinator, lanes) }),
       ...(options.keepCourse && {

@@ -11,6 +11,8 @@ export interface RunSpecification {
   readonly lookahead: number;
   /** Proxy hosts that stand in for external programs. Empty in a normal run. */
   readonly outside: readonly OutsidePlan[];
+  /** The hosts of these roles record every call. */
+  readonly recordedRoles?: readonly string[] | undefined;
 }
 
 /** The maximum look-ahead, which bounds the delay before the timeline observes a host's event. */

@@ -1,0 +1,167 @@
+/**
+ * Remembers the points of the storms that passed, and chooses where the next chain adds its fault: first the fault and
+ * the role, then the point, and then one of the ways to it. Each time it takes what was tried least.
+ */
+
+import type { RandomStream } from '../../kernel/random.ts';
+import type { Point } from '../../scenario/run/point.ts';
+import { getOrCreate } from '../../util/maps.ts';
+import { paceOf } from '../storm/pace.ts';
+import { type Storm, type StormAction, stormFaults } from '../storm/storm.ts';
+import { mayBeHit } from '../storm/storm-random.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { Link, pointName } from './link.ts';
+import { POINT_FAULTS, type PointFault } from './point-faults.ts';
+import { actionsBefore } from './windows.ts';
+
+export const MAX_CHAIN_FAULTS = 4;
+/** Bounds the memory and the time of a choice. The oldest way is forgotten first. */
+const MAX_WAYS = 60;
+/** Recovery code runs rarely, and so has most of the bugs. */
+const RECOVERY_WEIGHT = 1.5;
+const LEADING_ROLE_WEIGHT = 2;
+/** What a longer way costs, in tries: for each fault, and for the time of each failover. */
+const COST = { fault: 0.5, failover: 0.3 };
+
+/** A storm that reaches a point. */
+interface Way {
+  readonly point: Point;
+  readonly storm: Storm;
+  readonly faults: number;
+  /** Equal for two ways after which the service is in the same state, as far as can be seen. */
+  readonly context: string;
+}
+
+/** A point on whichever host, and in whichever state. */
+interface Site {
+  readonly name: string;
+  readonly ways: Map<string, Way>;
+  isRoutine: boolean;
+}
+
+export class Chains {
+  /** By role, and then by name. */
+  private readonly sites = new Map<string, Map<string, Site>>();
+  private readonly tries = new Map(POINT_FAULTS.map((fault) => [fault, new Map<string, number>()]));
+  private readonly triesInSituation = new Map<string, number>();
+  private readonly faults: readonly PointFault[];
+
+  constructor(private readonly subject: ScenarioUnderTest) {
+    this.faults = POINT_FAULTS.filter(({ kinds }) =>
+      kinds.some((kind) => subject.kinds.includes(kind)),
+    );
+  }
+
+  learn(storm: Storm, points: readonly Point[]): void {
+    const most = Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults);
+    for (const point of points) {
+      const before = actionsBefore(storm, point);
+      const faults = drawnFaults(before).length;
+      if (faults >= most) continue;
+      const name = `${point.role} ${pointName(point)}`;
+      const ofRole = getOrCreate(this.sites, point.role, () => new Map<string, Site>());
+      const site = getOrCreate(ofRole, name, () => ({ name, ways: new Map(), isRoutine: false }));
+      site.isRoutine ||= faults === 0;
+      addWay(site, { point, storm, faults, context: contextOf(point, before) });
+    }
+  }
+
+  /** Returns undefined if no point is known, or if the rules forbid the fault that was drawn. */
+  next(random: RandomStream): Storm | undefined {
+    const pairs = this.faults.flatMap((fault) =>
+      [...this.sites].flatMap(([role, sites]) => {
+        const fitting = [...sites.values()].filter((site) => weightOf(fault, site) > 0);
+        return fitting.length > 0 ? { fault, role, fitting } : [];
+      }),
+    );
+    if (pairs.length === 0) return undefined;
+    const turn = (tries: number, weight: number) => (tries + 0.5 + luck(random) / 2) / weight;
+    const { fault, role, fitting } = cheapest(pairs, ({ fault, role }) =>
+      turn(this.triesOf(fault, role), fault.share * this.weightOfRole(role)),
+    );
+    const site = cheapest(fitting, (one) =>
+      turn(this.triesOf(fault, one.name), weightOf(fault, one)),
+    );
+    const ways = [...site.ways.values()].filter(({ point }) => fault.weigh(point) > 0);
+    const way = cheapest(ways, (one) => this.costOf(fault, site, one) + luck(random));
+    for (const key of [role, site.name, ...keysOf(site, way)]) countUp(this.tries.get(fault)!, key);
+    countUp(this.triesInSituation, way.point.situation);
+    return this.extend(way, fault, site, random);
+  }
+
+  private extend({ storm, point }: Way, fault: PointFault, site: Site, random: RandomStream) {
+    const before = actionsBefore(storm, point);
+    const link = new Link(this.subject, before, point, random);
+    fault.add(link, site.isRoutine);
+    const { actions } = link;
+    const { kinds, targets } = this.subject;
+    const isAllowed = drawnFaults(actions.slice(before.length)).every(
+      ({ kind, victims }) =>
+        kinds.includes(kind!) && victims!.every((victim) => mayBeHit(victim, targets)),
+    );
+    if (!isAllowed || drawnFaults(actions).length > MAX_CHAIN_FAULTS) return undefined;
+    return { subject: storm.subject, seed: storm.seed, keys: storm.keys, actions };
+  }
+
+  private costOf(fault: PointFault, site: Site, way: Way): number {
+    const tries = keysOf(site, way).reduce((sum, key) => sum + this.triesOf(fault, key), 0);
+    const inSituation = this.triesInSituation.get(way.point.situation) ?? 0;
+    // This is 0 for states in which no fault has been, and never as much as one try.
+    const familiarity = inSituation / (inSituation + 2);
+    const failovers = way.point.atMs / paceOf(this.subject).failoverMs;
+    return tries + familiarity + COST.fault * way.faults + COST.failover * failovers;
+  }
+
+  private triesOf(fault: PointFault, key: string): number {
+    return this.tries.get(fault)!.get(key) ?? 0;
+  }
+
+  private weightOfRole(role: string): number {
+    const { leads } = this.subject.targets.roles.find((target) => target.role === role)!;
+    return leads === undefined ? 1 : LEADING_ROLE_WEIGHT;
+  }
+}
+
+function drawnFaults(actions: readonly StormAction[]): StormAction[] {
+  return stormFaults({ actions }).filter(({ isOwn }) => !isOwn);
+}
+
+function contextOf(point: Point, before: readonly StormAction[]): string {
+  const { kind, state, previous, situation } = point;
+  const last = before.findLast((action) => action.kind ?? action.step.heal);
+  return [kind, state, previous, situation, last?.kind].join('|');
+}
+
+/** A newer way replaces one that is as long, since it has another seed or other times. */
+function addWay({ ways }: Site, way: Way): void {
+  const known = ways.get(way.context);
+  if (known && known.faults < way.faults) return;
+  ways.delete(way.context);
+  ways.set(way.context, way);
+  if (ways.size <= MAX_WAYS) return;
+  const [oldest] = [...ways].find(([, { faults }]) => faults > 0) ?? [...ways][0]!;
+  ways.delete(oldest);
+}
+
+function keysOf({ name }: Site, { point, context }: Way): string[] {
+  return [`${name}|${point.state}`, `${name}|${context}`];
+}
+
+function weightOf(fault: PointFault, { ways, isRoutine }: Site): number {
+  const best = Math.max(...[...ways.values()].map(({ point }) => fault.weigh(point)));
+  return isRoutine ? best : best * RECOVERY_WEIGHT;
+}
+
+function countUp(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}
+
+/** A number from 0 to 1, which decides between equals. */
+function luck(random: RandomStream): number {
+  return random.int(0, 999) / 1_000;
+}
+
+function cheapest<T>(items: readonly T[], costOf: (item: T) => number): T {
+  const costs = items.map(costOf);
+  return items[costs.indexOf(Math.min(...costs))]!;
+}
