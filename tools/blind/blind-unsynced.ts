@@ -26,9 +26,11 @@ export async function findUnsyncedWrites(
   const [unsynced, synced] = [await open('unsynced'), await open('synced')];
   const search = async (seed: number) => {
     const guide = new StormGenerator(unsynced.subjects[0]!);
-    for (let number = 1; number <= UNSYNCED_AIM.storms; number++) {
-      const storm = guide.next(new RandomStream(seed, `storm/${number}`), false);
-      const { symptom } = await unsynced.run(storm);
+    for (let number = 0; number <= UNSYNCED_AIM.storms; number++) {
+      const random = new RandomStream(seed, `storm/${number}`);
+      const storm = number === 0 ? guide.calm() : guide.next(random, true);
+      const { symptom, reach } = await unsynced.run(storm);
+      if (!symptom) guide.learn(storm, reach!);
       if (symptom && (await synced.run(storm)).result.passed) return number;
     }
     return null;

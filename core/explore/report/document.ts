@@ -31,6 +31,8 @@ import {
 } from '../exploration.ts';
 
 const MAX_RISKS = 3;
+/** The overview names so many points of a role that no fault has hit. The appendix has all. */
+const MAX_POINTS = 4;
 
 export function explorationDocument(exploration: Exploration): ReportDocument {
   const { path, cluster, passed, findings, interrupted, untested, notes, storms, failed } =
@@ -221,6 +223,11 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
   const ofPoints = (text: (counts: Counts) => string) =>
     withPoints.map((role) => [`points of ${role}`, text(hits(role))] as const);
   const neverHit = (counts: Counts) => names(counts, false).sort().join(', ');
+  const fewNeverHit = withPoints.map((role) => {
+    const all = names(hits(role), false).sort();
+    const more = all.length > MAX_POINTS ? [`and ${all.length - MAX_POINTS} more`] : [];
+    return [`never hit in ${role}`, [...all.slice(0, MAX_POINTS), ...more].join(', ')] as const;
+  });
   const missed = roles.map((role) => {
     const never = names(states[role]!, false);
     // Omit transitions to or from an unreached state, since the state itself is already listed.
@@ -238,7 +245,7 @@ function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'rea
   };
   const text = `${share(kinds)} kinds of faults were injected, in ${pluralize(Object.keys(pairs).length, 'pair')} of fault and state.`;
   return {
-    overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
+    overview: [{ text }, ...(rows.length > 0 ? [table] : []), ...pairsBlock(fewNeverHit)],
     missed: pairsBlock([
       ...missed,
       ...ofPoints(neverHit),

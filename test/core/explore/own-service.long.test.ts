@@ -12,7 +12,7 @@ nemesis: { kinds: [partition, clock] }`;
 
 test('a lease by the wall clock is found, shrunk to two faults, and blamed on the former holder', async () => {
   const here = explorer({ 'a.yaml': scenario('wall') });
-  const { findings } = await here.explore('a.yaml', '--bail', '--runs', '20');
+  const { findings } = await here.explore('a.yaml', '--bail', '--runs', '60');
   expect(findings).toMatchObject([{ cause: 'linearizability', isMinimal: true }]);
   const { faults, history, scenario: saved } = findings[0]!;
   expect(faults).toEqual([expect.stringContaining('partition'), expect.stringContaining('behind')]);
@@ -36,8 +36,21 @@ test.each([
 cluster: { extends: ${file}, conf: { pointer.properties: { careful: ${careful} } } }
 nemesis: { kinds: ${kinds} }`;
     const here = explorer({ 'a.yaml': storms(false), 'b.yaml': storms(true) });
-    const { findings } = await here.explore('a.yaml', '--bail', '--runs', '2');
-    expect(findings).toMatchObject([{ isMinimal: true, faults: [expect.stringMatching(fault)] }]);
-    expect(await here.explore('b.yaml', '--runs', '2')).toMatchObject({ code: 0, findings: [] });
+    const { findings } = await here.explore('a.yaml', '--bail', '--runs', '12');
+    expect(findings).toMatchObject([{ isMinimal: true }]);
+    expect(findings[0]!.faults[0]).toMatch(fault);
+    expect(await here.explore('b.yaml', '--runs', '12')).toMatchObject({ code: 0, findings: [] });
   },
 );
+
+test('chains are the same with one job and with three', async () => {
+  const file = JSON.stringify(resolve('test/fixtures/relay/cluster.yaml'));
+  const here = explorer({ 'a.yaml': `{ cluster: ${file}, timeline: [] }` });
+  const withJobs = async (jobs: string) => {
+    const { findings, coverage } = await here.explore('a.yaml', '--runs', '24', '-j', jobs);
+    return { findings, coverage };
+  };
+  const alone = await withJobs('1');
+  expect(alone.coverage.points!.Sender!['rpc/ping']!.hit).toBeGreaterThan(0);
+  expect(await withJobs('3')).toEqual(alone);
+});

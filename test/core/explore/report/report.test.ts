@@ -66,3 +66,12 @@ test('a fix that weakens safety stands apart, with the safe way', async () => {
   expect(text).toMatch(/The safe way: Buy a till.*weaken safety\n.*till\.check/s);
   expect(text).not.toContain('What to change');
 });
+
+test('the report counts the points that were hit, and names those that never were', async () => {
+  const points = { Till: { 'rpc/pay': { seen: 4, hit: 2 }, fsync: { seen: 3, hit: 0 } } };
+  const coverage = { states: { Till: {} }, transitions: {}, kinds: { kill: 1 }, pairs: {}, points };
+  const text = await report('pretty', { coverage });
+  expect(text).toMatch(/points hit\n +Till .* 1 of 2\n/);
+  expect(text).toMatch(/never hit.*Till.* fsync\n/i);
+  expect(await report('markdown', { coverage })).toContain('rpc/pay (2)');
+});

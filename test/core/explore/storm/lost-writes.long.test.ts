@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
 import { StormGenerator } from '../../../../core/explore/storm/storm-generator.ts';
-import { StormRunner, type Trial } from '../../../../core/explore/trial.ts';
+import { StormRunner } from '../../../../core/explore/trial.ts';
 import { RandomStream } from '../../../../core/kernel/random.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
@@ -23,9 +23,11 @@ test.each([
 ])('an early storm fails on the %s store, and passes on the %s one', async (wrong, right) => {
   const trials = await open(wrong);
   const guide = new StormGenerator(trials.subjects[0]!);
-  let trial: Trial | undefined;
-  for (let number = 1; number <= 8 && !trial?.symptom; number++)
-    trial = await trials.run(guide.next(new RandomStream(2, `storm/${number}`), false));
-  expect(trial!.symptom?.name).toBe('linearizability');
-  expect((await (await open(right)).run(trial!.storm)).result.passed).toBe(true);
+  let trial = await trials.run(guide.calm());
+  for (let number = 1; number <= 20 && !trial.symptom; number++) {
+    guide.learn(trial.storm, trial.reach!);
+    trial = await trials.run(guide.next(new RandomStream(2, `storm/${number}`), true));
+  }
+  expect(trial.symptom?.name).toBe('linearizability');
+  expect((await (await open(right)).run(trial.storm)).result.passed).toBe(true);
 });

@@ -1,7 +1,6 @@
-/** The storms of many short rounds, as they are drawn and as they are cut down to a few. */
+/** The rounds against a user's own service, as they are drawn. */
 
 import { expect, test } from 'vitest';
-import { withFewRounds } from '../../../../core/explore/finding/few-rounds.ts';
 import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
 import { isWithinBudget } from '../../../../core/explore/storm/budget.ts';
 import { formatAction, type Storm, stormFaults } from '../../../../core/explore/storm/storm.ts';
@@ -20,19 +19,19 @@ async function open(nemesis: string, cluster = 'leases/monotonic'): Promise<Scen
 
 function draw(subject: ScenarioUnderTest): Storm[] {
   const generator = new StormGenerator(subject);
-  return Array.from({ length: 20 }, (_, at) => generator.next(new RandomStream(1, `${at}`), false));
+  return Array.from({ length: 100 }, (_, at) => generator.next(new RandomStream(1, `${at}`), false));
 }
 
-const hasRounds = ({ actions }: Storm) => actions.some(({ round }) => round);
+const isRound = ({ paced }: Storm) => paced !== undefined;
 
-test('most storms of an own service have many faults, at the pace of its failover', async () => {
+test('most storms of an own service are short, and go at the pace of its failover', async () => {
   const subject = await open('');
   // A lease lasts for 3.9 s after its last renewal, and caches ask once a second.
   expect(subject.own?.pace.failoverMs).toBeGreaterThan(2_900);
   expect(subject.own?.pace.failoverMs).toBeLessThan(5_000);
-  const storms = draw(subject).filter(hasRounds);
-  expect(storms).toHaveLength(16);
-  for (const storm of storms) expect(stormFaults(storm).length).toBeGreaterThan(15);
+  const storms = draw(subject).filter(isRound);
+  expect(storms).toHaveLength(95);
+  for (const storm of storms) expect(stormFaults(storm).length).toBeLessThanOrEqual(8);
   expect(storms.flatMap(stormFaults).map(formatAction).join('\n')).toMatch(
     /partition, between: \[holding Cache, \[k1, m1, m2\]\] }\n.*clock, host: holding Cache, behind/,
   );
@@ -40,7 +39,7 @@ test('most storms of an own service have many faults, at the pace of its failove
 
 test('rounds keep to the rules of the storms', async () => {
   const subject = await open('except: [clock, pause], spare: [k1, any Cache], faults: 5');
-  const storms = draw(subject).filter(hasRounds);
+  const storms = draw(subject).filter(isRound);
   expect(storms.length).toBeGreaterThan(10);
   for (const storm of storms) {
     const faults = stormFaults(storm);
@@ -48,24 +47,16 @@ test('rounds keep to the rules of the storms', async () => {
     expect(faults.map(formatAction).join()).not.toMatch(/clock|pause|Keeper|each Cache[^,]/);
     expect(isWithinBudget(storm, subject.nemesis.spare!, subject.cluster)).toBe(true);
   }
-  const { actions } = storms.find((storm) => stormFaults(storm).at(-1)!.round! > 2)!;
-  const unchecked = { actions: actions.filter(({ phase }) => !phase) };
-  expect(isWithinBudget(unchecked, subject.nemesis.spare!, subject.cluster)).toBe(false);
 });
 
 const drawnFaults = (subject: ScenarioUnderTest) =>
   draw(subject).flatMap(stormFaults).map(formatAction).join('\n');
 
-test('a role without a disk gets its faults at its calls, its session and its storage', async () => {
+test('a role without a disk gets no fault there, and loses its storage instead', async () => {
   const subject = await open('', 'pointer/writer');
   expect(Object.keys(subject.workloads)).toEqual(['pings']);
   expect(subject.notes.join()).toContain('Only the workload of your plugin runs');
   const faults = drawnFaults(subject);
-  for (const kind of ['fail-call', 'hold-call', 'lose-answer'])
-    expect(faults).toContain(
-      `${kind}, process: each Writer, host: w1, method: zookeeper/setData, path: /number`,
-    );
-  expect(faults).toContain('expire-session, process: each Writer');
   expect(faults).toContain('power-off, host: [z1, w1] }');
   expect(faults).not.toMatch(/disk.*(w1|Writer)|w1.*call: (write|fsync|rename)|torn/);
 });
@@ -74,15 +65,5 @@ test('a system that the service never reaches gets no fault, unless the rules na
   const subject = await open('', 'pointer/logger');
   expect(subject.notes.join()).toContain('No fault aims at `zookeeper`');
   expect(drawnFaults(subject)).not.toMatch(/QuorumPeerMain|host: z1|expire-session|method/);
-  expect(drawnFaults(await open('targets: [z1, w1]', 'pointer/logger'))).toContain('host: z1');
-});
-
-test('the last round is tried alone first, and then each other one, with what showed the failure', () => {
-  const step = {};
-  const faults = [1, 2, 3].map((round) => ({ step, round, kind: 'kill' }));
-  const actions = [{ step, isOwn: true }, ...faults, { step, round: 4 }];
-  const storms = [...withFewRounds({ subject: 0, seed: 7, keys: [], actions })];
-  const rounds = storms.map((storm) => storm.actions.map(({ round = 0 }) => round).join(''));
-  expect([...new Set(rounds)]).toEqual(['034', '0234', '024', '014']);
-  expect(new Set(storms.map(({ seed }) => seed)).size).toBe(storms.length);
+  expect(drawnFaults(await open('targets: [z1, w1]', 'pointer/logger'))).toMatch(/host: z1|QuorumPeerMain/);
 });

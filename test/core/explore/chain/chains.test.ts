@@ -1,0 +1,116 @@
+/** Chains of faults at points, on a service whose bug is in a call that only its recovery makes. */
+
+import { expect, test } from 'vitest';
+import { stormCoverage } from '../../../../core/explore/coverage.ts';
+import { type ExploreOptions, explore } from '../../../../core/explore/explore.ts';
+import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
+import { formatAction, stormFaults } from '../../../../core/explore/storm/storm.ts';
+import { StormGenerator } from '../../../../core/explore/storm/storm-generator.ts';
+import { StormRunner, type Trial } from '../../../../core/explore/trial.ts';
+import { RandomStream } from '../../../../core/kernel/random.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
+import { runnerInThisThread } from '../support.ts';
+
+async function load(careful: boolean, nemesis: string): Promise<LoadedScenario[]> {
+  const text = `timeline: []
+cluster: { extends: test/fixtures/relay/cluster.yaml, conf: { relay.properties: { careful: ${careful} } } }
+nemesis: { ${nemesis} }`;
+  const { loaded } = await loadScenarios(['a.yaml'], { texts: new Map([['a.yaml', text]]) });
+  return loaded as LoadedScenario[];
+}
+
+async function search(
+  scenarios: LoadedScenario[],
+  more: Partial<ExploreOptions> = {},
+  runner = runnerInThisThread(),
+  onFailure = () => {},
+) {
+  const options = {
+    ...{ runs: 12, seed: 1, shard: undefined, jobs: 1, isGuided: true, vary: false },
+    ...{ verifiesDeterminism: false, isEnough: () => true, isOver: () => false },
+    ...more,
+  };
+  const trials: Trial[] = [];
+  const onStorm = (_: unknown, __: number, trial: Trial) => void trials.push(trial);
+  const listener = { onStorm, onFailure, onFile() {} };
+  return { ...(await explore(scenarios, runner, options, listener)), trials };
+}
+
+const FEW_KINDS = 'kinds: [kill, lose-answer], targets: Sender';
+
+test('a fault is added at a call that only a recovery makes, and the finding has just these faults', async () => {
+  const { findings, coverage } = await search(await load(false, FEW_KINDS));
+  expect(findings).toMatchObject([{ cause: 'relay/once', isMinimal: true }]);
+  expect(findings[0]!.faults).toEqual([
+    expect.stringContaining('fault: kill'),
+    '{ fault: lose-answer, host: b, method: rpc/restarted }',
+  ]);
+  expect(findings[0]!.scenario!.text).toContain('# At `rpc/restarted` of the Sender on b:');
+  expect(coverage.points!.Sender!['rpc/restarted']!.hit).toBeGreaterThan(0);
+});
+
+test('every fault of a chain fires at its point, and the careful twin passes', async () => {
+  const { passed, trials } = await search(await load(true, ''), { runs: 24 });
+  expect(passed).toBe(true);
+  const chains = trials.filter(({ storm }) => storm.actions.some(({ link }) => link));
+  expect(chains.length).toBeGreaterThan(10);
+  const lengths = chains.map(({ storm }) => stormFaults(storm).length);
+  expect(Math.max(...lengths)).toBeGreaterThan(1);
+  expect(Math.max(...lengths)).toBeLessThanOrEqual(4);
+  const missed = chains.flatMap(({ storm, result }) =>
+    result.steps.filter(
+      ({ path, verb, skipped }) =>
+        skipped && verb === 'wait' && storm.actions[Number(path) - 1]?.link,
+    ),
+  );
+  expect(missed).toEqual([]);
+});
+
+test('chains keep to the rules of the storms', async () => {
+  const rules = 'except: [pause, fail-call], targets: b, faults: 2';
+  const { trials } = await search(await load(true, rules));
+  const faults = trials.map(({ storm }) => stormFaults(storm));
+  expect(faults.flat().filter(({ link }) => link).length).toBeGreaterThan(6);
+  expect(Math.max(...faults.map(({ length }) => length))).toBe(2);
+  expect(faults.flat().map(formatAction).join()).not.toMatch(/pause|fail-call|Counter|host: a/);
+});
+
+test('a fault whose call never comes counts neither for its kind nor for its point', async () => {
+  const runner = runnerInThisThread();
+  const [loaded] = await load(true, 'kinds: lose-answer');
+  const subject = await prepareScenarioUnderTest(loaded!, 0, runner, false);
+  const [trials, guide] = [new StormRunner(runner, [subject]), new StormGenerator(subject)];
+  guide.learn(guide.calm(), (await trials.run(guide.calm())).reach!);
+  const chain = guide.next(new RandomStream(1, 'first'), true);
+  const countsWith = async (nth: number) => {
+    const actions = chain.actions.map((action) =>
+      action.kind ? { ...action, step: { ...action.step, nth } } : action,
+    );
+    const { storm, result, reach } = await trials.run({ ...chain, actions });
+    const { kinds, points } = stormCoverage(storm, result, reach!);
+    return [kinds, points!.Sender!['rpc/ping']];
+  };
+  expect(await countsWith(1)).toEqual([{ 'lose-answer': 1 }, { seen: 1, hit: 1 }]);
+  expect(await countsWith(99)).toEqual([{}, { seen: 1, hit: 0 }]);
+});
+
+test('the report of an interrupted search names the lines of the saved file', async () => {
+  const runner = runnerInThisThread();
+  const run = runner.run.bind(runner);
+  const interrupt = () => {
+    runner.run = async (...all) => {
+      const output = await run(...all);
+      return { ...output, result: { ...output.result, interrupted: true } };
+    };
+  };
+  const { findings } = await search(await load(false, FEW_KINDS), {}, runner, interrupt);
+  const { reasons, scenario, isMinimal } = findings[0]!;
+  expect(isMinimal).toBe(false);
+  const places = [...reasons.join('\n').matchAll(/(\S+\.yaml):(\d+)/g)];
+  expect(places.length).toBeGreaterThan(0);
+  for (const [, file, line] of places) {
+    expect(file).toBe(scenario!.file);
+    expect(scenario!.text.split('\n')[Number(line) - 1]).toMatch(/fault:|heal:/);
+  }
+});
