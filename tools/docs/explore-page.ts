@@ -1,4 +1,4 @@
-/** Fills the generated parts of docs/explore.md: the keys of `nemesis`, and the figures of `npm run blind`. */
+/** Fills in the keys of `nemesis` in docs/explore.md, and makes the tables of `npm run blind`. */
 
 import { readFileSync } from 'node:fs';
 import { NEMESIS_OPTIONS } from '../../core/scenario/nemesis.ts';
@@ -55,6 +55,10 @@ export function errorsOf(system: string): string[] {
 }
 
 export function explorePage(): string {
+  return filledIn('docs/explore.md', { nemesis: optionList(NEMESIS_OPTIONS) });
+}
+
+export function blindTables(): Record<string, string> {
   const figures = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
   const cells = (errors: readonly string[], cell: (hunts: Hunt[]) => string) =>
     WAYS.map((way) => {
@@ -72,8 +76,7 @@ export function explorePage(): string {
     `${errorsOf(system).length} of ${name}`,
     ...cells(errorsOf(system), sumOf),
   ]);
-  return filledIn('docs/explore.md', {
-    nemesis: optionList(NEMESIS_OPTIONS),
+  return {
     blind: table(
       ['Storms until found', 'Guided', 'Unguided', 'Symptom'],
       [...ofBugs, [`**Found, of ${bugs.length}**`, ...sums, '']],
@@ -90,7 +93,7 @@ export function explorePage(): string {
       ],
     ),
     errors: table(['Deliberate errors', 'Guided', 'Unguided'], ofErrors),
-  });
+  };
 }
 
 function untilFound({ storms, together, with: text, found }: Hunt): string {

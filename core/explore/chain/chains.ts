@@ -7,7 +7,12 @@ import type { RandomStream } from '../../kernel/random.ts';
 import type { Point } from '../../scenario/run/point.ts';
 import { getOrCreate } from '../../util/maps.ts';
 import { paceOf } from '../storm/pace.ts';
-import { type Storm, type StormAction, stormFaults } from '../storm/storm.ts';
+import {
+  HEAL_EVERYTHING_ACTION,
+  type Storm,
+  type StormAction,
+  stormFaults,
+} from '../storm/storm.ts';
 import { mayBeHit } from '../storm/storm-random.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { Link, pointName } from './link.ts';
@@ -20,14 +25,15 @@ const MAX_WAYS = 60;
 /** Recovery code runs rarely, and so has most of the bugs. */
 const RECOVERY_WEIGHT = 1.5;
 const LEADING_ROLE_WEIGHT = 2;
-/** What a longer way costs, in tries: for each fault, and for the time of each failover. */
-const COST = { fault: 0.5, failover: 0.3 };
+/** What a longer way costs, in tries: for each fault, and for the time of each failover. After healing, no fault overlaps. */
+const COST = { fault: 0.5, failover: 0.3, healed: 0.7 };
 
 /** A storm that reaches a point. */
 interface Way {
   readonly point: Point;
   readonly storm: Storm;
   readonly faults: number;
+  readonly isHealed: boolean;
   /** Equal for two ways after which the service is in the same state, as far as can be seen. */
   readonly context: string;
 }
@@ -62,7 +68,8 @@ export class Chains {
       const ofRole = getOrCreate(this.sites, point.role, () => new Map<string, Site>());
       const site = getOrCreate(ofRole, name, () => ({ name, ways: new Map(), isRoutine: false }));
       site.isRoutine ||= faults === 0;
-      addWay(site, { point, storm, faults, context: contextOf(point, before) });
+      const isHealed = before.at(-1)?.step === HEAL_EVERYTHING_ACTION.step;
+      this.addWay(site, { point, storm, faults, isHealed, context: contextOf(point, before) });
     }
   }
 
@@ -89,6 +96,22 @@ export class Chains {
     return this.extend(way, fault, site, random);
   }
 
+  /** A newer way replaces one that is about as long, since it has another seed or other times. */
+  private addWay({ ways }: Site, way: Way): void {
+    const known = ways.get(way.context);
+    if (known && this.lengthOf(way) > this.lengthOf(known) + COST.failover / 2) return;
+    ways.delete(way.context);
+    ways.set(way.context, way);
+    if (ways.size <= MAX_WAYS) return;
+    const [oldest] = [...ways].find(([, { faults }]) => faults > 0) ?? [...ways][0]!;
+    ways.delete(oldest);
+  }
+
+  private lengthOf({ point, faults, isHealed }: Way): number {
+    const failovers = point.atMs / paceOf(this.subject).failoverMs;
+    return COST.fault * faults + COST.failover * failovers + (isHealed ? COST.healed : 0);
+  }
+
   private extend({ storm, point }: Way, fault: PointFault, site: Site, random: RandomStream) {
     const before = actionsBefore(storm, point);
     const link = new Link(this.subject, before, point, random);
@@ -108,8 +131,7 @@ export class Chains {
     const inSituation = this.triesInSituation.get(way.point.situation) ?? 0;
     // This is 0 for states in which no fault has been, and never as much as one try.
     const familiarity = inSituation / (inSituation + 2);
-    const failovers = way.point.atMs / paceOf(this.subject).failoverMs;
-    return tries + familiarity + COST.fault * way.faults + COST.failover * failovers;
+    return tries + familiarity + this.lengthOf(way);
   }
 
   private triesOf(fault: PointFault, key: string): number {
@@ -130,17 +152,6 @@ function contextOf(point: Point, before: readonly StormAction[]): string {
   const { kind, state, previous, situation } = point;
   const last = before.findLast((action) => action.kind ?? action.step.heal);
   return [kind, state, previous, situation, last?.kind].join('|');
-}
-
-/** A newer way replaces one that is as long, since it has another seed or other times. */
-function addWay({ ways }: Site, way: Way): void {
-  const known = ways.get(way.context);
-  if (known && known.faults < way.faults) return;
-  ways.delete(way.context);
-  ways.set(way.context, way);
-  if (ways.size <= MAX_WAYS) return;
-  const [oldest] = [...ways].find(([, { faults }]) => faults > 0) ?? [...ways][0]!;
-  ways.delete(oldest);
 }
 
 function keysOf({ name }: Site, { point, context }: Way): string[] {

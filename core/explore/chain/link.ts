@@ -65,13 +65,19 @@ export class Link {
     return faultAction(kind, { process: `each ${role}` }, hosts, role);
   }
 
-  powerOff(hosts: readonly string[], options: Plain = {}): StormAction {
-    return faultAction('power-off', { host: oneOrList(hosts), ...options }, hosts);
+  ofHosts(kind: string, hosts: readonly string[], options: Plain = {}): StormAction {
+    return faultAction(kind, { host: oneOrList(hosts), ...options }, hosts);
   }
 
+  powerOff(hosts: readonly string[], options: Plain = {}): StormAction {
+    return this.ofHosts('power-off', hosts, options);
+  }
+
+  /** Cuts a host off from these others, or from all if the list has none. */
   cut(host: string, from: readonly string[]): StormAction {
-    const others = oneOrList(from.filter((other) => other !== host));
-    return faultAction('partition', { between: [host, others] }, [host]);
+    const others = from.filter((other) => other !== host);
+    const between = [host, others.length > 0 ? oneOrList(others) : 'rest'];
+    return faultAction('partition', { between }, [host]);
   }
 
   /** Injects one of the faults of a call. */
@@ -81,15 +87,14 @@ export class Link {
   }
 
   /** Injects a fault that hits the daemon of the point: inside its host if it can, so that it gets no further. */
-  strikeInside(fault: StormAction): void {
+  strikeInside(fault: StormAction, beforePercent = 65): void {
     const { kind, name, nthOnHost, nthOfProcess } = this.point;
     const nth = fault.step.process ? nthOfProcess : nthOnHost;
     if (nth === undefined || (kind !== 'event' && kind !== 'system-call'))
       return this.strike(fault);
     const place = { [kind === 'event' ? 'event' : 'call']: name, ...(nth > 1 && { nth }) };
     // Before a sync the data is not yet safe, and after it nobody has been told.
-    const isBefore =
-      kind === 'system-call' && name !== 'send' && (fault.step.torn || this.chance(65));
+    const isBefore = kind === 'system-call' && name !== 'send' && this.chance(beforePercent);
     const step = { ...fault.step, [isBefore ? 'before' : 'after']: place };
     this.add({ ...fault, step }, this.untilFired);
   }
@@ -98,7 +103,10 @@ export class Link {
   strike(fault: StormAction): void {
     const { kind, name, host, role, nthOnHost } = this.point;
     if (kind === 'request') {
-      const hold = { fault: 'hold-call', ...this.callOptions, for: HOLD, [IF_POSSIBLE]: true };
+      // A daemon that is paused before a call does not send it until it goes on.
+      const isPaused = fault.kind === 'pause' && fault.step.host === host;
+      const lasts = !isPaused && { for: HOLD };
+      const hold = { fault: 'hold-call', ...this.callOptions, ...lasts, [IF_POSSIBLE]: true };
       return this.add({ step: hold }, this.untilFired, fault);
     }
     const event =
@@ -111,7 +119,8 @@ export class Link {
   endEarlierFaults(): void {
     const healed = this.before.findLastIndex(({ step }) => step === HEAL_EVERYTHING_ACTION.step);
     for (const [at, action] of this.before.entries()) {
-      const { step, kind = '', isOwn } = action;
+      const { step, isOwn } = action;
+      const kind = String(step.fault);
       if (at < healed || isOwn || step.for || step.as || !LASTING.includes(kind)) continue;
       const as = `${kind}-${at + 1}`;
       this.actions[at] = { ...action, step: { ...step, as } };
@@ -123,7 +132,8 @@ export class Link {
 
   /** Cuts the power only for a moment, and starts the daemons again. */
   reboot(options: Plain = {}): void {
-    this.strikeInside(this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` }));
+    const off = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
+    this.strikeInside(off, options.torn ? 100 : undefined);
     this.actions.push(createWaitAction(2 * OFF_MS));
     this.endEarlierFaults();
   }

@@ -158,6 +158,26 @@ const OF_DAEMON: readonly PointFault[] = [
     },
   },
   {
+    kinds: ['disk'],
+    share: 0.7,
+    weigh: ({ kind, name }) => Number(kind === 'system-call' && name !== 'send'),
+    add(link) {
+      link.strikeInside(link.ofHosts('disk', [link.point.host], { is: 'failing' }), 100);
+      link.wait(0.1, 1.5);
+    },
+  },
+  // A change of state often comes from a time-out, which a step of the clock can take back.
+  {
+    kinds: ['clock'],
+    share: 0.5,
+    weigh: ({ kind }) => Number(kind === 'state'),
+    add(link) {
+      const step = link.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
+      link.strike(link.ofHosts('clock', [link.point.host], step));
+      outlast(link, 0);
+    },
+  },
+  {
     kinds: ['expire-session'],
     share: 1,
     weigh: ({ kind, name }) => Number(kind === 'request' && name.startsWith('zookeeper/')),

@@ -109,8 +109,12 @@ class Shrinker {
   private async shrinkShort(): Promise<void> {
     const withAllSteps = this.storm;
     await this.dropEach(isFault);
+    for (const { link } of this.storm.actions.filter(isLongHold))
+      await this.tryChange({ actions: withOnlyHold(this.storm.actions, link) });
     await this.dropKeys();
-    await this.dropEach((action) => !isFault(action));
+    await this.dropEach(
+      (action) => !isFault(action) && !action.isWarmUp && action.phase !== 'before-faults',
+    );
     await this.dropClients();
     for (let before = withAllSteps; before !== this.storm; await this.dropEach(isFault))
       before = this.storm;
@@ -262,6 +266,19 @@ class Shrinker {
 
 function isFault({ kind }: StormAction): boolean {
   return kind !== undefined;
+}
+
+/** Whether the step holds a call for as long as its caller is paused. The failure may need only that. */
+function isLongHold({ step, kind }: StormAction): boolean {
+  return step.fault === 'hold-call' && kind === undefined && step.for === undefined;
+}
+
+function withOnlyHold(actions: readonly StormAction[], link: StormAction['link']): StormAction[] {
+  return actions
+    .filter((action) => action.link !== link || !isFault(action))
+    .map((action) =>
+      action.link === link && isLongHold(action) ? { ...action, kind: 'hold-call' } : action,
+    );
 }
 
 /** A fault goes with the steps that place it and heal it. The steps that place it go together, too. */

@@ -65,12 +65,16 @@ function slowElection(round: Round): void {
 function blackout(round: Round): void {
   const { leader, followers, all } = round;
   if (round.chance(30)) round.slowDisk(round.random.pick([all, followers]));
-  round.untilAnswers(1);
-  if (round.chance(70)) return round.lose(all, ['power-off']);
-  round.lose(leader, ['cut-off']);
-  round.reboot(followers);
-  round.untilElected();
-  round.untilAnswers(2, 5);
+  round.untilAnswers(1, 8);
+  if (round.chance(70)) {
+    round.lose(all, ['power-off']);
+    round.heal();
+  } else {
+    round.lose(leader, ['cut-off']);
+    round.reboot(followers);
+    round.untilElected();
+  }
+  round.untilAnswers(4, 10);
 }
 
 /** Right after an answer, the systems below lose what they have not synced, and the role has to read it back. */
@@ -103,20 +107,19 @@ function anyFaults(round: Round): void {
   round.wait(0.3, 1.5);
 }
 
-const OF_ELECTIONS = [deposedLeader, deposedLeader, shortReigns, shortReigns, slowElection];
-
 /** A pattern that is listed twice is drawn twice as often. */
 function patternsOf({ hosts, leads, use }: OwnRole): Pattern[] {
   const hasStorage = use.systems.length > 1;
   const hasState = use.usesDisk || !hasStorage;
-  const hasPeers = hosts.length > 1;
-  return [
-    anyFaults,
-    ...(hasStorage ? [storageBlackout] : []),
-    ...(hasState ? [blackout] : []),
-    ...(hasPeers && hasState ? [laggingFollower] : []),
-    ...(hasPeers && (hasState || leads !== undefined) ? OF_ELECTIONS : []),
-  ];
+  const patterns = [anyFaults];
+  if (hasStorage) patterns.push(storageBlackout);
+  if (hasState) patterns.push(blackout);
+  if (hosts.length === 1) return patterns;
+  if (hasState) patterns.push(laggingFollower);
+  if (leads !== undefined)
+    patterns.push(deposedLeader, deposedLeader, shortReigns, shortReigns, slowElection);
+  else if (hasState) patterns.push(deposedLeader, shortReigns, blackout, blackout);
+  return patterns;
 }
 
 /** Deals the patterns of all roles in a random order, so that each comes before any comes again. */

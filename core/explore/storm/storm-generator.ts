@@ -317,7 +317,7 @@ export class StormGenerator {
 function warmedUp(storm: Storm, { pace }: OwnService, random: RandomStream): Storm {
   const { actions } = withoutLongWait(storm);
   const answers = untilAnswers(pace, random.int(...WARM_UP_ANSWERS));
-  return { ...storm, actions: [...actions, { ...answers, isOwn: true }] };
+  return { ...storm, actions: [...actions, { ...answers, isOwn: true, isWarmUp: true }] };
 }
 
 /** Returns the 1-based number of the action that precedes this event. */

@@ -45,6 +45,8 @@ export interface StormAction {
   readonly kind?: string | undefined;
   /** True if the step comes from the user's timeline. */
   readonly isOwn?: boolean;
+  /** True for the wait in which clients write something that a round or a chain can lose. */
+  readonly isWarmUp?: boolean;
   /** Set if the step checks that the service works. */
   readonly phase?: Phase | undefined;
   /** The steps that put one fault of a chain at its point share this object. */

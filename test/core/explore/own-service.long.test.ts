@@ -12,7 +12,7 @@ nemesis: { kinds: [partition, clock] }`;
 
 test('a lease by the wall clock is found, shrunk to two faults, and blamed on the former holder', async () => {
   const here = explorer({ 'a.yaml': scenario('wall') });
-  const { findings } = await here.explore('a.yaml', '--bail', '--runs', '60');
+  const { findings } = await here.explore('a.yaml', '--bail', '--runs', '40');
   expect(findings).toMatchObject([{ cause: 'linearizability', isMinimal: true }]);
   const { faults, history, scenario: saved } = findings[0]!;
   expect(faults).toEqual([expect.stringContaining('partition'), expect.stringContaining('behind')]);

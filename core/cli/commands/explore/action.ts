@@ -10,6 +10,7 @@ import type { Finding } from '../../../explore/exploration.ts';
 import type { ExploreResult } from '../../../explore/explore.ts';
 import { explore, MAX_STORMS_IN_FLIGHT } from '../../../explore/explore.ts';
 import { explorationDocument } from '../../../explore/report/document.ts';
+import { isUsersPlugin } from '../../../explore/storm/role-use.ts';
 import { type LoadedFiles, loadProject } from '../../../import/load-project.ts';
 import { RunPool } from '../../../pool/run-pool.ts';
 import { reduceSources } from '../../../reduce/sources.ts';
@@ -38,7 +39,8 @@ interface ExploreFlags
   readonly verifyDeterminism?: boolean;
 }
 
-const DEFAULT_RUNS = 100;
+/** The storms of a user's own roles are several times shorter. */
+const DEFAULT_RUNS = { builtIn: 100, own: 500 };
 
 export async function exploreCommand(
   path: string,
@@ -56,7 +58,11 @@ export async function exploreCommand(
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new QuorateError('command-line/unwritable', { path: folder, why: 'it is not a folder' });
   const report = openDocument(ignoreConfiguredReporters(command, flags));
-  const { seed = 1, shard, runs = flags.for === undefined ? DEFAULT_RUNS : Infinity } = flags;
+  const {
+    seed = 1,
+    shard,
+    runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
+  } = flags;
   const jobs = Math.min(MAX_STORMS_IN_FLIGHT, flags.jobs ?? availableParallelism());
   const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
@@ -110,6 +116,11 @@ export async function exploreCommand(
     pool.stopAll();
     await pool.close();
   }
+}
+
+function defaultRuns({ registries }: LoadedFiles): number {
+  const roles = [...registries.values()].flatMap((registry) => [...registry.roles.values()]);
+  return DEFAULT_RUNS[roles.some(({ plugin }) => isUsersPlugin(plugin)) ? 'own' : 'builtIn'];
 }
 
 /** Returns the scenarios to explore. A cluster file is treated as a scenario without steps. */

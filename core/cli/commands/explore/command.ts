@@ -20,12 +20,16 @@ export const addExplore: AddCommand = (program, lazy) =>
     .command('explore')
     .description('run storms of overlapping faults, and save each failure as a small scenario')
     .argument('<file>', 'a cluster file, or a scenario, which may have a `nemesis` section')
-    .option('--runs <n>', 'how many storms to run (default: 100, or no limit with --for)', readRuns)
+    .option(
+      '--runs <n>',
+      'how many storms to run (default: 100; 500 for your own roles; no limit with --for)',
+      readRuns,
+    )
     .option('--for <duration>', 'start no more storms after this time', readDuration)
     .option('--out <folder>', 'where the findings are saved (default: findings)')
     .option('--bail', 'stop at the first finding')
     .option('--vary', 'also vary the keys that the plugins name')
-    .option('--unguided', 'generate each storm at random, instead of mutating earlier ones')
+    .option('--unguided', 'generate each storm at random, instead of building on earlier ones')
     .option(
       '--verify-determinism',
       'run every twentieth storm in threads too, and compare the traces',

@@ -19,7 +19,9 @@ async function open(nemesis: string, cluster = 'leases/monotonic'): Promise<Scen
 
 function draw(subject: ScenarioUnderTest): Storm[] {
   const generator = new StormGenerator(subject);
-  return Array.from({ length: 100 }, (_, at) => generator.next(new RandomStream(1, `${at}`), false));
+  return Array.from({ length: 100 }, (_, at) =>
+    generator.next(new RandomStream(1, `${at}`), false),
+  );
 }
 
 const isRound = ({ paced }: Storm) => paced !== undefined;
@@ -65,5 +67,7 @@ test('a system that the service never reaches gets no fault, unless the rules na
   const subject = await open('', 'pointer/logger');
   expect(subject.notes.join()).toContain('No fault aims at `zookeeper`');
   expect(drawnFaults(subject)).not.toMatch(/QuorumPeerMain|host: z1|expire-session|method/);
-  expect(drawnFaults(await open('targets: [z1, w1]', 'pointer/logger'))).toMatch(/host: z1|QuorumPeerMain/);
+  expect(drawnFaults(await open('targets: [z1, w1]', 'pointer/logger'))).toMatch(
+    /host: z1|QuorumPeerMain/,
+  );
 });
