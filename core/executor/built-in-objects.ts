@@ -39,7 +39,9 @@ function listBuiltIns(): BuiltIn[] {
     const isOwn = (key: string | symbol) =>
       OF_NODE.includes(name) ||
       key === 'global' ||
-      !Object.prototype.propertyIsEnumerable.call(holder, key);
+      !Object.prototype.propertyIsEnumerable.call(holder, key) ||
+      // Node loads some globals at their first use, and then replaces the getter.
+      !hasPlainValue(holder, key);
     return { name, holder, ownKeys: new Set(Reflect.ownKeys(holder).filter(isOwn)) };
   });
 }
@@ -49,7 +51,7 @@ export function allAdditions(): Addition[] {
   builtIns ??= listBuiltIns();
   return builtIns.flatMap(({ name, holder, ownKeys }) =>
     Reflect.ownKeys(holder)
-      .filter((key) => !ownKeys.has(key) && Reflect.getOwnPropertyDescriptor(holder, key)?.writable)
+      .filter((key) => !ownKeys.has(key) && hasPlainValue(holder, key))
       .map((key) => ({ holder, key, name: `${name}.${nameOf(key)}` })),
   );
 }
@@ -65,6 +67,10 @@ export function additionsToBuiltIns({ words, usesGlobals }: PluginCode): Additio
 
 export function wordsOf(text: string): string[] {
   return text.match(/[\p{L}\d_$]+/gu) ?? [];
+}
+
+function hasPlainValue(holder: object, key: string | symbol): boolean {
+  return 'value' in Reflect.getOwnPropertyDescriptor(holder, key)!;
 }
 
 function nameOf(key: string | symbol): string {

@@ -3,7 +3,8 @@
 const PLUGIN = `import { Tally, next } from './tally.js';
 const atLoad = (globalThis.madeAtLoad ??= { count: 0 });
 JSON.madeAtLoad ??= { count: 0 };
-const key = Symbol.for('tally.count');
+// Node turns atob into a plain property at its first use. It must stay that of all processes.
+const key = Symbol.for(atob('dGFsbHkuY291bnQ='));
 const counts = () => [
   next(),
   ++Tally.count,
@@ -23,7 +24,7 @@ export default { name: 'tally', summary: 'Counts', commands: {
     process.env.TALLY_MARK = 'set';
     sys.print(String('TALLY_MARK' in process.env));
   } },
-  stick: { summary: 'Changes Math', usage: 'stick', main: () => void (Math.stuck ??= []) },
+  stick: { summary: 'Changes Math', usage: 'stick', main: () => void (Math.stuck ?? Object.defineProperty(Math, 'stuck', { value: [], configurable: true })) },
 } };`;
 
 export const FILES = {
