@@ -1,7 +1,9 @@
 /** Evaluates a user's TypeScript or JavaScript module, and all that it imports, as often as needed. */
 
 import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
 import type { Jiti, JitiOptions, ModuleCache } from 'jiti';
+import { compiledModule } from '../executor/compiled.ts';
 import { readText } from '../input/text.ts';
 import { hiddenFromCoverage, isCoverageOn, registerSourceMaps } from './loading/coverage.ts';
 import { PUBLIC_MODULES } from './loading/public-modules.ts';
@@ -27,6 +29,8 @@ class NotImported extends Error {}
 
 /** jiti loads its translator when it first needs it. */
 const OF_JITI = /node_modules.jiti.dist/;
+
+const BUILD = fileURLToPath(compiledModule(''));
 
 const imported = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
@@ -60,6 +64,7 @@ export async function importUserModule(
   const evaluate = (async = false) => {
     cache = {};
     for (const file of leftToNode) delete nodeCache[file];
+    const ofTest = takeUserFilesFromNode();
     const before = new Set(Object.keys(nodeCache));
     try {
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
@@ -70,6 +75,8 @@ export async function importUserModule(
         leftToNode.add(file);
         if (!OF_JITI.test(file)) filesOfNode.add(file);
       }
+      Object.assign(nodeCache, ofTest);
+      for (const file of Object.keys(ofTest)) leftToNode.delete(file);
     }
   };
   const files = () => ({ files: Object.keys(cache), filesOfNode: [...filesOfNode] });
@@ -84,6 +91,17 @@ export async function importUserModule(
     if (sourceMaps) registerSourceMaps(jiti, Object.keys(cache), true);
     return { exports, reload: undefined, ...files() };
   }
+}
+
+/** A test may have loaded a CommonJS or JSON file of the plugin itself. The processes must not get that copy. */
+function takeUserFilesFromNode(): typeof nodeCache {
+  const isOfUser = (file: string) =>
+    !file.startsWith(BUILD) && !/node_modules|\.(node|pnp\.cjs)$/.test(file);
+  const taken = Object.keys(nodeCache)
+    .filter(isOfUser)
+    .map((file) => [file, nodeCache[file]] as const);
+  for (const [file] of taken) delete nodeCache[file];
+  return Object.fromEntries(taken);
 }
 
 async function coverageOptions(

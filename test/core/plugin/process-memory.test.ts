@@ -1,6 +1,7 @@
 /** In a test, each process of a plugin that the cluster names as a file has its own memory. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
@@ -23,6 +24,20 @@ test('modules, static fields, globals and the environment are those of one proce
   expect(run.expectPassed().warnings).toEqual([]);
   expect(process.env.TALLY_MARK).toBeUndefined();
   expect(Object.getPrototypeOf(globalThis)).toBe(prototype);
+});
+
+test('processes do not get the copy of a CommonJS file that the test has loaded', async () => {
+  const main = '(sys) => sys.print(String(++old.count))';
+  const commands = `{ count: { summary: 'Counts', usage: 'count', main: ${main} } }`;
+  const text = `import old from './old.cjs';\nexport default { name: 'old', summary: 'Counts', commands: ${commands} };`;
+  writeFileSync(join(folder, 'old.cjs'), 'exports.count = 0;');
+  writeFileSync(join(folder, 'uses-old.js'), text);
+  const load = () => createRequire(import.meta.url)(join(folder, 'old.cjs'));
+  const ofTest = load();
+  const cluster = { plugins: ['./uses-old.js'], hosts: ['m1', 'm2'] };
+  const timeline = cluster.hosts.map((host) => ({ host, run: 'count', expect: '1' }));
+  (await play({ cluster, timeline }, { folder })).expectPassed();
+  expect(load()).toBe(ofTest);
 });
 
 test('a plugin with a top-level `await` cannot share a new global either', async () => {
