@@ -15,7 +15,8 @@ export interface Addition {
 }
 
 interface BuiltIn {
-  readonly name: string;
+  /** `['Array', 'prototype']`. */
+  readonly nameParts: readonly string[];
   readonly holder: object;
   readonly ownKeys: ReadonlySet<string | symbol>;
 }
@@ -42,27 +43,35 @@ function listBuiltIns(): BuiltIn[] {
       !Object.prototype.propertyIsEnumerable.call(holder, key) ||
       // Node loads some globals at their first use, and then replaces the getter.
       !hasPlainValue(holder, key);
-    return { name, holder, ownKeys: new Set(Reflect.ownKeys(holder).filter(isOwn)) };
+    return {
+      nameParts: name.split('.'),
+      holder,
+      ownKeys: new Set(Reflect.ownKeys(holder).filter(isOwn)),
+    };
   });
 }
 
 /** Returns the properties with a plain value that the built-in objects do not have by themselves. */
 export function allAdditions(): Addition[] {
   builtIns ??= listBuiltIns();
-  return builtIns.flatMap(({ name, holder, ownKeys }) =>
-    Reflect.ownKeys(holder)
-      .filter((key) => !ownKeys.has(key) && hasPlainValue(holder, key))
-      .map((key) => ({ holder, key, name: `${name}.${nameOf(key)}` })),
-  );
+  return builtIns.flatMap(additionsTo);
 }
 
 /** Returns those additions that the plugin's code names. The others are those of Node, a test runner or another plugin. */
 export function additionsToBuiltIns({ words, usesGlobals }: PluginCode): Addition[] {
-  return allAdditions().filter(
-    ({ holder, key }) =>
-      (usesGlobals || holder !== globalThis) &&
-      wordsOf(nameOf(key)).every((word) => words.has(word)),
-  );
+  builtIns ??= listBuiltIns();
+  return builtIns
+    .filter(({ holder, nameParts }) =>
+      holder === globalThis ? usesGlobals : nameParts.every((part) => words.has(part)),
+    )
+    .flatMap(additionsTo)
+    .filter(({ key }) => wordsOf(nameOf(key)).every((word) => words.has(word)));
+}
+
+function additionsTo({ nameParts, holder, ownKeys }: BuiltIn): Addition[] {
+  return Reflect.ownKeys(holder)
+    .filter((key) => !ownKeys.has(key) && hasPlainValue(holder, key))
+    .map((key) => ({ holder, key, name: [...nameParts, nameOf(key)].join('.') }));
 }
 
 export function wordsOf(text: string): string[] {
