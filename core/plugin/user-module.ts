@@ -30,8 +30,6 @@ class NotImported extends Error {}
 /** jiti loads its translator when it first needs it. */
 const OF_JITI = /node_modules.jiti.dist/;
 
-const BUILD = fileURLToPath(compiledModule(''));
-
 const imported = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
 /** The CommonJS and JSON files that jiti delegates to Node. They must be evicted from Node's cache on each reload. */
@@ -95,8 +93,9 @@ export async function importUserModule(
 
 /** A test may have loaded a CommonJS or JSON file of the plugin itself. The processes must not get that copy. */
 function takeUserFilesFromNode(): typeof nodeCache {
+  const build = fileURLToPath(compiledModule(''));
   const isOfUser = (file: string) =>
-    !file.startsWith(BUILD) && !/node_modules|\.(node|pnp\.cjs)$/.test(file);
+    !file.startsWith(build) && !/node_modules|\.(node|pnp\.cjs)$/.test(file);
   const taken = Object.keys(nodeCache)
     .filter(isOfUser)
     .map((file) => [file, nodeCache[file]] as const);
