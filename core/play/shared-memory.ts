@@ -10,6 +10,7 @@ import type { ProgramMistake } from '../machine/mistakes.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import { blankNonCode } from '../plugin/loading/module-state.ts';
 import { unique } from '../util/lists.ts';
+import { getOrCreate } from '../util/maps.ts';
 import { toPosixPath } from '../util/paths.ts';
 import { type Closure, ClosureReader } from './closures.ts';
 import { isAssigned, isRead } from './variable-uses.ts';
@@ -27,6 +28,7 @@ type Entry = readonly [name: string, value: unknown];
 /** Bounds the work for a plugin that reaches a large table. What is nearest to its code comes first. */
 const MAX_OBJECTS = 5_000;
 const MAX_LOOKS = 30;
+const NOT_FOLLOWED: readonly object[] = [globalThis, process, console];
 /** The variables in which Vitest keeps an imported module. */
 const MODULE_VARIABLE = /^__vi(te_ssr)?_import_\d+__$/;
 
@@ -42,7 +44,10 @@ export class SharedMemory {
   /** The code of all functions that the plugin reaches. */
   private readonly sources: string[] = [];
   private readonly pending: { readonly value: object; readonly path: readonly string[] }[] = [];
-  private readonly seen = new Set<object>([globalThis, process, console]);
+  /** Object -> the variable through which it was first reached. */
+  private readonly seen = new Map<object, string | undefined>();
+  /** Variable -> other names for what is in it: variables with the same object, or `this`. */
+  private readonly aliases = new Map<string, Set<string>>();
   /** The files of the plugin's own functions. They may be in `node_modules`. */
   private readonly ownScripts = new Set<string>();
   private looks = 0;
@@ -94,7 +99,9 @@ export class SharedMemory {
     const { faults, expectations, invariants, measures } = this.plugin;
     const ofTimeline = functionsIn([faults, expectations, invariants, measures]).map(codeOf);
     const code = [...this.sources, ...ofTimeline].join(';\n');
-    const read = this.changed.filter(({ path }) => path.length === 0 || isRead(path[0]!, code));
+    const isUsed = (variable: string) =>
+      [variable, ...(this.aliases.get(variable) ?? [])].some((name) => isRead(name, code));
+    const read = this.changed.filter(({ path }) => path.length === 0 || isUsed(path[0]!));
     const names = unique(read.map(({ path }) => path.slice(0, 2).join('.') || 'this'));
     return names.map((name) => ({
       program: this.plugin.name,
@@ -106,11 +113,16 @@ export class SharedMemory {
   }
 
   private reach(value: unknown, path: readonly string[]): void {
-    if (!isObject(value) || this.seen.has(value) || types.isProxy(value)) return;
+    if (!isObject(value) || NOT_FOLLOWED.includes(value) || types.isProxy(value)) return;
     // The position of a search is no state of the plugin.
     if (types.isRegExp(value)) return;
-    this.seen.add(value);
+    if (this.seen.has(value)) return this.addAlias(this.seen.get(value), path[0]);
+    this.seen.set(value, path[0]);
     this.pending.push({ value, path });
+  }
+
+  private addAlias(variable: string | undefined, alias: string | undefined): void {
+    if (variable && alias) getOrCreate(this.aliases, variable, () => new Set()).add(alias);
   }
 
   private watch(path: readonly string[], read: Place['read']): void {
@@ -125,6 +137,7 @@ export class SharedMemory {
       if (closure && path.length === 0) this.ownScripts.add(closure.script);
       if (closure && !this.isOfUser(closure.script)) return;
       if (closure) this.visitVariables(value, closure);
+      if (path.length > 1) this.addAlias(path[0], 'this');
     }
     const hasPrivateFields = declaresPrivateFields(value);
     const entries = () => [

@@ -45,6 +45,15 @@ class Registry {
 
 const outside = globalThis as { lastHost?: string };
 const queue: string[] = [];
+const mailbox = {
+  letters: [] as string[],
+  add(sys: System) {
+    this.letters.push(sys.host.name);
+    sys.print(this.letters.join());
+  },
+};
+const sent: string[] = [];
+const received = sent;
 let last = '';
 
 test.each<[string, (sys: System) => void]>([
@@ -57,6 +66,14 @@ test.each<[string, (sys: System) => void]>([
   ['queue', (sys) => sys.print(`${sys.host.name === 'm1' ? queue.push('one') : queue.pop()}`)],
   ['lastHost', (sys) => sys.print(((globalThis as typeof outside).lastHost ??= sys.host.name))],
   ['lastHost', (sys) => sys.print((outside.lastHost ??= sys.host.name))],
+  ['mailbox.letters', (sys) => void mailbox.add(sys)],
+  [
+    'sent',
+    (sys) => {
+      sent.push(sys.host.name);
+      sys.print(received.join());
+    },
+  ],
   ['Math', (sys) => sys.print(((Math as typeof outside).lastHost ??= sys.host.name))],
   ['process.env', (sys) => sys.print((process.env.LAST_HOST ??= sys.host.name))],
 ])('a warning names `%s`, which hosts change and read', async (name, main) => {
