@@ -172,8 +172,8 @@ export const WARNINGS = {
     hint: 'Check the spelling, or add the step that could make it fail.',
   },
   'check/missing-dollar': {
-    message: '`{written}` has no `$`, so it stays as it is written; for the value, write `{meant}`',
-    hint: 'Add the `$`. If the braces are meant as text, choose a name that the scenario does not use.',
+    message: '`{written}` has no `$`, so it stays text',
+    hint: 'Write `{meant}` for the value.',
   },
   'check/random-hosts': {
     message: '`{selector}` is picked by the seed here, and the other hosts are not watched',

@@ -2,6 +2,8 @@
 
 import { isIPv4 } from 'node:net';
 import { SIZE_LIMITS } from '../errors/limits.ts';
+import type { Facts } from '../errors/message.ts';
+import type { ErrorCode } from '../errors/table.ts';
 import { SELECTOR_KEYWORDS } from '../plugin/checks/selector.ts';
 import type { SourceHost } from './reading.ts';
 
@@ -32,14 +34,19 @@ export function validHostName(name: string): string {
   return isTaken ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
 }
 
-/** The import reports it at the place where the source has that group. */
-export class TooManyReplicas {
-  constructor(readonly facts: { name: string; count: number; most: number }) {}
+/** Ends an import at the first host, or group of hosts, that is past a limit. */
+export class TooManyHosts {
+  constructor(
+    readonly host: string,
+    readonly code: ErrorCode,
+    readonly facts: Facts,
+  ) {}
 }
 
-/** @throws TooManyReplicas */
+/** @throws TooManyHosts */
 export function replicaNames(name: string, count: number, first: number): string[] {
-  if (count > MAX_REPLICAS) throw new TooManyReplicas({ name, count, most: MAX_REPLICAS });
+  if (count > MAX_REPLICAS)
+    throw new TooManyHosts(name, 'import/too-many-hosts', { name, count, most: MAX_REPLICAS });
   const length = Number.isNaN(count) ? 1 : count;
   return Array.from({ length }, (_, at) => `${name}-${at + first}`);
 }
@@ -149,7 +156,12 @@ export class HostRegistry {
     this.#index.set(shortName(name), (this.#index.get(shortName(name)) ?? new Set()).add(host));
   }
 
+  /** @throws TooManyHosts */
   #create(name: string): Host {
+    const limit = SIZE_LIMITS.hosts.most;
+    // The import adds one more host, for clients.
+    if (this.all.length + 1 >= limit)
+      throw new TooManyHosts(name, 'cluster/too-many-hosts', { limit });
     const host = { name: validHostName(name), aliases: new Set<string>() };
     this.all.push(host);
     this.addAlias(host, host.name);

@@ -50,7 +50,7 @@ import { readSmallFiles, type SourceContents } from './reading.ts';
 import { restartPoliciesOf } from './restart-policies.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { withStartScripts } from './scripts/start-scripts.ts';
-import { checkHostCount, reportTooManyReplicas } from './size.ts';
+import { reportTooManyHosts } from './size.ts';
 import { assumptionsAt, isStandIn, withTouched } from './stand-ins.ts';
 import { PluginCatalog } from './systems.ts';
 import { loadWithExplicitDaemons, loadWithImpliedRoles } from './write-cluster.ts';
@@ -82,19 +82,18 @@ export async function importCluster(
   const given = isUrl(path) ? parseAddresses(path) : undefined;
   const input = new ImportInput(given?.map(formatAddress).join(',') ?? path, options.edited);
   const systems = await PluginCatalog.load();
-  const read = given
-    ? await readRunningCluster(given, options.connectTo ?? [], systems)
-    : ((await readSavedPages(input, systems)) ??
-      (await readFiles(input, systems).catch((error) => reportTooManyReplicas(error, input))));
-  const reading = read && withAcceptedValues(input, systems, read);
-  if (!reading || input.problems.length > 0)
-    return { problems: input.problems, sources: input.sources.texts };
   try {
-    return await clusterOf(input, systems, reading, options);
+    const read = given
+      ? await readRunningCluster(given, options.connectTo ?? [], systems)
+      : ((await readSavedPages(input, systems)) ?? (await readFiles(input, systems)));
+    const reading = read && withAcceptedValues(input, systems, read);
+    if (reading && input.problems.length === 0)
+      return await clusterOf(input, systems, reading, options);
   } catch (error) {
     if (error instanceof ImportAborted) return error.found;
-    throw error;
+    reportTooManyHosts(error, input);
   }
+  return { problems: input.problems, sources: input.sources.texts };
 }
 
 async function readFiles(
@@ -122,7 +121,6 @@ async function clusterOf(
   const choice = choosePlugins(input.path, systems, reading, sourceWithReleases);
   const { loaded } = choice;
   const hosts = hostsOf(reading, systems, sourceWithReleases);
-  checkHostCount(hosts, input);
   const tell = (step: string) =>
     hosts.all.length >= MANY_HOSTS && options.onProgress?.(`${step} ${hosts.all.length} hosts`);
   tell('compares the files of');
@@ -146,7 +144,6 @@ async function clusterOf(
     ({ importing }) => importing?.racks?.(files.anywhere, source) ?? [],
   );
   const joined = addNamedHosts(hosts, files.named, racked);
-  checkHostCount(hosts, input);
   correctHosts(hosts, corrections, 'address');
   // A host that a plugin has made up is not one that the files know by its address.
   const writtenNames = new Set(written.named.map(({ name }) => name));

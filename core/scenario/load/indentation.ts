@@ -105,7 +105,7 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
   const groups = inner.length > 0 ? [[line], [line, ...inner]] : [[line]];
   return [...placesFor(line, lines)].flatMap(([indent, like]) => {
     const shift = indent - line.indent;
-    if (!line.hasTab && (shift === 0 || Math.abs(shift) > MAX_SHIFT)) return [];
+    if (line.hasTab ? indent === 0 : shift === 0 || Math.abs(shift) > MAX_SHIFT) return [];
     return groups.map((group) => {
       const moved = shifted(text, group, shift);
       const error = firstOf(errorsIn(moved));

@@ -59,6 +59,11 @@ timeline:
     ]);
   });
 
+  test('is not blamed for another mistake of the line', () => {
+    const lines = ['- run: |', '    a: b', '  name: this: that'];
+    expect(said(lines)).toEqual(["3: write `name: 'this: that'`"]);
+  });
+
   test('a key that is empty because the next line is not indented says so', () => {
     expect(said(['cluster:', 'hosts: [m1]'])).toEqual([expect.stringContaining('indent them')]);
   });
@@ -107,8 +112,8 @@ timeline:
   ])('stays text in %j, with notes for %j', async (step, meant) => {
     const { problems, scenarios } = await load(withStep(step));
     expect(problems).toEqual([]);
-    const notes = (scenarios[0]!.notes ?? []).map(({ problem }) => problem.message);
-    expect(notes).toEqual(meant.map((text) => expect.stringContaining(`write \`${text}\``)));
+    const notes = (scenarios[0]!.notes ?? []).map(({ problem }) => problem.hint);
+    expect(notes).toEqual(meant.map((text) => expect.stringContaining(`Write \`${text}\``)));
   });
 
   test.each([

@@ -483,10 +483,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请加上 `for`，时间要长于集群的超时时间。',
   ],
   'check/nothing-to-check': ['它没有可检查的对象：{why}', '请检查拼写，或加上可能使它失败的步骤。'],
-  'check/missing-dollar': [
-    '`{written}` 没有 `$`，所以保持原样；要取值请写 `{meant}`',
-    '请加上 `$`。如果花括号本来就是文本，请换一个场景中没有用到的名称。',
-  ],
+  'check/missing-dollar': ['`{written}` 没有 `$`，所以只是文本', '要取值请写 `{meant}`。'],
   'check/random-hosts': [
     '这里的 `{selector}` 由种子选出，其他主机不受监视',
     '要监视全部主机请写 `each`，或用 `let` 绑定选出的主机。',
