@@ -6,6 +6,7 @@ import { didYouMean } from '../plugin/values/names.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';
 import { groupBy, uniqueBy } from '../util/lists.ts';
 import { type Account, type Change, type Changes, type Difference, reasonFor } from './account.ts';
+import { listCorrectionChanges } from './corrections.ts';
 import { listOtherDifferences } from './differences.ts';
 import { OTHER_WORDS_NAME } from './java-options.ts';
 import { judgeSetting, worstAccount } from './judge-settings.ts';
@@ -92,7 +93,10 @@ export function listRolloutChanges(
     };
   });
   const { added, removed } = daemonChanges(subject);
-  const others = listOtherDifferences(subject, roles, settings).map((other) => ({
+  const others = [
+    ...listOtherDifferences(subject, roles, settings),
+    ...listCorrectionChanges(subject.old, next),
+  ].map((other) => ({
     ...other,
     account: withConsent(other, other.account),
   }));

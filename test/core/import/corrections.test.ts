@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
+import { listCorrectionChanges } from '../../../core/changes/corrections.ts';
 import { readSourceArgument } from '../../../core/cli/source-argument.ts';
 import { loadProject } from '../../../core/import/load-project.ts';
 import { reduceSources } from '../../../core/reduce/sources.ts';
@@ -145,4 +146,22 @@ test('a guess ends when its hosts list their daemons, and an assumption when it 
 hosts: { nn: { daemons: [NameNode, QuorumPeerMain, HMaster] } }
 settled: ["\`hbase.rootdir\` names no folder of HDFS, and HBase is modelled only there."]`);
   expect(openIn(corrected)).toEqual([false, false]);
+});
+
+test('corrections that differ are differences, unless the hosts show them', async () => {
+  const folder = folderWith({
+    'etc/zoo.cfg': ZOO,
+    'cluster.yaml': 'source: ./etc\nhosts: { oak: { ip: 10.0.0.1 }, elm: { rack: /a } }',
+    'next.yaml': `extends: ./cluster.yaml
+hosts: { oak: { ip: 10.0.0.2 } }
+systemd: { restart: no }
+conf: { zoo.cfg: { syncLimit: 7 } }`,
+  });
+  const [old, next] = [await read(folder, 'cluster.yaml'), await read(folder, 'next.yaml')];
+  expect(
+    listCorrectionChanges(old, next).map(({ name, account }) => [name, account.isRisk]),
+  ).toEqual([
+    ['hosts.oak.ip', true],
+    ['systemd.restart', false],
+  ]);
 });
