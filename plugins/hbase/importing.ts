@@ -24,7 +24,7 @@ import {
   unsetKeys,
 } from '../hadoop-common/api.ts';
 import { assignmentsOf, filesNamedInScripts } from '../zookeeper/api.ts';
-import { HBASE_CONF_DIR, HBASE_HOME } from './conf/places.ts';
+import { HBASE_CONF_DIR, HBASE_FILES, HBASE_HOME } from './conf/places.ts';
 import { firstMasterHost } from './master/first-master.ts';
 import { keysBeforeStart, masterPages, regionServerPages } from './published.ts';
 import { clusterKeys } from './wiring.ts';
@@ -135,7 +135,7 @@ function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): M
 
 /** Completes `hbase.rootdir` to the full HDFS URI that the simulated HBase needs. */
 function rootDir(host: HostPlan): MissingConf[] {
-  const keys = plannedKeys(host);
+  const keys = plannedKeys(host, HBASE_FILES);
   const root = keys.get(ROOT)?.trim();
   const fileSystem = keys.get('fs.defaultFS')?.trim().replace(/\/$/, '');
   if (/^hdfs:\/\/[^/]/.test(root ?? '') || !fileSystem?.startsWith('hdfs:')) return [];
@@ -157,7 +157,7 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
     host.conf['hbase-env.sh']?.text.includes('HBASE_MANAGES_ZK') &&
     new Map(assignmentsOf(host)).get('HBASE_MANAGES_ZK') !== 'false';
   if (!isManaging || texts.has('zoo.cfg') || listsHosts) return [];
-  const keys = plannedKeys(host);
+  const keys = plannedKeys(host, HBASE_FILES);
   const own = ['tickTime', 'initLimit', 'syncLimit'].flatMap((key) => {
     const value = keys.get(PROPERTY + key)?.match(/\d+/)?.[0];
     return value === undefined ? [] : [[key, value]];

@@ -26,8 +26,14 @@ const NO_RACKS = {
   without: ['hadoop-common/rack-script'],
 };
 
+/** Racks that only `yarn-site.xml` configures place no replicas. */
+function keysOfNameNode(host: HostPlan) {
+  const files = Object.entries(host.conf).filter(([name]) => /^(core|hdfs)-site\.xml$/.test(name));
+  return plannedKeys({ ...host, conf: Object.fromEntries(files) });
+}
+
 export function topology(host: HostPlan): Topology | undefined {
-  const keys = plannedKeys(host);
+  const keys = keysOfNameNode(host);
   const mapping = keys.get(MAPPING)?.trim();
   const table = keys.get(TABLE)?.trim();
   if (mapping === TABLE_MAPPING) return table ? { key: TABLE, table } : undefined;
@@ -47,7 +53,7 @@ export function topology(host: HostPlan): Topology | undefined {
 /** Reads the table of `TableMapping`, or else those that Cloudera Manager and Ambari write for their scripts. */
 export function racks(host: HostPlan, { texts }: Pick<ImportSource, 'texts'>): RackedHost[] {
   const { script, turnedOff } = topology(host) ?? {};
-  const table = fileName(plannedKeys(host).get(TABLE));
+  const table = fileName(keysOfNameNode(host).get(TABLE));
   if (table && !script) return rowsOf(texts.get(table), /\s+/);
   const ifRead = (name: string) => {
     const isRead =
@@ -83,7 +89,7 @@ function withAddresses(rows: readonly RackedHost[]): RackedHost[] {
 }
 
 export function rackFiles(host: HostPlan): NamedFile[] {
-  const path = plannedKeys(host).get(TABLE)?.trim() ?? '';
+  const path = keysOfNameNode(host).get(TABLE)?.trim() ?? '';
   return isPlainPath(path) ? [{ path }] : [];
 }
 

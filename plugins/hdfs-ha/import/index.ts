@@ -152,7 +152,7 @@ function likelyWorkers(cluster: DraftCluster, nameNode: DraftHost): [DraftHost[]
 
 /** An HA nameservice has no SecondaryNameNode, even if a key names one. */
 function secondary(cluster: DraftCluster): Placement | undefined {
-  const [keys] = hostsRunning(cluster, 'NameNode').map((host) => plannedKeys(host));
+  const [keys] = hostsRunning(cluster, 'NameNode').map((host) => plannedKeys(host, HDFS_FILES));
   return keys && ownNameserviceIds(keys).some((id) => isHAEnabled(keys, id))
     ? { hosts: [] }
     : undefined;
@@ -195,7 +195,7 @@ function nameNodeIdsOf(cluster: DraftCluster): MissingConf[] {
     'hdfs-site.xml',
     'dfs.ha.namenode.id',
     (host) => {
-      const keys = plannedKeys(host);
+      const keys = plannedKeys(host, HDFS_FILES);
       const own = ownNameserviceIds(keys).flatMap((name) =>
         nameNodeIds(keys, name).filter((id) =>
           plannedHostMatcher(host)(nameNodeAddress(keys, name, id)?.host ?? ''),

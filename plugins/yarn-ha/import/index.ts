@@ -29,7 +29,7 @@ import {
   unsetKeys,
 } from '../../hadoop-common/api.ts';
 import { PORTS } from '../client/rm-addresses.ts';
-import { YARN_FILES, yarnKeys } from '../keys/index.ts';
+import { RESOURCEMANAGER_FILES, YARN_FILES, yarnKeys } from '../keys/index.ts';
 import { plannedManagerOn, plannedManagers } from '../resourcemanager/placement.ts';
 import { managerKeys } from '../wiring.ts';
 import { resourceManagerPages, yarnMembers } from './published.ts';
@@ -149,7 +149,7 @@ function addresses(cluster: DraftCluster): MissingConf[] {
 function hostLists(cluster: DraftCluster): MissingConf[] {
   const [first] = hostsRunning(cluster, 'ResourceManager');
   return [LISTS.include, LISTS.exclude].flatMap((key): MissingConf[] => {
-    const path = first && plannedKeys(first).get(key)?.trim();
+    const path = first && plannedKeys(first, RESOURCEMANAGER_FILES).get(key)?.trim();
     if (!path || first.conf[path]) return [];
     const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
     const empty = EMPTY_HOST_LIST[plannedHostList(first, key).format];

@@ -12,7 +12,7 @@ import {
   showsAllKeys,
   unsetKeys,
 } from '../../hadoop-common/api.ts';
-import { yarnKeys } from '../keys/index.ts';
+import { RESOURCEMANAGER_FILES, yarnKeys } from '../keys/index.ts';
 import { plannedManagers } from '../resourcemanager/placement.ts';
 
 const STORES = 'org.apache.hadoop.yarn.server.resourcemanager.recovery';
@@ -49,7 +49,8 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
 /** Gives jobs a queue that exists, unless the source has the CapacityScheduler with its file and so says which do. */
 function scheduler(host: HostPlan, { texts }: ImportSource): MissingConf[] {
   const keys = plannedKeys(host);
-  const [, kind] = /\.(Fair|Fifo)Scheduler\s*$/.exec(keys.get(SCHEDULER.name) ?? '') ?? [];
+  const configured = plannedKeys(host, RESOURCEMANAGER_FILES).get(SCHEDULER.name) ?? '';
+  const [, kind] = /\.(Fair|Fifo)Scheduler\s*$/.exec(configured) ?? [];
   if (!kind && texts.has(CAPACITIES)) return [];
   const queue = keys.get(QUEUE)?.trim() ?? 'default';
   const why = kind
@@ -64,7 +65,8 @@ function scheduler(host: HostPlan, { texts }: ImportSource): MissingConf[] {
 }
 
 function stateStore(host: HostPlan): MissingConf[] {
-  const isLevelDb = plannedKeys(host).get(STORE)?.trim() === `${STORES}.LeveldbRMStateStore`;
+  const isLevelDb =
+    plannedKeys(host, RESOURCEMANAGER_FILES).get(STORE)?.trim() === `${STORES}.LeveldbRMStateStore`;
   const onDisk = {
     [STORE]: `${STORES}.FileSystemRMStateStore`,
     'yarn.resourcemanager.fs.state-store.uri': '/tmp/yarn-state',

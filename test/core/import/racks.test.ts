@@ -119,6 +119,7 @@ test.each<[string, Texts, Texts, string, 'known' | 'warned' | 'doubted']>([
   ['a table of names', MAPPED, { hosts: HOSTS, 'racks.txt': NAMES }, '', 'warned'],
   ['a table of unknown addresses', MAPPED, { 'racks.txt': NAMES + ADDRESSES }, '', 'doubted'],
   ['an unread table', {}, { 'topology_mappings.data': NAMES.replaceAll(' ', '=') }, '', 'warned'],
+  ['a script only for YARN', {}, { 'yarn-site.xml': site(PYTHON) }, CORRECTED, 'warned'],
   ['corrections and no keys', {}, {}, CORRECTED, 'warned'],
   ['corrections and a missing table', MAPPED, {}, CORRECTED, 'doubted'],
   ['corrections and a script in Python', PYTHON, {}, CORRECTED, 'doubted'],
