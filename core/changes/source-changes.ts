@@ -50,6 +50,9 @@ export interface SourceChanges {
 /** Documentation, logs, backups and the scripts for Windows. */
 const NOT_CONFIGURATION =
   /(^|\/)(README|LICENSE|NOTICE|CHANGELOG|\.git|\.DS_Store)[^/]*$|(\.(md|rst|log|out|bak|orig|rej|swp|example|cmd)|~|\.before-\w+-\d+)$/i;
+/** What `init` puts beside a source that is the top of its repository. */
+const OF_PROJECT =
+  /^(\.github\/|\.yamllint$|package(-lock)?\.json$|quorate\.config\.|ignored-keys\.txt$|any-host\.yaml$)/;
 /** What Kubernetes records about an object, and the blocks of Compose that count only where they are used. */
 const BOOKKEEPING =
   /^(\w+\/\S* (status|metadata (uid|resourceVersion|generation|creationTimestamp|managedFields))\b|x-)/;
@@ -147,7 +150,9 @@ interface Side {
 
 function readSide(user: UserCluster): Side {
   const { path: source, cluster, sourceTexts, isClusterFile } = user;
-  const texts = new Map([...sourceTexts()].filter(([name]) => !NOT_CONFIGURATION.test(name)));
+  const texts = new Map(
+    [...sourceTexts()].filter(([name]) => !NOT_CONFIGURATION.test(name) && !OF_PROJECT.test(name)),
+  );
   const named = posix.basename(toPosixPath(source));
   // OLD and NEW may be files with two names, and may keep their configuration in folders with two names.
   const fileIds = new Map([...texts.keys()].map((name) => [name, name === named ? '' : name]));

@@ -187,6 +187,13 @@ function withCorrections(
   return {
     ...imported,
     project,
+    // The file may lie in its source. Its corrections are compared apart.
+    sourceTexts: () =>
+      new Map(
+        [...imported.sourceTexts()].filter(
+          ([name]) => resolve(imported.path, name) !== resolve(project),
+        ),
+      ),
     cluster,
     hosts,
     assumed: [...imported.assumed, ...added],
