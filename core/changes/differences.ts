@@ -105,31 +105,38 @@ class DifferenceJudge {
 
   ofLaunch(change: LaunchChange): Finding[] {
     const owners = change.daemons?.hosts.map((host) => this.subject.pods.get(host)?.workload.name);
-    return judgeLaunchChange(change, {
+    const findings = judgeLaunchChange(change, {
       logging: this.logging,
       limitBytes: this.memoryLimit(owners),
       java: this.javaOf(owners?.[0]),
       judgeProperty: (...property) => this.judgeProperty(change, ...property),
     });
+    const isApart = !this.subject.sourceChanges.values.some(
+      (value) => change.scripts.includes(value.name) && this.scope.has(value),
+    );
+    return findings.map((finding) =>
+      !change.daemons && isApart && finding.account.isOutOfScope ? asNote(finding) : finding,
+    );
   }
 
   ofValue(value: ValueChange): Finding[] {
     if (this.isAccountedElsewhere(value)) return [];
     const isApart = !this.concernsDaemons(value);
     return this.findingsOf(value).map((finding) => {
-      const { isOutOfScope, isRisk: _, ...asNote } = finding.account;
+      const { isOutOfScope } = finding.account;
       if (isApart && (isOutOfScope || objectOf(value.path)) && finding.account !== IMAGE_OF_CLIENT)
-        return { ...finding, account: asNote };
+        return asNote(finding);
       return isOutOfScope ? { ...finding, paths: this.pathsOf(value) } : finding;
     });
   }
 
-  /** Also true if another container has found the daemons by this value. */
-  private concernsDaemons(value: ValueChange): boolean {
-    const { kind, path, before } = value;
-    if (this.scope.has(value)) return true;
+  /** Also true if a variable of another container loses an address of the daemons. */
+  private concernsDaemons(change: ValueChange): boolean {
+    const { kind, path, before = '', after = '' } = change;
+    if (this.scope.has(change)) return true;
+    const lost = before.split(/[\s,;]+/).filter((word) => !after.split(/[\s,;]+/).includes(word));
     const isOfClient = kind === 'variable' && this.sidesWith(path) === 2;
-    return isOfClient && this.scope.isNamedBy([{ ...value, path: [], value: before ?? '' }]);
+    return isOfClient && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }]);
   }
 
   private pathsOf({ kind, name, file, path }: ValueChange): string[] {
@@ -358,6 +365,11 @@ class DifferenceJudge {
       ...limits.map((limit) => amountOf(limit.path, limit.value) || Number.POSITIVE_INFINITY),
     );
   }
+}
+
+function asNote(finding: Finding): Finding {
+  const { isOutOfScope: _, isRisk: __, ...account } = finding.account;
+  return { ...finding, account };
 }
 
 function judgeRestartPolicy(before = 'no', after = 'no'): Account {

@@ -143,8 +143,8 @@ function judgeProtection(name: string, isAdded: boolean): Account {
 const risk = (why: string, check: string): Account => ({ is: 'unknown', isRisk: true, why, check });
 const DOUBTS: Readonly<Record<JavaDoubt['kind'], Account>> = {
   release: risk(
-    'some releases of Java do not start with it, and yours may be one of them',
-    'name your release, as with `--software java=11`',
+    'only some releases of Java start with it; name yours, as with `--software java=11`',
+    TRY_JAVA,
   ),
   folder: risk(
     'a Java after 8 does not start unless it can write to the folder of its log',

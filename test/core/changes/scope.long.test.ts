@@ -161,7 +161,7 @@ test('Compose: harmless changes, and the services and files of other programs, p
     healthcheck: { test: "true" }
     logging: { driver: json-file, options: { max-size: 10m } }»`,
     '«|ZOO_TICK_TIME: 2000, ZOO_MAX_CLIENT_CNXNS: 100»',
-    `  app: { image: shop, volumes: [./site:/site], environment: { STORE: "zk:2181", MODE: «a|b» } }
+    `  app: { image: shop, volumes: [./site:/site], environment: { STORE: "zk:2181«|,zk:2182»", MODE: «a|b» } }
 «|  metrics: { image: zookeeper-exporter, command: [--zk-hosts=zk:2181], ports: ["9141:9141"], restart: always }»
 volumes: { data: {} }`,
   );
@@ -175,6 +175,7 @@ test('in a folder, a file beside the configuration and a variable of a script ar
     'etc/java.env': 'export JAVA_HOME=/opt/java«|/bin/java»\n',
     'etc/users.conf': '«a|b»\n',
     'etc/playbook.yaml': 'a: «1|2»\n',
+    'tools/backup.sh': 'export KEEP=«7|14»\n',
     'tools/report.py': '«a|b»\n',
   };
   expect(await obstacles(files)).toEqual(['JAVA_HOME', 'etc/users.conf']);
