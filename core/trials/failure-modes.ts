@@ -41,7 +41,7 @@ export function listFailureModes(registry: Registry, cluster: ClusterPlan): Reso
     return {
       ...texts,
       id,
-      set: change?.(cluster).map((key) => ({
+      set: change?.(cluster)?.map((key) => ({
         ...keyCatalogue(registry).readers(key, cluster),
         ...key,
       })),

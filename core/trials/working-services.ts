@@ -203,7 +203,7 @@ function isKnownViolation(
   if (facts.invariant === undefined) return false;
   return [...failureModes.values()].some(
     ({ definition: { needs, matches, change } }) =>
-      !needs && matches(facts) && change?.(cluster).length !== 0,
+      !needs && matches(facts) && change?.(cluster)?.length !== 0,
   );
 }
 

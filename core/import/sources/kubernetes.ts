@@ -151,7 +151,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
     .filter(({ owner }) => owner.get('kind').text === 'DaemonSet')
     .map(({ owner }) => nameOf(owner));
   const absent = [...new Set(missing.map(({ name }) => name.text ?? ''))];
-  const lacking = `The manifests lack these ConfigMaps or Secrets: ${formatList(absent)}. Configuration files beside them are read instead.`;
+  const lacking = `The manifests name ${formatList(absent)}, but have no such ConfigMap or Secret. Configuration files beside them are read instead.`;
   // A Secret usually has only passwords, but a ConfigMap may have the start script.
   const lacksSettings = !hasFiles && missing.some(({ kind }) => kind === 'ConfigMap');
   const files = paths

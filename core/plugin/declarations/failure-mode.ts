@@ -21,8 +21,8 @@ export interface FailureMode {
   readonly saferFix?: string;
   /** The role whose lack of processes causes the failure. If an import guessed the count, the verdict is unknown. */
   readonly tooFew?: string;
-  /** Returns the keys that the fix sets on all hosts, or none if the failure cannot occur in this cluster. */
-  change?(cluster: ClusterPlan): readonly KeyChange[];
+  /** Returns the keys that the fix sets on all hosts, or none if the failure cannot occur here. Undefined if keys are not enough. */
+  change?(cluster: ClusterPlan): readonly KeyChange[] | undefined;
 }
 
 export interface KeyChange {

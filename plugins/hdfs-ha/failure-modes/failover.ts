@@ -145,13 +145,14 @@ function safeSshTimeout(changes: KeyChanges): KeyChange[] {
   return isLonger ? changes.to(SSH_TIMEOUT, String(SAFE_SSH_TIMEOUT_MS)) : [];
 }
 
-function automaticFailover(cluster: ClusterPlan): KeyChange[] {
+function automaticFailover(cluster: ClusterPlan): KeyChange[] | undefined {
   const changes = new KeyChanges(cluster, HDFS_FILES);
   const count = (role: string) => hostsOf(cluster, role).length;
   const servers = hostsOf(cluster, 'QuorumPeerMain');
   const quorum = commonKeys['ha.zookeeper.quorum'];
-  if (count('NameNode') < 2 || count('DFSZKFailoverController') > 0 || servers.length === 0)
-    return [];
+  if (count('NameNode') < 2 || count('DFSZKFailoverController') > 0) return [];
+  // It needs a ZooKeeper first.
+  if (servers.length === 0) return undefined;
   return [
     ...changes.to(hdfsKeys['dfs.ha.automatic-failover.enabled'], 'true'),
     ...(changes.valueOf(quorum) ? [] : changes.to(quorum, servers.join(','))),
