@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import type { Page, ViewportSize } from 'playwright-core';
 import { blocksOf } from '../../test/docs/pages.ts';
 import { type Browser, startBrowser } from '../../test/ui/browser.ts';
 
@@ -22,7 +23,7 @@ async function drawProduction(browser: Browser, path: string): Promise<void> {
   await page.setViewportSize({ width: 1600, height: 800 });
   await page.getByText('All checks passed').waitFor();
   await page.getByRole('button', { name: 'hdfs dfs -cat' }).first().click();
-  await page.screenshot({ path, clip: { x: 0, y: 0, width: 1280, height: 416 } });
+  await save(page, path, { width: 1280, height: 416 });
 }
 
 /** The report on the files that the manual of `assess` shows. */
@@ -35,8 +36,21 @@ async function drawAssessment(browser: Browser, path: string): Promise<void> {
   }
   const page = await browser.open(pageOf(['assess', 'etc'], folder));
   rmSync(folder, { recursive: true });
-  await page.setViewportSize({ width: 1120, height: 860 });
-  await page.screenshot({ path });
+  const size = { width: 1120, height: 860 };
+  await page.setViewportSize(size);
+  await save(page, path, size);
+}
+
+/** The pictures are part of the package, and WebP takes half of the space of PNG. */
+async function save(page: Page, path: string, size: ViewportSize): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const clip = { x: 0, y: 0, ...size, scale: 1 };
+  const { data } = await session.send('Page.captureScreenshot', {
+    format: 'webp',
+    quality: 80,
+    clip,
+  });
+  writeFileSync(path, Buffer.from(data, 'base64'));
 }
 
 function pageOf(words: readonly string[], cwd: string): string {
@@ -55,7 +69,7 @@ const asked = process.argv.slice(2);
 const browser = await startBrowser();
 try {
   for (const [name, draw] of Object.entries(PICTURES))
-    if (asked.length === 0 || asked.includes(name)) await draw(browser, `docs/${name}.png`);
+    if (asked.length === 0 || asked.includes(name)) await draw(browser, `docs/${name}.webp`);
 } finally {
   await browser.close();
 }
