@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { play } from '../../../../../core/play/index.ts';
 import { definePlugin, t } from '../../../../../core/plugin/index.ts';
 import { mayHaveSideEffects } from '../../../../../core/scenario/run/checks/side-effects.ts';
@@ -133,7 +133,11 @@ test('a plugin that is given as an object may share state between a program and 
     never: { 'shared/reached': true },
     timeline: [{ host: 'm1', run: 'beat' }],
   };
-  const { failure } = await play(scenario, { plugins: [shared] });
+  // Sharing is what this test is about, and `play` warns of it.
+  const warning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const { failure } = await play(scenario, { plugins: [shared] }).finally(() =>
+    warning.mockRestore(),
+  );
   expect(failure?.message).toContain('it happened');
 });
 
