@@ -10,6 +10,7 @@ import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } fro
 import { basename, dirname, join, posix } from 'node:path';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
+import { fastSpreads } from './fast-spreads.mjs';
 import { licencesIn } from './licences.mjs';
 
 const folder = process.argv[2] ?? 'dist';
@@ -53,6 +54,7 @@ const EXTERNAL = ['ajv', 'chokidar', 'cosmiconfig', 'jiti', 'piscina', 'string-w
 const bundle = await rolldown({
   input: Object.fromEntries(ENTRIES.map((file) => [file.replace(/\.ts$/, ''), file])),
   platform: 'node',
+  plugins: [fastSpreads],
   external: new RegExp(`^(node:|(${EXTERNAL.join('|')})(/|$))`),
 });
 const { output } = await bundle.write({
