@@ -19,7 +19,8 @@ export interface LaneEvent {
   readonly source: number;
   readonly sequence: number;
   readonly cause: Cause | undefined;
-  run: () => void;
+  /** What happens: a function is called, or a message is received. */
+  action: (() => void) | Message;
   /** Due time on the host's monotonic clock, for {@link Lane.retime}. */
   readonly deadline: number | undefined;
   cancelled: boolean;
@@ -104,7 +105,7 @@ export class Lane {
       source: this.index,
       sequence: this.sequence++,
       cause,
-      run,
+      action: run,
       deadline,
       cancelled: false,
     };
@@ -116,14 +117,22 @@ export class Lane {
   afterMessagesFrom(source: number, run: () => void): void {
     const { now: time, cause } = this;
     const sequence = AFTER_MESSAGES + this.sequence++;
-    this.queue.push({ time, source, sequence, cause, run, deadline: undefined, cancelled: false });
+    this.queue.push({
+      time,
+      source,
+      sequence,
+      cause,
+      action: run,
+      deadline: undefined,
+      cancelled: false,
+    });
   }
 
   cancel(event: LaneEvent): void {
     if (event.cancelled) return;
     event.cancelled = true;
     // A cancelled event stays in the queue until it is popped or purged, so drop its closure to free memory.
-    event.run = noop;
+    event.action = noop;
     this.cancelled++;
     if (this.cancelled > 32 && this.cancelled * 2 > this.queue.length) this.removeCancelled();
   }
@@ -160,7 +169,7 @@ export class Lane {
       source: message.source,
       sequence: message.sequence,
       cause: message.cause,
-      run: () => this.receive(message),
+      action: message,
       deadline: undefined,
       cancelled: false,
     });
@@ -263,7 +272,9 @@ export class Lane {
     this.cause = event.cause;
     this.violationBeforeEvent = lastViolation;
     try {
-      event.run();
+      const { action } = event;
+      if (typeof action === 'function') action();
+      else this.receive(action);
     } catch (error) {
       this.onThrow(error);
     }

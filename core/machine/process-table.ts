@@ -102,8 +102,10 @@ export class ProcessTable implements HostProcesses {
     process.alive = false;
     const data = { program: process.program.name, code: status.code, signal: cause };
     lane.emit(EVENT_KIND.exited, data, process.pid, this.machine.audit.takeDeletion(process));
-    for (const timer of process.timers.keys()) lane.cancel(timer);
-    process.timers.clear();
+    for (const timer of process.timers.all) {
+      process.timers.remove(timer);
+      lane.cancel(timer.event);
+    }
     process.deferred.length = 0;
     if (cause !== 'POWER') net.release(process);
     for (const file of process.files) file.release();

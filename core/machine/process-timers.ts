@@ -21,19 +21,21 @@ export function armTimer(
   const delay = Math.max(ms > 0 ? 1 : 0, millisToMicros(ms));
   const deadline = clock.monotonicMicros(lane.now) + delay;
   const due = () => {
-    process.timers.delete(event);
+    process.timers.remove(timer);
     machine.enter(process, () => {
       if (origin && !origin.isInterim) emitTimeOut(lane, origin, ms, process.pid);
       return fire();
     });
   };
   // Drop the cause's `reason`, which explains the current event and not the timer's expiry.
-  const cause = lane.cause && { lane: lane.cause.lane, sequence: lane.cause.sequence };
+  const cause = lane.cause?.reason
+    ? { lane: lane.cause.lane, sequence: lane.cause.sequence }
+    : lane.cause;
   const event = lane.at(clock.runTimeOfDeadline(deadline), due, cause, deadline);
-  process.timers.set(event, origin && [origin, ms]);
+  const timer = process.timers.add(event, ms, origin);
   return {
     cancel: () => {
-      if (process.timers.delete(event)) lane.cancel(event);
+      if (process.timers.remove(timer)) lane.cancel(event);
     },
   };
 }

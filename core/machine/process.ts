@@ -1,6 +1,5 @@
 /** A process as seen by its host. System calls of a dead process never return. */
 
-import type { LaneEvent } from '../kernel/lane.ts';
 import type { Cause, EventRef } from '../kernel/trace.ts';
 import type { HeldFile } from './disk/held-file.ts';
 import { HeldEffects } from './held-effects.ts';
@@ -12,9 +11,9 @@ import type {
   Program,
   Signal,
   SocketAddress,
-  TimerOrigin,
   TraceValue,
 } from './system.ts';
+import { TimerList } from './timer-list.ts';
 
 /** Thrown by system calls of a dead process to unwind it. Programs never see it. */
 export class ProcessEnded extends Error {
@@ -63,8 +62,7 @@ export class Process {
   /** True if any event may resume code after an `await`, so the lane must drain microtasks each time. */
   awaits = false;
 
-  /** A timer that is a time-out has its origin and its delay. */
-  readonly timers = new Map<LaneEvent, readonly [TimerOrigin, ms: number] | undefined>();
+  readonly timers = new TimerList();
   readonly sockets = new Set<HeldSocket>();
   readonly files = new Set<HeldFile>();
   readonly handlers = new Map<string, () => void>();

@@ -24,7 +24,7 @@ export function emitTimeOut(lane: Lane, origin: TimerOrigin, ms: number, pid: nu
 /** The time-outs of a process that have not expired yet. A paused process waits for nothing. */
 export function runningTimeOuts({ timers, pid, stopped }: Process): TimeOut[] {
   if (stopped) return [];
-  return [...timers.values()].flatMap((timer) => (timer ? describeTimeOut(...timer, pid) : []));
+  return timers.all.flatMap(({ origin, ms }) => (origin ? describeTimeOut(origin, ms, pid) : []));
 }
 
 function describeTimeOut(origin: TimerOrigin, ms: number, pid: number): TimeOut {

@@ -39,13 +39,15 @@ interface Pending<T> {
 }
 
 interface PendingCall extends Pending<unknown> {
+  readonly callId: number;
   readonly frame: Uint8Array;
   readonly description: RemoteCall;
   readonly alignment: ClientAlignment | undefined;
 }
 
 export class ClientConnection {
-  private readonly calls = new Map<number, PendingCall>();
+  /** Oldest first. A `Map` would allocate a new table whenever it becomes empty. */
+  private calls: PendingCall[] = [];
   private readonly timeoutLabel: Text;
   private reader = new FrameReader();
   private socket: Connection | undefined;
@@ -89,12 +91,12 @@ export class ClientConnection {
       const state = alignment ? [alignment.requestState()] : [];
       const frame = this.framing.frameOf(callId, retryCount, method, params, ...state);
       const description = describeCall(method, params);
-      this.calls.set(callId, { frame, description, alignment, resolve, reject });
+      this.calls.push({ callId, frame, description, alignment, resolve, reject });
       if (this.isOpen) {
         this.socket?.resume();
         if (this.socket) this.sys.beginCall(description, this.socket);
         this.socket?.write(frame);
-        if (this.calls.size === 1) this.waitForBytes();
+        if (this.calls.length === 1) this.waitForBytes();
       } else if (!this.socket) this.connect(0, 0);
     });
   }
@@ -225,8 +227,8 @@ export class ClientConnection {
 
   private begin(socket: Connection): void {
     this.isOpen = true;
-    for (const { description } of this.calls.values()) this.sys.beginCall(description, socket);
-    socket.write(joinBytes([this.header, ...[...this.calls.values()].map(({ frame }) => frame)]));
+    for (const { description } of this.calls) this.sys.beginCall(description, socket);
+    socket.write(joinBytes([this.header, ...this.calls.map(({ frame }) => frame)]));
     this.waitForBytes();
   }
 
@@ -266,19 +268,19 @@ export class ClientConnection {
     if (this.isGone) return;
     // Cancel the read time-out during the SASL handshake, because the client may now wait longer for the KDC.
     if (!this.isOpen) this.waiting?.cancel();
-    else if (this.calls.size > 0) this.waitForBytes();
+    else if (this.calls.length > 0) this.waitForBytes();
     else this.rest();
   }
 
   private settle(frame: MessageDecoder): void {
     const callId = frame.value() as number;
     if (callId === SASL) return this.settleLogin(frame);
-    const call = this.calls.get(callId);
+    const call = this.calls.find((pending) => pending.callId === callId);
     const { socket } = this;
     if (!call || socket?.state !== 'open') return;
     const hasSucceeded = frame.value() === true;
     if (hasSucceeded && !this.sys.endCall(call.description, socket)) return;
-    this.calls.delete(callId);
+    this.calls.splice(this.calls.indexOf(call), 1);
     if (!hasSucceeded) return call.reject(readException(frame));
     const result = frame.value();
     const state = frame.optionalValue();
@@ -307,7 +309,7 @@ export class ClientConnection {
   /** Closes the connection if it has been idle for too long, measured from the last response. */
   private closeIfIdle(): void {
     this.idle = undefined;
-    if (this.calls.size > 0) return;
+    if (this.calls.length > 0) return;
     const left = this.lastActivity + this.id.maxIdleTimeMs - this.sys.clock.monotonic();
     // Rounded up to whole milliseconds, as in Java.
     if (left > 0) this.idle = this.sys.timer(Math.ceil(left), () => this.closeIfIdle());
@@ -330,8 +332,8 @@ export class ClientConnection {
 
   private failWith(error: JavaException, staysOpen = false): void {
     if (this.isGone) return;
-    const calls = [...this.calls.values()];
-    this.calls.clear();
+    const { calls } = this;
+    this.calls = [];
     if (staysOpen) this.rest();
     else this.forget();
     for (const { reject } of calls) reject(error);

@@ -3,7 +3,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 
 export class Monitor {
-  private readonly waiting = new Set<() => void>();
+  private waiting: readonly (() => void)[] = [];
 
   constructor(private readonly sys: System) {}
 
@@ -11,16 +11,16 @@ export class Monitor {
   wait(timeoutMs?: number): Promise<void> {
     return this.sys.promise<void>((resolve) => {
       const wake = () => {
-        this.waiting.delete(wake);
+        this.waiting = this.waiting.filter((other) => other !== wake);
         timer?.cancel();
         resolve();
       };
       const timer = timeoutMs === undefined ? undefined : this.sys.timer(timeoutMs, wake);
-      this.waiting.add(wake);
+      this.waiting = this.waiting.concat(wake);
     });
   }
 
   notifyAll(): void {
-    for (const wake of [...this.waiting]) wake();
+    for (const wake of this.waiting) wake();
   }
 }

@@ -197,6 +197,7 @@ export class Scheduler {
   }
 
   private nextFor(node: SchedulerNode) {
+    if (this.attempts.size === 0) return undefined;
     const patience = Math.min(this.limits.localityDelay, this.nodes.size);
     const queues = leavesOf(this.queues)
       .map((queue) => ({ queue, load: this.usedBy(queue.path).memoryMb / (queue.capacity || 1) }))
