@@ -162,10 +162,12 @@ export class Encoder {
     if (text.length >= MIN_NATIVE_LENGTH) return this.raw(utf8.encode(text));
     // Fast path: nearly all strings are short and ASCII.
     const { length } = this;
-    this.varint(text.length);
-    this.ensureCapacity(text.length);
+    const size = text.length;
+    this.ensureCapacity(size + 2);
+    if (size < 0x80) this.bytes[this.length++] = size;
+    else this.varint(size);
     const { bytes, length: start } = this;
-    for (let at = 0; at < text.length; at++) {
+    for (let at = 0; at < size; at++) {
       const code = text.charCodeAt(at);
       if (code >= 0x80) {
         this.length = length;
@@ -173,7 +175,7 @@ export class Encoder {
       }
       bytes[start + at] = code;
     }
-    this.length = start + text.length;
+    this.length = start + size;
   }
 
   /** Fast path for short strings with two-byte characters, such as HBase's binary row keys. */
@@ -201,7 +203,11 @@ export class Encoder {
   }
 
   private ensureCapacity(needed: number): void {
-    if (this.length + needed <= this.bytes.length) return;
+    if (this.length + needed > this.bytes.length) this.grow(needed);
+  }
+
+  /** Apart from its check, so that V8 can inline that. */
+  private grow(needed: number): void {
     const larger = new Uint8Array(Math.max(this.bytes.length * 2, this.length + needed));
     larger.set(this.bytes);
     this.bytes = larger;

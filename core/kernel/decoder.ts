@@ -44,8 +44,13 @@ export class Decoder {
   }
 
   varint(): number {
-    let value = 0;
-    let scale = 1;
+    const first = this.bytes[this.at++]!;
+    return first < 0x80 ? first : this.longVarint(first);
+  }
+
+  private longVarint(first: number): number {
+    let value = first & 0x7f;
+    let scale = 0x80;
     for (;;) {
       const byte = this.bytes[this.at++]!;
       value += (byte & 0x7f) * scale;

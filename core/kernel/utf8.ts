@@ -20,7 +20,7 @@ export function encodeUtf8(text: string): Uint8Array {
 }
 
 /** Longer strings rarely repeat, so they are not cached. */
-const MAX_CACHED_BYTES = 32;
+const MAX_CACHED_BYTES = 64;
 
 const fromUtf8 = new TextDecoder();
 /** A direct-mapped cache of strings such as field names, states and users. */

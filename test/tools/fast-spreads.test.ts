@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 
-test('only object literals with more than the spread change, and they have the same value', async () => {
+test('only object literals that begin with a spread change, and they keep their value', async () => {
   const plugin = pathToFileURL(resolve('tools/build/fast-spreads.mjs')).href;
   const { withoutLeadingSpreads } = await import(plugin);
   const code = `(() => {
@@ -15,7 +15,7 @@ test('only object literals with more than the spread change, and they have the s
     return { ...{ ...a, z: 3 }, x: 0, text, copy: { ...a }, later: { w: 1, ...a } };
   })()`;
   const changed: string = withoutLeadingSpreads(code, 'example.ts');
-  expect(changed.match(/__proto__/g)).toHaveLength(2);
+  expect(changed.match(/__proto__/g)).toHaveLength(3);
   const [before, after] = [code, changed].map((text) => new Function(`return ${text}`)());
   expect(after).toStrictEqual(before);
   expect(Object.keys(after)).toEqual(Object.keys(before));

@@ -1,7 +1,7 @@
 /**
  * A plugin of the bundler that keeps object literals from beginning with a spread. The V8 of Node 20 gives each result
- * of `{ ...a, b }` a hidden class of its own, which takes ten times as long, slows all code that reads the object, and
- * fills the old generation. After any other member, a spread takes the usual path. The objects are equal.
+ * of `{ ...a, b }` a hidden class of its own, also if `b` is added later. That takes ten times as long, slows all code
+ * that reads the object, and fills the old generation. After any other member, a spread gives an equal object without this.
  */
 
 import { parseSync, Visitor } from 'rolldown/utils';
@@ -21,8 +21,8 @@ export const fastSpreads = {
 export function withoutLeadingSpreads(code, file) {
   const starts = [0];
   const visitor = new Visitor({
-    ObjectExpression({ properties: [first, ...others] }) {
-      if (first?.type === 'SpreadElement' && others.length > 0) starts.push(first.start);
+    ObjectExpression({ properties: [first] }) {
+      if (first?.type === 'SpreadElement') starts.push(first.start);
     },
   });
   visitor.visit(parseSync(file, code).program);

@@ -43,9 +43,9 @@ export class IncrementalBlockReports {
 
   /** Sends the pending changes. If `deliver` throws, they stay pending. */
   async send(deliver: (blocks: ReceivedDeletedBlocks[]) => Promise<unknown>): Promise<void> {
-    const sent = [...this.pending];
     this.isUrgent = false;
-    if (sent.length === 0) return;
+    if (this.pending.size === 0) return;
+    const sent = [...this.pending];
     const entries = [...this.pending.values()];
     const reports = [...new Set(entries.map(({ storageId }) => storageId))].map((storageId) => ({
       storageId,

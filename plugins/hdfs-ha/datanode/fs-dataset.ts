@@ -194,15 +194,20 @@ export class FsDataset {
   /** The capacity and use of each volume, for heartbeats. */
   storageReports(poolId: string): StorageReport[] {
     return this.volumes.map((volume) => {
-      const used = new Map<string, number>();
-      for (const [id, pool] of this.pools) used.set(id, this.usedBytes(volume, pool));
+      let dfsUsed = 0;
+      let blockPoolUsed = EMPTY_POOL_BYTES;
+      for (const [id, pool] of this.pools) {
+        const bytes = this.usedBytes(volume, pool);
+        dfsUsed += bytes;
+        if (id === poolId) blockPoolUsed = bytes;
+      }
       return {
         storageId: volume.storageId,
         ...(volume.type !== 'DISK' && { type: volume.type }),
         capacity: Math.max(0, this.sys.disk.totalBytes() - this.reservedBytes),
-        dfsUsed: [...used.values()].reduce((sum, bytes) => sum + bytes, 0),
+        dfsUsed,
         remaining: this.availableBytes(volume),
-        blockPoolUsed: used.get(poolId) ?? EMPTY_POOL_BYTES,
+        blockPoolUsed,
         failed: false,
       };
     });
