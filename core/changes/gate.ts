@@ -2,10 +2,12 @@
 
 import { posix } from 'node:path';
 import { BROKEN_WITHOUT_FAULT, openAssumption } from '../import/index.ts';
+import { compareVersions } from '../machine/release.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { SettingChange } from '../plugin/declarations/procedure.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
+import { joinNames } from '../report/document/wording.ts';
 import { type Account, type Changes, outOfScope, type Refusal } from './account.ts';
 import { listChangedNames } from './checksums.ts';
 import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
@@ -194,6 +196,25 @@ export function listObjectionsToReport(
     ...scripts.map(({ file }) => notKept(file)),
     tooOld('its Java options, mounts and unread keys'),
   ];
+}
+
+/**
+ * Whether the setting may differ from that of a report although the files are the same. Before 0.1.4, imports knew
+ * fewer variables of images, and laid a table of racks of their own over the user's.
+ */
+export function isUnheld(
+  { file, key, before }: SettingChange,
+  versionOfReport: string,
+  hasPods: boolean,
+): boolean {
+  if (compareVersions(versionOfReport, '0.1.4') >= 0 || isScript(file)) return false;
+  return before === undefined ? hasPods || key === undefined : before.endsWith('/racks.table');
+}
+
+export function notHeld(changes: readonly SettingChange[]): Objection {
+  return tooOld(
+    `your values of ${joinNames(changes.map(({ file, key }) => `\`${key ?? file}\``))}`,
+  );
 }
 
 /** The placeholders of secrets are numbered anew in each report. */

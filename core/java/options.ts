@@ -47,7 +47,7 @@ const BAD_PREFIX = /^-(x|XM|X:|Xx|XX[^:])/;
 const AFTER_JAVA_8 = /^(-Xlog(:|$)|--(add-(opens|exports|modules|reads)|illegal-access)\b)/;
 
 /**
- * @param releases those of `JAVA_RELEASES` that the hosts may have
+ * @param releases the recorded ones that the hosts may have
  * @param folders those to which Java is known to be able to write
  */
 export function javaStart(

@@ -7,7 +7,7 @@ export const JAVA_VERSION = '1.8.0_392';
 export const JAVA_PRODUCT = 'java';
 
 /** The releases whose options were recorded, oldest first. */
-export const JAVA_RELEASES: readonly number[] = [8, 11, 17, 21, 25];
+const JAVA_RELEASES: readonly number[] = [8, 11, 17, 21, 25];
 
 /** The release of a version such as `17`, `11.0.22` or `1.8.0_392`. Undefined if it is none from 8 on. */
 export function javaReleaseOf(version = ''): number | undefined {

@@ -1,7 +1,12 @@
 /** Which doubts a change can touch, and which failures of a rollout are not its fault. */
 
 import { expect, test } from 'vitest';
-import { isClearOfAssumptions, listUntouched, needsRollout } from '../../../core/changes/gate.ts';
+import {
+  isClearOfAssumptions,
+  isUnheld,
+  listUntouched,
+  needsRollout,
+} from '../../../core/changes/gate.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import { findFreshProblem } from '../../../core/rehearse/runs/excuses.ts';
 import { PLAIN_HDFS } from '../assess/project.ts';
@@ -61,4 +66,14 @@ test.each([
   });
   const untouched = listUntouched(changes(), context.roles.registry);
   expect([untouched.failures, untouched.services.includes('HDFS')]).toEqual([failures, hasHdfs]);
+});
+
+test.each([
+  ['a key of a container', undefined, '0.1.3', true, true],
+  ['the same key in a later report', undefined, '0.1.4', true, false],
+  ['a key that is new in a file', undefined, '0.1.3', false, false],
+  ['a key that the report has', 'yes', '0.1.3', true, false],
+  ["the import's table of racks", '/etc/hadoop/racks.table', '0.1.3', false, true],
+])('whether a report lacks %s', (_, before, version, hasPods, is) => {
+  expect(isUnheld({ file: 'site', key: 'a', before, after: 'no' }, version, hasPods)).toBe(is);
 });

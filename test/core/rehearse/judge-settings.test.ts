@@ -118,7 +118,7 @@ function subjectOf(split: string, values: readonly string[]): RolloutClusters {
     cluster: { model: { hosts: [{ name: 'm1', conf: { site: { keys: { judged } } } }] } },
   }));
   const sourceChanges = { values: [{ conf: 'other' }, { conf: split }], launches: [] };
-  return { old, next, sourceChanges } as unknown as RolloutClusters;
+  return { old, next, sourceChanges, renamed: [] } as unknown as RolloutClusters;
 }
 
 test.each([

@@ -6,10 +6,12 @@ import { reasonFor } from '../../../changes/account.ts';
 import { listRolloutChanges } from '../../../changes/changes.ts';
 import {
   isClearOfAssumptions,
+  isUnheld,
   listObjections,
   listObjectionsToReport,
   listUntouched,
   needsRollout,
+  notHeld,
   type Objection,
   objectionOf,
   type ReportedCluster,
@@ -28,6 +30,7 @@ import type { StartTimes } from '../../../trials/start-times.ts';
 import type { UserCluster } from '../../../trials/target.ts';
 import { Interrupted, type VariantContext } from '../../../trials/variant.ts';
 import { unique } from '../../../util/lists.ts';
+import type { OldReport } from './old-report.ts';
 
 /** What a change outside the scope gives. */
 export type OutOfScope = 'unknown' | 'note';
@@ -103,7 +106,7 @@ export async function findObjectionsToFiles(
 }
 
 export async function findObjectionsToReport(
-  old: Assessment,
+  old: OldReport,
   { files, assessment }: Side,
   sources: SourceRecord,
   context: GateContext,
@@ -114,7 +117,9 @@ export async function findObjectionsToReport(
     return { file, key, before, after };
   });
   // If NEW does not start, it has no settings, and its rows decide.
-  const known = assessment.settings ? changes : [];
+  const all = assessment.settings ? changes : [];
+  const unheld = all?.filter((change) => isUnheld(change, old.quorate, files.pods.size > 0)) ?? [];
+  const known = all?.filter((change) => !unheld.includes(change));
   const objections = listObjectionsToReport(
     reportedCluster(old),
     { ...reportedCluster(assessment), sources },
@@ -122,6 +127,7 @@ export async function findObjectionsToReport(
     subject,
     roles,
   ).map((one) => asConfigured(one, context));
+  if (unheld.length > 0) objections.push(notHeld(unheld));
   const isSame = (known ?? []).every(({ file }) => isScript(file));
   if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
   const services = assessment.broken.map(({ service }) => service);

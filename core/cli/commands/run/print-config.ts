@@ -19,7 +19,9 @@ export function printConfig(
   config: AppliedConfig | undefined,
 ): number {
   const page = new CommandOutput(flags.color);
-  const keys = Object.entries(CONFIG_KEYS).filter(([, { shape }]) => !isMapShape(shape));
+  const keys = Object.entries(CONFIG_KEYS).filter(
+    ([key, { shape }]) => !isMapShape(shape) && key !== 'outOfScope',
+  );
   const rows = keys.map(([key, { option }]) => {
     const place = config?.places.get(option ?? 'paths');
     if (option === undefined) {
