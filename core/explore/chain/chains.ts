@@ -16,7 +16,7 @@ import {
 import { mayBeHit } from '../storm/storm-random.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { Link, pointName } from './link.ts';
-import { POINT_FAULTS, type PointFault } from './point-faults.ts';
+import { type PointFault, pointFaultsOf } from './point-faults.ts';
 import { actionsBefore } from './windows.ts';
 
 export const MAX_CHAIN_FAULTS = 4;
@@ -48,14 +48,13 @@ interface Site {
 export class Chains {
   /** By role, and then by name. */
   private readonly sites = new Map<string, Map<string, Site>>();
-  private readonly tries = new Map(POINT_FAULTS.map((fault) => [fault, new Map<string, number>()]));
+  private readonly tries: ReadonlyMap<PointFault, Map<string, number>>;
   private readonly triesInSituation = new Map<string, number>();
   private readonly faults: readonly PointFault[];
 
   constructor(private readonly subject: ScenarioUnderTest) {
-    this.faults = POINT_FAULTS.filter(({ kinds }) =>
-      kinds.some((kind) => subject.kinds.includes(kind)),
-    );
+    this.faults = pointFaultsOf(subject);
+    this.tries = new Map(this.faults.map((fault) => [fault, new Map()]));
   }
 
   learn(storm: Storm, points: readonly Point[]): void {
@@ -118,11 +117,13 @@ export class Chains {
     fault.add(link, site.isRoutine);
     const { actions } = link;
     const { kinds, targets } = this.subject;
-    const isAllowed = drawnFaults(actions.slice(before.length)).every(
+    const added = drawnFaults(actions.slice(before.length));
+    const isAllowed = added.every(
       ({ kind, victims }) =>
         kinds.includes(kind!) && victims!.every((victim) => mayBeHit(victim, targets)),
     );
-    if (!isAllowed || drawnFaults(actions).length > MAX_CHAIN_FAULTS) return undefined;
+    if (!isAllowed || added.length === 0 || drawnFaults(actions).length > MAX_CHAIN_FAULTS)
+      return undefined;
     return { subject: storm.subject, seed: storm.seed, keys: storm.keys, actions };
   }
 

@@ -12,6 +12,7 @@ import {
   type Plain,
   RESTART_DAEMONS_ACTION,
   type StormAction,
+  untimed,
 } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 
@@ -71,6 +72,12 @@ export class Link {
 
   powerOff(hosts: readonly string[], options: Plain = {}): StormAction {
     return this.ofHosts('power-off', hosts, options);
+  }
+
+  drawn(kind: string): StormAction | undefined {
+    const { host, role } = this.point;
+    const fault = this.subject.generator.fault(kind, this.random, { host, role });
+    return fault && untimed(fault);
   }
 
   /** Cuts a host off from these others, or from all if the list has none. */

@@ -2,6 +2,7 @@
 
 import type { Point } from '../../scenario/run/point.ts';
 import { systemOf } from '../storm/role-use.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
 import type { Link } from './link.ts';
 
 export interface PointFault {
@@ -222,4 +223,24 @@ const OF_OTHERS: readonly PointFault[] = [
   },
 ];
 
-export const POINT_FAULTS: readonly PointFault[] = [...OF_CALLS, ...OF_DAEMON, ...OF_OTHERS];
+/** A fault of a user's plugin draws its own options, with the daemon of the point as its preferred target. */
+function ofUser(kind: string): PointFault {
+  return {
+    kinds: [kind],
+    share: 2,
+    weigh: (point) => Number(isSeenFromOutside(point)),
+    add(link) {
+      const fault = link.drawn(kind);
+      if (fault) link.strike(fault);
+      outlast(link, 30);
+    },
+  };
+}
+
+/** Returns the faults that the rules of the storms allow. */
+export function pointFaultsOf({ kinds, generator, registry }: ScenarioUnderTest): PointFault[] {
+  const own = generator.usersKinds.filter((kind) => registry.faults.has(kind)).map(ofUser);
+  return [...OF_CALLS, ...OF_DAEMON, ...OF_OTHERS, ...own].filter((fault) =>
+    fault.kinds.some((kind) => kinds.includes(kind)),
+  );
+}

@@ -102,7 +102,12 @@ class Shrinker {
     this.isMinimal = !this.isInterrupted;
     const { actions, lasting } = this.storm;
     const certain = (action: StormAction) => withoutKey(action, IF_POSSIBLE);
-    await this.tryChange({ actions: actions.map(certain), lasting: lasting && certain(lasting) });
+    const named = (action: StormAction) =>
+      actions.some(({ step }) => step.heal === action.step.as) ? action : withoutKey(action, 'as');
+    await this.tryChange({
+      actions: actions.map(certain).map(named),
+      lasting: lasting && certain(lasting),
+    });
   }
 
   /** A round or a chain has few steps, and its times matter. So only whole steps are tried. */

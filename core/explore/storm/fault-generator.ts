@@ -80,6 +80,15 @@ export class FaultGenerator {
     return new FaultGenerator(registry, targets, commands, { kinds, except });
   }
 
+  /** The kinds that come from users' plugins. */
+  get usersKinds(): string[] {
+    return this.kinds.filter((kind) => {
+      const source =
+        this.registry.faults.get(kind) ?? this.commands.find((one) => one.kind === kind);
+      return !areBuiltIn([source!.plugin]);
+    });
+  }
+
   /** Picks a small subset of fault kinds for one storm, so that those kinds often interact (swarm testing). */
   pickKinds(random: RandomStream): readonly string[] {
     const weighted = this.kinds.flatMap((kind) => {

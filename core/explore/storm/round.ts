@@ -12,6 +12,7 @@ import {
   type Plain,
   RESTART_DAEMONS_ACTION,
   type StormAction,
+  untimed,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
 
@@ -166,8 +167,6 @@ export class Round {
     const { generator } = this.subject;
     const fault =
       generator.kinds.includes(kind) && generator.fault(kind, this.random, target, draw);
-    if (!fault) return [];
-    const { for: _, ...step } = fault.step;
-    return [{ ...fault, step, isUntimed: true }];
+    return fault ? [untimed(fault)] : [];
   }
 }

@@ -49,8 +49,8 @@ const MAX_DELAY_MS = 120_000;
 const AIMED = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
 /** A loss is seen only if it is read before the next write, so such a storm repeats its fault. */
 const MAX_REPEATS = 4;
-/** For a user's own service, one storm in so many has long faults. The others are rounds and chains. */
-const LONG_EVERY = 20;
+/** For a user's own service, one storm in so many has long faults. Only these have commands of operators. */
+const LONG_EVERY = { usual: 20, withCommands: 5 };
 /** One storm in so many is a round: more if the service stands alone, since it then has few kinds of points. */
 const ROUND_EVERY = { alone: 2, withStorage: 4 };
 /** For built-in roles, every fourth storm is a chain. It lies between those that aim at data. */
@@ -145,7 +145,8 @@ export class StormGenerator {
   /** Draws a round or a chain, if it is the turn of one and the rules allow one. */
   private nextShort(number: number, random: RandomStream): Storm | undefined {
     const { own, generator } = this.subject;
-    const isLong = own ? number % LONG_EVERY === 0 : number % CHAIN_TURN.every !== CHAIN_TURN.at;
+    const longEvery = LONG_EVERY[this.hasWantedCommands ? 'withCommands' : 'usual'];
+    const isLong = own ? number % longEvery === 0 : number % CHAIN_TURN.every !== CHAIN_TURN.at;
     if (isLong && generator.kinds.length > 0) return undefined;
     const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
     const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
@@ -157,6 +158,13 @@ export class StormGenerator {
       }
     }
     return undefined;
+  }
+
+  /** Whether the user has declared a command of an operator, or has asked for one. */
+  private get hasWantedCommands(): boolean {
+    const { generator, registry, nemesis } = this.subject;
+    const wanted = [...generator.usersKinds, ...(nemesis.kinds ?? [])];
+    return wanted.some((kind) => !registry.faults.has(kind));
   }
 
   private round(random: RandomStream): Storm | undefined {

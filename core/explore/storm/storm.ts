@@ -81,6 +81,11 @@ export function withoutLongWait(storm: Storm): Storm {
   return withoutActions(storm, (action) => action === UNTIL_WRITTEN_ACTION);
 }
 
+/** Makes a fault last until a step heals it. */
+export function untimed({ step: { for: _, ...step }, ...fault }: StormAction): StormAction {
+  return { ...fault, step, isUntimed: true };
+}
+
 export function createWaitAction(ms: number): StormAction {
   return { step: { wait: formatStormDuration(ms) } };
 }

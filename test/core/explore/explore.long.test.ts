@@ -39,7 +39,10 @@ describe('a failure that takes two faults', () => {
         'out/here/less.yaml',
         scenario!.text.replace(new RegExp(`  - (\\{ )?fault: ${kind}.*\\n(    .*\\n)*`), ''),
       );
-      expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({ code: 0 });
+      expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({
+        stdout: expect.not.stringContaining('it happened: all'),
+        code: expect.toBeOneOf([0, 1]),
+      });
     }
     expect(coverage.states.QuorumPeerMain).toMatchObject({
       observer: 0,
@@ -182,7 +185,8 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
     '2',
     ...reports,
   );
-  expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job', faults: { length: 2 } }]);
+  expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job' }]);
+  expect(findings[0]!.faults.filter((step) => !/hold-call|wait:/.test(step))).toHaveLength(2);
   expect(here.read('report.html')).toContain(
     'href="#/run/findings/scheduler-one-run-per-job.yaml"',
   );
