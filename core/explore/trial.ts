@@ -29,6 +29,8 @@ export interface Trial {
   /** Set if a step failed that checks the service. */
   readonly phase: Phase | undefined;
   readonly harms: readonly Harm[];
+  /** True if the run has noted the lines of users' code, as `quorate run` does. A search leaves that out. */
+  readonly isDetailed?: boolean;
 }
 
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
@@ -92,6 +94,12 @@ export class StormRunner {
     return problems.length === 0 ? this.runScenario(storm, scenarios[0]!) : undefined;
   }
 
+  /** Runs a storm that is known to be valid, with all that a failure report needs. */
+  async runInDetail(storm: Storm): Promise<Trial> {
+    const output = await this.runner.run(requireFirstScenario(await this.load(storm)));
+    return { ...this.trialOf(storm, output), isDetailed: true };
+  }
+
   load(storm: Storm): ReturnType<TrialRunner['load']> {
     return this.runner.load(...this.sourceOf(storm));
   }
@@ -114,7 +122,10 @@ export class StormRunner {
   }
 
   private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
-    const { result, reach, harms } = await this.runOnce(storm, scenario);
+    return this.trialOf(storm, await this.runOnce(storm, scenario));
+  }
+
+  private trialOf(storm: Storm, { result, reach, harms }: TrialOutput): Trial {
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
     return { storm, result, reach, harms, phase, symptom: classifyFailure(result, phase) };
   }

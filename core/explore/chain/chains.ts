@@ -22,8 +22,7 @@ import { actionsBefore } from './windows.ts';
 export const MAX_CHAIN_FAULTS = 4;
 /** Bounds the memory and the time of a choice. The oldest way is forgotten first. */
 const MAX_WAYS = 60;
-/** Recovery code runs rarely, and so has most of the bugs. */
-const RECOVERY_WEIGHT = 1.5;
+const PREFERRED_WEIGHT = 1.7;
 const LEADING_ROLE_WEIGHT = 2;
 /** What a longer way costs, in tries: for each fault, and for the time of each failover. After healing, no fault overlaps. */
 const COST = { fault: 0.5, failover: 0.3, healed: 0.7 };
@@ -161,7 +160,7 @@ function keysOf({ name }: Site, { point, context }: Way): string[] {
 
 function weightOf(fault: PointFault, { ways, isRoutine }: Site): number {
   const best = Math.max(...[...ways.values()].map(({ point }) => fault.weigh(point)));
-  return isRoutine ? best : best * RECOVERY_WEIGHT;
+  return isRoutine === (fault.prefersRoutine ?? false) ? best * PREFERRED_WEIGHT : best;
 }
 
 function countUp(counts: Map<string, number>, key: string): void {

@@ -10,6 +10,8 @@ export interface PointFault {
   readonly kinds: readonly string[];
   /** How many chains end with it, compared with the others. */
   readonly share: number;
+  /** Otherwise the points of recoveries come first: their code runs rarely, and so has most of the bugs. */
+  readonly prefersRoutine?: boolean;
   /** How much the point promises for this fault, compared with others. 0 if the fault cannot be there. */
   weigh(point: Point): number;
   /** `isRoutine` tells whether the point comes also without a fault. */
@@ -64,7 +66,9 @@ function afterFailedCall(link: Link, isRoutine: boolean): void {
 const OF_CALLS: readonly PointFault[] = [
   {
     kinds: ['lose-answer'],
-    share: 5,
+    share: 7,
+    // In production, the writes that are made all the time lose the most answers.
+    prefersRoutine: true,
     weigh(point) {
       if (point.kind !== 'answer') return 0;
       return isRead(point) ? 0.3 : callsOtherRole(point) ? 3 : 1;

@@ -136,10 +136,10 @@ export class FindingCollector {
     };
   }
 
-  /** Reruns the saved scenario file, so that the explanation cites its line numbers. Also tests the fix. */
+  /** Makes the explanation cite the lines of the saved file and of users' code, mostly by running that file. Also tests the fix. */
   private async withReplay(
     finding: Finding,
-    { storm, result }: Trial,
+    { storm, result, isDetailed }: Trial,
     cause: ResolvedFailureMode | undefined,
   ): Promise<Finding> {
     const { scenario } = finding;
@@ -149,10 +149,13 @@ export class FindingCollector {
     const [model] = (await runner.read([[name, scenario.text]])).scenarios;
     const fixed = cause?.set && applyFixToStorm(storm, cause);
     const [again, after] = await Promise.all([
-      model && runner.run(model),
+      model && !isDetailed ? runner.run(model) : undefined,
       fixed && this.trials.attempt(fixed),
     ]);
-    const [ran] = again?.result.interrupted ? (await this.trials.load(storm)).scenarios : [];
+    const [ran] =
+      model && (!again || again.result.interrupted)
+        ? (await this.trials.load(storm)).scenarios
+        : [];
     const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
     return {
       ...finding,

@@ -1,4 +1,4 @@
-/** Makes the failure of a storm name the lines of its saved file, when there is no time left to run that file. */
+/** Makes the failure of a storm name the lines of its saved file, without running that file. */
 
 import { dirname } from 'node:path';
 import type { ScenarioModel } from '../../scenario/model.ts';

@@ -64,8 +64,8 @@ async function shrinkWithShortLimit(
   await shrinker.run();
   // The failure may need a longer time to show in this way.
   if (shrinker.best.storm === storm) return undefined;
-  const trial = await trials.attempt({ ...shrinker.best.storm, shortLimit: undefined });
-  const isConfirmed = trial !== undefined && isSameSymptom(trial.symptom, failed.symptom!);
+  const trial = await trials.runInDetail({ ...shrinker.best.storm, shortLimit: undefined });
+  const isConfirmed = isSameSymptom(trial.symptom, failed.symptom!);
   return isConfirmed ? { trial, isMinimal: shrinker.isMinimal } : undefined;
 }
 

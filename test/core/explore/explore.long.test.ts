@@ -37,7 +37,9 @@ describe('a failure that takes two faults', () => {
     for (const kind of ['kill', 'pause']) {
       here.write(
         'out/here/less.yaml',
-        scenario!.text.replace(new RegExp(`  - (\\{ )?fault: ${kind}.*\\n(    .*\\n)*`), ''),
+        scenario!.text
+          .replace(/^name: .*\n/m, '')
+          .replace(new RegExp(`  - (\\{ )?fault: ${kind}.*\\n(    .*\\n)*`), ''),
       );
       expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({
         stdout: expect.not.stringContaining('it happened: all'),
