@@ -19,7 +19,7 @@ import { Link, pointName } from './link.ts';
 import { type PointFault, pointFaultsOf } from './point-faults.ts';
 import { actionsBefore } from './windows.ts';
 
-export const MAX_CHAIN_FAULTS = 4;
+const MAX_CHAIN_FAULTS = 4;
 /** Bounds the memory and the time of a choice. The oldest way is forgotten first. */
 const MAX_WAYS = 60;
 const PREFERRED_WEIGHT = 1.7;
