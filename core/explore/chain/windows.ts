@@ -18,7 +18,9 @@ export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): Point
   const isIdle = (at: number) =>
     at >= first && !actions[at]?.link && Boolean(timeline[at]?.wait ?? timeline[at]?.expect);
   const isHealed = timeline[actions.length]?.heal === HEAL_EVERYTHING_ACTION.step.heal;
-  const last = isHealed ? actions.length + 1 : actions.length - 1;
+  // A chain could take the firing of a fault that nobody waits for as that of its own.
+  const armed = actions.findIndex(({ step, link }) => !link && (step.before ?? step.after));
+  const last = armed >= 0 ? armed : isHealed ? actions.length + 1 : actions.length - 1;
   const windows = [...timeline.keys()]
     .filter((at) => at <= last && isIdle(at) && !isIdle(at - 1))
     .map((at) => {

@@ -84,6 +84,12 @@ function storageBlackout(round: Round): void {
   round.lose({ hosts }, ['power-off']);
 }
 
+/** A leader deals with the loss of a follower, and with its return. Chains need a run that has these points. */
+function lostFollower(round: Round): void {
+  round.lose(round.follower, CRASHES);
+  round.wait(2.5, 3);
+}
+
 /** A follower misses writes, and returns just when the leader is lost. */
 function laggingFollower(round: Round): void {
   round.lose(round.follower);
@@ -122,14 +128,18 @@ function patternsOf({ hosts, leads, use }: OwnRole): Pattern[] {
   return patterns;
 }
 
-/** Deals the patterns of all roles in a random order, so that each comes before any comes again. */
+/** Begins with lost followers. Then deals the patterns of all roles at random, each before any comes again. */
 export class Rounds {
-  private left: { readonly role: OwnRole; readonly pattern: Pattern }[] = [];
+  private left: { readonly role: OwnRole; readonly pattern: Pattern }[];
 
   constructor(
     private readonly subject: ScenarioUnderTest,
     private readonly own: OwnService,
-  ) {}
+  ) {
+    this.left = own.roles
+      .filter(({ hosts, leads }) => hosts.length > 1 && leads !== undefined)
+      .map((role) => ({ role, pattern: lostFollower }));
+  }
 
   /** Returns the steps of one round. The rules of the storms may forbid some of its faults, or all. */
   next(random: RandomStream): StormAction[] {

@@ -185,6 +185,8 @@ function pathPattern(path = ''): string {
   if (!path.startsWith('/')) return '';
   return path
     .split('/')
-    .map((name) => (/[^\p{L}_.-]/u.test(name) ? '*' : name))
+    .map((name) =>
+      /[^\p{L}_.-]/u.test(name) ? `${/^\p{L}{2,}[-_]/u.exec(name)?.[0] ?? ''}*` : name,
+    )
     .join('/');
 }
