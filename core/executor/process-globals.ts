@@ -6,6 +6,7 @@
 import { annotateMistake, type ProgramMistake } from '../machine/mistakes.ts';
 import { additionsToBuiltIns, type PluginCode } from './built-in-objects.ts';
 import type { InlineExecutor } from './inline.ts';
+import { globalsOfLoading, OwnGlobals } from './own-globals.ts';
 
 /** Variable or property -> value. A removed environment variable is undefined. */
 type Values = Map<string | symbol, unknown>;
@@ -16,11 +17,7 @@ interface ProcessMemory {
   readonly environment: Values;
 }
 
-/** Coverage tools count in globals that all processes must share. */
-const OF_COVERAGE = /^__(vitest|coverage)/i;
-
 const memories = new WeakMap<object, ProcessMemory>();
-const plainPrototype: object = Object.getPrototypeOf(globalThis);
 let hosts: InlineExecutor | undefined;
 /** The code of the plugins that have had a process in this run -> the first such program. */
 const started = new Map<PluginCode, string>();
@@ -30,7 +27,6 @@ let isEnvironmentSeparate = false;
 export function setHostsOfThread(executor: InlineExecutor | undefined): void {
   hosts = executor;
   started.clear();
-  Object.setPrototypeOf(globalThis, plainPrototype);
 }
 
 /** The memory of the running process, if it has its own. */
@@ -45,7 +41,10 @@ export function separateRunningProcess(code: PluginCode): void {
   const running = machine?.currentProcess;
   if (!machine || !running || memories.has(running)) return;
   memories.set(running, { properties: new Map(), environment: new Map() });
-  if (code.usesGlobals) catchNewGlobals();
+  if (code.usesGlobals) {
+    running.context = new OwnGlobals();
+    running.context.enter();
+  }
   const program = running.program.name;
   if (!started.has(code)) started.set(code, program);
   for (const mistake of sharedProperties(code, program)) annotateMistake(machine.lane, mistake);
@@ -59,6 +58,7 @@ export function findSharedProperties(): ProgramMistake[] {
 function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
   return additionsToBuiltIns(code)
     .filter(({ holder, key }) => !['function', 'symbol'].includes(typeof Reflect.get(holder, key)))
+    .filter(({ holder, key }) => holder !== globalThis || !globalsOfLoading.has(key))
     .map(({ holder, name }) => ({
       program,
       code: 'check/shared-memory',
@@ -70,6 +70,7 @@ function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
 
 /** Turns a property into one of which each process has its own value. All other code shares `shared`. */
 export function separateProperty(holder: object, key: string | symbol, shared: unknown): void {
+  if (holder === globalThis) return void globalsOfLoading.add(key);
   let value = shared;
   Reflect.defineProperty(holder, key, {
     configurable: true,
@@ -84,21 +85,6 @@ export function separateProperty(holder: object, key: string | symbol, shared: u
       else value = to;
     },
   });
-}
-
-/**
- * An assignment to a missing property asks the object's prototype, so a trap there costs nothing until it happens.
- * V8 then also accepts an assignment to an undeclared variable, which is why only plugins that use globals get it.
- */
-function catchNewGlobals(): void {
-  if (Object.getPrototypeOf(globalThis) !== plainPrototype) return;
-  const set = (target: object, key: string | symbol, value: unknown, receiver: object) => {
-    if (!ownMemory() || OF_COVERAGE.test(String(key)))
-      return Reflect.set(target, key, value, receiver);
-    separateProperty(globalThis, key, undefined);
-    return Reflect.set(globalThis, key, value);
-  };
-  Object.setPrototypeOf(globalThis, new Proxy(plainPrototype, { set }));
 }
 
 /** Keeps a process's changes of `process.env` to itself. Call it before a user's module can keep a reference. */

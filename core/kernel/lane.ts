@@ -46,6 +46,18 @@ export interface ProgressListener {
   leave(): void;
 }
 
+/** What must be in place only while one process runs. */
+export interface ProcessContext {
+  enter(): void;
+  leave(): void;
+}
+
+interface RunningProcess {
+  readonly pid: number;
+  readonly title: string;
+  readonly context?: ProcessContext | undefined;
+}
+
 /** Larger than the sequence number of any message. */
 const AFTER_MESSAGES = 2 ** 48;
 
@@ -56,7 +68,7 @@ export class Lane {
   now = 0;
   cause: Cause | undefined;
   /** The process that is executing now. Only this process may make system calls. */
-  current: { readonly pid: number; readonly title: string } | undefined;
+  current: RunningProcess | undefined;
   receive: (message: Message) => void = () => {};
   /** Called when an event throws. The host's `Machine` replaces it to attribute the error to a process. */
   onThrow: (error: unknown) => void = (error) => {
@@ -196,6 +208,12 @@ export class Lane {
     this.trace.annotate(this.now, words);
   }
 
+  switchTo(process: RunningProcess | undefined): void {
+    this.current?.context?.leave();
+    this.current = process;
+    process?.context?.enter();
+  }
+
   /** Call when a kernel promise settles, so that the lane runs its continuations before the next event. */
   markWoken(): void {
     this.resolved = true;
@@ -286,7 +304,7 @@ export class Lane {
     if (lastViolation && lastViolation !== this.violationBeforeEvent && this.index !== 0) {
       this.fail(lastViolation.code, lastViolation.parameters, lastViolation.detail);
     }
-    this.current = undefined;
+    this.switchTo(undefined);
     this.afterEvent?.();
     this.cause = undefined;
     this.progress?.leave();

@@ -106,7 +106,7 @@ export class Machine implements Host {
       return;
     }
     const { lane } = this;
-    lane.current = process;
+    lane.switchTo(process);
     lane.progress?.enter(lane.index, process.pid, process.title, 0);
     if (process.awaits) lane.markWoken();
     try {

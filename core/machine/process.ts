@@ -1,5 +1,6 @@
 /** A process as seen by its host. System calls of a dead process never return. */
 
+import type { ProcessContext } from '../kernel/lane.ts';
 import type { Cause, EventRef } from '../kernel/trace.ts';
 import type { HeldFile } from './disk/held-file.ts';
 import { HeldEffects } from './held-effects.ts';
@@ -61,6 +62,7 @@ export class Process {
   running = false;
   /** True if any event may resume code after an `await`, so the lane must drain microtasks each time. */
   awaits = false;
+  context: ProcessContext | undefined;
 
   readonly timers = new TimerList();
   readonly sockets = new Set<HeldSocket>();

@@ -218,11 +218,9 @@ function isModule(name: string, value: unknown): value is object {
   return isObject(value) && (MODULE_VARIABLE.test(name) || types.isModuleNamespaceObject(value));
 }
 
-/** Node's own getters load modules or warn, and they are enumerable or begin with a capital. */
+/** Without Node's own getters, which load modules or warn. */
 function globalValue(name: string): unknown {
-  const property = Object.getOwnPropertyDescriptor(globalThis, name);
-  const isSeparated = property?.get && !property.enumerable && !/^[A-Z]/.test(name);
-  return isSeparated ? Reflect.get(globalThis, name) : property?.value;
+  return Object.getOwnPropertyDescriptor(globalThis, name)?.value;
 }
 
 function declaresPrivateFields(value: object): boolean {

@@ -13,17 +13,15 @@ for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, nam
 
 afterAll(() => {
   rmSync(folder, { recursive: true });
-  for (const key of ['madeAtLoad', 'madeLater', 'waited', Symbol.for('tally.count')])
+  for (const key of ['madeAtLoad', 'madeLater', 'askedEarly'])
     Reflect.deleteProperty(globalThis, key);
   Reflect.deleteProperty(JSON, 'madeAtLoad');
 });
 
 test('modules, static fields, globals and the environment are those of one process', async () => {
-  const prototype = Object.getPrototypeOf(globalThis);
   const run = await play(SEPARATE, { folder, strict: true });
   expect(run.expectPassed().warnings).toEqual([]);
   expect(process.env.TALLY_MARK).toBeUndefined();
-  expect(Object.getPrototypeOf(globalThis)).toBe(prototype);
 });
 
 test('processes do not get the copy of a CommonJS file that the test has loaded', async () => {
@@ -50,6 +48,37 @@ test('a plugin with a top-level `await` cannot share a new global either', async
   (await play({ cluster, timeline }, { folder })).expectPassed();
 });
 
+/** Expects that a command prints the same on two hosts. `atLoad` is code at the top of its file. */
+async function expectOnBothHosts(name: string, atLoad: string, main: string, printed: string) {
+  const commands = `{ show: { summary: 'Shows', usage: 'show', async main(sys) { ${main} } } }`;
+  const text = `${atLoad}\nexport default { name: '${name}', summary: 'Shows', commands: ${commands} };`;
+  writeFileSync(join(folder, `${name}.ts`), text);
+  const cluster = { plugins: [`./${name}.ts`], hosts: ['m1', 'm2'] };
+  const timeline = cluster.hosts.map((host) => ({ host, run: 'show', expect: printed }));
+  const run = await play({ cluster, timeline }, { folder, strict: true });
+  expect(run.expectPassed().warnings).toEqual([]);
+}
+
+test('a process does not see the name of a global that another has made', async () => {
+  const atLoad = "if (!('askedEarly' in globalThis)) globalThis.askedEarly = [];";
+  const main = `if (!Object.hasOwn(globalThis, 'askedLate')) globalThis.askedLate = [];
+    await sys.sleep(1);
+    sys.print([askedEarly.push(0), askedLate.push(0)].join());`;
+  await expectOnBothHosts('asks', atLoad, main, '1,1');
+  expect('askedLate' in globalThis).toBe(false);
+});
+
+test('a global that is defined, not assigned, is that of one process too', async () => {
+  const main = `if (!globalThis.defined) Object.defineProperty(globalThis, 'defined', { value: [], configurable: true });
+    sys.print(String(globalThis.defined.push(0)));`;
+  await expectOnBothHosts('defines', '', main, '1');
+});
+
+test('an assignment to an undeclared variable throws in a plugin that uses globals', async () => {
+  const main = 'try { misspelt = globalThis.Math; } catch (error) { sys.print(error.name); }';
+  await expectOnBothHosts('misspells', '', main, 'ReferenceError');
+});
+
 test('a property that a process puts on a built-in object fails `strict`', async () => {
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => {
@@ -63,7 +92,6 @@ test('a property that a process puts on a built-in object fails `strict`', async
 test('a global that the test has made stays shared, and gets a warning', async () => {
   const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => emit.mockRestore());
-  Reflect.deleteProperty(globalThis, 'madeLater');
   Reflect.set(globalThis, 'madeLater', 10);
   const timeline = [{ host: 'm1', run: 'count', expect: '2 2 2 2 12 2' }];
   const run = await play({ ...SEPARATE, timeline }, { folder, strict: true });
