@@ -193,6 +193,10 @@ export const FILE_ERRORS = {
     message: 'the ensemble has {count} servers, but the limit is {limit}',
     hint: 'List fewer servers. Most ensembles have 3 or 5.',
   },
+  'cluster/file-not-placed': {
+    message: '`{path}` cannot be created on {host}: {why}',
+    hint: 'Correct the path in the cluster. No folder above it may be a file.',
+  },
   'cluster/bad-address': {
     message: '`{text}` is not a valid IPv4 address for a host',
     hint: 'Use an address such as `192.168.0.2`, or remove `ip`.',

@@ -1,5 +1,6 @@
 /** The worker thread that runs simulated hosts, as one piscina task per run. Later runs can reuse the thread. */
 
+import { QuorateError } from '../errors/quorate-error.ts';
 import { drainMicrotasks } from '../kernel/microtasks.ts';
 import { saveBytecode } from './compiled.ts';
 import { setCurrentExecutor } from './fence.ts';
@@ -17,11 +18,18 @@ export interface HostThreadTask {
   readonly watch: SharedArrayBuffer;
 }
 
+/** How a `QuorateError` leaves the thread, since a copied error keeps only its message. */
+export type ThreadRefusal = Pick<QuorateError, 'code' | 'parameters' | 'detail'>;
+
 export default async function hostThread(task: HostThreadTask): Promise<void> {
   // Install the traps before any plugin loads, since a module may keep references to the original functions.
   setCurrentExecutor(undefined);
   const { world } = (await import(task.worldUrl)) as { readonly world: MachineFactory };
-  const machines = await world.build(task.specification, task.lanes);
+  const machines = await world.build(task.specification, task.lanes).catch((error: unknown) => {
+    if (!(error instanceof QuorateError)) throw error;
+    const { code, parameters, detail } = error;
+    throw { code, parameters, detail } satisfies ThreadRefusal;
+  });
   const watch = new ProgressBoard(task.watch);
   for (const machine of machines) machine.progress = watch;
   const executor = new InlineExecutor(machines);

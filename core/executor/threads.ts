@@ -6,7 +6,7 @@ import { QuorateError } from '../errors/quorate-error.ts';
 import type { PlainValue } from '../kernel/codec.ts';
 import type { Executor, WindowRequest, WindowResult } from '../kernel/executor.ts';
 import { compiledModule } from './compiled.ts';
-import type { HostThreadTask } from './host-thread.ts';
+import type { HostThreadTask, ThreadRefusal } from './host-thread.ts';
 import { CoordinatorMailbox } from './mailbox.ts';
 import { type HostQuery, TransportDecoder, TransportEncoder } from './transport.ts';
 import type { ProgressBoard } from './watch.ts';
@@ -173,9 +173,14 @@ class HostThread {
 
   private toDiedError(error: unknown): QuorateError {
     if (error instanceof QuorateError) return error;
+    if (isRefusal(error)) return new QuorateError(error.code, error.parameters, error.detail);
     const host = this.lanes.map((lane) => this.nameOf(lane)).join(', ');
     const why = error instanceof Error ? error.message : String(error);
     const detail = error instanceof Error ? error.stack : undefined;
     return new QuorateError('executor/thread-died', { host, error: why }, detail);
   }
+}
+
+function isRefusal(error: unknown): error is ThreadRefusal {
+  return typeof error === 'object' && error !== null && 'parameters' in error;
 }

@@ -1,6 +1,8 @@
 /** The initial content of a disk, as plugins declare it and machines load it. */
 
+import { QuorateError } from '../errors/quorate-error.ts';
 import type { DiskDevice } from './disk/device.ts';
+import { SystemError } from './system.ts';
 
 /** Absolute path -> a file or an empty directory. Parent directories are created as needed. */
 export type FileTree = Readonly<Record<string, FileContent>>;
@@ -38,7 +40,15 @@ function encodeCached(text: string): Uint8Array {
 }
 
 /** @param trees later trees override earlier trees */
-export function installImage(disk: DiskDevice, trees: readonly FileTree[]): void {
+export function installImage(disk: DiskDevice, trees: readonly FileTree[], host: string): void {
+  const place = (path: string, content: OwnContent) => {
+    try {
+      install(disk, path, content);
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error;
+      throw new QuorateError('cluster/file-not-placed', { path, host, why: error.message });
+    }
+  };
   const files = new Map<string, FileContent>();
   for (const tree of trees) for (const path in tree) files.set(path, tree[path]!);
   const mounts: [string, string][] = [];
@@ -48,10 +58,10 @@ export function installImage(disk: DiskDevice, trees: readonly FileTree[]): void
     if (typeof content !== 'string' && 'sameAs' in content) mounts.push([path, content.sameAs]);
     else if (mounts.some(([folder]) => path.startsWith(`${folder}/`)))
       mounted.push([path, content]);
-    else install(disk, path, content);
+    else place(path, content);
   }
   for (const [path, source] of mounts) disk.mount(path, source);
-  for (const [path, content] of mounted) install(disk, path, content);
+  for (const [path, content] of mounted) place(path, content);
 }
 
 type OwnContent = Exclude<FileContent, { readonly sameAs: string }>;

@@ -70,7 +70,7 @@ export class Machine implements Host {
     const calls = new HostCalls(this.lane, options.keepsCalls ?? false, hostAt);
     this.audit = new HostAudit(this.lane, this.disk, this.table.living, calls);
     this.control = new HostControl(this);
-    installImage(this.disk, image);
+    installImage(this.disk, image, options.self.name);
     this.lane.at(0, () => this.powerOn());
   }
 

@@ -207,6 +207,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '这个 ZooKeeper 集群有 {count} 台服务器，而上限是 {limit}',
     '请少列一些服务器。大多数集群有 3 台或 5 台。',
   ],
+  'cluster/file-not-placed': [
+    '无法在 {host} 上创建 `{path}`：{why}',
+    '请改正集群中的路径。它的上级目录不能是文件。',
+  ],
   'cluster/bad-address': [
     '`{text}` 不是有效的主机 IPv4 地址',
     '请使用 `192.168.0.2` 这样的地址，或删除 `ip`。',
