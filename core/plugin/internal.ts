@@ -36,7 +36,7 @@ export { matcherToMessage, testMatcher } from './checks/match.ts';
 export { measureToMessage } from './checks/measurement.ts';
 export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './checks/nearest-line.ts';
 export { withEvidence } from './checks/verdict.ts';
-export { findNamed, hostPlan, isNamed } from './cluster-plan.ts';
+export { findNamed, hostPlan, isNamed, namesOf } from './cluster-plan.ts';
 export { type Assumption, equivalent, stated, weighedAsGuess } from './declarations/assumption.ts';
 export type { KeyInRelease } from './declarations/configuration-file.ts';
 export { recordLack } from './declarations/lacks.ts';

@@ -57,12 +57,12 @@ export function wiring(cluster: ClusterPlan): Wiring | undefined {
 
 /** Whether the host's file has no line for it, or only the one with which it listens on all addresses. */
 function lacksLines(host: HostPlan): boolean {
-  const isWildcard = ([, line]: [string, string]) => hostIn(line) === '0.0.0.0';
+  const isWildcard = ([, line]: readonly [string, string]) => hostIn(line) === '0.0.0.0';
   return serverId(host) === undefined || serverEntries(host).every(isWildcard);
 }
 
 function linesOf(host: HostPlan): string {
-  return serverEntries(host).sort().join();
+  return [...serverEntries(host)].sort().join();
 }
 
 /** A line for each member. One without an id gets the lowest that is free. */

@@ -1,13 +1,7 @@
 /** `zoo.cfg` and `myid`: their keys, their locations, and which hosts run a server. */
 
-import {
-  type ConfigurationFile,
-  type HostPlan,
-  isNamed,
-  type Type,
-  t,
-} from '../../core/plugin/index.ts';
-import { isNotedProperty } from '../../core/plugin/internal.ts';
+import { type ConfigurationFile, type HostPlan, type Type, t } from '../../core/plugin/index.ts';
+import { isNotedProperty, memoize, namesOf } from '../../core/plugin/internal.ts';
 import { ZOO_KEYS, type ZooKey } from '../../core/plugin/zookeeper.ts';
 import { resolvePath } from '../linux/api.ts';
 import { factsOfZooKey, SERVER_FACTS, undeclaredFacts } from './key-rules.ts';
@@ -115,8 +109,8 @@ export function zooCfgKeys({ conf }: Host): Readonly<Record<string, string>> {
 }
 
 /** The `server.N` keys of the host's `zoo.cfg`, with their values. */
-export function serverEntries(host: Host): [key: string, value: string][] {
-  return Object.entries(zooCfgKeys(host)).filter(([key]) => key.startsWith('server.'));
+export function serverEntries(host: Host): Members['entries'] {
+  return membersOf(zooCfgKeys(host)).entries;
 }
 
 /** The `server.N` keys of the dynamic file if there is one, or else of `zoo.cfg`. */
@@ -153,21 +147,48 @@ export function resolveFromRootHome(path: string): string {
  * one on loopback or `0.0.0.0`.
  */
 export function serverId(host: Host): number | undefined {
-  const members = serverEntries(host).flatMap(([key, value]) => {
-    const id = /^server\.(\d+)$/.exec(key)?.[1];
-    return id === undefined ? [] : [{ id: Number(id), name: value.split(':')[0]?.trim() ?? '' }];
-  });
-  const own = members.find(({ name }) => isNamed(host, name));
-  const onAnyHost = members.filter(({ name }) =>
-    /^(127\.0\.0\.1|0\.0\.0\.0|localhost)$/i.test(name),
+  const { byName, onAnyHost } = membersOf(zooCfgKeys(host));
+  const named = [host.address, ...namesOf(host)].flatMap(
+    (name) => byName.get(name.toLowerCase()) ?? [],
   );
+  const [own] = named.sort((a, b) => a.line - b.line);
   return (own ?? (onAnyHost.length === 1 ? onAnyHost[0] : undefined))?.id;
 }
 
+interface Member {
+  readonly id: number;
+  /** Its position among the `server.N` keys. */
+  readonly line: number;
+}
+
+interface Members {
+  readonly entries: readonly (readonly [key: string, value: string])[];
+  /** The first member with each name, in lower case. */
+  readonly byName: ReadonlyMap<string, Member>;
+  readonly onAnyHost: readonly Member[];
+}
+
+/** Hosts with equal files share their keys. Without this, each of n hosts would read n lines. */
+const membersOf = memoize((keys: Readonly<Record<string, string>>): Members => {
+  const entries = Object.entries(keys).filter(([key]) => key.startsWith('server.'));
+  const byName = new Map<string, Member>();
+  const onAnyHost: Member[] = [];
+  for (const [line, [key, value]] of entries.entries()) {
+    const id = /^server\.(\d+)$/.exec(key)?.[1];
+    if (id === undefined) continue;
+    const member = { id: Number(id), line };
+    const name = value.split(':')[0]!.trim().toLowerCase();
+    const withoutDot = name.replace(/\.$/, '');
+    if (!byName.has(withoutDot)) byName.set(withoutDot, member);
+    if (['127.0.0.1', '0.0.0.0', 'localhost'].includes(name)) onAnyHost.push(member);
+  }
+  return { entries, byName, onAnyHost };
+});
+
 /** Whether `zoo.cfg` makes this host run a server, as a member or standalone. */
 export function runsServer(host: Host): boolean {
-  if (Object.keys(zooCfgKeys(host)).length === 0) return false;
-  return serverId(host) !== undefined || serverEntries(host).length === 0;
+  if (serverEntries(host).length > 0) return serverId(host) !== undefined;
+  return Object.keys(zooCfgKeys(host)).length > 0;
 }
 
 export function clientPort(host: Host): number {
@@ -209,5 +230,5 @@ export function adminPort(host: Host): number | undefined {
 /** A text that identifies the host's ensemble; undefined for a standalone server. */
 export function ensembleKey(host: HostPlan): string | undefined {
   const members = serverEntries(host);
-  return members.length > 1 ? members.sort().join() : undefined;
+  return members.length > 1 ? [...members].sort().join() : undefined;
 }
