@@ -26,7 +26,7 @@ import type { ConfOrigins } from './check/origins.ts';
 import { readPrograms } from './check/programs.ts';
 import type { ScopeContext, StepSources } from './check/scope-context.ts';
 import { asList, entryOf, expectMap, scalarsAt } from './check/shape.ts';
-import { ClusterTooLarge } from './check/size.ts';
+import { ClusterTooLarge, findUnstartableEnsemble } from './check/size.ts';
 import { overrideProductVersions } from './check/software.ts';
 import { readStages, type Stages } from './check/stages.ts';
 import { addedVoters, pluginsWithoutDaemons } from './check/surprises.ts';
@@ -57,6 +57,8 @@ export interface LoadedCluster {
   /** The warnings that the cluster disables. */
   readonly without: ReadonlySet<string>;
   readonly written: StepSources;
+  /** Set if the cluster is too large for any stage but `bare`. */
+  readonly tooLarge?: Problem | undefined;
   /** Set if the cluster was imported. */
   readonly imported?: ImportedSource;
 }
@@ -166,12 +168,26 @@ export class ClusterLoader {
         ...defaults,
       ])
         warnings.warning(found);
-      warnings.advise(model, origins);
+      const tooLarge = findUnstartableEnsemble(model.hosts, { registry, root, origins });
+      if (!tooLarge) warnings.advise(model, origins);
       const written: StepSources = new Map();
-      const stages = readStages({ root, cluster: model, registry, use, written }, this.problems);
+      const stages = readStages(
+        { root, cluster: model, registry, use, written, isBareOnly: tooLarge !== undefined },
+        this.problems,
+      );
       const found = warnings.found.filter(({ at }) => !imported?.isAtStandIn(at));
       const { without } = warnings;
-      const cluster = { model, root, registry, stages, origins, claims, without, written };
+      const cluster = {
+        model,
+        root,
+        registry,
+        stages,
+        origins,
+        claims,
+        without,
+        written,
+        tooLarge,
+      };
       return { ...cluster, warnings: found, ...(imported && { imported }) };
     } catch (error) {
       if (error instanceof ClusterTooLarge) return void this.problem(error.problem);

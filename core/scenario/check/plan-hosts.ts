@@ -109,7 +109,10 @@ function planEach(
   wired?: WiredCluster,
 ): HostPlan[] {
   const { registry, reporter } = source;
-  const planFilesOnce = memoizePlans(source);
+  const planFilesOnce = memoizePlans(
+    source,
+    hosts.some(({ claims }) => claims.length > 0),
+  );
   return hosts.map((host, at) => {
     const { name, address, aliases, index, claims, isExact } = host;
     const conf = planFilesOnce(name, layers[at] ?? []);
@@ -175,7 +178,7 @@ function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry):
 }
 
 /** Memoizes `planFiles`, so that hosts with the same configuration layers share files that are validated once. */
-function memoizePlans(source: ClusterSource) {
+function memoizePlans(source: ClusterSource, hasRoles: boolean) {
   const ids = new Map<Layer, number>();
   const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;
   const planned = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
@@ -183,6 +186,7 @@ function memoizePlans(source: ClusterSource) {
     const files = stack.flatMap((layered) => [...layered]);
     const key = files.map(([name, { layers }]) => `${name} ${layers.map(idOf)}`).join('\n');
     const first = planned.get(key) ?? { name: host, conf: planFiles(host, stack, source) };
+    if (!planned.has(key)) checkEnsembleSize(first, hasRoles, source);
     planned.set(key, first);
     source.origins.set(host, source.origins.get(first.name)!);
     return first.conf;
@@ -209,9 +213,7 @@ function planFiles(
     );
     return [name, buildConfFile(name, layers, at, readContext)] as const;
   });
-  const conf = Object.fromEntries(plans);
-  checkEnsembleSize(host, conf, context);
-  return conf;
+  return Object.fromEntries(plans);
 }
 
 /** Asks the plugins for their default configuration, given the roles and the keys that the cluster sets. */

@@ -43,7 +43,7 @@ export interface ScenarioSource {
 /** Returns the model and adds all problems to `problems`. A model with problems must not run. */
 export function readScenario(source: ScenarioSource, problems: Problem[]): ScenarioModel {
   const { file, root, cell, axes, use, written } = source;
-  const { model: cluster, registry, stages } = source.cluster;
+  const { model: cluster, registry, stages, tooLarge } = source.cluster;
   const notes: CheckWarning[] = [];
   const scope = new Scope(cluster, registry, problems, { use, written, notes, chain: [file] });
   const read = <K extends keyof typeof SCENARIO_KEYWORDS>(key: K) =>
@@ -56,6 +56,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
   checkSelectors(source, scope);
   const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
   const beginning = readStart(root, stages, scope);
+  if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
   // From an earlier stage, the timeline may set the daemons up itself.
   if (stagePath(beginning.start, stages)?.some(({ name, at }) => name === 'running' && !at)) {
     for (const problem of source.cluster.warnings)

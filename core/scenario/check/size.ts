@@ -14,12 +14,40 @@ export class ClusterTooLarge {
   constructor(readonly problem: Problem) {}
 }
 
-/** @throws {@link ClusterTooLarge} if the files of this host list more servers than an ensemble may have */
-export function checkEnsembleSize(
-  host: string,
-  conf: HostPlan['conf'],
-  { registry, root, origins }: { registry: Registry; root: MapNode; origins: ConfOrigins },
-): void {
+type HostFiles = Pick<HostPlan, 'name' | 'conf'>;
+
+interface SizeContext {
+  readonly registry: Registry;
+  readonly root: MapNode;
+  readonly origins: ConfOrigins;
+}
+
+/**
+ * @param hasRoles false if no host has `roles`. Each is then a server by default, which {@link findUnstartableEnsemble} judges.
+ * @throws {@link ClusterTooLarge} if the files of this host list more servers than an ensemble may have
+ */
+export function checkEnsembleSize(host: HostFiles, hasRoles: boolean, context: SizeContext): void {
+  const found = findLargeEnsemble(host, context);
+  if (found && (found.isWritten || hasRoles)) throw new ClusterTooLarge(found.problem);
+}
+
+/** Returns the problem of a scenario that installs the configuration. One that starts `bare` may use the hosts otherwise. */
+export function findUnstartableEnsemble(
+  hosts: readonly HostFiles[],
+  context: SizeContext,
+): Problem | undefined {
+  if (hosts.length <= SIZE_LIMITS.ensemble.most) return undefined;
+  for (const host of hosts) {
+    const found = findLargeEnsemble(host, context);
+    if (found) return found.problem;
+  }
+  return undefined;
+}
+
+function findLargeEnsemble(
+  { name: host, conf }: HostFiles,
+  { registry, root, origins }: SizeContext,
+): { readonly problem: Problem; readonly isWritten: boolean } | undefined {
   const limit = SIZE_LIMITS.ensemble.most;
   for (const name of Object.keys(conf)) {
     const listed = registry.configurationFiles.get(name)?.definition.ensemble?.(conf);
@@ -28,9 +56,10 @@ export function checkEnsembleSize(
     const origin = ofFile?.get(listed.keys[limit]!) ?? ofFile?.get('');
     const facts = { count: listed.keys.length, limit };
     if (origin?.kind === 'written')
-      throw new ClusterTooLarge(problem('cluster/too-many-servers', facts, origin.at));
+      return { problem: problem('cluster/too-many-servers', facts, origin.at), isWritten: true };
     const hint = msg`[fewer-servers] Give the role to a few hosts, such as 3 or 5. If no host has \`roles\`, each runs a server.`;
     const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
-    throw new ClusterTooLarge(problem('cluster/too-many-servers', facts, at, hint));
+    return { problem: problem('cluster/too-many-servers', facts, at, hint), isWritten: false };
   }
+  return undefined;
 }

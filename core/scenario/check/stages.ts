@@ -43,6 +43,8 @@ export interface StagesSource {
   readonly registry: Registry;
   readonly use: ScopeContext['use'];
   readonly written: StepSources;
+  /** The plugins' steps can never run, and would take long to compute. */
+  readonly isBareOnly: boolean;
 }
 
 /** Returns all stages of a cluster. Invalid ones are reported and omitted. */
@@ -65,7 +67,7 @@ function builtInStages(source: StagesSource, problems: Problem[]): Stage[] {
   const byPlugins = (name: 'formatted' | 'running'): Stage => ({
     name,
     from: PREVIOUS_STAGE[name],
-    steps: pluginSteps(name, source, problems),
+    steps: source.isBareOnly ? [] : pluginSteps(name, source, problems),
     at: undefined,
   });
   return [bare, configured, byPlugins('formatted'), byPlugins('running')];

@@ -36,7 +36,11 @@ test.each([
     `name: z\nhosts: { "z[1:${SERVERS + 1}]": { roles: QuorumPeerMain } }`,
     'cluster/too-many-servers c.yaml:2',
   ],
-  ['hosts without roles', 'hosts: ["z[1:5000]"]', 'cluster/too-many-servers c.yaml:1'],
+  [
+    'hosts without roles',
+    'cluster: { hosts: ["z[1:1000]"] }\ntimeline: [{ wait: 1s }]',
+    'cluster/too-many-servers c.yaml:1',
+  ],
   [
     'the lines of a file',
     'hosts: [z1]\nconf: { zoo.cfg: ./zoo.cfg }',
@@ -61,6 +65,12 @@ test('the limits themselves are allowed', async () => {
     ['c.yaml', 'hosts: [z1]\nconf: { zoo.cfg: ./zoo.cfg }'],
     ['zoo.cfg', lines(SERVERS, (id) => `server.${id}=z${id}:2888:3888`)],
   ]);
+  expect((await loadScenarios(['c.yaml'], { texts })).problems).toEqual([]);
+});
+
+test('hosts without roles are no ensemble in a scenario that starts bare', async () => {
+  const text = `cluster: { hosts: ["h[1:${SERVERS + 1}]"] }\nstart: bare\ntimeline: [{ wait: 1s }]`;
+  const texts = new Map([['c.yaml', text]]);
   expect((await loadScenarios(['c.yaml'], { texts })).problems).toEqual([]);
 });
 
