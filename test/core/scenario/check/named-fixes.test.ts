@@ -82,6 +82,14 @@ test.each([
   expect(problems[0]!.hint).toMatch(hint);
 });
 
+test.each(['orders.yaml: ./orders.yaml', 'orders: { limit: 3 }'])(
+  '`%s` under `conf` is not taken for a key',
+  async (entry) => {
+    const { problems } = await load(`hosts: [m1]\nconf: { ${entry} }`);
+    expect(problems.map(({ hint }) => hint)).toEqual([expect.stringContaining('Load the plugin')]);
+  },
+);
+
 describe('`{{ x }}` without `$`', () => {
   const withStep = (step: string) => `cluster: quorate/zookeeper
 params: { pause: 1s }
