@@ -28,6 +28,7 @@ export function timeWithoutLeader(role: string, about: string, leader: string) {
     unit: 'duration',
     start: () => ({ absence: new Absence(), gaps: [], vacantSince: 0, known: [] }),
     on: {},
+    tracked: true,
     onChange(state, world, time) {
       const leaders = world.processes(role).filter((one) => world.leads(one));
       const hosts = leaders.map(({ host }) => host);

@@ -200,6 +200,8 @@ export interface ExpectationDefinition<O extends Options = Options> {
   readonly commands?: Readonly<Record<string, string>>;
   /** Why no command can tell what the check, or a part of it, tells. Full sentences. */
   readonly noCommand?: string;
+  /** Says that its functions depend on their arguments alone. They are then called again only when what they read has changed. */
+  readonly tracked?: boolean;
   /** Returns the event kinds that this check reads. Default: all events of the check's plugin. */
   kinds?(options: Values<O>): readonly string[];
   /** Returns why these options cannot be used together, so that none is ignored. The file is then refused. */

@@ -177,6 +177,8 @@ export interface MeasureDefinition<S = unknown> extends MeasureSpec {
   readonly on: Readonly<Record<string, MeasureHandler<NoInfer<S>>['handle']>>;
   /** Called after each change of a daemon, and after each fault and heal. `time` is that of the change. */
   onChange?(state: S, world: CheckWorld, time: number): void;
+  /** If true, `onChange` is called only when something that it has read of `world` has changed. */
+  readonly tracked?: boolean;
   /** Returns the value over these periods, which are in order, do not overlap, and end by `now`. */
   value(state: S, periods: readonly Period[], now: number): MeasureValue;
   /** Returns the events that produced the value in these periods. A failure report explains the last event. */

@@ -5,7 +5,6 @@ import type { Span } from '../../plugin/values/source.ts';
 import type { ScenarioModel } from '../model.ts';
 import type { Terminals } from './actions/terminals.ts';
 import type { CheckNotes } from './checks/notes.ts';
-import type { UserState } from './checks/user-checks.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { BoundNames } from './view/names.ts';
@@ -22,7 +21,6 @@ export interface RunContext {
   readonly terminals: Terminals;
   readonly names: BoundNames;
   readonly notes: CheckNotes;
-  readonly userState: UserState;
   /** The virtual time at which setup ended and the timeline began. A step's `at` is relative to this time. */
   readonly startedAt: number;
   /** Set in a served run, which has no time limit. */

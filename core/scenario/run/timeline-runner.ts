@@ -31,7 +31,6 @@ import { Monitor } from './checks/monitor.ts';
 import { CheckNotes } from './checks/notes.ts';
 import { RefusedHarm } from './checks/refused-harm.ts';
 import { StepSignals } from './checks/step-signals.ts';
-import { UserState } from './checks/user-checks.ts';
 import type { InteractiveSession } from './live/interactive-session.ts';
 import type { ServedRunController } from './live/serving.ts';
 import type { RunOptions } from './options.ts';
@@ -71,7 +70,6 @@ export class TimelineRunner implements StepContext {
   readonly edits: FileEdits;
   readonly shutdowns: Shutdowns;
   readonly alterations: FaultState;
-  readonly userState: UserState;
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
   readonly signals = new StepSignals(this);
@@ -110,7 +108,6 @@ export class TimelineRunner implements StepContext {
   ) {
     this.currentAt = scenario.at;
     this.alterations = new FaultState(view.tracker.part('faults'));
-    this.userState = new UserState(timeline, registry.plugins);
     this.notes = new CheckNotes(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
     this.emptyChecks = new EmptyChecks(this);

@@ -140,6 +140,7 @@ export default definePlugin({
       summary: 'How far the beacon of a host counted',
       options: { reached: t.matcher(t.int()), host: t.hostMatcher() },
       example: { 'beacon/reached': 'at least 3', host: 'm1' },
+      tracked: true, // It reads only its arguments, so it is skipped while they stay the same.
       check({ reached, host }, trace) {
         const beat = trace.last('beat', (event) => host.test(event.host).holds);
         if (!beat) return trace.saw('no beacon counted there');

@@ -6,7 +6,6 @@ import type { EventRef } from '../../../kernel/trace.ts';
 import { bindMatchers, combineVerdicts, describedBy } from '../../../plugin/checks/verdict.ts';
 import type {
   BoundValues,
-  CheckWorld,
   ExpectationDefinition,
   Options,
   Probe,
@@ -27,13 +26,10 @@ import { WORKLOAD_KIND } from '../workloads/operations.ts';
 import { askServers, properVerdict } from './answers.ts';
 import { eventKindsReadByChecks, hasChangingSelector, isServingCheck } from './check-needs.ts';
 import type { DoubtfulCheck } from './notes.ts';
-import { UserCheck } from './user-checks.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
   readonly world: StepWorld;
-  /** `world` as the functions of the definition get it. */
-  readonly given: CheckWorld;
   /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
   probes: readonly Probe[];
@@ -45,8 +41,6 @@ interface PreparedCheck {
   verdict?: Verdict<Truth>;
   /** What `verdict` and `furtherProbes` were computed from. */
   readonly reads: Readonly<Record<'verdict' | 'further', Reads>>;
-  /** Set for a check of a user's plugin. */
-  readonly user: UserCheck | undefined;
 }
 
 export interface CheckRunOptions {
@@ -64,7 +58,7 @@ const COMBINATORS = {
   not: (truths: readonly Truth[]) => not(every(truths)),
 };
 
-type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes' | 'userState'> & {
+type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes'> & {
   readonly questions: Pick<ProbeWatcher, 'ask' | 'forget'>;
 };
 
@@ -86,7 +80,7 @@ export class CheckRun {
     readonly world: StepWorld,
     private readonly settings: CheckRunOptions = {},
   ) {
-    const { registry, userState } = context;
+    const { registry } = context;
     const { tracker } = context.view;
     this.selectionReads = tracker.reads();
     this.follows = settings.follows === true && hasChangingSelector(checks);
@@ -100,18 +94,17 @@ export class CheckRun {
         kinds: new Set(kinds.filter((kind) => registry.events.has(kind))),
         onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
       });
-      const owner = registry.plugins.find(({ name }) => name === plugin)!;
-      const isBuiltIn = BUILT_IN_PLUGINS.includes(plugin);
-      const user = isBuiltIn ? undefined : new UserCheck(owner, definition, userState);
+      const reads = { verdict: tracker.reads(), further: tracker.reads() };
+      // A user's check may also depend on its closures, unless it says that it does not.
+      if (!definition.tracked && !BUILT_IN_PLUGINS.includes(plugin))
+        for (const one of [this.selectionReads, reads.verdict, reads.further]) one.close();
       this.prepared.set(leaf, {
         definition,
         world: own,
-        given: user?.guard(own, tracker) ?? own,
         options,
         probes: [],
         questions: [],
-        reads: { verdict: tracker.reads(), further: tracker.reads() },
-        user,
+        reads,
       });
     }
     this.ask();
@@ -183,14 +176,14 @@ export class CheckRun {
   askFurther(): void {
     const { questions } = this.context;
     for (const check of this.prepared.values()) {
-      const { definition, options, given, reads, furtherProbes = [] } = check;
+      const { definition, options, world, reads, furtherProbes = [] } = check;
       if (!definition.furtherProbes || check.unselected) continue;
-      if (!check.user && reads.further.areCurrent) continue;
+      if (reads.further.areCurrent) continue;
       const first = check.questions.slice(0, check.probes.length);
       if (!first.every(({ answered }) => answered)) continue;
       const answers = first.map(({ answer }) => answer);
       const probes = reads.further.track(() =>
-        definition.furtherProbes!(options, given, answers, check.probes),
+        definition.furtherProbes!(options, world, answers, check.probes),
       );
       if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
       for (const question of check.questions.slice(first.length)) questions.forget(question);
@@ -204,11 +197,8 @@ export class CheckRun {
    * object for as long as no check has to be evaluated again.
    */
   evaluate(): Verdict<Truth> {
-    for (const [leaf, check] of this.prepared) {
-      const { user, reads } = check;
-      if (user) user.refresh(reads.verdict, () => this.evaluateLeaf(leaf, check));
-      else if (!reads.verdict.areCurrent) this.evaluateLeaf(leaf, check);
-    }
+    for (const [leaf, check] of this.prepared)
+      if (!check.reads.verdict.areCurrent) this.evaluateLeaf(leaf, check);
     this.last ??= combineVerdicts(this.checks.map((check) => this.verdictOf(check)));
     return this.last;
   }
@@ -265,9 +255,7 @@ export class CheckRun {
       try {
         for (const selector of definition.selectors?.(options) ?? [])
           if (selector) world.hosts(selector);
-        const probesOf = () => definition.probes?.(options, check.given) ?? [];
-        // A user's check may keep a list of events that it has read here.
-        return { check, probes: check.user ? check.reads.verdict.include(probesOf) : probesOf() };
+        return { check, probes: definition.probes?.(options, world) ?? [] };
       } catch (error) {
         check.unselected = this.whileUnselected(error);
         return { check, probes: [] };
@@ -323,12 +311,12 @@ export class CheckRun {
     return doubt?.meant ?? holds;
   }
 
-  private evaluateLeaf(leaf: Leaf, check: PreparedCheck): Verdict<Truth> {
-    const { definition, given, options, questions, probes, reads } = check;
+  private evaluateLeaf(leaf: Leaf, check: PreparedCheck): void {
+    const { definition, world, options, questions, probes, reads } = check;
     const evaluate = () =>
       check.unselected ??
       askServers(questions, this.context.view, (answers) =>
-        properVerdict(leaf.expectation, definition.check(options, given, answers, probes)),
+        properVerdict(leaf.expectation, definition.check(options, world, answers, probes)),
       );
     this.last = undefined;
     try {
@@ -336,7 +324,6 @@ export class CheckRun {
     } catch (error) {
       check.verdict = this.whileUnselected(error);
     }
-    return check.verdict;
   }
 }
 

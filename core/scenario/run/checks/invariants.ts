@@ -17,7 +17,6 @@ export function watchInvariants(context: RunContext): () => readonly VacuousChec
   const restarts: RunContext['onLossAccepted'][] = [];
   context.onLossAccepted = (role, hosts) => {
     for (const restart of restarts) restart(role, hosts);
-    context.userState.changed();
   };
   const active = new Set<string>();
   timeline.on(EVENT_KIND.started, ({ data }) => {

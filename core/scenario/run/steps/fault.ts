@@ -162,7 +162,6 @@ function arm(
   ).forPlugin(plugin);
   const options = boundOptions(step, definition, planner);
   definition.begin(planner, options);
-  context.userState.changed();
   // Checks and other faults must not see its changes before the trigger has fired.
   const restoreChanges = context.alterations.suspend(id);
   const [place] = planner.touched;

@@ -69,11 +69,6 @@ export class Reads {
   track<T>(compute: () => T): T {
     this.isValid = !this.isClosed;
     this.comparisons = [];
-    return this.include(compute);
-  }
-
-  /** Runs code whose reads count as those of the computation. */
-  include<T>(compute: () => T): T {
     const { tracker } = this;
     const outer = tracker.current;
     // The outer computation does not learn of these reads.

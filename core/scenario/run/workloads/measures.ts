@@ -5,7 +5,7 @@ import { EVENT_KIND } from '../../../machine/kinds.ts';
 import type { Measurement } from '../../../plugin/checks/measurement.ts';
 import { toMeasurement } from '../../../plugin/checks/measurement.ts';
 import type { Period } from '../../../plugin/declarations/workload.ts';
-import { BUILT_IN_PLUGINS, eventKind } from '../../../plugin/loading/reserved.ts';
+import { eventKind } from '../../../plugin/loading/reserved.ts';
 import { uniqueBy } from '../../../util/lists.ts';
 import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../result.ts';
 import type { RunContext } from '../run-context.ts';
@@ -54,11 +54,10 @@ export class Measures {
     const world = context.world(context, 'measures');
     const watching = [...registry.measures]
       .filter(([, { definition }]) => definition.onChange)
-      .map(([name, { plugin, definition }]) => ({
+      .map(([name, { definition }]) => ({
         definition,
         state: this.states.get(name),
-        // A user's measure may count the calls, or note their times. Ours only follow what they read.
-        reads: BUILT_IN_PLUGINS.includes(plugin) ? view.tracker.reads() : undefined,
+        reads: definition.tracked ? view.tracker.reads() : undefined,
       }));
     let time = 0;
     timeline.watch(new Set(PROCESS_KINDS), (record) => {

@@ -1,4 +1,4 @@
-/** A user's check is skipped while nothing that it reads changes, and is evaluated if it may have other state. */
+/** A user's check or measure is skipped while nothing that it reads changes, but only if it has `tracked`. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { play } from '../../../../../core/play/index.ts';
 import { definePlugin, t } from '../../../../../core/plugin/index.ts';
-import { mayHaveSideEffects } from '../../../../../core/scenario/run/checks/side-effects.ts';
 import { resultWith } from '../../../../../tools/combinations/plain-evaluation.ts';
 import { writeInto } from '../../../../../tools/combinations/try-combination.ts';
 import { Counting } from '../view/trackers.ts';
@@ -23,16 +22,19 @@ function create() {
   const called = () => ++seen.calls;
   const look = (world) => (seen.last = world.all('beat').length);
   const keep = (_, world) => ((seen.list = world.eventsOfRun('own/beat')), []);
+  const streak = { length: 0, count(holds) { return (this.length = holds ? this.length + 1 : 0); } };
   const checks = {
     quiet(_, world) {
       let down = 0;
       for (const { name } of world.cluster.hosts) if (!world.isPowered(name)) down++;
       return { holds: down > 0, saw: '' };
     },
+    heard: (_, world) => ({ holds: world.all('beat').length === 77, saw: '' }),
     handled: (_, world) => ({ holds: world.isPowered('m1') && seen.beats === 77, saw: '' }),
     counting: (_, world) => ({ holds: world.isPowered('m1') && ++seen.calls === 77, saw: '' }),
     helped: (_, world) => ({ holds: world.isPowered('m1') && called() === 77, saw: '' }),
     hidden: (_, world) => ({ holds: world.isPowered('m1') && seen.next === 77, saw: String(seen.calls) }),
+    streak: (_, world) => ({ holds: streak.count(world.isPowered('m1')) === 77, saw: '' }),
     blind: () => ({ holds: seen.next === 77, saw: '' }),
     kept: (_, world) => ({ holds: world.isPowered('m1') && seen.list.length === 77, saw: '' }),
     timed: (_, world) => ({ holds: world.isPowered('m1') && Math.floor((world.now - world.windowStart) / 1e4) === 77, saw: '' }),
@@ -42,7 +44,7 @@ function create() {
   };
   const expectationOf = ([name, check]) => [
     name,
-    { summary: name, options: { [name]: t.bool() }, example: { ['own/' + name]: true }, check, probes: name === 'kept' ? keep : undefined },
+    { summary: name, options: { [name]: t.bool() }, example: { ['own/' + name]: true }, check, tracked: ['quiet', 'heard'].includes(name), probes: name === 'kept' ? keep : undefined },
   ];
   return definePlugin({
     name: 'own',
@@ -80,7 +82,7 @@ async function watch(checks: readonly string[], kind = 'beat') {
   return { failure, evaluations: tracker.evaluations };
 }
 
-test('a check whose reads stay the same is evaluated for few of the events', async () => {
+test('a tracked check whose reads stay the same is evaluated for few of the events', async () => {
   const { failure, evaluations } = await watch(['quiet']);
   expect(failure).toBeUndefined();
   expect(evaluations).toBeLessThan(15);
@@ -91,6 +93,8 @@ test.each([
   ['counts its calls', ['counting']],
   ['counts its calls in a helper', ['helped']],
   ['counts its calls in a getter', ['hidden']],
+  ['counts its calls in a method', ['streak']],
+  ['is tracked, and reads events', ['heard']],
   ['reads nothing of the view', ['blind']],
   ['keeps a list of events', ['kept']],
   ['reads the time', ['timed']],
@@ -99,6 +103,38 @@ test.each([
 ])('`never` sees the one moment of a check that %s', async (_, checks, kind?: string) => {
   const { failure } = await watch(checks, kind);
   expect(failure?.message).toContain(`it happened: own/${checks.at(-1)}`);
+});
+
+test('a tracked measure is not called for a fault that changes nothing that it reads', async () => {
+  const callsOf = async (tracked: boolean) => {
+    let calls = 0;
+    const counted = definePlugin({
+      name: 'counted',
+      summary: 'Counts calls',
+      measures: {
+        calls: {
+          about: 'The calls',
+          unit: 'count',
+          start: () => 0,
+          on: {},
+          tracked,
+          onChange(_, world) {
+            if (world.isPowered('m1')) calls++;
+          },
+          value: () => calls,
+        },
+      },
+    });
+    const timeline = ['m2', 'm3', 'm1', 'm4'].flatMap((host) => [
+      { fault: 'power-off', host, for: '1s' },
+      { wait: '2s' },
+    ]);
+    await play({ cluster: { hosts: ['m1', 'm2', 'm3', 'm4'] }, timeline }, { plugins: [counted] });
+    return calls;
+  };
+  // At the first fault, and at the first after m1 is back.
+  expect(await callsOf(true)).toBe(2);
+  expect(await callsOf(false)).toBeGreaterThan(4);
 });
 
 test('a plugin that is given as an object may share state between a program and a check', async () => {
@@ -139,22 +175,4 @@ test('a plugin that is given as an object may share state between a program and 
     warning.mockRestore(),
   );
   expect(failure?.message).toContain('it happened');
-});
-
-test.each([
-  ['const { a } = b; return d.some((e) => e === a || e <= 1 || e !== 2)', false],
-  ['let sum = 0; for (let i = 0; i < 9; ++i) sum += Math.max(i, world.count(a))', false],
-  ['const found = []; const isUp = (p) => !p.stopped; found.push(...all.filter(isUp))', false],
-  ['streak = ok ? streak + 1 : 0', true],
-  ['const a = (seen.first ??= b)', true],
-  ['let calls = 0; seen.calls++', true],
-  ['let own = seen; ++own.calls', true],
-  ['const own = seen; own.add(host)', true],
-  ['return [...remember(host)]', true],
-  ['streak.update(ok)', true],
-  ['(0, _helpers.remember)(host)', true],
-  ['hosts.filter(isNew)', true],
-  ['[native code]', true],
-])('whether `%s` may have side effects: %s', (body, may) => {
-  expect(mayHaveSideEffects(`check(options, world) { ${body} }`, ['count'])).toBe(may);
 });
