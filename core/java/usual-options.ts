@@ -1,6 +1,5 @@
 /** The options that are known to start on each release that has them. tools/record/check-java-start.ts tries them on real JDKs. */
 
-import { posix } from 'node:path';
 import { bytesOf } from './heap.ts';
 
 const MIB = 2 ** 20;
@@ -95,7 +94,8 @@ export function isAboveRange(name: string, word: string, release: number): boole
 /** The folder into which the option logs, if it names a file. */
 export function logFolderOf(word: string): string | undefined {
   const [, path] = TO_FILE.exec(word) ?? [];
-  return path && posix.dirname(path);
+  if (!path) return undefined;
+  return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.';
 }
 
 function amountOf(word = ''): number | undefined {

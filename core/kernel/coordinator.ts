@@ -102,7 +102,9 @@ export class Coordinator {
     const isWithoutWaits = this.executor.step !== undefined && !this.options.pace;
     const advance = () => this.advance();
     for (;;) {
-      const outcome = await (isWithoutWaits ? outsideMicrotasks(advance) : advance());
+      const outcome = await (isWithoutWaits
+        ? outsideMicrotasks<RunOutcome | void>(advance)
+        : advance());
       if (outcome) return outcome;
     }
   }
