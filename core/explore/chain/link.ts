@@ -124,8 +124,29 @@ export class Link {
 
   /** Ends the earlier faults while the new one lasts, and starts the daemons that are down. */
   endEarlierFaults(): void {
-    const healed = this.before.findLastIndex(({ step }) => step === HEAL_EVERYTHING_ACTION.step);
-    for (const [at, action] of this.before.entries()) {
+    this.endFaultsBefore(this.before.length);
+  }
+
+  /** Whether an earlier fault from a user's plugin has not been healed. */
+  get hasUsersFault(): boolean {
+    const { usersKinds } = this.subject.generator;
+    return this.before
+      .slice(this.lastHealing + 1)
+      .some(({ kind = '' }) => usersKinds.includes(kind));
+  }
+
+  /** Ends the built-in faults, the new one too. */
+  endBuiltInFaults(): void {
+    this.endFaultsBefore(this.actions.length);
+  }
+
+  private get lastHealing(): number {
+    return this.before.findLastIndex(({ step }) => step === HEAL_EVERYTHING_ACTION.step);
+  }
+
+  private endFaultsBefore(end: number): void {
+    const healed = this.lastHealing;
+    for (const [at, action] of this.actions.slice(0, end).entries()) {
       const { step, isOwn } = action;
       const kind = String(step.fault);
       if (at < healed || isOwn || step.for || step.as || !LASTING.includes(kind)) continue;

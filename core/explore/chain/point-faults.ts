@@ -53,6 +53,10 @@ function isSeenFromOutside({ kind }: Point): boolean {
 function outlast(link: Link, returnPercent: number): void {
   if (link.chance(returnPercent)) link.endEarlierFaults();
   link.wait(1.3, 1.8);
+  // A user's fault mostly switches code, which shows only while its daemon runs.
+  if (!link.hasUsersFault) return;
+  link.endBuiltInFaults();
+  link.wait(0.3, 0.6);
 }
 
 /** The next routine write mostly repairs what a failed call has left, so a successor must read it before that. */

@@ -188,7 +188,7 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
     ...reports,
   );
   expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job' }]);
-  expect(findings[0]!.faults.filter((step) => !/hold-call|wait:/.test(step))).toHaveLength(2);
+  expect(findings[0]!.faults.join()).toMatch(/forget-token.*fault: pause/);
   expect(here.read('report.html')).toContain(
     'href="#/run/findings/scheduler-one-run-per-job.yaml"',
   );
