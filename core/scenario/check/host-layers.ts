@@ -31,11 +31,13 @@ export class HostLayers {
 
   /** The imported hosts that have files of their own. */
   private withOwnFiles: readonly string[] = [];
+  private isImported = false;
 
   constructor(private readonly reporter: ProblemSink) {}
 
   addImported(cluster: MapNode): void {
     this.add(cluster);
+    this.isImported = true;
     const entries = [...this.hosts.values()].filter(({ value }) => fieldOf(value, 'conf'));
     this.withOwnFiles = entries.map(({ key }) => key);
   }
@@ -117,7 +119,9 @@ export class HostLayers {
     }
     const roles = fieldOf(value, 'roles');
     if (roles) this.replaced.push({ host, earlier: writtenRoles(earlier.value), at: roles.keyAt });
-    this.hosts.set(host, { ...entry, value: withRoleList(mergeHost(earlier.value, value)) });
+    // `daemons` wins over `roles`, and the user does not see which of them the import has written.
+    const over = this.isImported && fieldOf(earlier.value, 'daemons') ? asDaemons(value) : value;
+    this.hosts.set(host, { ...entry, value: withRoleList(mergeHost(earlier.value, over)) });
   }
 
   /** Reports a change of a host that does not exist, since its name is probably misspelt. */
@@ -163,6 +167,13 @@ function isRemoval(host: SourceNode): boolean {
 
 function listsRoles(host: SourceNode): boolean {
   return (fieldOf(host, 'roles') ?? fieldOf(host, 'daemons')) !== undefined;
+}
+
+function asDaemons(host: SourceNode): SourceNode {
+  if (host.kind !== 'map' || fieldOf(host, 'daemons')) return host;
+  const renamed = (field: MapEntry) =>
+    field.key === 'roles' ? { ...field, key: 'daemons' } : field;
+  return { ...host, entries: host.entries.map(renamed) };
 }
 
 function fieldOf(host: SourceNode, key: string): MapEntry | undefined {

@@ -48,12 +48,7 @@ export function mergeHost(below: SourceNode, above: SourceNode): SourceNode {
   if (below.kind !== 'map' || above.kind !== 'map') return above;
   const hasNewList = entryOf(above, 'roles') ?? entryOf(above, 'daemons');
   const entries = below.entries.filter(({ key }) => !(hasNewList && key === 'add-roles'));
-  // `daemons` wins over `roles`, so new roles take its place.
-  const isExact = entryOf(below, 'daemons') && !entryOf(above, 'daemons');
-  const over = above.entries.map((entry) =>
-    isExact && entry.key === 'roles' ? { ...entry, key: 'daemons' } : entry,
-  );
-  return mergeMaps({ ...below, entries }, { ...above, entries: over }, (key, lower, upper) => {
+  return mergeMaps({ ...below, entries }, above, (key, lower, upper) => {
     if (key === 'add-roles') return concatLists(lower, upper);
     return key === 'conf' ? mergeConf(lower, upper) : upper;
   });
