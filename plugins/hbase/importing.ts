@@ -9,7 +9,7 @@ import type {
   NamedHost,
   Placement,
 } from '../../core/plugin/index.ts';
-import { type Assumption, equivalent, stated } from '../../core/plugin/internal.ts';
+import { type Assumption, equivalent, stated, weighedAsGuess } from '../../core/plugin/internal.ts';
 import {
   assumedConf,
   assumedKeytabs,
@@ -126,8 +126,8 @@ function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): M
     listsRegionServers(host) || listed.some(({ shown }) => shown.includes('HRegionServer'));
   if (isManaged || hasServers) return [];
   return assumedConf(
-    equivalent(
-      `\`${SITE}\` lacks \`hbase.cluster.distributed\`, as the files of clients do. HBase is taken to be a cluster.`,
+    weighedAsGuess(
+      `\`${SITE}\` lacks \`hbase.cluster.distributed\`, as the files of clients do. That HBase is a cluster is a guess.`,
     ),
     { [SITE]: unsetKeys(host, { 'hbase.cluster.distributed': 'true' }) },
   );

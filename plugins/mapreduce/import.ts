@@ -8,7 +8,7 @@ import type {
   MissingConf,
   Placement,
 } from '../../core/plugin/index.ts';
-import { equivalent } from '../../core/plugin/internal.ts';
+import { equivalent, weighedAsGuess } from '../../core/plugin/internal.ts';
 import {
   assumedConf,
   assumedKeytabs,
@@ -25,6 +25,14 @@ import {
 const FRAMEWORK = 'mapreduce.framework.name';
 const CLASS_PATH = 'mapreduce.application.classpath';
 const LOGINS = { 'mapreduce.jobhistory.keytab': 'mapreduce.jobhistory.principal' };
+
+const SAME_JARS = equivalent('Jobs find MapReduce where the simulated hosts have it.');
+const UNKNOWN_JARS = weighedAsGuess(
+  'No key tells jobs where MapReduce is. That is taken to work, as in Hadoop 2; in Hadoop 3 they would fail.',
+);
+const EMPTY_HOME = weighedAsGuess(
+  '`HADOOP_MAPRED_HOME` is empty in `yarn.app.mapreduce.am.env`. That jobs still find MapReduce is a guess. With Compose, set `HADOOP_HOME` in `.env`.',
+);
 
 export const importing: ImportHints = {
   daemons: {
@@ -98,11 +106,8 @@ function classPath(host: HostPlan, source: ImportSource): MissingConf[] {
   const release = releaseOf(host, source);
   const isSetElsewhere = source.isManaged && !showsAllKeys(source, 'NodeManager');
   if (isUsual || (!isConfigured && release?.major === 3 && !isSetElsewhere)) return [];
-  const why =
-    isConfigured || release
-      ? 'Jobs find MapReduce where the simulated hosts have it.'
-      : 'No key tells jobs where MapReduce is. That is taken to work, as in Hadoop 2; in Hadoop 3 they would fail.';
-  return assumedConf(equivalent(why), {
+  const usual = isConfigured || release ? SAME_JARS : UNKNOWN_JARS;
+  return assumedConf(/HADOOP_MAPRED_HOME=\s*(,|$)/.test(homes[0]!) ? EMPTY_HOME : usual, {
     'mapred-site.xml': { [CLASS_PATH]: `${HADOOP_HOME}/share/hadoop/mapreduce/*` },
   });
 }

@@ -14,6 +14,8 @@ export type OnUnsetVariable = (name: string, isRequired: boolean) => void;
 const ENTRY =
   /^[ \t]*(?:export[ \t]+)?([^\s#=:]+)[ \t]*(?:$|[=:][ \t]*("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*'|.*?(?= +#|[ \t]*$)))/gm;
 const RAW_ENTRY = /^[ \t]*([^\s#=]+)(?:=(.*))?$/gm;
+/** A value that only passes the folder of an installation on. The plugin that reads it says what an empty one means. */
+const PASSES_HOME_ON = /^\w+_HOME=\$\{?\w+_HOME\}?$/;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$' };
 
 /** Expands `$NAME`, `${NAME}` and the `:-`, `:?` and `:+` forms, with or without the colon. `$$` yields `$`. */
@@ -73,7 +75,7 @@ export function readEnvFile(
     const at = () => input.at(path, index);
     const onUnset: OnUnsetVariable = (other, isRequired) => {
       if (isRequired && unset) input.report('import/unset-variable', { name: other }, at());
-      else unset?.add(other);
+      else if (!PASSES_HOME_ON.test(written ?? '')) unset?.add(other);
     };
     const value =
       written === undefined ? outer(name) : isRaw ? written : unquoted(written, lookup, onUnset);

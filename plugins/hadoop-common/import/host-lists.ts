@@ -7,7 +7,7 @@ import type {
   NamedFile,
   Placement,
 } from '../../../core/plugin/index.ts';
-import { equivalent } from '../../../core/plugin/internal.ts';
+import { weighedAsGuess } from '../../../core/plugin/internal.ts';
 import { isPlainPath } from '../../zookeeper/api.ts';
 import { isAmong, nameSet } from '../conf/planned.ts';
 import { isNormal } from '../host-lists/entry.ts';
@@ -63,7 +63,7 @@ export function unmatchedHostList(cluster: DraftCluster, lists: HostLists): Miss
   const doubt = { why, affects: { verdicts: 'services', roles: [lists.worker] } } as const;
   return [
     {
-      ...(hasAddress ? equivalent(why) : doubt),
+      ...(hasAddress ? weighedAsGuess(why) : doubt),
       supply,
       conf: { [path]: EMPTY_HOST_LIST[format] },
     },

@@ -9,7 +9,7 @@ import type {
   MissingConf,
   Placement,
 } from '../../../core/plugin/index.ts';
-import { equivalent } from '../../../core/plugin/internal.ts';
+import { weighedAsGuess } from '../../../core/plugin/internal.ts';
 import { expandVariables } from '../conf/expand.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
@@ -152,8 +152,8 @@ export function assumedKeytabs(
     [principal, usual],
   ]);
   return assumedConf(
-    equivalent(
-      `\`${file}\` names no key tables, as in the files of clients. Each daemon gets one for its principal.`,
+    weighedAsGuess(
+      `\`${file}\` names no key tables, as in the files of clients. As a guess, each daemon gets one for its principal.`,
     ),
     { [file]: unsetKeys(host, Object.fromEntries(site)) },
   );
@@ -170,11 +170,11 @@ export function assignDistinctIds(
   if (texts.size > 1 || hosts[0]?.conf[file]?.keys[key] === undefined) return [];
   // These containers do get the same file.
   if (hosts.every(({ kind = '' }) => STOCK_IMAGE.test(kind))) return [];
-  const why = `All hosts have the same \`${key}\`, as in files from one of them. Each gets its own; if the real hosts have the same, the second daemon fails.`;
+  const why = `All hosts have the same \`${key}\`, as in files from one of them. As a guess, each gets its own; if the real hosts have the same, the second daemon fails.`;
   return hosts.flatMap((host) => {
     const id = idOf(host);
     return id === undefined || id === host.conf[file]?.keys[key]
       ? []
-      : [{ ...equivalent(why), host: host.name, conf: { [file]: { [key]: id } } }];
+      : [{ ...weighedAsGuess(why), host: host.name, conf: { [file]: { [key]: id } } }];
   });
 }

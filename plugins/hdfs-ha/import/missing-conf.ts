@@ -4,7 +4,7 @@
  */
 
 import type { HostPlan, ImportSource, MissingConf } from '../../../core/plugin/index.ts';
-import { equivalent, stated, weighedAsGuess } from '../../../core/plugin/internal.ts';
+import { stated, weighedAsGuess } from '../../../core/plugin/internal.ts';
 import {
   assumedConf,
   assumedKeytabs,
@@ -142,10 +142,10 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
     'dfs.datanode.address': '0.0.0.0:1004',
     'dfs.datanode.http.address': '0.0.0.0:1006',
   };
-  const why = 'DataNodes have block tokens and privileged ports, as Kerberos demands.';
+  const why = 'As a guess, DataNodes have block tokens and privileged ports, as Kerberos demands.';
   return tables.length === 0
     ? []
-    : [...tables, ...assumedConf(equivalent(why), { 'hdfs-site.xml': unsetKeys(host, site) })];
+    : [...tables, ...assumedConf(weighedAsGuess(why), { 'hdfs-site.xml': unsetKeys(host, site) })];
 }
 
 /** Fills in `dfs.namenode.shared.edits.dir`, which client configurations lack because only NameNodes need it. */

@@ -1,7 +1,7 @@
 /** Opens ZooKeeper ACLs that require a SASL login, if the imported files do not configure that login. */
 
 import type { HostPlan, MissingConf } from '../../../core/plugin/index.ts';
-import { equivalent } from '../../../core/plugin/internal.ts';
+import { weighedAsGuess } from '../../../core/plugin/internal.ts';
 
 const ANYBODY = 'world:anyone:rwcda';
 /** For each site file: its ZooKeeper ACL keys, and the env script that would name the daemon's JAAS file. */
@@ -30,6 +30,6 @@ export function missingLogin({ conf }: HostPlan): MissingConf[] {
   });
   if (open.length === 0) return [];
   const why =
-    'The files do not say how daemons log in to ZooKeeper, so anybody may change their znodes. To keep the real rule, copy `zoo.cfg`, the `-env.sh` scripts and the JAAS files too.';
-  return [{ ...equivalent(why), conf: Object.fromEntries(open) }];
+    'The files do not say how daemons log in to ZooKeeper. That they can is a guess, and here anybody may change their znodes. To keep the real rule, copy `zoo.cfg`, the `-env.sh` scripts and the JAAS files too.';
+  return [{ ...weighedAsGuess(why), conf: Object.fromEntries(open) }];
 }

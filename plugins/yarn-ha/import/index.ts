@@ -6,7 +6,7 @@ import type {
   MissingConf,
   Placement,
 } from '../../../core/plugin/index.ts';
-import { equivalent, stated } from '../../../core/plugin/internal.ts';
+import { stated, weighedAsGuess } from '../../../core/plugin/internal.ts';
 import {
   admittedWorkers,
   assignDistinctIds,
@@ -151,14 +151,14 @@ function hostLists(cluster: DraftCluster): MissingConf[] {
   return [LISTS.include, LISTS.exclude].flatMap((key): MissingConf[] => {
     const path = first && plannedKeys(first, RESOURCEMANAGER_FILES).get(key)?.trim();
     if (!path || first.conf[path]) return [];
-    const why = `The list of hosts ${path} is taken as empty. Check that every ResourceManager has the file: one without it does not become active.`;
+    const why = `The list of hosts ${path} is taken as empty, which is a guess. Check that every ResourceManager has the file: one without it does not become active.`;
     const empty = EMPTY_HOST_LIST[plannedHostList(first, key).format];
-    if (/^\/[^$]*$/.test(path)) return [{ ...equivalent(why), conf: { [path]: empty } }];
+    if (/^\/[^$]*$/.test(path)) return [{ ...weighedAsGuess(why), conf: { [path]: empty } }];
     // Substitutes a fixed path, because a relative path or a path with a variable cannot be resolved.
     const conf = {
       'yarn-site.xml': { [key]: '/etc/no-hosts' },
       '/etc/no-hosts': EMPTY_HOST_LIST.text,
     };
-    return [{ ...equivalent(why), conf }];
+    return [{ ...weighedAsGuess(why), conf }];
   });
 }

@@ -118,8 +118,8 @@ function nodeManagerKeys(host: HostPlan, source: ImportSource): MissingConf[] {
     ...Object.fromEntries(sizes),
   };
   const why =
-    'Keys of NodeManagers are missing. They have the shuffle of MapReduce, and room for the largest container.';
-  const nodes = assumedConf(equivalent(why), { 'yarn-site.xml': unsetKeys(host, site) });
+    'Keys of NodeManagers are missing. As a guess, they have the shuffle of MapReduce, and room for the largest container.';
+  const nodes = assumedConf(weighedAsGuess(why), { 'yarn-site.xml': unsetKeys(host, site) });
   return isOfClients && !isManaged ? [...nodes, ...election(host, source)] : nodes;
 }
 

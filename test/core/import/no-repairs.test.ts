@@ -52,3 +52,75 @@ test('the pods of a stock image get no id, shuffle or class path that their vari
     key('nm', 'mapred-site.xml', 'mapreduce.application.classpath'),
   ]).toEqual(['x', undefined, undefined]);
 });
+
+test.each([
+  ['3.4.6', 'ash:2888:3888'],
+  ['3.8.4', 'ash:2888:3888 '],
+])('beside Hadoop 2, ZooKeeper %s gets a padded server line as %j', async (release, line) => {
+  const { key } = await imported({
+    'core-site.xml': HDFS['core-site.xml'],
+    slaves: 'w1\n',
+    'zoo.cfg': `dataDir=/opt/zookeeper-${release}/data\nclientPort=2181\nserver.1=ash:2888:3888 \n`,
+  });
+  expect(key('ash', 'zoo.cfg', 'server.1')).toBe(line);
+});
+
+const YARN = { 'yarn.resourcemanager.hostname': 'ash' };
+const excluding = (path: string) => ({
+  'yarn-site.xml': site({ ...YARN, 'yarn.resourcemanager.nodes.exclude-path': path }),
+});
+const SECURED = {
+  'core-site.xml': site({
+    'fs.defaultFS': 'hdfs://ash',
+    'hadoop.security.authentication': 'kerberos',
+  }),
+  'hdfs-site.xml': site({ 'dfs.namenode.kerberos.principal': 'nn/_HOST@LAB' }),
+  'krb5.conf': '[libdefaults]\ndefault_realm = LAB\n[realms]\nLAB = {\nkdc = ash\n}\n',
+};
+const WITH_ACL = {
+  'core-site.xml': site({ ...haKeys().core, 'ha.zookeeper.acl': 'sasl:nn:rwcda' }),
+  'hdfs-site.xml': site(haKeys().hdfs),
+};
+
+test.each<[string, Texts]>([
+  ['key tables', SECURED],
+  ['block tokens', SECURED],
+  ['log in to ZooKeeper', WITH_ACL],
+  ['hbase.cluster.distributed', { 'hbase-site.xml': site({ 'hbase.zookeeper.quorum': 'ash' }) }],
+  ['/etc/gone', excluding('/etc/gone')],
+  ['conf/gone', excluding('conf/gone')],
+])('what is filled in for %s is listed as a guess', async (words, files) => {
+  const { assumed } = await imported({ ...HDFS, ...files });
+  expect(assumed.find(({ why }) => why.includes(words))).toMatchObject({
+    why: expect.stringContaining('guess'),
+    affects: { because: 'guess' },
+  });
+});
+
+test.each([
+  ['yarn.app.mapreduce.am.env=HADOOP_MAPRED_HOME=$HADOOP_HOME', false],
+  ['mapreduce.cluster.local.dir=$HADOOP_HOME/local', true],
+])(
+  'in `apache/hadoop`, `%s` without a value leaves all verdicts unknown: %s',
+  async (line, isOpen) => {
+    const service = (command: string) => ({
+      image: 'apache/hadoop:3',
+      command,
+      env_file: 'config',
+    });
+    const services = {
+      ash: service('hdfs namenode'),
+      rm: service('yarn resourcemanager'),
+      nm: service('yarn nodemanager'),
+    };
+    const { assumed } = await imported({
+      'compose.yaml': stringify({ services }),
+      config: `CORE-SITE.XML_fs.defaultFS=hdfs://ash
+YARN-SITE.XML_yarn.resourcemanager.hostname=rm
+MAPRED-SITE.XML_mapreduce.framework.name=yarn
+MAPRED-SITE.XML_${line}\n`,
+    });
+    expect(assumed.some(({ affects }) => !affects)).toBe(isOpen);
+    expect(assumed.some(({ why }) => why.includes('`HADOOP_MAPRED_HOME` is empty'))).toBe(!isOpen);
+  },
+);
