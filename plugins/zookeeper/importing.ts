@@ -73,6 +73,13 @@ const OFFICIAL: Image = {
   own: { name: OFFICIAL_NAME, separator: /\s+/ },
 };
 
+/** The programs of images that end by running the server in their own process. */
+const FOREGROUND = [
+  { image: 'bitnami', end: /(^|\s)\/entrypoint\.sh \/run\.sh$/ },
+  { image: 'cp-zookeeper', end: /(^|\s)\/etc\/confluent\/docker\/run$/ },
+  { image: 'kubernetes-zookeeper', end: /^start-zookeeper [^;&|]*$/ },
+];
+
 const OFFICIAL_LAYOUT: ImageLayout = {
   variables: {
     ZOO_CONF_DIR: '/conf',
@@ -196,6 +203,8 @@ export const importing: ImportHints = {
   imageAssumption,
   imageLayout: (image) => (OFFICIAL_NAME.test(image) ? OFFICIAL_LAYOUT : undefined),
   stockImages: /^(docker\.io\/)?((library\/)?zookeeper([:@]|$)|(bitnami\w*|confluentinc)\/)/,
+  endsInForeground: (name, script) =>
+    FOREGROUND.some(({ image, end }) => name.includes(image) && end.test(script)),
   launchers: ['zkServer.sh', 'start-zookeeper', 'zookeeper-server-start.sh'],
   variableFor(container, file, key) {
     const image = file === FILE ? imageOf(container) : undefined;

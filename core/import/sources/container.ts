@@ -104,6 +104,8 @@ export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string 
   // A restart would run a formatting command again, too.
   if (roles.length !== 1 || text.includes(' -format')) return undefined;
   if (text === '') return isExact ? roles[0] : undefined;
+  const script = (mountedText(spec, text) ?? text).trim();
+  if (systems.hints.some((hints) => hints.endsInForeground?.(spec.image, script))) return roles[0];
   // A container ends with its last command, so a daemon that this starts runs in the foreground.
   const last = text.split(/[;&|\n]+/).at(-1) ?? '';
   const words = last.split(/[\s/"']+/);
@@ -111,6 +113,11 @@ export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string 
     launchers.some((name) => words.includes(name)),
   );
   return isLaunched && startedBy(last, systems).length > 0 ? roles[0] : undefined;
+}
+
+function mountedText({ mounts = [] }: ContainerSpec, path: string): string | undefined {
+  const mount = mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
+  return mount?.texts?.().get(path.slice(mount.target.length + 1));
 }
 
 /** The roles that a command line starts. */

@@ -185,6 +185,8 @@ export interface ImportHints {
   readonly clientFolders?: RegExp;
   /** Matches the images whose start scripts {@link imageKeys} describes. */
   readonly stockImages?: RegExp;
+  /** Whether a container's command or script ends with a program of its image that runs the daemon in the foreground. */
+  endsInForeground?(image: string, script: string): boolean;
   /** Returns a start script without the commands whose effect {@link imageKeys} describes. */
   withoutKnownEdits?(script: string): string;
   /** The programs with which a start script starts a daemon, such as `zkServer.sh`. */

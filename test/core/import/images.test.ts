@@ -74,9 +74,7 @@ export ZOOKEEPER_SERVERS=$(echo "$ZOOKEEPER_SERVERS" | sed "s/$HOSTNAME[^:]*/0.0
   );
   expect(Object.keys(placed)).toEqual(['zk-0', 'zk-1', 'zk-2']);
   expect(plan.hosts[1]!.conf['zoo.cfg']!.keys).toMatchObject(keys);
-  // A doubt about restarts is run both ways.
-  const open = assumed.filter(({ affects }) => !/none|restarts/.test(affects?.verdicts ?? ''));
-  expect(open).toEqual([]);
+  expect(assumed.filter(({ affects }) => affects?.verdicts !== 'none')).toEqual([]);
   expect(pods.get('zk-1')!.lostFolders).toBeUndefined();
 });
 
@@ -88,4 +86,23 @@ test.each([
   const services = { a: { image, environment: { [variable]: list } } };
   const found = await imported({ 'compose.yaml': stringify({ services }) });
   expect(found.key('a', 'zoo.cfg', key)).toBe(value);
+});
+
+test.each([
+  ['exec /entrypoint.sh /run.sh', ['QuorumPeerMain']],
+  ['/entrypoint.sh /run.sh &\nsleep infinity', []],
+  ['/entrypoint.sh /run.sh &', []],
+])('a mounted script that ends with %j makes %j the main process', async (end, roles) => {
+  const container = {
+    image: 'bitnami/zookeeper:3.9.3',
+    command: ['/scripts/setup.sh'],
+    volumeMounts: [{ name: 'own', mountPath: '/scripts/setup.sh', subPath: 'setup.sh' }],
+  };
+  const spec = { containers: [container], volumes: [{ name: 'own', configMap: { name: 'own' } }] };
+  const data = { 'setup.sh': `#!/bin/bash\nexport ZOO_SERVER_ID=1\n${end}\n` };
+  const { pods } = await imported({
+    'pod.yaml': stringify({ kind: 'Pod', metadata: { name: 'zk' }, spec }),
+    'map.yaml': stringify({ kind: 'ConfigMap', metadata: { name: 'own' }, data }),
+  });
+  expect(pods.get('zk')!.restart!.roles).toEqual(roles);
 });
