@@ -26,11 +26,12 @@ export function loadProject(
 
 /** Translates between the import's names of files, and those of a loader in `cwd`. */
 export function sourceForLoader(imported: ImportedCluster, cwd: string): ImportedSource {
-  const { into, files, usedPaths } = imported;
+  const { into, files, usedPaths, assumed } = imported;
   const inImport = (at: Span) => ({ ...at, file: displayPath(into, resolve(cwd, at.file)) });
   return {
     files: new Map([...files].map(([name, text]) => [displayPath(cwd, resolve(into, name)), text])),
     usedPaths,
+    assumed,
     placeInSource(at) {
       if (!files.has(inImport(at).file)) return at;
       const found = imported.placeInSource(inImport(at));

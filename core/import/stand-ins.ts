@@ -46,6 +46,30 @@ export function servicesOf(
   });
 }
 
+/** The keys that an assumption sets, and the files whose whole text it gives. */
+export function assumedNames({ conf = {} }: Assumption & Partial<MissingConf>): string[] {
+  return Object.entries(conf).flatMap(([file, keys]) =>
+    typeof keys === 'string' ? file : Object.keys(keys),
+  );
+}
+
+/**
+ * Keeps the stand-ins of which the error names a key, a file or a quoted word.
+ * @param imported the same assumptions with their keys, which a cluster file does not keep
+ */
+export function standInsNamedIn(
+  error: string,
+  assumed: readonly Assumption[],
+  imported: readonly Assumption[] = [],
+): Assumption[] {
+  const words = new Set(error.match(/[\w./-]*\w/g));
+  return assumed.filter(({ why }) => {
+    const quoted = why.match(/(?<=`)[^`\s]+(?=`)/g) ?? [];
+    const set = imported.filter((one) => one.why === why).flatMap(assumedNames);
+    return [...quoted, ...set].some((name) => words.has(name));
+  });
+}
+
 /** Joins the stand-ins that touch a service, or any service, into one reason for doubt. Undefined if none does. */
 export function standInsOf(
   assumed: readonly Assumption[],

@@ -3,6 +3,7 @@
  * names them extends it with corrections.
  */
 
+import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import { expandRanges } from '../plugin/values/host-range.ts';
 import type { MapNode, Problem, SourceNode, Span } from '../plugin/values/source.ts';
@@ -42,6 +43,7 @@ export interface ImportedSource {
   readonly files: ReadonlyMap<string, string>;
   /** The absolute paths of the user's files that were used. */
   readonly usedPaths: readonly string[];
+  readonly assumed: readonly Assumption[];
   /** True if the corrections were written for another version of the source, which may have other hosts. */
   readonly isOtherVersion?: boolean;
   /** Undefined for a value that the import has assumed. */

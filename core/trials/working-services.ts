@@ -1,6 +1,6 @@
 /** Runs a cluster without a fault, and leaves out the services that do not work even then. */
 
-import { servicesOf, standInsOf } from '../import/index.ts';
+import { servicesOf, standInsNamedIn, standInsOf } from '../import/index.ts';
 import type { Selector } from '../plugin/checks/selector.ts';
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
@@ -179,7 +179,10 @@ async function explainFailure(
   const blocking =
     hasRule || needed.length > 0 ? [] : blockingKeys(await failed.findCauses(), draft);
   const isInUsersFiles = proven.length > 0 || blocking.some(({ place }) => place);
-  const standIn = isInUsersFiles ? undefined : standInFor(service, needed, draft);
+  const error = [...log, ...blocking.map(({ key }) => key), missing].join('\n');
+  const standIn = isInUsersFiles
+    ? undefined
+    : standInFor({ service, error, hasRule }, needed, draft);
   return {
     service,
     why: describeFailure(failed, missing),
@@ -236,16 +239,19 @@ function nameOf(plugin: PluginDefinition, { plugins }: Registry): string {
   return whole ?? serviceNameOf(plugin);
 }
 
-/** The stand-ins that touch a service, or that may have broken one that it needs. */
+/** The stand-ins that bear on the error of a service, or that may have broken one that it needs. */
 function standInFor(
-  service: string,
+  { service, error, hasRule }: { service: string; error: string; hasRule: boolean },
   needed: readonly BrokenService[],
-  { original: { model, registry }, secrets }: ClusterDraft,
+  { original: { model, registry, imported }, secrets }: ClusterDraft,
 ): Assumption | undefined {
   const { assumed = [] } = model;
   // A failure that is no service's may come from any stand-in.
   const isService = registry.plugins.some((other) => other.service?.name === service);
-  const own = standInsOf(assumed, isService ? service : undefined);
+  const touched = isService ? service : undefined;
+  const named = standInsOf(standInsNamedIn(error, assumed, imported?.assumed), touched);
+  // A rule would make it a failure of the user's, so then each stand-in that may have set it off counts.
+  const own = named ?? (hasRule ? standInsOf(assumed, touched) : undefined);
   if (own) return { ...own, why: secrets.inMessage(own.why) };
   return needed.find(({ standIn }) => standIn)?.standIn;
 }

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { project } from '../assess/project.ts';
+import { haKeys } from './support.ts';
 
 const ONE_ROW = ['--only', 'disk of oak', '--no-advice', '--wait', '2m'];
 const SHUFFLE = { 'yarn.nodemanager.aux-services': 'mapreduce_shuffle' };
@@ -54,4 +55,16 @@ test('a mistake that the log of a container proves is a failure in spite of a st
   // The shuffle is missing too, but no job gets that far.
   expect(broken[0]!.keys).toEqual([expect.stringContaining('webapp.address.one')]);
   expect([unknownWithoutFault, code]).toEqual([undefined, 1]);
+});
+
+test('of the stand-ins that touch a service, only the one in its error is named', async () => {
+  const { core, hdfs } = haKeys();
+  const { broken, assumptions } = await project({
+    'etc/core-site.xml': { ...core, 'ha.zookeeper.auth': '@/etc/secret-of-zk' },
+    'etc/hdfs-site.xml': hdfs,
+  }).assess('etc', ...ONE_ROW);
+  expect(assumptions.join()).toContain('workers');
+  expect(broken[0]!.standIn!.why).toBe(
+    'The configuration names `/etc/secret-of-zk`, which the source does not have.',
+  );
 });
