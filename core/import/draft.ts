@@ -22,7 +22,7 @@ export interface HostFiles {
 }
 
 export interface LoadedDraft {
-  readonly plan: ClusterPlan;
+  readonly plan: ClusterModel;
   /** The text of each file, keyed by its path in the project. */
   readonly files: ReadonlyMap<string, string>;
   /** All that the loader has read, such as included files, by their paths from the project. */

@@ -1,9 +1,9 @@
 /** The result of an import. */
 
-import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import type { Problem, Span } from '../plugin/values/source.ts';
+import type { ClusterModel } from '../scenario/cluster-model.ts';
 import type { Pod } from './pods.ts';
 
 export const CLUSTER_FILE = 'cluster.yaml';
@@ -18,7 +18,7 @@ export interface ImportedCluster {
   /** The generated files, keyed by path relative to `into`: `cluster.yaml` and those extracted from the source. */
   readonly files: ReadonlyMap<string, string>;
   /** The result of loading `cluster.yaml`. */
-  readonly plan: ClusterPlan;
+  readonly plan: ClusterModel;
   /** The plugins that `cluster.yaml` names. */
   readonly plugins: readonly PluginDefinition[];
   readonly hosts: readonly ImportedHost[];

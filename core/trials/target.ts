@@ -62,6 +62,8 @@ export interface UserCluster extends DetectedCluster {
   readonly isFallback?: boolean;
   /** The cluster file whose corrections lie over the source at `path`. */
   readonly project?: string | undefined;
+  /** The source of that project, without the keys, daemons and releases that it corrects. */
+  readonly uncorrected?: LoadedCluster['model'];
   /** The diff that was applied to the files at `path`, in memory. */
   readonly patchFile?: string;
   /** By host name. Empty unless the source is Kubernetes or Compose. */
@@ -187,6 +189,7 @@ function withCorrections(
   return {
     ...imported,
     project,
+    uncorrected: imported.plan,
     // The file may lie in its source. Its corrections are compared apart.
     sourceTexts: () =>
       new Map(

@@ -165,3 +165,86 @@ conf: { zoo.cfg: { syncLimit: 7 } }`,
     ['systemd.restart', false],
   ]);
 });
+
+async function risksOf(shared: Texts, old: Texts, next: Texts): Promise<string[]> {
+  const side = (own: Texts) =>
+    read(folderWith({ 'cluster.yaml': 'source: ./etc', ...shared, ...own }), 'cluster.yaml');
+  const differences = listCorrectionChanges(await side(old), await side(next));
+  return differences.flatMap(({ name, account }) => (account.isRisk ? name : []));
+}
+
+const HDFS = {
+  'etc/core-site.xml': site({ 'fs.defaultFS': 'hdfs://nn:9000' }),
+  'etc/workers': 'w1\nw2\n',
+};
+const corrected = (text: string) => ({ 'cluster.yaml': `source: ./etc\n${text}` });
+const reserving = (size: string) => ({
+  'etc/hdfs-site.xml': site({ 'dfs.datanode.du.reserved': size }),
+});
+const withLimit = (limit: number) => ({ 'etc/zoo.cfg': `${ZOO}\ncnxTimeout=${limit}\n` });
+
+test.each<[string, Texts, Texts, Texts, string[]]>([
+  [
+    'a key',
+    corrected('conf: { zoo.cfg: { cnxTimeout: 5 } }'),
+    withLimit(5),
+    withLimit(9),
+    ['cnxTimeout'],
+  ],
+  [
+    'a key that catches up',
+    corrected('conf: { zoo.cfg: { cnxTimeout: 9 } }'),
+    withLimit(5),
+    withLimit(9),
+    [],
+  ],
+  ['another key', corrected('conf: { zoo.cfg: { syncLimit: 3 } }'), withLimit(5), withLimit(9), []],
+  [
+    'a worker',
+    { ...HDFS, ...corrected('hosts: { w2: { daemons: [DataNode] } }') },
+    {},
+    { 'etc/workers': 'w1\n' },
+    ['hosts.w2.daemons'],
+  ],
+  [
+    'another worker',
+    { ...HDFS, ...corrected('hosts: { w1: { daemons: [DataNode] } }') },
+    {},
+    { 'etc/workers': 'w1\n' },
+    [],
+  ],
+  [
+    'a release',
+    corrected('software: { zookeeper: "3.8" }'),
+    { 'etc/compose.yaml': COMPOSE },
+    { 'etc/compose.yaml': COMPOSE.replaceAll(':3.8', ':3.6') },
+    ['software.zookeeper'],
+  ],
+])('a correction hides no change of the source: %s', async (_, shared, old, next, risks) => {
+  expect(await risksOf(shared, old, next)).toEqual(risks);
+});
+
+test.each<[string, string, string[]]>([
+  ['2t', '', ['disk.capacity']],
+  ['5g', '', []],
+  ['2t', 'disk: { capacity: 9000GB }', []],
+])('disks do not grow in silence for a reserve of %s, with %j', async (size, text, risks) => {
+  const shared = { ...HDFS, ...corrected(text) };
+  expect(await risksOf(shared, reserving('1g'), reserving(size))).toEqual(risks);
+});
+
+test('a guess does not fill in what a change has taken away', async () => {
+  const keys = { 'hbase.rootdir': 'hdfs://nn:9000/hbase', 'hbase.zookeeper.quorum': 'nn' };
+  const whole = { 'etc/hbase-site.xml': site({ ...keys, 'hbase.cluster.distributed': 'true' }) };
+  const lacking = { 'etc/hbase-site.xml': site(keys) };
+  expect(await risksOf(HDFS, whole, lacking)).toEqual(['hbase.cluster.distributed']);
+  expect(await risksOf(HDFS, lacking, lacking)).toEqual([]);
+});
+
+test('without a source, `daemons` still wins over the `roles` of an extension', async () => {
+  const { clusters } = await load({
+    'base.yaml': 'hosts: { a: { daemons: [QuorumPeerMain] } }',
+    'cluster.yaml': 'extends: ./base.yaml\nhosts: { a: { roles: [] } }',
+  });
+  expect(clusters[0]!.hosts[0]!.roles).toEqual(['QuorumPeerMain']);
+});
