@@ -1,7 +1,8 @@
 /** Loads drafts of the cluster file during an import, to reuse the loader's validation and merging of files. */
 
 import { SIZE_LIMITS } from '../errors/limits.ts';
-import type { ClusterPlan, HostPlan, NamedHost } from '../plugin/declarations/define.ts';
+import type { HostPlan, NamedHost } from '../plugin/declarations/define.ts';
+import type { ClusterModel } from '../scenario/cluster-model.ts';
 import { loadScenarios } from '../scenario/load-scenarios.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
 import type { Host } from './hosts.ts';
