@@ -23,8 +23,8 @@ export function encodeUtf8(text: string): Uint8Array {
 const MAX_CACHED_BYTES = 64;
 
 const fromUtf8 = new TextDecoder();
-/** A direct-mapped cache of strings such as field names, states and users. */
-const cache: string[] = Array.from({ length: 4_096 }, () => '');
+/** A direct-mapped cache of strings such as field names and states, with room for the ids of thousands of hosts. */
+const cache = new Array<string>(32_768).fill('');
 
 export function decodeUtf8(bytes: Uint8Array, start: number, end: number): string {
   if (end - start > MAX_CACHED_BYTES) return fromUtf8.decode(bytes.subarray(start, end));
