@@ -26,6 +26,14 @@ import { Watchdog } from './watchdog.ts';
 const DEFAULT_WATCHDOG_SECONDS = 10;
 /** The default memory limit. At 2,048 MB or more, V8 places its built-ins near compiled code, so calls are cheaper. */
 const DEFAULT_MEMORY_MB = 2_048;
+/**
+ * From this many hosts on, runs get threads with a larger young generation. In the usual one, what each host holds
+ * between two heartbeats outlives every minor collection. Small clusters would only need more memory.
+ */
+const LARGE_CLUSTER_HOSTS = 500;
+const LARGE_YOUNG_GENERATION_MB = 384;
+
+type Threads = Piscina<RunTask | WarmUpTask, WorkerResult | undefined>;
 
 export interface RunRequest {
   readonly scenario: ScenarioModel;
@@ -43,7 +51,8 @@ export interface RunRequest {
 export type { RunOutput };
 
 export class RunPool {
-  private readonly pool: Piscina<RunTask | WarmUpTask, WorkerResult | undefined>;
+  private readonly pool: Threads;
+  private largePool: Threads | undefined;
   private readonly preloadedPlugins = new Set<string>();
   /** One flag for each active run; a value other than 0 asks it to stop. */
   private readonly stopFlags = new Set<Int32Array>();
@@ -59,22 +68,14 @@ export class RunPool {
     private readonly threads: number,
     executor?: 'threads' | 'inline' | 'real',
   ) {
-    const memoryMb = numberFromEnv('QUORATE_MEMORY_MB', DEFAULT_MEMORY_MB);
-    this.pool = new Piscina({
-      filename: compiledModule('core/pool/run-worker.cjs'),
-      // Piscina replaces a thread that was ended only up to this number. With fewer, queued runs would wait for ever.
-      minThreads: threads,
-      maxThreads: threads,
-      idleTimeout: Number.POSITIVE_INFINITY,
-      concurrentTasksPerWorker: 1,
-      atomics: 'disabled',
-      execArgv: [],
-      argv: executor === undefined ? [] : [executor],
-      resourceLimits: { maxOldGenerationSizeMb: memoryMb },
-    });
-    // Ignore pool errors: each run reports the failure of its own thread.
-    this.pool.on('error', () => {});
+    this.pool = startThreads(threads, executor);
     this.warmUp([]);
+  }
+
+  private poolFor({ scenario, options }: RunRequest): Threads {
+    if (scenario.cluster.hosts.length < LARGE_CLUSTER_HOSTS) return this.pool;
+    this.largePool ??= startThreads(this.threads, options.executor, LARGE_YOUNG_GENERATION_MB);
+    return this.largePool;
   }
 
   private warmUp(plugins: readonly string[]): void {
@@ -132,7 +133,10 @@ export class RunPool {
         traceFile: request.traceFile && pathForAppending(request.traceFile),
         stops: client?.stops,
       };
-      const answer = (await this.pool.run(task, { transferList: [port2], signal: abort.signal }))!;
+      const answer = (await this.poolFor(request).run(task, {
+        transferList: [port2],
+        signal: abort.signal,
+      }))!;
       if ('result' in answer) {
         const { traceLost, ...output } = answer;
         if (traceLost !== undefined) failOutput(request.traceFile!, traceLost);
@@ -156,7 +160,7 @@ export class RunPool {
   }
 
   async close(): Promise<void> {
-    await this.pool.destroy();
+    await Promise.all([this.pool.destroy(), this.largePool?.destroy()]);
   }
 
   private createStopFlag({ signal }: RunRequest): Int32Array {
@@ -181,4 +185,25 @@ function forward(message: RunMessage, request: RunRequest, port: MessagePort): v
 function numberFromEnv(name: string, fallback: number): number {
   const value = Number(process.env[name]);
   return Number.isFinite(value) && value > 0 ? value : fallback;
+}
+
+function startThreads(count: number, executor?: string, youngGenerationMb?: number): Threads {
+  const threads: Threads = new Piscina({
+    filename: compiledModule('core/pool/run-worker.cjs'),
+    // Piscina replaces a thread that was ended only up to this number. With fewer, queued runs would wait for ever.
+    minThreads: count,
+    maxThreads: count,
+    idleTimeout: Number.POSITIVE_INFINITY,
+    concurrentTasksPerWorker: 1,
+    atomics: 'disabled',
+    execArgv: [],
+    argv: executor === undefined ? [] : [executor],
+    resourceLimits: {
+      maxOldGenerationSizeMb: numberFromEnv('QUORATE_MEMORY_MB', DEFAULT_MEMORY_MB),
+      ...(youngGenerationMb && { maxYoungGenerationSizeMb: youngGenerationMb }),
+    },
+  });
+  // Ignore pool errors: each run reports the failure of its own thread.
+  threads.on('error', () => {});
+  return threads;
 }
