@@ -9,6 +9,8 @@ import { takeWindowResult } from './outside-executor.ts';
 
 export class InlineExecutor implements Executor {
   private readonly byLane: ReadonlyMap<number, Machine>;
+  /** The machine that runs now or ran last. Only one runs at a time. */
+  private latest: Machine | undefined;
 
   constructor(readonly machines: readonly Machine[]) {
     this.byLane = new Map(machines.map((machine) => [machine.lane.index, machine]));
@@ -32,8 +34,7 @@ export class InlineExecutor implements Executor {
   }
 
   async step(lane: number, inbox: readonly Message[]): Promise<WindowResult> {
-    const machine = this.byLane.get(lane)!;
-    for (const message of inbox) machine.lane.deliver(message);
+    const machine = this.take({ lane, inbox });
     await machine.lane.step();
     return takeWindowResult(machine.lane);
   }
@@ -52,8 +53,7 @@ export class InlineExecutor implements Executor {
   }
 
   get active(): Machine | undefined {
-    for (const machine of this.machines) if (machine.lane.current) return machine;
-    return undefined;
+    return this.latest?.lane.current ? this.latest : undefined;
   }
 
   /** Finishes a look-ahead window asynchronously, starting at the first lane that had to await a program. */
@@ -74,8 +74,9 @@ export class InlineExecutor implements Executor {
     return results;
   }
 
-  private take(request: WindowRequest): Machine {
+  private take(request: Omit<WindowRequest, 'end'>): Machine {
     const machine = this.byLane.get(request.lane)!;
+    this.latest = machine;
     for (const message of request.inbox) machine.lane.deliver(message);
     return machine;
   }

@@ -4,6 +4,7 @@
  */
 
 import { assert } from '../../kernel/assert.ts';
+import { setOf } from '../../util/maps.ts';
 
 /** A link fault in one direction. `ports` restricts it to these listening ports; an empty list means all ports. */
 export interface LinkRule {
@@ -93,8 +94,8 @@ export function isHeavyLoss(
 
 function applies(rule: LinkRule, from: string, to: string, port: number): boolean {
   return (
-    rule.from.includes(from) &&
-    rule.to.includes(to) &&
+    setOf(rule.from).has(from) &&
+    setOf(rule.to).has(to) &&
     (rule.ports.length === 0 || rule.ports.includes(port))
   );
 }
