@@ -9,6 +9,7 @@ import {
   namesOf,
   programHeader,
 } from '../../core/plugin/index.ts';
+import { memoize } from '../../core/plugin/internal.ts';
 import { ARCHIVE_ROOT } from './lib/archives.ts';
 import { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';
 import { installedKeys } from './ssh/keys.ts';
@@ -110,12 +111,7 @@ function groups(users: readonly string[]): string {
 }
 
 /** All hosts of a cluster have the same file, which would otherwise be written once for each. */
-const hostsFiles = new WeakMap<readonly ImageHost[], string>();
-
-function hostsFile(hosts: readonly ImageHost[]): string {
-  if (!hostsFiles.has(hosts)) {
-    const lines = hosts.map((host) => `${host.address} ${namesOf(host).join(' ')}\n`);
-    hostsFiles.set(hosts, `127.0.0.1 localhost\n${lines.join('')}`);
-  }
-  return hostsFiles.get(hosts)!;
-}
+const hostsFile = memoize((hosts: readonly ImageHost[]): string => {
+  const lines = hosts.map((host) => `${host.address} ${namesOf(host).join(' ')}\n`);
+  return `127.0.0.1 localhost\n${lines.join('')}`;
+});
