@@ -163,13 +163,18 @@ function comparison(failure: Failure, style: Style): Row[] {
 
 export function laterLines({ later }: Failure): string[] {
   if (!later) return [];
-  const { heldAfterMs, limitMs, hadLimit, wasStopped } = later;
+  const { heldAfterMs, limitMs, hadLimit, wasStopped, timesTyped } = later;
   if (wasStopped)
     return [`it had not held after ${humanDuration(limitMs)}, when the second run was stopped`];
   if (heldAfterMs === undefined)
     return [`it would not have held within ${humanDuration(limitMs)} either`];
-  const advice = hadLimit ? '' : '; add `within` to wait for it';
-  return [`it would have held after ${humanDuration(heldAfterMs)}${advice}`];
+  const held = `it would have held after ${humanDuration(heldAfterMs)}`;
+  if (hadLimit) return [held];
+  if (timesTyped === undefined) return [`${held}; add \`within\` to wait for it`];
+  // The repetition itself may have brought the expected output, as with a counter.
+  return [
+    `${held}, when typed ${timesTyped} times; add \`within\` only if the command changes nothing`,
+  ];
 }
 
 /** The other checks of `eventually` that failed, each with the first line of what it saw. */

@@ -309,6 +309,8 @@ export interface Failure extends Translatable {
     readonly limitMs: number;
     readonly hadLimit: boolean;
     readonly heldAfterMs?: number;
+    /** How often the command was typed until it passed, if more than once. */
+    readonly timesTyped?: number;
     /** The second run was stopped before its time was up, and `limitMs` is how far it got. */
     readonly wasStopped?: boolean;
     /** The time-outs that the step waited for, each at the time when it expired. */

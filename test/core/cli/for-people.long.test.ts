@@ -38,6 +38,17 @@ test('a check without `within` is traced to the fault, and told when it would ha
   );
 });
 
+test('a command that passes only when it is typed again gets a warning with the advice', async () => {
+  const counter = '{ host: m1, run: echo x >> /tmp/calls && wc -l < /tmp/calls, expect: 3 }';
+  const { stdout } = await here(
+    'run',
+    write('counter', ['{ fault: kill, host: old, process: QuorumPeerMain }', counter]),
+    '--executor',
+    'inline',
+  );
+  expect(stdout).toContain('when typed 3 times; add `within` only if the command changes nothing');
+});
+
 test('each failure of a run names its way out, and the run ends with a list of them', async () => {
   const { stdout } = await here(
     'run',

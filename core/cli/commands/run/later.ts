@@ -87,10 +87,12 @@ function laterOutcome(
   if (!step.passed && !hasWaited) return undefined;
   const heldAfterMs = step.heldAfterMs ?? step.endMs - step.startMs - (step.heldForMs ?? 0);
   const timeOuts = runningTimeOuts(failure, again);
+  const timesTyped = Math.max(0, ...step.commands.map(({ attempts }) => attempts)) + 1;
   return {
     limitMs,
     hadLimit,
     ...(step.passed && { heldAfterMs }),
+    ...(step.passed && timesTyped > 1 && { timesTyped }),
     ...(timeOuts.length > 0 && { timeOuts }),
   };
 }
