@@ -52,7 +52,7 @@ describe('Kubernetes', () => {
       },
       ...{ 'k-0': 'QuorumPeerMain', 'k-1': 'QuorumPeerMain', 'k-2': 'QuorumPeerMain' },
     });
-    expect(key('nn-0', 'core-site.xml', 'ha.zookeeper.quorum')).toBe('k-0:2181,k-1:2181,k-2:2181');
+    expect(key('nn-0', 'core-site.xml', 'ha.zookeeper.quorum')).toBe('keepers.prod:2181');
     expect(key('k-1', 'zoo.cfg', 'server.3')).toBe('k-2:2888:3888');
   });
 
