@@ -48,19 +48,23 @@ const UPPER_FIELDS = new Map([
   ['requests', 'limits'],
   ['reservations', 'limits'],
   ['mem_reservation', 'mem_limit'],
+  ['mem_limit', 'memswap_limit'],
   ['soft', 'hard'],
 ]);
 const DESCRIPTIONS =
-  /^version$|^services \S+ (labels|annotations|expose)\b|^\S+ spec revisionHistoryLimit$|^(StatefulSet|Deployment|DaemonSet|ConfigMap)\/\S* metadata (labels|annotations) /;
+  /^version$|^services \S+ (annotations|expose)\b|^\S+ spec revisionHistoryLimit$|^(StatefulSet|Deployment|DaemonSet|ConfigMap)\/\S* metadata labels /;
 const METADATA = /^\S+ (spec template )?metadata (labels|annotations) \S+$/;
 /** Another prefix may belong to a controller that is not in the files, such as that of a service mesh. */
 const PLAIN_NAME =
-  /^([^/]+$|(app\.kubernetes\.io|helm\.sh\/chart|meta\.helm\.sh|prometheus\.io|kubectl\.kubernetes\.io)\b)|checksum/;
-const LOG_ROTATION =
-  /^services \S+ logging (driver=(json-file|local)|options max-(size|file)=[1-9]\d*[kmg]?)$/i;
+  /^([^/]+$|(app\.kubernetes\.io|helm\.sh\/chart|meta\.helm\.sh|prometheus\.io|(kubectl|deployment)\.kubernetes\.io)\b)|checksum|\/(owner|team|contact|description|change-cause)$/;
+const LOG_ROTATION = /^services \S+ logging (driver=|options max-(size|file)=[1-9]\d*[kmg]?$)/i;
+/** Docker creates no container that has these options with another driver. */
+const ROTATING_DRIVERS = ['json-file', 'local'];
 /** Empty, these mean the same as none. Charts often write them so. */
 const COLLECTION = /^(env|labels|annotations|resources|volumes|volumeMounts|ports)$/;
-const NAMED_PORT = / containers \S+ ports \S+ (name|containerPort|protocol)$/;
+/** Kubernetes refuses a longer name, and a Service finds a named port only with its protocol. */
+const NAMED_PORT =
+  / containers \S+ ports \S+ (name=[a-z\d-]{1,15}|containerPort=\d+|protocol=TCP)$/;
 
 /** Undefined unless the change is on the list. */
 export function judgeHarmlessField(
@@ -69,12 +73,18 @@ export function judgeHarmlessField(
 ): Account | undefined {
   const { path, name, before, after } = change;
   const fields = path.join(' ');
-  if (DESCRIPTIONS.test(fields) || (NAMED_PORT.test(fields) && before === undefined))
+  if (DESCRIPTIONS.test(fields) || (NAMED_PORT.test(`${fields}=${after}`) && before === undefined))
     return DESCRIBES;
+  if (path[0] === 'services' && path[2] === 'labels')
+    return next.some(controlsDocker) ? undefined : DESCRIBES;
   if (METADATA.test(fields) && PLAIN_NAME.test(name))
     return [...old, ...next].some((value) => selectsBy(value, change)) ? undefined : DESCRIBES;
   if (COLLECTION.test(name) && !before && !after) return UNUSED;
-  if (LOG_ROTATION.test(`${fields}=${after}`)) return LOGS;
+  if (LOG_ROTATION.test(`${fields}=${after}`)) {
+    const driver = [...path.slice(0, 3), 'driver'].join();
+    const drivers = [...old, ...next].filter((value) => value.path.join() === driver);
+    return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
+  }
   // Compose creates such a volume once a service mounts it, which is a change of its own.
   if (path[0] === 'volumes' && path.length === 2 && after === '' && before === undefined)
     return UNUSED;
@@ -103,18 +113,26 @@ function isModestGrowth(
   const upper = next.find((value) => value.path.join() === upperPath);
   const most = Math.min(
     MAX_FACTOR * Math.max(was, small),
-    upper ? amountOf(path, upper.value) : NO_LIMIT,
+    upper && upper.value !== '-1' ? amountOf(path, upper.value) : NO_LIMIT,
   );
   return is >= was && is <= most;
 }
 
-/** Whether the value is a part of a selector of pods, or of a reference to a field, that has this label. */
+/** Whether the value is a part of a selector, or of a reference to a field, that has this label. */
 function selectsBy({ path, name, value }: SourceValue, label: ValueChange): boolean {
-  const isOfPod = label.path[2] === 'template' || /^(Pod|Namespace)\//.test(label.path[0]!);
+  const isSelectable =
+    label.path[2] === 'template' || /^(Pod|Namespace|Node|PersistentVolume)\//.test(label.path[0]!);
   const isSelector = path.some((field) => /selector|LabelKeys|fieldPath/i.test(field));
   return (
-    isOfPod && isSelector && (name === label.name || value.split(/[\s'"]/).includes(label.name))
+    isSelectable &&
+    isSelector &&
+    (name === label.name || value.split(/[\s'"]/).includes(label.name))
   );
+}
+
+/** Such a container may stop, update or route to others by their labels. */
+function controlsDocker({ value }: SourceValue): boolean {
+  return value.includes('docker.sock');
 }
 
 /** A service that waits for it, a tool that restarts containers, or Swarm. */

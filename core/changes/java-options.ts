@@ -30,6 +30,8 @@ export const OTHER_WORDS_NAME = 'other words';
 /** These set the heap in another way than `-Xmx`. */
 const OTHER_HEAP = /^-XX:Max(HeapSize|RAM(Percentage|Fraction)?)$/;
 const MEMORY_LIMIT = /^-X(ss|X:(MaxMetaspace|MaxDirectMemory|ReservedCodeCache)Size)$/;
+/** Without these, Java has a limit of its own, which may be lower. */
+const LIMITED_BY_DEFAULT = ['-Xss', '-XX:MaxDirectMemorySize'];
 const GC_LOGGING =
   /^-(Xlog|verbose:gc|XX:[+-]?(Print(GC|Tenuring|HeapAtGC|AdaptiveSize)|\w*GCLogFile))/;
 const TRY_JAVA = 'run `java` with these options and `-version`';
@@ -91,6 +93,7 @@ export function compareJavaOptions(
       if (PROTECTION.test(name)) return judgeProtection(name, to !== undefined);
       if (CRASH_FILE.test(name) && to && !to.startsWith('/dev/')) return AFTER_CRASH;
       if (MEMORY_LIMIT.test(name) && javaBytes(to) < javaBytes(from)) return LOW_LIMIT;
+      if (LIMITED_BY_DEFAULT.includes(name) && to === undefined) return LOW_LIMIT;
       if (name === '-XX:+UseSerialGC' && to !== undefined) return ONE_THREAD;
       if (to === undefined && (name.startsWith('--add-') || isJavaProperty(`${name}=${from}`)))
         return MAY_BE_NEEDED;

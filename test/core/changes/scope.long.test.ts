@@ -205,3 +205,53 @@ test('a change outside the scope is accepted by its name, by its paths, or by a 
   here.write('quorate.config.yaml', 'outOfScope: note\n');
   expect(await gate()).toMatchObject({ code: 0, stdout: expect.stringContaining('not judged') });
 });
+
+test('Kubernetes: an annotation, a label or a port that something acts on is not harmless', async () => {
+  const files = manifests({
+    server: `ports: [{ name: client, containerPort: 2181«|, protocol: UDP» }«|, { name: prometheus-metrics, containerPort: 7000 }, { name: admin, containerPort: 8080, protocol: TCP }»]`,
+    more: [
+      'kind: PersistentVolume\nmetadata: { name: disk, labels: { speed: «fast|slow» } }',
+      object(
+        'PersistentVolumeClaim',
+        'data-zk-0',
+        'spec: { selector: { matchLabels: { speed: fast } } }',
+      ),
+    ],
+  });
+  const annotated = files['zk.yaml'].replace(
+    'name: zk, ',
+    'name: zk, «|annotations: { helm.sh/hook: pre-install, example.com/owner: data }, »',
+  );
+  expect(await obstacles({ 'zk.yaml': annotated })).toEqual([
+    'PersistentVolume/disk.metadata.labels.speed',
+    'StatefulSet/zk.metadata.annotations.helm.sh/hook',
+    `${SERVER}.ports.client.protocol`,
+    `${SERVER}.ports.prometheus-metrics.name`,
+  ]);
+});
+
+test('Compose: a label, a limit or a rotation that does not fit the rest is not harmless', async () => {
+  const files = oneServer(
+    `mem_limit: «1g|2g»
+    memswap_limit: 1g
+    «|labels: { autoheal: "true" }»
+    logging: { driver: journald«|, options: { max-size: 10m }» }`,
+    '',
+    `  healer: { image: healer, volumes: [/var/run/docker.sock:/var/run/docker.sock] }
+volumes: { data: {} }`,
+  );
+  expect(await obstacles(files)).toEqual([
+    'services.zk.labels.autoheal',
+    'services.zk.logging.options.max-size',
+    'services.zk.mem_limit',
+  ]);
+});
+
+test.each([
+  ['«-XX:MaxDirectMemorySize=32g|»', ['-XX:MaxDirectMemorySize']],
+  ['«-Xss8m|»', ['-Xss']],
+  ['«|-XX:MaxDirectMemorySize=2g» «-XX:MaxMetaspaceSize=256m|»', []],
+])("a limit of Java's memory that comes or goes: %s", async (options, expected) => {
+  const script = `export SERVER_JVMFLAGS="-Xmx1g ${options}"\n`;
+  expect(await obstacles({ 'zoo.cfg': zooCfg(['z1']), 'java.env': script })).toEqual(expected);
+});
