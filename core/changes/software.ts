@@ -1,5 +1,6 @@
 /** Lists the changes of releases, plugins and programs, of which one run has only one version. */
 
+import { JAVA_PRODUCT } from '../java/index.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { Refusal } from './account.ts';
@@ -28,8 +29,9 @@ export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Ref
 }
 
 export function listUpgrades(was: Versions = {}, is: Versions = {}): Refusal[] {
+  // No release of Java is assumed, so the first one that is named only says what was true before.
   return Object.keys({ ...was, ...is })
-    .filter((product) => was[product] !== is[product])
+    .filter((product) => was[product] !== is[product] && (product !== JAVA_PRODUCT || was[product]))
     .map((product) => ({
       name: product,
       what: `the change of ${product} from ${was[product] ?? 'the assumed release'} to ${is[product] ?? 'the assumed release'}`,

@@ -7,6 +7,7 @@ import {
   listUntouched,
   needsRollout,
 } from '../../../core/changes/gate.ts';
+import { listUpgrades } from '../../../core/changes/software.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import { findFreshProblem } from '../../../core/rehearse/runs/excuses.ts';
 import { PLAIN_HDFS } from '../assess/project.ts';
@@ -76,4 +77,10 @@ test.each([
   ["the import's table of racks", '/etc/hadoop/racks.table', '0.1.3', false, true],
 ])('whether a report lacks %s', (_, before, version, hasPods, is) => {
   expect(isUnheld({ file: 'site', key: 'a', before, after: 'no' }, version, hasPods)).toBe(is);
+});
+
+test('to name the release of Java for the first time is no upgrade, but to name another is', () => {
+  expect(listUpgrades({}, { java: '11' })).toEqual([]);
+  expect(listUpgrades({ java: '11' }, { java: '17' })).toMatchObject([{ name: 'java' }]);
+  expect(listUpgrades({}, { zookeeper: '3.9.3' })).toMatchObject([{ name: 'zookeeper' }]);
 });
