@@ -1,13 +1,15 @@
 /** Says which differences keep `assess --against` from passing, whatever its runs show. */
 
 import { posix } from 'node:path';
-import { BROKEN_WITHOUT_FAULT, openAssumption } from '../import/index.ts';
+import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
 import { compareVersions } from '../machine/release.ts';
+import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { SettingChange } from '../plugin/declarations/procedure.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { joinNames } from '../report/document/wording.ts';
+import { unique } from '../util/lists.ts';
 import { type Account, type Changes, outOfScope, type Refusal } from './account.ts';
 import { listChangedNames } from './checksums.ts';
 import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
@@ -22,7 +24,8 @@ import { listUpgrades } from './software.ts';
 import { readSourceValues } from './source-changes.ts';
 import { listSecretNames, type SourceRecord } from './source-record.ts';
 import { isScript } from './source-values.ts';
-import type { RolloutClusters } from './subject.ts';
+import { hostNamed, type RolloutClusters } from './subject.ts';
+import { describeLowerTolerance, dropsRunningMaster, listLowerTolerances } from './tolerance.ts';
 
 export interface Objection {
   /** The name for `--accept`. */
@@ -39,7 +42,7 @@ export interface Objection {
 
 /** What a report says about its cluster. */
 export interface ReportedCluster {
-  readonly roles: readonly string[];
+  readonly hosts: readonly ImportedHost[];
   /** The releases that were named. Undefined, like `sources`, in reports of early versions. */
   readonly software: Versions | undefined;
   readonly sources: SourceRecord | undefined;
@@ -75,7 +78,55 @@ export function listObjections(
   );
   const why = describeRenamedHosts(renamed);
   const ofNames: Objection[] = why ? [{ name: 'hosts', weight: 'note', isGeneral: true, why }] : [];
-  return [...ofSettings, ...ofOthers, ...ofNames];
+  const { model, registry } = (next ?? old).cluster;
+  const ofTolerance = objectionsToTolerance(old.cluster.model, model, settings, registry);
+  return [...ofTolerance, ...ofSettings, ...ofOthers, ...ofNames];
+}
+
+function objectionsToTolerance(
+  old: ClusterPlan,
+  next: ClusterPlan,
+  changes: readonly SettingChange[],
+  registry: Registry,
+): Objection[] {
+  const ofRoles = listLowerTolerances(old, next, registry).map(
+    (lower): Objection => ({
+      name: lower.role,
+      weight: 'risk',
+      isGeneral: true,
+      why: describeLowerTolerance(lower),
+    }),
+  );
+  const why = 'it no longer names a daemon that keeps running, so fewer of the others may fail';
+  const lists = changes.filter((change) => dropsRunningMaster(change, old, next, registry));
+  return [...ofRoles, ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why }))];
+}
+
+/** The cluster of a report: its hosts and daemons, with the files of NEW and the old values of the changed keys. */
+function clusterOfReport(
+  { hosts }: ReportedCluster,
+  changes: readonly SettingChange[],
+  next: ClusterPlan,
+): ClusterPlan {
+  const plans = hosts.map(({ name, daemons }) => {
+    // Another release may guess other daemons from the same files.
+    const roles = daemons.flatMap(({ role, isGuessed }) => (isGuessed ? [] : role));
+    const alike = next.hosts.find((host) => host.roles.includes(roles[0]!)) ?? next.hosts[0]!;
+    const host = hostNamed(next.hosts, name) ?? { ...alike, name, aliases: [], address: '' };
+    return { ...withOldKeys(host, changes), roles };
+  });
+  return { ...next, hosts: plans };
+}
+
+function withOldKeys(host: HostPlan, changes: readonly SettingChange[]): HostPlan {
+  const undone = changes
+    .filter(({ file, key }) => key && host.conf[file])
+    .map((change) => ({ ...change, after: change.before }));
+  return { ...host, conf: withEdits(host.conf, undone) };
+}
+
+function rolesOf({ hosts }: ReportedCluster): string[] {
+  return unique(hosts.flatMap(({ daemons }) => daemons.map(({ role }) => role)));
 }
 
 /**
@@ -162,8 +213,8 @@ export function listObjectionsToReport(
   if (!changes) return [tooOld('its keys')];
   const refusals = [
     ...listUpgrades(old.software ?? next.software, next.software),
-    ...refusalsOfRoles(old.roles, next.roles),
-    ...changes.flatMap((change) => refusalsOfSetting(change, next.roles, roles)),
+    ...refusalsOfRoles(rolesOf(old), rolesOf(next)),
+    ...changes.flatMap((change) => refusalsOfSetting(change, rolesOf(next), roles)),
   ];
   const unmodelledKeys = [...old.unmodelledKeys, ...next.unmodelledKeys];
   const ofKeys = changes
@@ -171,19 +222,13 @@ export function listObjectionsToReport(
     .flatMap((change) => {
       const host = subject.cluster.model.hosts.find(({ conf }) => conf[change.file]);
       if (!host) return [];
-      const undone = changes
-        .filter(({ file, key }) => key && host.conf[file])
-        .map((other) => ({ ...other, after: other.before }));
-      const account = judgeValues(
-        change,
-        { ...host, conf: withEdits(host.conf, undone) },
-        roles,
-        host,
-      );
+      const account = judgeValues(change, withOldKeys(host, changes), roles, host);
       return weighSetting(change, account, unmodelledKeys);
     });
+  const { model, registry } = subject.old.cluster;
   const objections = [
     ...refusals.map(objectionOf),
+    ...objectionsToTolerance(clusterOfReport(old, changes, model), model, changes, registry),
     ...ofKeys,
     ...unseenSecrets(listSecretNames(subject.old, next.sources)),
   ];

@@ -5,6 +5,7 @@ import { listAccounts } from '../changes/changes.ts';
 import { describeRenamedHosts } from '../changes/renamed-hosts.ts';
 import { changesBetween } from '../changes/settings.ts';
 import { daemonChanges, hostNamed } from '../changes/subject.ts';
+import { describeLowerTolerance, listLowerTolerances } from '../changes/tolerance.ts';
 import { BROKEN_WITHOUT_FAULT, describeOpenAssumption, openAssumption } from '../import/index.ts';
 import { capitalized, joinNames } from '../report/document/wording.ts';
 import { humanDuration } from '../report/units.ts';
@@ -73,12 +74,14 @@ export function listRehearsalWarnings(
   plan: Plan,
   trial: RehearsalTrial,
 ): string[] {
-  const { nextDraft, variant } = context.subject;
+  const { old, next = old, nextDraft, variant } = context.subject;
+  const lower = listLowerTolerances(old.cluster.model, next.cluster.model, context.roles.registry);
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
   return [
     ...formatImportantWarnings(nextDraft, variant.draft),
+    ...lower.map((one) => `${capitalized(describeLowerTolerance(one))}.`),
     ...new Set(plan.steps.flatMap(({ losses = [] }) => losses)),
     ...earlyProbes(plan, trial),
     ...leftOutdated(context, plan, trial),

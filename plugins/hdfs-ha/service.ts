@@ -24,6 +24,7 @@ export const service: ServiceDefinition = {
   masters: { NameNode: 'one', DFSZKFailoverController: 'one', JournalNode: 'majority' },
   voteOf: (host, role) => ({ weight: role !== 'JournalNode' && isObserver(host) ? 0 : 1 }),
   workers: ['DataNode'],
+  replicas: replicationOf,
   workload(cluster) {
     if (hostsOf(cluster, 'NameNode').length === 0) return undefined;
     const wanted = replicationOf(cluster);

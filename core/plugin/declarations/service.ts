@@ -38,6 +38,8 @@ export interface ServiceDefinition {
   readonly isBatch?: boolean;
   /** The service's worker roles. The service needs at least one process of each role. */
   readonly workers?: readonly string[];
+  /** How many workers keep each piece of data. `assess --against` objects to a change that leaves fewer workers. Default: 3. */
+  replicas?(cluster: ClusterPlan): number;
   /** Returns checks that pass once the service has given up on some work, such as an unresponsive worker's tasks. */
   lostWork?(): readonly Readonly<Record<string, unknown>>[];
   /** Returns steps that run before the clients start, and set up the worst case for the failure of the host `lost`. */

@@ -241,6 +241,7 @@ const SERVICE: Shape = {
   workload: 'function',
   masters: 'texts by name',
   workers: 'texts',
+  replicas: 'function',
   lostWork: 'function',
   idleSessions: 'function',
   worstCaseWorkload: 'function',

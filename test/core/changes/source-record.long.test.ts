@@ -16,7 +16,7 @@ async function compared(files: Files) {
   const { here, context, changes } = await planned(side('$1'), side('$2'));
   const { subject, roles } = context;
   const runner = new TrialRunner(IN_THIS_THREAD, '', join(here.folder, 'out'));
-  const rest = { roles: [], software: {}, unmodelledKeys: [] };
+  const rest = { hosts: [], software: {}, unmodelledKeys: [] };
   const old = { ...rest, sources: await recordSources(subject.old, runner) };
   const next = { ...rest, sources: await recordSources(subject.next!, runner) };
   const sourceChanges = { ...subject.sourceChanges, values: [] };
@@ -71,7 +71,7 @@ test('a renamed service is no risk with a report', async () => {
 
 test('unchanged containers get only a note against a report without sources', async () => {
   const { context } = await planned(compose(['JVMFLAGS=-Xmx2g']));
-  const cluster = { roles: [], software: {}, unmodelledKeys: [] };
+  const cluster = { hosts: [], software: {}, unmodelledKeys: [] };
   const added = { file: 'zookeeper-env.sh', before: undefined, after: 'JVMFLAGS=-Xmx2g' };
   const objections = listObjectionsToReport(
     { ...cluster, sources: undefined },

@@ -29,7 +29,6 @@ import type { RehearsalContext } from '../../../rehearse/runs/trial.ts';
 import type { StartTimes } from '../../../trials/start-times.ts';
 import type { UserCluster } from '../../../trials/target.ts';
 import { Interrupted, type VariantContext } from '../../../trials/variant.ts';
-import { unique } from '../../../util/lists.ts';
 import type { OldReport } from './old-report.ts';
 
 /** What a change outside the scope gives. */
@@ -201,7 +200,7 @@ function reportedCluster({
     ?.filter(({ isAssumed }) => !isAssumed)
     .map(({ product, version }) => [product, version]);
   return {
-    roles: unique(hosts.flatMap(({ daemons }) => daemons.map(({ role }) => role))),
+    hosts,
     software: named && Object.fromEntries(named),
     sources,
     unmodelledKeys: [
