@@ -68,7 +68,7 @@ const RULES: Readonly<Record<NonNullable<ZooKey['onChange']>, ChangeRule>> = {
     )[0],
   // For the numbers of connections, 0 means no limit.
   limit: unknownIf(({ was, is }) => (is || Infinity) < (was || Infinity), {
-    why: 'whether your clients and their data fit the lower limit is not simulated, and what does not is refused',
+    why: 'your clients and their data may not fit the lower limit, and are then refused',
     check: 'compare it with the peaks that `mntr` and `cons` show',
   }),
   durability: unknownIf(becomes('no'), ON_LOSS_OF_HOST),

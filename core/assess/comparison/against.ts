@@ -170,7 +170,7 @@ function describeObjections(
     else if (weight === 'note') texts.notes.push(`The change of ${shown} is not judged: ${why}.`);
     else if (isOutOfScope)
       texts.doubts.push(
-        `the change of ${shown} is outside the scope: ${why}${objection.paths && toAccept === name ? ` (to accept this, name \`${name}\`)` : ''}`,
+        `the change of ${shown} is outside the scope: ${why}${objection.paths && toAccept === name ? ` (\`${name}\` accepts all that have this name)` : ''}`,
       );
     else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
   }

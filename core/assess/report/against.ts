@@ -23,6 +23,7 @@ import { formatCellOutage, outcomeStatus } from './grid.ts';
 import { allRows } from './verdict.ts';
 
 const MAX_NAMED_ROWS = 3;
+const MAX_DOUBTS = 2;
 const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
   worse: 'worse',
   better: 'better',
@@ -117,12 +118,17 @@ function verdictOf(
   );
   const open =
     undecided.length > 0 && `${pluralize(undecided.length, 'row')} not known on either side`;
-  const found = compact([...problems, ...doubts, ...counts, open]).join('; ');
+  // The list above the verdict has them all.
+  const first =
+    doubts.length > MAX_DOUBTS
+      ? [doubts[0], `${doubts.length - 1} more things are not known`]
+      : doubts;
+  const found = compact([...problems, ...first, ...counts, open]).join('; ');
   const same = keys?.length
     ? `no row differs, with ${pluralize(keys.length, 'changed key')}`
     : notes.length > 0
       ? 'no change in the runs, but see the notes'
-      : 'no change';
+      : 'no change in the keys or the runs';
   return compact([found || same, describeAcceptedRows(now.rows)]).join('; ');
 }
 

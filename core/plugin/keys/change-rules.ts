@@ -13,7 +13,7 @@ export interface Risk {
 export const TRY_UNDER_LOAD = 'try it on one host under real load, and watch the log';
 
 export const ON_LOSS_OF_HOST: Risk = {
-  why: 'it can cost data or a failover when a host or a disk fails, which is not tried after the plan',
+  why: 'it can cost data or a failover when a host or a disk fails, which the runs may not show',
   check: 'decide whether you can bear that loss, which may take several failures at once',
 };
 

@@ -196,7 +196,7 @@ export const rule = {
     check: "run it as the controller's user against a standby",
   }),
   tighterLimit: unseen({
-    why: 'whether your data and your load fit this limit is not simulated, and what does not is refused or waits',
+    why: 'your data and your load may not fit this limit, and are then refused or wait',
     check: 'compare it with the peaks in your metrics and logs',
   }),
   fullerDisks: unseen({
