@@ -5,7 +5,8 @@
 
 import type { Container, ImageKey } from '../../../core/plugin/index.ts';
 
-const APACHE = /^([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
+/** `ZOO_CFG_EXTRA` has this form, but is a list of keys for the image of ZooKeeper. */
+const APACHE = /^(?!ZOO_CFG_EXTRA$)([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
 const EUROPE = /^(CORE|HDFS|YARN|MAPRED|HBASE)_((?:SITE_)?CONF|SITE)_(?!DIR$)(.+)$/;
 /** How Big Data Europe's images encode a key's punctuation in environment variable names. */
 const SPELLING: Readonly<Record<string, string>> = { '-': '___', _: '__', '.': '_' };

@@ -255,3 +255,9 @@ test.each([
   const script = `export SERVER_JVMFLAGS="-Xmx1g ${options}"\n`;
   expect(await obstacles({ 'zoo.cfg': zooCfg(['z1']), 'java.env': script })).toEqual(expected);
 });
+
+test('the variable for extra keys is no key itself', async () => {
+  const { accounts } = await planned(compose([]), compose(['ZOO_CFG_EXTRA=snapCount=200000']));
+  expect(Object.keys(accounts)).toContain('snapCount');
+  expect(Object.keys(accounts)).not.toContain('EXTRA');
+});
