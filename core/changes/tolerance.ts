@@ -83,7 +83,10 @@ function failuresToEndQuorum(votes: readonly Vote[]): number {
 
 /** The hosts of each ensemble or nameservice. */
 function groupsOf(role: string, cluster: ClusterPlan, { roles }: Registry): HostPlan[][] {
-  return groupBy(hostsOf(role, cluster), (host) => roles.get(role)?.group?.(host, cluster) ?? '');
+  return groupBy(
+    hostsOf(role, cluster),
+    (host) => roles.get(role)?.definition.group?.(host, cluster) ?? '',
+  );
 }
 
 function hostsOf(role: string, { hosts }: ClusterPlan): HostPlan[] {

@@ -6,7 +6,8 @@ import { changesBetween } from '../../../core/changes/settings.ts';
 import { listLowerTolerances } from '../../../core/changes/tolerance.ts';
 import { listRehearsalWarnings } from '../../../core/rehearse/remarks.ts';
 import type { RehearsalTrial } from '../../../core/rehearse/runs/trial.ts';
-import { HA, HA_CORE, HA_HDFS, PLAIN_HDFS, zooCfg } from '../assess/project.ts';
+import { readUserCluster, type UserCluster } from '../../../core/trials/target.ts';
+import { HA, HA_CORE, HA_HDFS, PLAIN_HDFS, project, zooCfg } from '../assess/project.ts';
 import { planned } from '../rehearse/planned.ts';
 
 type Files = Parameters<typeof planned>[0];
@@ -93,5 +94,22 @@ test.each([
   const [old, next] = [await read(servers(count)), await read(servers(count, keys))];
   expect(listLowerTolerances(old.model, next.model, old.registry)).toEqual([
     { role: 'QuorumPeerMain', before, after },
+  ]);
+});
+
+test('a standby of another nameservice makes up for none', async () => {
+  const read = async (nameNodes: Record<string, string>) => {
+    const keys = Object.entries(nameNodes).flatMap(([id, hosts]) => [
+      [`dfs.ha.namenodes.${id}`, hosts],
+      ...hosts.split(',').map((host) => [`dfs.namenode.rpc-address.${id}.${host}`, `${host}:8020`]),
+    ]);
+    const site = { 'dfs.nameservices': 'one,two', ...Object.fromEntries(keys) };
+    const { folder } = project({ 'hdfs-site.xml': site, workers: 'w1\n' });
+    return ((await readUserCluster(folder)) as UserCluster).cluster;
+  };
+  const old = await read({ one: 'a,b,c', two: 'd,e' });
+  const next = await read({ one: 'a,b', two: 'd,e,f' });
+  expect(listLowerTolerances(old.model, next.model, old.registry)).toEqual([
+    { role: 'NameNode', before: 2, after: 1 },
   ]);
 });
