@@ -41,6 +41,8 @@ export interface Command {
   readonly yaml: string;
   readonly flags: readonly string[];
   readonly repeats?: number;
+  /** Runs before those that count. A new build spends a tenth of a short run on filling its cache of bytecode. */
+  readonly warmUps?: number;
   /** Not tried with the other build, which may need hours for it. */
   readonly isOwnOnly?: boolean;
 }
@@ -78,6 +80,7 @@ const LABS = ['zk-ensemble', 'ha-hdfs', 'yarn-ha', 'full-stack'].flatMap((folder
       name: `lab: ${folder}, ${flags[1]}`,
       yaml: `${folder}/lab.yaml`,
       flags,
+      warmUps: folder === 'full-stack' ? 0 : 3,
     }),
   ),
 );
@@ -130,7 +133,8 @@ export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuil
     const words = wordsOf(command, existsSync(theirs) ? theirs : CLUSTERS);
     const before: Measured[] = [];
     const after: Measured[] = [];
-    for (let left = command.repeats ?? REPEATS; left > 0; left--) {
+    const { repeats = REPEATS, warmUps = 0 } = command;
+    for (let left = warmUps + repeats; left > 0; left--) {
       try {
         if (!command.isOwnOnly) before.push(measure(resolve(dist), words));
       } catch {
@@ -138,7 +142,8 @@ export function besideBuild(dist: string, only: RegExp, report: (row: BesideBuil
       }
       after.push(measure(BUILD, words));
     }
-    report({ name: command.name, before: before[0] && medians(before), after: medians(after) });
+    const counted = (runs: readonly Measured[]) => medians(runs.slice(-repeats));
+    report({ name: command.name, before: before[0] && counted(before), after: counted(after) });
   }
 }
 
