@@ -21,7 +21,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'shorten-range': '请缩小范围。',
   'dollar-missing': '占位符以 `$` 开头：请写 `{1}`',
   'dollar-and-quotes': '占位符要以 `$` 开头，并给整个字符串加引号，如 `{1}`。',
-  'indent-below': '请补上值，空字符串写作两个单引号。如果后面几行属于这个键，请让它们比这个键缩进得更多。',
+  'indent-below':
+    '请补上值，空字符串写作两个单引号。如果后面几行属于这个键，请让它们比这个键缩进得更多。',
   'indent-by': '请把它缩进 {1}',
   'indent-either': '请把它缩进 {1}，或缩进 {2}',
   spaces: '{1} 个空格',
