@@ -145,7 +145,8 @@ function rehearsed(hosts: readonly HostPlan[], next: readonly HostPlan[]) {
     target: target!.cluster.model,
     opaqueFiles: new Map(),
     pods: new Map(),
-    sourceChanges: { values: [], launches: [] },
+    renamed: [],
+    sourceChanges: { values: [], launches: [], old: [], next: [] },
   };
   return listRolloutChanges(subject as unknown as RolloutClusters, roles, {}).settings;
 }

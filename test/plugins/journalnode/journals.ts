@@ -179,17 +179,18 @@ export class Journals {
 
   /** Runs on a writer's host, and waits until it has ended. */
   async on<T>(host: string, job: (sys: System) => Promise<T>): Promise<T> {
-    const done: { value?: T; error?: unknown; isDone?: true } = {};
+    const done: { value?: T; error?: unknown } = {};
+    // An event, since the script could see a shared variable before its own time has got there.
+    const end = `done-${this.jobs.length}`;
     this.begin(host, async (sys) => {
       try {
         done.value = await job(sys);
       } catch (error) {
         done.error = error;
       }
-      done.isDone = true;
-      sys.observe('test/done');
+      sys.observe(`test/${end}`);
     });
-    await this.stage.until(() => done.isDone, 3_600_000);
+    await this.stage.until(() => this.stage.events(`test/${end}`)[0], 3_600_000);
     if (done.error !== undefined) throw done.error;
     return done.value as T;
   }

@@ -16,7 +16,13 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'they change no run': ['note', 'tags', 'skip', 'lesson', 'differs', 'shows'],
   'other commands read them': ['nemesis', 'exercise', 'over-seeds', 'unknown', 'stand-ins'],
   'they excuse what the laws demand': ['without', 'fails', 'accept-loss'],
-  'they describe clusters that are not given by roles': ['extends', 'programs', 'restart-policies'],
+  'they describe clusters that are not given by roles': [
+    'extends',
+    'source',
+    'settled',
+    'programs',
+    'restart-policies',
+  ],
   'they plant bugs': [
     'hdfs-ha/behaviour',
     'yarn-ha/behaviour',

@@ -3,10 +3,11 @@
  * so does the checker, in a file of its own.
  */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { loadProject } from '../../../../core/import/load-project.ts';
 import { BUILT_IN_PLUGINS } from '../../../../core/plugin/loading/registry.ts';
 import {
   CLUSTER_KEYWORDS,
@@ -21,7 +22,6 @@ import {
   RESULT_KEYWORDS,
 } from '../../../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.ts';
-import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { toFlowYaml } from '../../../../core/scenario/schema/examples.ts';
 import {
   VERB_NAMES,
@@ -42,6 +42,8 @@ const CLUSTER = `${PLUGINS}\nhosts: { m1: {}, m2: {}, m3: {}, c1: {} }\n`;
 beforeAll(() => {
   writeFileSync(join(folder, 'cluster.yaml'), CLUSTER);
   writeFileSync(join(folder, 'server.js'), '');
+  mkdirSync(join(folder, 'etc'));
+  writeFileSync(join(folder, 'etc/zoo.cfg'), 'dataDir=/data\nclientPort=2181\n');
   for (const name of ['steps', 'kill-leader']) writeFileSync(join(folder, `${name}.yaml`), USED);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -64,7 +66,7 @@ async function isRight(text: string): Promise<void> {
   const file = kindOf(value) === 'steps' ? 'used.yaml' : 'example.yaml';
   writeFileSync(join(folder, file), text);
   if (file === 'used.yaml') return isRight(scenario([], ['{ use: ./used.yaml }']));
-  const { problems } = await loadScenarios([file], { cwd: folder });
+  const { problems } = await loadProject([file], { cwd: folder });
   expect(
     problems.map(({ message, hint }) => `${message}: ${hint}`),
     text,
@@ -115,7 +117,7 @@ describe('keys of a scenario', () => {
 
 describe('keys of a cluster', () => {
   test.each(entries(CLUSTER_KEYWORDS, CLUSTER_KEYS))('%s', async (name, { example }) => {
-    const own = ['hosts', 'extends'].includes(name) ? [] : ['hosts: { m1: {}, m2: {} }'];
+    const own = ['hosts', 'extends', 'source'].includes(name) ? [] : ['hosts: { m1: {}, m2: {} }'];
     if (name === 'programs') own.push('plugins: node');
     const text = example.replace('../zk-ensemble/cluster.yaml', './cluster.yaml');
     await isRight([...own, text.replace(', ./scheduler.ts', '')].join('\n'));
