@@ -3,6 +3,7 @@
  * describes the result.
  */
 
+import { QuorateError } from '../errors/quorate-error.ts';
 import { RandomStream } from '../kernel/random.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { OrderedScheduler } from '../pool/ordered-scheduler.ts';
@@ -73,7 +74,9 @@ export async function explore(
   const subjects: ScenarioUnderTest[] = [];
   for (const [index, scenario] of scenarios.entries())
     subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
-  return new Explorer(new StormRunner(runner, subjects), options, listener).run();
+  return new Explorer(new StormRunner(runner, subjects), options, listener).run(
+    scenarios[0]!.model.file,
+  );
 }
 
 class Explorer {
@@ -101,10 +104,16 @@ class Explorer {
     this.coverage = subjects.map(emptyCoverage).reduce(addCoverage);
   }
 
-  async run(): Promise<ExploreResult> {
+  async run(path: string): Promise<ExploreResult> {
     // Run each scenario without faults first, since storms are pointless if it fails even then.
-    for (const guide of this.guides)
-      await this.judge(0, await this.runAndDiagnose(guide.calm(), false));
+    for (const guide of this.guides) {
+      const outcome = await this.runAndDiagnose(guide.calm(), false);
+      await this.judge(0, outcome);
+      // Only the run shows whether there is a call for a fault to hit.
+      const { passed, interrupted } = outcome.trial.result;
+      if (passed && !interrupted && !guide.canInject)
+        throw new QuorateError('explore/nothing-to-strike', { path });
+    }
     if (this.failed === 0) await this.runStorms();
     else this.notes.add('No storms were run, since the run without one fails.');
     const { storms, failed, coverage } = this;

@@ -56,6 +56,12 @@ export class Chains {
     this.tries = new Map(this.faults.map((fault) => [fault, new Map()]));
   }
 
+  /** Whether a known point fits a fault that the rules allow. */
+  get hasPoints(): boolean {
+    const sites = [...this.sites.values()].flatMap((ofRole) => [...ofRole.values()]);
+    return this.faults.some((fault) => sites.some((site) => weightOf(fault, site) > 0));
+  }
+
   learn(storm: Storm, points: readonly Point[]): void {
     const most = Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults);
     for (const point of points) {

@@ -3,6 +3,7 @@
 import type { RandomStream } from '../../kernel/random.ts';
 import { EVENT_KIND } from '../../machine/kinds.ts';
 import type { Daemon, Point } from '../../scenario/run/point.ts';
+import { isWithinBudget } from '../storm/budget.ts';
 import { untilEvent } from '../storm/fault-generator.ts';
 import { drawFailovers, paceOf } from '../storm/pace.ts';
 import {
@@ -14,6 +15,7 @@ import {
   type StormAction,
   untimed,
 } from '../storm/storm.ts';
+import { mayBeHit } from '../storm/storm-random.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 
 /** Long enough for the timeline to inject a fault, and too short for a time-out. */
@@ -110,6 +112,7 @@ export class Link {
   strike(fault: StormAction): void {
     const { kind, name, host, role, nthOnHost } = this.point;
     if (kind === 'request') {
+      if (!this.mayHoldCall) return this.strikeAtTime(fault);
       // A daemon that is paused before a call does not send it until it goes on.
       const isPaused = fault.kind === 'pause' && fault.step.host === host;
       const lasts = !isPaused && { for: HOLD };
@@ -177,6 +180,22 @@ export class Link {
   wait(minFailovers: number, maxFailovers: number): void {
     const ms = drawFailovers(paceOf(this.subject), minFailovers, maxFailovers, this.random);
     this.actions.push(createWaitAction(ms));
+  }
+
+  /** The rules of the storms apply also to a `hold-call` that only places another fault. */
+  private get mayHoldCall(): boolean {
+    const { kinds, targets, nemesis, cluster } = this.subject;
+    const hold = faultAction('hold-call', {}, [this.point.host], this.point.role);
+    return (
+      kinds.includes('hold-call') &&
+      mayBeHit(hold.victims![0]!, targets) &&
+      isWithinBudget({ actions: [hold] }, nemesis.spare ?? [], cluster)
+    );
+  }
+
+  /** Nothing confirms that this meets the point, so its steps do not name it, and it does not count as hit. */
+  private strikeAtTime(fault: StormAction): void {
+    this.actions.push(createWaitAction(Math.max(1, Math.floor(this.point.delayMs))), fault);
   }
 
   private add(...actions: StormAction[]): void {

@@ -9,7 +9,7 @@ import { FINDING_FILE_PREFIX } from '../../scenario/saved-finding.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { Finding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';
-import type { Plain } from '../storm/storm.ts';
+import { describeLink, type Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { buildStormCluster, type Trial } from '../trial.ts';
 
@@ -39,7 +39,7 @@ export function formatFindingFile(
     const isFault = kind !== undefined || step.fault !== undefined;
     const isFirstOfLink = link !== undefined && storm.actions[at - 1]?.link !== link;
     const remark = [
-      ...(isFirstOfLink ? [`At \`${link.point}\` of the ${link.role} on ${link.host}:`] : []),
+      ...(isFirstOfLink ? [`At ${describeLink(link)}:`] : []),
       ...(isFault && !link && header.isMinimal ? ['The failure needs this step.'] : []),
     ].flatMap((text) => comment(text, '  '));
     return [...remark, ...own.map((line) => `  ${line}`.trimEnd())];

@@ -9,7 +9,13 @@ import { isSameSymptom, slugify } from '../../trials/symptom.ts';
 import type { Claim } from '../../trials/verdict.ts';
 import { toPosixPath } from '../../util/paths.ts';
 import type { Finding } from '../exploration.ts';
-import { describeFaultVariant, formatAction, type Storm, stormFaults } from '../storm/storm.ts';
+import {
+  describeFaultVariant,
+  describeLink,
+  formatAction,
+  type Storm,
+  stormFaults,
+} from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { applyFixToStorm, type Diagnosis, fixAsConfLayer } from './causes.ts';
 import { formatFindingFile } from './file.ts';
@@ -165,12 +171,13 @@ export class FindingCollector {
   }
 }
 
-/** Lists the faults, each with the step that places it at its point. */
-function faultSteps({ actions, lasting }: Storm): string[] {
-  const placing = actions.filter(({ link }, at) => link && actions[at - 1]?.link !== link);
-  return [...actions, ...(lasting ? [lasting] : [])]
-    .filter((action) => action.kind !== undefined || placing.includes(action))
-    .map(formatAction);
+/** Lists one step for each fault. If another step places it, a comment names the point. */
+export function faultSteps(storm: Storm): string[] {
+  return stormFaults(storm).map((fault) => {
+    const { link } = fault;
+    const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
+    return formatAction(fault) + (isPlaced ? ` # at ${describeLink(link)}` : '');
+  });
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */

@@ -55,7 +55,7 @@ const LONG_EVERY = { usual: 20, withCommands: 5 };
 const ROUND_EVERY = { alone: 2, withStorage: 4 };
 /** For built-in roles, every fourth storm is a chain. It lies between those that aim at data. */
 const CHAIN_TURN = { every: 4, at: 2 };
-/** So many rounds and chains in a hundred wait long after healing, and then lose a daemon for good. */
+/** So many rounds and chains in a hundred lose a daemon for good after healing. */
 const LASTING_PERCENT = 10;
 const CALM_MS = 10_000;
 const WARM_UP_ANSWERS = [2, 6] as const;
@@ -87,6 +87,11 @@ export class StormGenerator {
     const { actions } = warmedUp(base, own, random);
     const watch = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
     return { ...base, actions: [...actions, watch], paced: { repair: '1s' } };
+  }
+
+  /** False if the rules allow only faults at calls, and no run has shown a call. */
+  get canInject(): boolean {
+    return this.subject.generator.kinds.length > 0 || this.chains.hasPoints;
   }
 
   /** Records the coverage of a storm that passed. */
@@ -128,7 +133,7 @@ export class StormGenerator {
     const short = this.nextShort(++this.drawn, random);
     if (short) return short;
     const number = this.rounds ? ++this.drawnLong : this.drawn;
-    // With only faults at calls, and no call, nothing can be injected.
+    // Faults at calls need a chain, and the rules have forbidden each one that was drawn.
     if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
     const aimed = this.aimedAtData(number, random);
     if (aimed && this.isAllowed(aimed)) return aimed;

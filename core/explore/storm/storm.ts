@@ -121,6 +121,10 @@ export function describeFaultVariant({ kind, step }: StormAction): string {
   return [kind, step.is, step.behind && 'behind'].filter(Boolean).join(' ');
 }
 
+export function describeLink({ point, role, host }: NonNullable<StormAction['link']>): string {
+  return `\`${point}\` of the ${role} on ${host}`;
+}
+
 export function formatAction({ step: { [IF_POSSIBLE]: _, ...step } }: StormAction): string {
   return formatFlow(toSourceNode(step, syntheticSpan(''))) ?? JSON.stringify(step);
 }

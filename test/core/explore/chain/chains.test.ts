@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest';
 import { stormCoverage } from '../../../../core/explore/coverage.ts';
 import { type ExploreOptions, explore } from '../../../../core/explore/explore.ts';
+import { faultSteps } from '../../../../core/explore/finding/findings.ts';
 import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
-import { formatAction, stormFaults } from '../../../../core/explore/storm/storm.ts';
+import { formatAction, type Storm, stormFaults } from '../../../../core/explore/storm/storm.ts';
 import { StormGenerator } from '../../../../core/explore/storm/storm-generator.ts';
 import { StormRunner, type Trial } from '../../../../core/explore/trial.ts';
 import { RandomStream } from '../../../../core/kernel/random.ts';
@@ -35,6 +36,20 @@ async function search(
   const onStorm = (_: unknown, __: number, trial: Trial) => void trials.push(trial);
   const listener = { onStorm, onFailure, onFile() {} };
   return { ...(await explore(scenarios, runner, options, listener)), trials };
+}
+
+/** Returns a generator that knows the points of the run without a fault. */
+async function afterCalmRun(nemesis: string) {
+  const runner = runnerInThisThread();
+  const [loaded] = await load(true, nemesis);
+  const subject = await prepareScenarioUnderTest(loaded!, 0, runner, false);
+  const [trials, guide] = [new StormRunner(runner, [subject]), new StormGenerator(subject)];
+  guide.learn(guide.calm(), (await trials.run(guide.calm())).reach!);
+  return { trials, guide };
+}
+
+function draw(guide: StormGenerator): Storm[] {
+  return Array.from({ length: 200 }, (_, at) => guide.next(new RandomStream(1, `${at}`), true));
 }
 
 const FEW_KINDS = 'kinds: [kill, lose-answer], targets: Sender';
@@ -76,12 +91,35 @@ test('chains keep to the rules of the storms', async () => {
   expect(faults.flat().map(formatAction).join()).not.toMatch(/pause|fail-call|Counter|host: a/);
 });
 
+test.each(['except: hold-call', 'kinds: [kill, pause]', 'spare: b'])(
+  'with `%s`, no call of b is held, not even to place another fault',
+  async (rules) => {
+    const { guide } = await afterCalmRun(rules);
+    const steps = draw(guide).flatMap(({ actions }) => actions.map(formatAction));
+    expect(steps.join()).toContain('fault: kill');
+    expect(steps.filter((step) => step.includes('hold-call, host: b'))).toEqual([]);
+  },
+);
+
+test('rules that allow only faults at calls are an error if no target makes a call', async () => {
+  await expect(search(await load(true, 'kinds: lose-answer, targets: a'))).rejects.toMatchObject({
+    code: 'explore/nothing-to-strike',
+  });
+});
+
+test('a finding lists one step for each fault, with the point at which it struck', async () => {
+  const { guide } = await afterCalmRun('kinds: [kill, hold-call]');
+  const chain = draw(guide).find(({ actions }) =>
+    actions.some(({ link, step }) => link?.point === 'rpc/ping' && step.process === 'Counter'),
+  )!;
+  expect(faultSteps(chain)).toHaveLength(stormFaults(chain).length);
+  expect(faultSteps(chain).slice(0, 1)).toEqual([
+    '{ fault: kill, process: Counter, host: a } # at `rpc/ping` of the Sender on b',
+  ]);
+});
+
 test('a fault whose call never comes counts neither for its kind nor for its point', async () => {
-  const runner = runnerInThisThread();
-  const [loaded] = await load(true, 'kinds: lose-answer');
-  const subject = await prepareScenarioUnderTest(loaded!, 0, runner, false);
-  const [trials, guide] = [new StormRunner(runner, [subject]), new StormGenerator(subject)];
-  guide.learn(guide.calm(), (await trials.run(guide.calm())).reach!);
+  const { trials, guide } = await afterCalmRun('kinds: lose-answer');
   const chain = guide.next(new RandomStream(1, 'first'), true);
   const countsWith = async (nth: number) => {
     const actions = chain.actions.map((action) =>
