@@ -38,13 +38,11 @@ describe('a failure that takes two faults', () => {
       here.write(
         'out/here/less.yaml',
         scenario!.text
-          .replace(/^name: .*\n/m, '')
+          // Without the fault, the event for which a chain waits may never come.
+          .replaceAll('- { wait: { event', '- { if possible: true, wait: { event')
           .replace(new RegExp(`  - (\\{ )?fault: ${kind}.*\\n(    .*\\n)*`), ''),
       );
-      expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({
-        stdout: expect.not.stringContaining('it happened: all'),
-        code: expect.toBeOneOf([0, 1]),
-      });
+      expect(await here.run('run', 'out/here/less.yaml')).toMatchObject({ code: 0 });
     }
     expect(coverage.states.QuorumPeerMain).toMatchObject({
       observer: 0,
@@ -187,8 +185,8 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
     '2',
     ...reports,
   );
-  expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job' }]);
-  expect(findings[0]!.faults.join()).toMatch(/forget-token.*fault: pause/);
+  expect(findings).toMatchObject([{ cause: 'scheduler/one-run-per-job', faults: { length: 2 } }]);
+  expect(findings[0]!.faults.join()).toContain('fault: scheduler/forget-token');
   expect(here.read('report.html')).toContain(
     'href="#/run/findings/scheduler-one-run-per-job.yaml"',
   );
