@@ -137,6 +137,7 @@ test.each([
 function rehearsed(hosts: readonly HostPlan[], next: readonly HostPlan[]) {
   const [old, target] = [hosts, next].map((own) => ({
     cluster: { registry, warnings: [], model: { ...model, hosts: own } },
+    assumed: [],
   }));
   const subject = {
     ...old,
