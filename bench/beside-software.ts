@@ -3,8 +3,15 @@
 import { spawnSync } from 'node:child_process';
 import type { Comparison } from '../core/cli/commands/compare/comparison.ts';
 import type { TimesBeside } from './beside-turmoil.ts';
-import { COMPARED } from './documented.ts';
 import { CLI, SOURCES } from './places.ts';
+
+/** The scenarios below `clusters/`. */
+const COMPARED = [
+  'zk-ensemble/leader-killed.yaml',
+  'ha-hdfs/failover.yaml',
+  'yarn-ha/resourcemanager-killed.yaml',
+  'hbase/regionserver-killed.yaml',
+];
 
 /** @throws Error if a scenario cannot run on the real software, or fails on either side */
 export function* besideSoftware(): Generator<TimesBeside> {

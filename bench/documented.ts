@@ -56,14 +56,6 @@ export const DOCUMENTED = {
   ],
 } satisfies Record<string, readonly Row[]>;
 
-/** The scenarios below `clusters/` that `--beside-software` measures. */
-export const COMPARED = [
-  'zk-ensemble/leader-killed.yaml',
-  'ha-hdfs/failover.yaml',
-  'yarn-ha/resourcemanager-killed.yaml',
-  'hbase/regionserver-killed.yaml',
-];
-
 export const DOCUMENTED_NAMES = Object.values(DOCUMENTED).flatMap((rows) =>
   rows.flatMap(([, ...names]) => names),
 );
