@@ -21,8 +21,8 @@ Examples:
   $ quorate assess etc --patch fix.diff --reporter html=report.html
   $ quorate assess cluster.yaml --only 'loses power' --out rows
 
-The judging of changes to Compose files and manifests is experimental: check volumes,
-selectors, ports and probes by hand.
+The judging of changes to Compose files and manifests is experimental: check
+volumes, selectors, ports and probes by hand.
 
 Exit codes:
   0  all failures are survived

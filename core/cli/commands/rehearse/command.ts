@@ -17,8 +17,8 @@ Examples:
   $ quorate rehearse etc etc-new --out change
   $ quorate rehearse etc --plan restart.yaml --startup NameNode=10m
 
-This command is experimental: check each step of its runbook by hand against how your
-cluster is deployed, and try it on a staging cluster first.
+This command is experimental: check each step of its runbook by hand against
+how your cluster is deployed, and try it on a staging cluster first.
 
 Exit codes:
   0  the plan works
