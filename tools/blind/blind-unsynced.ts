@@ -10,13 +10,12 @@ import { RandomStream } from '../../core/kernel/random.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import type { TrialRunner } from '../../core/trials/runner.ts';
-import { UNSYNCED_AIM } from '../docs/explore-page.ts';
 
-/** Returns the number of the storm for each seed from `firstSeed` on, or null if none of the first ones finds it. */
-export async function findUnsyncedWrites(
-  runner: TrialRunner,
-  firstSeed: number,
-): Promise<Record<number, number | null>> {
+const MAX_STORMS = 20;
+const SEEDS = 10;
+
+/** Prints the number of the storm for each seed from `firstSeed` on. */
+export async function findUnsyncedWrites(runner: TrialRunner, firstSeed: number): Promise<void> {
   const open = async (name: string) => {
     const text = `{ cluster: test/fixtures/store/${name}.yaml, timeline: [] }`;
     const { loaded } = await loadScenarios(['a.yaml'], { texts: new Map([['a.yaml', text]]) });
@@ -26,7 +25,7 @@ export async function findUnsyncedWrites(
   const [unsynced, synced] = [await open('unsynced'), await open('synced')];
   const search = async (seed: number) => {
     const guide = new StormGenerator(unsynced.subjects[0]!);
-    for (let number = 0; number <= UNSYNCED_AIM.storms; number++) {
+    for (let number = 0; number <= MAX_STORMS; number++) {
       const random = new RandomStream(seed, `storm/${number}`);
       const storm = number === 0 ? guide.calm() : guide.next(random, true);
       const { symptom, reach } = await unsynced.run(storm);
@@ -35,10 +34,7 @@ export async function findUnsyncedWrites(
     }
     return null;
   };
-  const storms: Record<number, number | null> = {};
-  for (let seed = firstSeed; seed < firstSeed + UNSYNCED_AIM.seeds; seed++) {
-    storms[seed] = await search(seed);
-    process.stdout.write(`seed ${seed}: storm ${storms[seed] ?? 'none'}\n`);
+  for (let seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
+    process.stdout.write(`seed ${seed}: storm ${(await search(seed)) ?? 'none'}\n`);
   }
-  return storms;
 }

@@ -1,8 +1,8 @@
 /**
  * `npm run blind -- SYSTEM [ERROR…] [--runs N] [--unguided] [--together] [--seed N]`: how many storms
  * `quorate explore` needs to find each historical bug and deliberate error of a system. `bugs` and `errors`
- * stand for all of their kind. With the usual seed it writes bench/blind.json for docs/explore.md; tune with
- * other seeds. Each storm that counts as a find, or that fails without any error, is saved in .cache/blind.
+ * stand for all of their kind. Each storm that counts as a find, or that fails without any error,
+ * is saved in .cache/blind.
  * The system `node` has one bug, and is measured with ten seeds.
  *
  * `--together` switches on all that have not been found yet, which takes the storms of one exploration in
@@ -12,7 +12,7 @@
  * effect. It needs `--unguided`, since only those storms do not depend on the earlier ones.
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { MAX_STORMS_IN_FLIGHT } from '../../core/explore/explore.ts';
@@ -28,15 +28,8 @@ import { RunPool } from '../../core/pool/run-pool.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { applyClusterLayers, TrialRunner } from '../../core/trials/runner.ts';
-import {
-  BLIND_FIGURES,
-  type BlindFigures,
-  bugsOf,
-  errorsOf,
-  type Hunt,
-  SYSTEMS,
-} from '../docs/explore-page.ts';
 import { findUnsyncedWrites } from './blind-unsynced.ts';
+import { bugsOf, errorsOf, SYSTEMS } from './errors.ts';
 
 /** This bug is on by default. Its hook turns it off. */
 const USUAL = 'yarn-11870';
@@ -62,8 +55,7 @@ mkdirSync(FOLDER, { recursive: true });
 const pool = new RunPool(1, 'inline');
 const runner = new TrialRunner(pool, FOLDER);
 if (system === 'node') {
-  const unsynced = await findUnsyncedWrites(runner, Number(flags.seed));
-  updateFigures(() => ({ unsynced }));
+  await findUnsyncedWrites(runner, Number(flags.seed));
   process.exit();
 }
 if (!Object.hasOwn(SYSTEMS, system))
@@ -132,7 +124,6 @@ async function search(errors: readonly string[]): Promise<void> {
   const draw = (number: number) =>
     guide.next(new RandomStream(Number(flags.seed), `storm/${number}`), !flags.unguided);
   const queue = Array.from({ length: MAX_STORMS_IN_FLIGHT }, (_, at) => draw(at + 1));
-  const method = { together: errors.length > 1, with: flags.with };
   let left = errors;
   for (let storms = 1; storms <= Number(flags.runs) && left.length > 0; storms++) {
     const storm = queue.shift()!;
@@ -148,15 +139,14 @@ async function search(errors: readonly string[]): Promise<void> {
       const culprit = await culpritOf(storm, trial, left);
       if (!culprit) break;
       keep(culprit.error, storms, culprit.trial);
-      save([culprit.error], { storms, ...method, found: culprit.trial.symptom!.title });
       left = left.filter((one) => one !== culprit.error);
       if (left.length > 0) trial = await play(storm, left);
     }
     if (trial.result.passed) guide.learn(storm, trial.reach!);
     if (storm.lasting && trial.symptom?.detail === 'during-fault') guide.avoid(storm.lasting);
     queue.push(draw(storms + MAX_STORMS_IN_FLIGHT));
-    save(left, { storms, ...method });
   }
+  for (const error of left) process.stdout.write(`${error}: not found in ${flags.runs} storms\n`);
 }
 
 function keep(name: string, first: number, trial: Trial): void {
@@ -165,18 +155,6 @@ function keep(name: string, first: number, trial: Trial): void {
   const file = `${FOLDER}/${system}-${way}-${flags.seed}-${first}-${name}.yaml`;
   writeFileSync(file, formatFindingFile(trial, subject, story).text);
   process.stdout.write(`${name}: storm ${first}: ${title}\n`);
-}
-
-/** Called after each storm, so that the search can be interrupted at any time. */
-function save(errors: readonly string[], hunt: Hunt): void {
-  const hunts = Object.fromEntries(errors.map((error) => [error, hunt]));
-  updateFigures((all) => ({ [way]: { ...all[way], ...hunts } }));
-}
-
-function updateFigures(change: (all: BlindFigures) => Partial<BlindFigures>): void {
-  if (flags.seed !== '1') return;
-  const all = JSON.parse(readFileSync(BLIND_FIGURES, 'utf8')) as BlindFigures;
-  writeFileSync(BLIND_FIGURES, `${JSON.stringify({ ...all, ...change(all) }, undefined, 2)}\n`);
 }
 
 for (const errors of flags.together ? [chosen] : chosen.map((one) => [one])) await search(errors);

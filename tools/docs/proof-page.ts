@@ -3,12 +3,11 @@
 import { asSentence } from '../../core/scenario/schema/words.ts';
 import { MUTANTS } from '../../core/zookeeper/mutants.ts';
 import { CLIENT_INVARIANTS } from '../../plugins/zookeeper/invariants/index.ts';
-import { blindTables } from './explore-page.ts';
 import { code, filledIn, table } from './markdown.ts';
 import { comparedTables } from './real-pages.ts';
 
 export function proofPage(): string {
-  return filledIn('docs/evidence/proof.md', { ...comparedTables(), ...blindTables() });
+  return filledIn('docs/evidence/proof.md', comparedTables());
 }
 
 export function invariantsPage(): string {
