@@ -1,23 +1,16 @@
 /** The parts of a scenario that a legacy fingerprint ignores, and that may therefore be newer than the real run. */
 
-import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
+import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import { checksOf } from '../../scenario/run/checks/check-needs.ts';
 import { watchedChecks } from '../../scenario/watches.ts';
-import { uniqueBy } from '../../util/lists.ts';
 import { writtenText } from './left-out.ts';
 import type { Outcome } from './outcome.ts';
-
-/** A check that the real run may not have made. */
-export interface UnconfirmedCheck {
-  /** The check as the file has it. */
-  readonly check: string;
-  readonly line: number;
-}
+import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
 
 export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): UnconfirmedCheck[] {
-  const { timeline, eventually, whenever = [], sometimes } = scenario;
+  const { eventually, whenever = [], sometimes } = scenario;
   const finalSteps = eventually.flatMap((goal) => goal.steps);
-  const steps = withoutSkipped([...timeline, ...finalSteps]);
+  const steps = unskippedSteps(scenario);
   const ignored = [
     ...steps.flatMap((step) => (step.verb === 'steps' ? watchedChecks(step) : [])),
     ...whenever.flatMap(({ answer }) => answer),
@@ -26,9 +19,7 @@ export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): Unconfi
   // These were hashed by their titles, which end after one line or 100 columns.
   const byTitle = [...steps.flatMap(checksOf), ...watchedChecks(scenario), ...finalSteps];
   const truncated = byTitle.filter((part) => writtenText(part).includes('…'));
-  return uniqueBy([...ignored, ...truncated], ({ at }) => `${at.file}:${at.line}:${at.column}`)
-    .map((part) => ({ check: writtenText(part), line: part.at.line }))
-    .sort((a, b) => a.line - b.line);
+  return listUnconfirmed([...ignored, ...truncated]);
 }
 
 /** Whether the real run began a step before its `at`, which must then have been added or raised since. */
@@ -41,10 +32,4 @@ export function hasEarlyStep({ timeline }: ScenarioModel, { steps: ran }: Outcom
       return 'steps' in step && isAnyEarly(step.steps, `${path}.`);
     });
   return isAnyEarly(timeline, '');
-}
-
-function withoutSkipped(steps: readonly Step[]): Step[] {
-  const all = allSteps(steps);
-  const skipped = new Set(allSteps(all.filter(({ skip }) => skip !== undefined)));
-  return all.filter((step) => !skipped.has(step));
 }

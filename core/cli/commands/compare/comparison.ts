@@ -7,10 +7,7 @@ import { type Aspect, aspectsOf } from '../../../real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../real/compare/compare.ts';
 import type { LeftOutCheck } from '../../../real/compare/left-out.ts';
 import { isLegacy } from '../../../real/compare/legacy-fingerprint.ts';
-import {
-  checksOutsideLegacyFingerprint,
-  type UnconfirmedCheck,
-} from '../../../real/compare/legacy-gaps.ts';
+import { checksOutsideLegacyFingerprint } from '../../../real/compare/legacy-gaps.ts';
 import type { Difference, MeasureRange } from '../../../real/compare/outcome.ts';
 import {
   haveSameResult,
@@ -24,6 +21,7 @@ import {
   saveOutcome,
 } from '../../../real/compare/saved.ts';
 import { findSeedsWithResult, type ResultSeeds } from '../../../real/compare/seeds.ts';
+import type { UnconfirmedCheck } from '../../../real/compare/unconfirmed.ts';
 import { type OtherUptimes, uptimesAfter, withFixedUptime } from '../../../real/compare/uptimes.ts';
 import type { PlayablePart } from '../../../real/prepare.ts';
 import type { RealOptions } from '../../../real/run.ts';
