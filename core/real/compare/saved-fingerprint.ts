@@ -49,7 +49,7 @@ const EXCEPTIONS = {
     'lesson',
     'excused',
   ],
-  /** The comparison uses the real times and output, whatever a step expects. */
+  /** The real times and output stay comparable. `saved-expectations.ts` tracks these instead. */
   expected: ['within', 'result', 'rewritable'],
 } as const;
 

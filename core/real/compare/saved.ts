@@ -14,9 +14,15 @@ import type { ScenarioModel } from '../../scenario/model.ts';
 import { describeDamage } from '../../scenario/schema/published.ts';
 import type { LeftOutCheck } from './left-out.ts';
 import { isLegacy, legacyFingerprints } from './legacy-fingerprint.ts';
-import { hasEarlyStep } from './legacy-gaps.ts';
+import { checksOutsideLegacyFingerprint, hasEarlyStep } from './legacy-gaps.ts';
 import type { Outcome } from './outcome.ts';
+import {
+  changedExpectations,
+  expectationsOf,
+  type SavedExpectation,
+} from './saved-expectations.ts';
 import { scenarioFingerprint } from './saved-fingerprint.ts';
+import type { UnconfirmedCheck } from './unconfirmed.ts';
 
 const FORMAT = 1;
 
@@ -40,6 +46,8 @@ export interface SavedOutcome {
   /** The checks that the run did not have, because real hosts could not observe them. */
   readonly leftOut?: readonly LeftOutCheck[];
   readonly outcome: Outcome;
+  /** What each step and `whenever` rule expected of the real run. Older files lack it. */
+  readonly expectations?: readonly SavedExpectation[];
 }
 
 export function savedOutcomePath({ file }: Pick<ScenarioModel, 'file'>): string {
@@ -60,6 +68,16 @@ export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none'
   return own.find(named) ?? own[0] ?? (all.some(named) ? 'out of date' : 'none');
 }
 
+/** @param played the part of the scenario that real hosts can run */
+export function unconfirmedChecks(
+  saved: SavedOutcome,
+  scenario: ScenarioModel,
+  played: ScenarioModel,
+): UnconfirmedCheck[] {
+  if (isLegacy(saved)) return checksOutsideLegacyFingerprint(played);
+  return saved.expectations ? changedExpectations(scenario, saved.expectations) : [];
+}
+
 function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): boolean {
   return Object.entries(cluster.software ?? {}).every(([name, version]) =>
     name === JAVA_PRODUCT
@@ -77,11 +95,16 @@ export function hasOutcomeOfIdleMachine(scenario: ScenarioModel): boolean {
 /** Replaces the saved outcome of this scenario, and keeps the outcomes of other matrix cells. */
 export function saveOutcome(
   scenario: ScenarioModel,
-  run: Omit<SavedOutcome, 'name' | 'fingerprint'>,
+  run: Omit<SavedOutcome, 'name' | 'fingerprint' | 'expectations'>,
 ): string {
   const file = savedOutcomePath(scenario);
   const { name, ...masked } = new SecretMask(scenario).inData({ name: scenario.name, ...run });
-  const saved = { name, fingerprint: scenarioFingerprint(scenario), ...masked };
+  const saved = {
+    name,
+    fingerprint: scenarioFingerprint(scenario),
+    ...masked,
+    expectations: expectationsOf(scenario),
+  };
   const fingerprints = fingerprintsOf(scenario);
   const others = readOrEmpty(file).filter(
     (other) =>

@@ -6,8 +6,6 @@ import type { RunPool } from '../../../pool/run-pool.ts';
 import { type Aspect, aspectsOf } from '../../../real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../real/compare/compare.ts';
 import type { LeftOutCheck } from '../../../real/compare/left-out.ts';
-import { isLegacy } from '../../../real/compare/legacy-fingerprint.ts';
-import { checksOutsideLegacyFingerprint } from '../../../real/compare/legacy-gaps.ts';
 import type { Difference, MeasureRange } from '../../../real/compare/outcome.ts';
 import {
   haveSameResult,
@@ -19,6 +17,7 @@ import {
   hasOutcomeOfIdleMachine,
   type SavedOutcome,
   saveOutcome,
+  unconfirmedChecks,
 } from '../../../real/compare/saved.ts';
 import { findSeedsWithResult, type ResultSeeds } from '../../../real/compare/seeds.ts';
 import type { UnconfirmedCheck } from '../../../real/compare/unconfirmed.ts';
@@ -42,7 +41,7 @@ export interface Comparison {
   readonly why?: string;
   /** The checks that real hosts cannot observe. Both sides ran without them. */
   readonly leftOut?: readonly LeftOutCheck[];
-  /** The checks that may have been added or changed since an earlier release saved the outcome. */
+  /** The checks that may have been added or changed since the outcome was saved. */
   readonly unconfirmed?: readonly UnconfirmedCheck[];
   /** True if the simulation or the real run crashed or hit a limit. */
   readonly isBroken?: boolean;
@@ -64,7 +63,7 @@ export interface Comparison {
   readonly logs?: string;
 }
 
-type RealPart = Omit<SavedOutcome, 'name' | 'fingerprint'>;
+type RealPart = Omit<SavedOutcome, 'name' | 'fingerprint' | 'expectations'>;
 
 /** A scenario that has been simulated, and that real hosts can play. */
 export interface ComparisonPlan {
@@ -157,7 +156,7 @@ async function compareWith(
       ? { ...atRealUptime, ...(await compareAtOtherUptimes(played, real, context.pool)) }
       : atRealUptime;
   const { leftOut } = { ...real, ...leftOutOf(part) };
-  const unconfirmed = saved && isLegacy(saved) ? checksOutsideLegacyFingerprint(played) : [];
+  const unconfirmed = saved ? unconfirmedChecks(saved, scenario, played) : [];
   const compared = {
     name: scenario.name,
     file: scenario.file,

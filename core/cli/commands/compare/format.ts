@@ -91,7 +91,7 @@ function formatUnconfirmed(checks: NonNullable<Comparison['unconfirmed']>): stri
   if (checks.length === 0) return [];
   return [
     ...checks.map(({ check, line }) => `not confirmed, line ${line}: ${check}`),
-    'an earlier release saved this outcome without recording such checks; save it again to confirm them',
+    'the saved outcome has no record of these checks as they are now; save it again to confirm them',
   ];
 }
 

@@ -1,8 +1,12 @@
-/** Which edits make a saved outcome stale. */
+/** Which edits make a saved outcome stale, and which leave a check unconfirmed. */
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findSavedOutcome, saveOutcome } from '../../../../core/real/compare/saved.ts';
+import {
+  findSavedOutcome,
+  saveOutcome,
+  unconfirmedChecks,
+} from '../../../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 
@@ -22,9 +26,11 @@ timeline:
       first
       root@m1:~# echo second
       second
+whenever: { when: { znode: /c, exists: true }, then: { znode: /d, exists: true }, within: 7s }
 `;
 const START = { path: 'start', title: 'start', verb: 'start', passed: true, startMs: 0, endMs: 0 };
 
+/** Returns the lines of the unconfirmed checks, or why there is no outcome. */
 async function savedAfterEdit(from: string, to: string) {
   const project = tempProject({ 'a.yaml': SCENARIO });
   const load = async () => {
@@ -35,7 +41,10 @@ async function savedAfterEdit(from: string, to: string) {
   const outcome = { passed: true, steps: [START], measures: {}, wallTimeMs: 1 };
   saveOutcome(await load(), { versions: {}, slackMs: 0, simulationMs: 1, outcome });
   project.edit('a.yaml', from, to);
-  return findSavedOutcome(await load());
+  const edited = await load();
+  const saved = findSavedOutcome(edited);
+  if (typeof saved === 'string') return saved;
+  return unconfirmedChecks(saved, edited, edited).map(({ line }) => line);
 }
 
 test.each([
@@ -58,9 +67,19 @@ test.each([
 test.each([
   ['a comment', 'cluster:', '# A comment.\ncluster:'],
   ['the name of a step', 'a group', 'the group'],
-  ['a time limit', '10s', '20s'],
-  ['expected output', 'expect: a', 'expect: b'],
-  ['the output in a transcript', '      first\n', '      ...\n      first\n'],
-])('changing %s does not', async (_, from, to) => {
-  expect(await savedAfterEdit(from, to)).toMatchObject({ name: 'restarts' });
+  ['a time limit to a wider one', '10s', '20s'],
+])('changing %s has no effect', async (_, from, to) => {
+  expect(await savedAfterEdit(from, to)).toEqual([]);
+});
+
+test.each([
+  ['a lower deadline', '10s', '9s', 10],
+  ['a minimum time', '10s', '1s..10s', 10],
+  ['a new time limit', 'expect: a', 'expect: a, within: 1s', 11],
+  ['other expected output', 'expect: a', 'expect: b', 11],
+  ['a new `took`', 'expect: a', 'expect: { output: a, took: at most 1s }', 11],
+  ['other output in a transcript', '      first\n', '      ...\n      first\n', 12],
+  ['a lower deadline of `whenever`', '7s', '6s', 17],
+])('%s is unconfirmed', async (_, from, to, line) => {
+  expect(await savedAfterEdit(from, to)).toEqual([line]);
 });

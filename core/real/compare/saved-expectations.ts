@@ -1,0 +1,56 @@
+/**
+ * Editing a step's expected output or time limit does not make a saved outcome stale. But the real run never
+ * tested the new expectation, and the comparison masks numbers and ignores how long commands take.
+ */
+
+import { fingerprint } from '../../scenario/fingerprint/fingerprint.ts';
+import { portable } from '../../scenario/fingerprint/inputs.ts';
+import type { ScenarioModel, Step } from '../../scenario/model.ts';
+import type { Whenever } from '../../scenario/step-parts.ts';
+import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
+
+export interface SavedExpectation {
+  /** Covers the expected exit code, output and duration, and when the time limit starts. */
+  readonly hash: string;
+  /** The bounds of `within`. */
+  readonly minUs?: number | undefined;
+  readonly maxUs?: number | undefined;
+}
+
+export function expectationsOf(scenario: ScenarioModel): SavedExpectation[] {
+  return partsOf(scenario).map(expectationOf);
+}
+
+/** @param saved from a scenario with the same fingerprint, and therefore the same steps */
+export function changedExpectations(
+  scenario: ScenarioModel,
+  saved: readonly SavedExpectation[],
+): UnconfirmedCheck[] {
+  const changed = partsOf(scenario).filter((part, at) => !implies(saved[at], expectationOf(part)));
+  return listUnconfirmed(changed);
+}
+
+/** A run that met a time limit also meets a wider one. */
+function implies(saved: SavedExpectation | undefined, current: SavedExpectation): boolean {
+  if (saved?.hash !== current.hash) return false;
+  const { minUs = 0, maxUs = 0 } = current;
+  return minUs <= (saved.minUs ?? 0) && maxUs >= (saved.maxUs ?? 0);
+}
+
+function partsOf(scenario: ScenarioModel): (Step | Whenever)[] {
+  const steps = unskippedSteps(scenario);
+  const parts = steps.flatMap<Step | Whenever>((step) =>
+    step.verb === 'steps' ? (step.whenever ?? []) : step,
+  );
+  return [...parts, ...(scenario.whenever ?? [])];
+}
+
+function expectationOf(part: Step | Whenever): SavedExpectation {
+  const within = 'within' in part ? part.within : undefined;
+  const expected = {
+    result: 'result' in part ? part.result : undefined,
+    outputs: 'commands' in part ? part.commands.map(({ output }) => output) : undefined,
+    within: within && { since: 'since' in within ? within.since : undefined },
+  };
+  return { hash: fingerprint(expected, portable), minUs: within?.min, maxUs: within?.max };
+}
