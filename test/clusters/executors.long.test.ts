@@ -6,7 +6,8 @@
 
 import { expect, test } from 'vitest';
 import { MODES, type Mode } from '../support/compare.ts';
-import { playScenarios, scenarios } from './scenarios.ts';
+import { playScenarios } from './play-scenarios.ts';
+import { scenarios } from './scenarios.ts';
 
 const COMPARED: Readonly<Record<Mode, readonly string[]>> = {
   threads: ['hbase/regionserver-killed', 'zk-tls/clients'],
@@ -26,7 +27,7 @@ test('the compared scenarios exist', () => {
   expect(names.filter((name) => !firstIn(name))).toEqual([]);
 });
 
-playScenarios(2, (scenario, at) => {
+playScenarios(scenarios, 2, (scenario, at) => {
   if (process.env.EVERY_SCENARIO) return [MODES[at % MODES.length]!];
   const modes = MODES.filter((mode) => COMPARED[mode].some((name) => firstIn(name) === scenario));
   return modes.length > 0 ? modes : undefined;

@@ -6,7 +6,7 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONGEST = [
-  'clusters/clusters',
+  'clusters/labs',
   'rehearse/rehearse.long',
   'clusters/clusters.long',
   'compare/damages.long',

@@ -1,5 +1,6 @@
 /** Seeds 3 to 11, which cover every execution mode; see `seeds.ts`. */
 
+import { scenarios } from '../../../clusters/scenarios.ts';
 import { compareSeeds } from './seeds.ts';
 
-compareSeeds(3, 11);
+compareSeeds(scenarios, 3, 11);

@@ -3,12 +3,11 @@
  * compares an inline run with one other execution mode, with invariants on.
  * Recovery covers only ZooKeeper; HDFS has its own seeds
  * (test/plugins/hdfs-ha/nemesis). To cover every scenario once, run 120 seeds by hand:
- * `FIRST_SEED=1 SEEDS=120 npx vitest run test/core/executor/determinism/seeds.test.ts`.
+ * `FIRST_SEED=1 SEEDS=120 npx vitest run test/core/executor/determinism/seeds.long.test.ts`.
  */
 
 import { afterAll, expect, test } from 'vitest';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
-import { scenarios } from '../../../clusters/scenarios.ts';
 import { Comparison, MODES } from '../../../support/compare.ts';
 import { withRandomFaults } from '../../../support/random-faults.ts';
 
@@ -17,7 +16,11 @@ const PLACES = ['instead', 'behind', 'beside'] as const;
 /** Scenarios that leave the ensemble broken: by misconfiguration, or by a leader that never returns. */
 const LEAVES_DAMAGE = /\/((no-|bad-zoo)[\w-]+|leader-lost)\.yaml$/;
 
-export function compareSeeds(first: number, last: number): void {
+export function compareSeeds(
+  scenarios: readonly ScenarioModel[],
+  first: number,
+  last: number,
+): void {
   const from = Number(process.env.FIRST_SEED ?? first);
   const count = Number(process.env.SEEDS ?? last - first + 1);
   const ensembles = scenarios.filter(isEnsemble);

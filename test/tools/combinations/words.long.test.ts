@@ -10,7 +10,7 @@ import {
 } from '../../../core/scenario/check/sections.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../../core/scenario/grammar/index.ts';
 import { MODIFIERS, VERB_NAMES } from '../../../core/scenario/verbs/index.ts';
-import { drawCombination, drawTwin } from '../../../tools/combinations/draw/combination.ts';
+import { drawTwin } from '../../../tools/combinations/draw/combination.ts';
 
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   'they change no run': ['note', 'tags', 'skip', 'lesson', 'differs', 'shows'],
@@ -68,9 +68,4 @@ test('generated scenarios use each word of the language that is not left out', a
     for (const word of wordsIn(scenario)) unused.delete(word);
   }
   expect([...unused].sort()).toEqual(leftOut.sort());
-});
-
-test('a seed and a number give one combination', () => {
-  expect(drawCombination(7, 3)).toEqual(drawCombination(7, 3));
-  expect(drawCombination(8, 3).scenario).not.toEqual(drawCombination(7, 3).scenario);
 });

@@ -1,0 +1,26 @@
+/** Each lab passes, and matches its saved outcome of the real software. The other scenarios are long tests. */
+
+import { globSync } from 'tinyglobby';
+import { expect, it } from 'vitest';
+import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { play } from '../support/ways.ts';
+import { playScenarios } from './play-scenarios.ts';
+
+const labs = await loadScenarios(globSync('clusters/**/lab.yaml').sort());
+
+it('the labs are valid', () => {
+  expect(labs.problems).toEqual([]);
+  expect(labs.scenarios.length).toBeGreaterThanOrEqual(5);
+});
+
+playScenarios(labs.scenarios, 1, () => []);
+
+it('a fault that waits for a trigger fails the scenario if the trigger never comes', async () => {
+  const { scenarios } = await loadScenarios(['test/clusters/never-strikes.yaml']);
+  const { failure } = (await play(scenarios[0]!, 1)).result;
+  expect(failure).toMatchObject({ kind: 'fault', exit: 1 });
+  expect(failure?.message).toBe(
+    'the fault `kill` had no effect: what it waited for (before the call `fsync`, number 500) never came',
+  );
+  expect(failure?.at.line).toBe(4);
+});
