@@ -1,6 +1,6 @@
 /**
  * The znodes of HDFS, YARN and HBase, with their readers and the effect of their deletion. This is the source of
- * docs/reference/znodes.md. test/real/znodes.test.ts demands that real runs delete each, and that clusters have no others.
+ * docs/reference/znodes.md. test/real/znodes.long.test.ts demands that real runs delete each, and that clusters have no others.
  */
 
 import { code, filledIn, table } from './markdown.ts';
