@@ -59,3 +59,30 @@ export const DOCUMENTED = {
 export const DOCUMENTED_NAMES = Object.values(DOCUMENTED).flatMap((rows) =>
   rows.flatMap(([, ...names]) => names),
 );
+
+const beside = (title: string, name: string): Row => [title, name, `${name}, theirs`];
+const mesh = (hosts: number, tick = 'the default tick'): Row =>
+  beside(
+    `${hosts} hosts, turmoil with ${tick}`,
+    `a mesh of ${hosts} hosts elects twice, turmoil with ${tick}`,
+  );
+
+/** Our figure and theirs, from `--beside-software` and `--beside-others`. */
+export const COMPARISONS = {
+  software: [
+    beside('The ZooKeeper leader is killed', 'zk-ensemble/leader-killed.yaml'),
+    beside('HDFS fails over', 'ha-hdfs/failover.yaml'),
+    beside('The active ResourceManager is killed', 'yarn-ha/resourcemanager-killed.yaml'),
+    beside('A RegionServer is killed', 'hbase/regionserver-killed.yaml'),
+  ],
+  others: [
+    mesh(5),
+    mesh(30),
+    mesh(100),
+    mesh(100, 'a tick of 10 ms'),
+    beside(
+      'HDFS, `MiniQJMHACluster`',
+      'HDFS starts, takes 100 files and fails over, MiniQJMHACluster',
+    ),
+  ],
+} satisfies Record<string, readonly Row[]>;

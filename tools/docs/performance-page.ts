@@ -1,7 +1,7 @@
 /** The tables of docs/evidence/performance.md, from what `npm run bench -- --save` has measured. */
 
 import { readFileSync } from 'node:fs';
-import { DOCUMENTED, type Row } from '../../bench/documented.ts';
+import { COMPARISONS, DOCUMENTED, type Row } from '../../bench/documented.ts';
 import { filledIn, table } from './markdown.ts';
 
 export function performancePage(): string {
@@ -26,5 +26,7 @@ export function performancePage(): string {
     sweeps: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.sweeps),
     files: tableOf(['Executor', 'CPU time', 'Peak memory'], DOCUMENTED.files),
     large: tableOf(['Scenario', 'CPU time', 'Peak memory'], DOCUMENTED.large),
+    software: tableOf(['Scenario', 'Simulated', 'Real'], COMPARISONS.software),
+    others: tableOf(['Case', 'Quorate', 'The other tool'], COMPARISONS.others),
   });
 }
