@@ -57,7 +57,8 @@ function drawDisk(dice: Dice): YamlMap {
   return {
     ...(dice.chance(15) && { fsync: dice.pick(['200us', '20ms']) }),
     ...(dice.chance(10) && { capacity: '2TB' }),
-    ...(dice.chance(15) && { 'write-back': dice.pick(['5s', '1m']) }),
+    // Shorter than the wait in `data.ts`, or a power failure may rightly lose the test data.
+    ...(dice.chance(15) && { 'write-back': dice.pick(['5s', '20s']) }),
   };
 }
 
