@@ -3,10 +3,12 @@
  * tested the new expectation, and the comparison masks numbers and ignores how long commands take.
  */
 
+import { isPluginSpan } from '../../scenario/check/stages.ts';
 import { fingerprint } from '../../scenario/fingerprint/fingerprint.ts';
 import { portable } from '../../scenario/fingerprint/inputs.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import type { Whenever } from '../../scenario/step-parts.ts';
+import type { Outcome } from './outcome.ts';
 import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
 
 export interface SavedExpectation {
@@ -25,20 +27,27 @@ export function expectationsOf(scenario: ScenarioModel): SavedExpectation[] {
 export function changedExpectations(
   scenario: ScenarioModel,
   saved: readonly SavedExpectation[],
+  { failure }: Outcome,
 ): UnconfirmedCheck[] {
-  const changed = partsOf(scenario).filter((part, at) => !implies(saved[at], expectationOf(part)));
+  const changed = partsOf(scenario).filter((part, at) => {
+    const [before, now] = [saved[at], expectationOf(part)];
+    if (!before || !implies(before, now)) return true;
+    // A run that failed might have passed with a wider limit.
+    return failure !== undefined && !implies(now, before);
+  });
   return listUnconfirmed(changed);
 }
 
 /** A run that met a time limit also meets a wider one. */
-function implies(saved: SavedExpectation | undefined, current: SavedExpectation): boolean {
-  if (saved?.hash !== current.hash) return false;
+function implies(saved: SavedExpectation, current: SavedExpectation): boolean {
+  if (saved.hash !== current.hash) return false;
   const { minUs = 0, maxUs = 0 } = current;
   return minUs <= (saved.minUs ?? 0) && maxUs >= (saved.maxUs ?? 0);
 }
 
 function partsOf(scenario: ScenarioModel): (Step | Whenever)[] {
-  const steps = unskippedSteps(scenario);
+  const ownSetup = scenario.setup.filter(({ at }) => !isPluginSpan(at));
+  const steps = unskippedSteps({ ...scenario, timeline: [...ownSetup, ...scenario.timeline] });
   const parts = steps.flatMap<Step | Whenever>((step) =>
     step.verb === 'steps' ? (step.whenever ?? []) : step,
   );

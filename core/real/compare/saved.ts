@@ -75,7 +75,7 @@ export function unconfirmedChecks(
   played: ScenarioModel,
 ): UnconfirmedCheck[] {
   if (isLegacy(saved)) return checksOutsideLegacyFingerprint(played);
-  return saved.expectations ? changedExpectations(scenario, saved.expectations) : [];
+  return saved.expectations ? changedExpectations(scenario, saved.expectations, saved.outcome) : [];
 }
 
 function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): boolean {

@@ -31,14 +31,21 @@ whenever: { when: { znode: /c, exists: true }, then: { znode: /d, exists: true }
 const START = { path: 'start', title: 'start', verb: 'start', passed: true, startMs: 0, endMs: 0 };
 
 /** Returns the lines of the unconfirmed checks, or why there is no outcome. */
-async function savedAfterEdit(from: string, to: string) {
-  const project = tempProject({ 'a.yaml': SCENARIO });
+async function savedAfterEdit(from: string, to: string, { text = SCENARIO, failed = false } = {}) {
+  const project = tempProject({ 'a.yaml': text });
   const load = async () => {
     const { scenarios, problems } = await loadScenarios([join(project.root, 'a.yaml')]);
     expect(problems).toEqual([]);
     return scenarios[0]!;
   };
-  const outcome = { passed: true, steps: [START], measures: {}, wallTimeMs: 1 };
+  const failure = failed ? { step: '1.2', said: ['too late'] } : undefined;
+  const outcome = {
+    passed: !failed,
+    ...(failure && { failure }),
+    steps: [START],
+    measures: {},
+    wallTimeMs: 1,
+  };
   saveOutcome(await load(), { versions: {}, slackMs: 0, simulationMs: 1, outcome });
   project.edit('a.yaml', from, to);
   const edited = await load();
@@ -82,4 +89,14 @@ test.each([
   ['a lower deadline of `whenever`', '7s', '6s', 17],
 ])('%s is unconfirmed', async (_, from, to, line) => {
   expect(await savedAfterEdit(from, to)).toEqual([line]);
+});
+
+test('a wider time limit is unconfirmed if the real run failed', async () => {
+  expect(await savedAfterEdit('10s', '20s', { failed: true })).toEqual([10]);
+});
+
+test("an edited expectation in the user's own stage is unconfirmed", async () => {
+  const stages = '  stages: { running: [{ host: m1, run: echo x, expect: x }] }';
+  const text = SCENARIO.replace('  systemd:', `${stages}\n  systemd:`);
+  expect(await savedAfterEdit('expect: x', 'expect: z', { text })).toEqual([4]);
 });
