@@ -1,7 +1,8 @@
 /** The result of `quorate assess`, as plain data. `--reporter json` writes it, with `null` for `undefined`. */
 
 import type { SourceRecord } from '../changes/source-record.ts';
-import type { ConfEdit, SourceFile } from '../import/index.ts';
+import type { ConfEdit } from '../formats/conf-edit.ts';
+import type { SourceFile } from '../import/index.ts';
 import type { OutageResult } from '../scenario/result.ts';
 import type { Harm } from '../trials/harm.ts';
 import type { Daemon } from '../trials/readings.ts';

@@ -1,6 +1,6 @@
 /** The result of `quorate explore`, as plain data. `--reporter json` writes it, and `merge-reports` joins it. */
 
-import type { ConfEdit } from '../import/index.ts';
+import type { ConfEdit } from '../formats/conf-edit.ts';
 import type { Shard } from '../report/reporter.ts';
 import type { ShownOperation } from '../scenario/result.ts';
 import type { Harm } from '../trials/harm.ts';

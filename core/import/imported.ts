@@ -1,5 +1,6 @@
 /** The result of an import. */
 
+import type { ConfEdit } from '../formats/conf-edit.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import type { Problem, Span } from '../plugin/values/source.ts';
@@ -84,14 +85,6 @@ export interface Guess {
   readonly keys: readonly { readonly file: string; readonly key: string }[];
   /** The input that would make the guess unnecessary, as a phrase to follow "Supply", such as "the file `workers`". */
   readonly supply: string;
-}
-
-/** A new value for a key, on all hosts. */
-export interface ConfEdit {
-  /** The configuration file's name, such as `hdfs-site.xml`. */
-  readonly file: string;
-  readonly key: string;
-  readonly value: string;
 }
 
 export interface Patch {

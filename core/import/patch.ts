@@ -1,6 +1,7 @@
 /** Applies key edits to copies of the user's own source files. */
 
-import type { ConfEdit, Patch } from './imported.ts';
+import type { ConfEdit } from '../formats/conf-edit.ts';
+import type { Patch } from './imported.ts';
 import type { ImportInput } from './input.ts';
 import type { EditedFiles, SourceContents } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';

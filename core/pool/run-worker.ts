@@ -5,7 +5,6 @@ import { english } from '../errors/message.ts';
 import { type PlainError, toPlainError } from '../errors/plain-error.ts';
 import { saveBytecode } from '../executor/compiled.ts';
 import { importPlugin } from '../plugin/loading/loader.ts';
-import type { RealOptions } from '../real/run.ts';
 import { SecretMask } from '../reduce/secret-mask.ts';
 import { traceLines } from '../report/trace-lines.ts';
 import type { RunChart } from '../scenario/chart.ts';
@@ -28,9 +27,15 @@ export type PlainRunOptions = Omit<
   RunOptions,
   'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'client'
 > & {
-  /** Options for `--executor real`. */
-  readonly real?: RealOptions | undefined;
+  readonly runner?: CustomRunner | undefined;
 };
+
+/** Replaces `runScenario`, as `--executor real` does. It is named by URL, because a function cannot cross threads. */
+export interface CustomRunner {
+  /** A module whose default export takes a scenario, the options of the run, and `settings`. */
+  readonly moduleUrl: string;
+  readonly settings: unknown;
+}
 
 export interface RunTask {
   readonly scenario: ScenarioModel;
@@ -134,11 +139,10 @@ function progressReporter(
   };
 }
 
-/** Imports the runner for the real software only when it is needed. */
-async function loadRunner({ real }: PlainRunOptions): Promise<typeof runScenario> {
-  if (!real) return runScenario;
-  const { runReal } = await import('../real/run.ts');
-  return (scenario, options) => runReal(scenario, options, real);
+async function loadRunner({ runner }: PlainRunOptions): Promise<typeof runScenario> {
+  if (!runner) return runScenario;
+  const { default: run } = await import(runner.moduleUrl);
+  return (scenario, options) => run(scenario, options, runner.settings);
 }
 
 function remoteClient(port: MessagePort, stops: Breakpoints): InteractiveClient {

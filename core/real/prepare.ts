@@ -17,7 +17,7 @@ import {
 } from './compare/left-out.ts';
 import { type Installation, install } from './machine/install.ts';
 import { loadRealPluginsFor } from './plugins.ts';
-import { installationKey, type RealOptions } from './run.ts';
+import { installationKey, type RealOptions } from './runner.ts';
 import {
   commandNamesIn,
   findUnsupportedFeatures,

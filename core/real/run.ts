@@ -9,25 +9,13 @@ import type { RunReport } from '../scenario/run/run.ts';
 import { equipmentFor } from './hosts/equipment.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
-import type { Installation } from './machine/install.ts';
 import { createLogFolder } from './machine/kept-logs.ts';
 import { loadRealPluginsFor } from './plugins.ts';
+import { installationKey, type RealOptions } from './runner.ts';
 import { withSlack } from './slack.ts';
 
-export interface RealOptions {
-  /** The installed software, keyed by {@link installationKey}. */
-  readonly installations: Readonly<Record<string, Installation>>;
-  readonly slackMs: number;
-  /** The folder of `--keep-logs`. */
-  readonly keepLogs: string | undefined;
-}
-
-export function installationKey({ cluster }: ScenarioModel): string {
-  return JSON.stringify(cluster.software ?? {});
-}
-
 /** @throws QuorateError real/no-isolation, real/host-lost, command-line/unwritable */
-export async function runReal(
+export default async function runReal(
   scenario: ScenarioModel,
   options: RunOptions,
   { installations, slackMs, keepLogs }: RealOptions,

@@ -5,8 +5,9 @@
 
 import { dirname, isAbsolute, posix, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { ConfEdit } from '../formats/conf-edit.ts';
 import { setKey } from '../formats/edit-keys.ts';
-import { CLUSTER_FILE, type ConfEdit } from '../import/index.ts';
+import { CLUSTER_FILE } from '../import/index.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import { BUILT_IN_PLUGINS } from '../plugin/loading/reserved.ts';
 import type { SourceNode } from '../plugin/values/source.ts';

@@ -2,9 +2,10 @@
 
 import { resolve } from 'node:path';
 import { isMap, isScalar, parseDocument } from 'yaml';
+import type { ConfEdit } from '../formats/conf-edit.ts';
 import { detectLineEnding, replaceRange, setKey } from '../formats/edit-keys.ts';
 import { insertAt } from '../import/document.ts';
-import type { ConfEdit, Patch } from '../import/index.ts';
+import type { Patch } from '../import/index.ts';
 import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { isClusterName } from '../scenario/named-clusters.ts';
 

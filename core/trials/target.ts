@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { QuorateError } from '../errors/quorate-error.ts';
+import type { ConfEdit } from '../formats/conf-edit.ts';
 import {
   CLUSTER_FILE,
-  type ConfEdit,
   describeAssumption,
   findTopology,
   type Guess,

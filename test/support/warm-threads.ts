@@ -71,6 +71,6 @@ class BorrowedPool {
 function leavesNothingBehind({ scenario, options }: RunTask): boolean {
   const isBuiltIn = (name: string) => BUILT_IN_PLUGINS.includes(name) && name !== 'node';
   return (
-    options.executor === 'inline' && !options.real && scenario.cluster.plugins.every(isBuiltIn)
+    options.executor === 'inline' && !options.runner && scenario.cluster.plugins.every(isBuiltIn)
   );
 }

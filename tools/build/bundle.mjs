@@ -23,6 +23,7 @@ const ENTRIES = [
   'core/executor/host-thread.ts',
   'core/scenario/run/world.ts',
   'core/serve/serve-worker.ts',
+  'core/real/run.ts',
   'core/plugin/index.ts',
   'core/plugin/zookeeper.ts',
   'core/plugin/http.ts',

@@ -1,7 +1,8 @@
 /** Builds a patch from the edits that take effect and leak no secrets. Verifies each by re-importing the files. */
 
 import { posix } from 'node:path';
-import type { ConfEdit, Patch } from '../../import/index.ts';
+import type { ConfEdit } from '../../formats/conf-edit.ts';
+import type { Patch } from '../../import/index.ts';
 import { createQuotableLineTest } from '../../reduce/quotable.ts';
 import { Secrets } from '../../reduce/secrets.ts';
 import type { LoadedCluster } from '../../scenario/cluster-loader.ts';

@@ -1,6 +1,6 @@
 /** The cluster that the failures are tried on, with or without changed keys, and its run without a fault. */
 
-import type { ConfEdit } from '../../import/index.ts';
+import type { ConfEdit } from '../../formats/conf-edit.ts';
 import type { RunOutput } from '../../pool/run-pool.ts';
 import type { ClusterDraft } from '../../trials/cluster-files.ts';
 import { listFailureModes, type ResolvedFailureMode } from '../../trials/failure-modes.ts';

@@ -2,16 +2,20 @@
 
 import type { Registry } from '../../plugin/loading/registry.ts';
 import type { Problem, SourceNode } from '../../plugin/values/source.ts';
+import type { BoundKind } from '../../plugin/values/types.ts';
 import { syntheticSpan } from '../load/plain.ts';
 import type { ClusterModel, Step } from '../model.ts';
-import type { PauseState } from '../run/live/interactive-client.ts';
 import { Scope } from './scope.ts';
 import { readStep } from './steps.ts';
 
 export interface StandaloneStepContext {
   readonly cluster: ClusterModel;
   readonly registry: Registry;
-  readonly place: Pick<PauseState, 'names' | 'terminals'>;
+  /** The names in scope and the open terminals, where the step will run. */
+  readonly place: {
+    readonly names: readonly (readonly [name: string, kind: BoundKind])[];
+    readonly terminals: readonly { readonly name: string; readonly host: string }[];
+  };
 }
 
 export function readStandaloneStep(

@@ -4,7 +4,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { type ConfEdit, type ImportedCluster, importCluster } from '../../../core/import/index.ts';
+import type { ConfEdit } from '../../../core/formats/conf-edit.ts';
+import { type ImportedCluster, importCluster } from '../../../core/import/index.ts';
 import { toPosixPath } from '../../../core/util/paths.ts';
 
 export type Texts = Readonly<Record<string, string>>;

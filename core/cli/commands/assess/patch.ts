@@ -2,7 +2,7 @@
 
 import { checkedPatch } from '../../../assess/advice/checked-patch.ts';
 import { formatDiff } from '../../../assess/advice/diff.ts';
-import type { ConfEdit } from '../../../import/index.ts';
+import type { ConfEdit } from '../../../formats/conf-edit.ts';
 import { followLinks } from '../../../output/write-file.ts';
 import type { UserCluster } from '../../../trials/target.ts';
 

@@ -23,7 +23,7 @@ import { findSeedsWithResult, type ResultSeeds } from '../../../real/compare/see
 import type { UnconfirmedCheck } from '../../../real/compare/unconfirmed.ts';
 import { type OtherUptimes, uptimesAfter, withFixedUptime } from '../../../real/compare/uptimes.ts';
 import type { PlayablePart } from '../../../real/prepare.ts';
-import type { RealOptions } from '../../../real/run.ts';
+import { type RealOptions, realRunner } from '../../../real/runner.ts';
 import { withSlack } from '../../../real/slack.ts';
 import { allSteps, type ScenarioModel } from '../../../scenario/model.ts';
 import type { ScenarioResult } from '../../../scenario/result.ts';
@@ -135,7 +135,12 @@ async function runOnRealHosts(
   try {
     const { result } = await pool.run({
       scenario: played,
-      options: { ...SIMULATION, seed: played.seed, executor: 'real', real },
+      options: {
+        ...SIMULATION,
+        seed: played.seed,
+        executor: 'real',
+        runner: real && realRunner(real),
+      },
       onStep: (step) => progress.finished(step),
     });
     return result;

@@ -1,8 +1,9 @@
 /** `--executor real`: checks the scenarios and installs the software before the first JVM starts. */
 
 import { problem } from '../../../plugin/values/problem.ts';
+import type { CustomRunner } from '../../../pool/run-worker.ts';
 import { findUnsupported, prepareRealRuns } from '../../../real/prepare.ts';
-import type { RealOptions } from '../../../real/run.ts';
+import { realRunner } from '../../../real/runner.ts';
 import { uniqueBy } from '../../../util/lists.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { Selection } from '../../selection/selection.ts';
@@ -14,7 +15,7 @@ import type { Selection } from '../../selection/selection.ts';
 export async function prepareRealSelection(
   selection: Selection,
   flags: RealFlags,
-): Promise<{ readonly selection: Selection; readonly real?: RealOptions }> {
+): Promise<{ readonly selection: Selection; readonly real?: CustomRunner }> {
   const all = new Set(selection.runs.map(({ scenario }) => scenario));
   const scenarios = [...all].filter(({ skip }) => skip === undefined);
   const refusals = (await Promise.all(scenarios.map(findUnsupported))).flat();
@@ -23,5 +24,6 @@ export async function prepareRealSelection(
   const problems = [...selection.problems, ...refused];
   if (refused.length > 0) return { selection: { ...selection, runs: [], problems } };
   if (scenarios.length === 0) return { selection };
-  return { selection, real: await prepareRealRuns(scenarios, realOptionsFromFlags(flags)) };
+  const settings = await prepareRealRuns(scenarios, realOptionsFromFlags(flags));
+  return { selection, real: realRunner(settings) };
 }

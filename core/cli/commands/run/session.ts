@@ -8,8 +8,8 @@ import {
   whyOffer,
 } from '../../../pool/planned-run.ts';
 import type { RunPool, RunRequest } from '../../../pool/run-pool.ts';
+import type { CustomRunner } from '../../../pool/run-worker.ts';
 import { RunsJudge } from '../../../pool/runs-judge.ts';
-import type { RealOptions } from '../../../real/run.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { skippedResult } from '../../../scenario/blank.ts';
 import type { RunChart } from '../../../scenario/chart.ts';
@@ -27,7 +27,7 @@ import type { Experiments } from './why.ts';
 
 export interface RunSession {
   readonly settings: RunSettings;
-  readonly real?: RealOptions | undefined;
+  readonly real?: CustomRunner | undefined;
   readonly reporter: ReporterGroup;
   readonly progress?: ProgressLine | undefined;
   readonly pool: RunPool;
@@ -144,7 +144,7 @@ async function execute(
       ofSweep: sweep.length > 1,
       update,
       executor: verifyDeterminism ? 'threads' : executor,
-      real,
+      runner: real,
       keepTrace: traceFile !== undefined,
       keepChart: reporter.wantsCharts,
       keepWaits: isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose),

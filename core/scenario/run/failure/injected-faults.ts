@@ -2,8 +2,9 @@
 
 import type { TraceRecord } from '../../../kernel/trace.ts';
 import { EVENT_KIND } from '../../../machine/kinds.ts';
+import { affectedHosts } from '../view/affected-hosts.ts';
 import { canCauseTimeout, isFault, lastsUntilHealed } from './disturbances.ts';
-import type { HostProgram, TraceIndex, TraceIndexSources } from './trace-index.ts';
+import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export interface InjectedFault {
   readonly step: TraceRecord;
@@ -59,19 +60,4 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
 
 export function isInForce({ isHealable, to }: InjectedFault): boolean {
   return isHealable && to === Number.POSITIVE_INFINITY;
-}
-
-/** Returns the hosts that a fault hit. For a link fault, returns the side with fewer servers. */
-export function affectedHosts(
-  id: string,
-  { alterations, cluster }: Pick<TraceIndexSources, 'alterations' | 'cluster'>,
-): readonly string[] {
-  const servers = (names: readonly string[]) =>
-    cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
-  const sides = alterations.linksOf.get(id)?.flatMap(({ from, to }) => {
-    const more = servers(from) - servers(to);
-    return [...(more <= 0 ? from : []), ...(more >= 0 ? to : [])];
-  });
-  const { hosts } = alterations.injected.get(id)!;
-  return sides ?? (hosts.length > 0 ? hosts : [...(alterations.touchedBy.get(id) ?? [])]);
 }
