@@ -11,6 +11,7 @@ import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
 import { createLogFolder } from './machine/kept-logs.ts';
 import { loadRealPluginsFor } from './plugins.ts';
+import { realMode } from './real-mode.ts';
 import { installationKey, type RealOptions } from './runner.ts';
 import { withSlack } from './slack.ts';
 
@@ -30,7 +31,7 @@ export default async function runReal(
   const { result, reader } = await simulateConfirmed(relaxed, {
     ...options,
     plugins: IMPORT_SOURCE,
-    realTime: { pace: clock, slackMs },
+    mode: realMode(clock, slackMs),
     makeHosts: async (spec) => {
       const equipment = equipmentFor(scenario);
       executor = new RealExecutor({

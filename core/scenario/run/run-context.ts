@@ -8,6 +8,7 @@ import type { CheckNotes } from './checks/notes.ts';
 import type { ClientEvidence } from './clients/client-evidence.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { TimelineHost } from './timeline.ts';
+import type { TimelineMode } from './timeline-mode.ts';
 import type { BoundNames } from './view/names.ts';
 import type { ProbeWatcher } from './view/probe-watcher.ts';
 import type { StepWorld } from './view/step-world.ts';
@@ -29,8 +30,7 @@ export interface RunContext {
   readonly startedAt: number;
   /** How long the cluster idles before the timeline. It does not count toward the run's time limit. */
   readonly uptimeUs: number;
-  /** Set in a served run, which has no time limit. */
-  readonly serving?: object | undefined;
+  readonly mode: TimelineMode;
   readonly failure: FailureDraft | undefined;
   /** Creates the view of the cluster that checks and faults read. `label` seeds random choices, so must be unique. */
   world(scope: { readonly names: BoundNames }, label: string, since?: number): StepWorld;

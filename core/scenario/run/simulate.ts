@@ -4,8 +4,7 @@
  */
 
 import { messageAt, messageFromNotes, msg, render } from '../../errors/message.ts';
-import { SocketLaneExecutor } from '../../executor/outside-executor.ts';
-import { Coordinator, type Pacer, type RunOutcome } from '../../kernel/coordinator.ts';
+import { Coordinator, type RunOutcome } from '../../kernel/coordinator.ts';
 import type { Executor } from '../../kernel/executor.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../kernel/failure.ts';
 import type { ProgressListener } from '../../kernel/lane.ts';
@@ -15,7 +14,6 @@ import { CERTAIN_BUG } from '../../machine/caveat.ts';
 import { DIAGRAM_TAG } from '../../machine/diagram.ts';
 import { HIT_CALL_TAG } from '../../machine/hit-call.ts';
 import { MISTAKE_TAG } from '../../machine/mistakes.ts';
-import { OutsideHost } from '../../machine/outside.ts';
 import { RAN_OUT_TAG } from '../../machine/time-out.ts';
 import { summaryOf } from '../../plugin/declarations/assumption.ts';
 import type { PluginSource } from '../../plugin/loading/plugin-source.ts';
@@ -36,16 +34,10 @@ import { lastWarnings, loggedErrors } from './failure/log-quote.ts';
 import { explainWaits } from './failure/waits.ts';
 import { type Footprint, readFootprints, readHostCalls } from './footprints.ts';
 import { withHitCalls } from './hit-calls.ts';
-import { InteractiveSession } from './live/interactive-session.ts';
-import { RunInspector } from './live/run-inspector.ts';
-import {
-  clientPorts,
-  type ExternalPeers,
-  ServedRunController,
-  servingDeclaration,
-  webPorts,
-} from './live/serving.ts';
-import { loadClusterRegistry, networkOptionsFor } from './machines.ts';
+import { interactiveMode } from './live/interactive-mode.ts';
+import { type RunMode, SIMULATED_MODE } from './live/run-mode.ts';
+import { servedMode } from './live/served-mode.ts';
+import { loadClusterRegistry } from './machines.ts';
 import { collectMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import type { FailureDraft } from './outcome.ts';
@@ -59,9 +51,6 @@ import { TraceReader, type TraceReaderSources } from './trace-reader.ts';
 import { ReadTracker } from './view/reads.ts';
 import { WorldView } from './view/world-view.ts';
 import { WorkloadHistories } from './workloads/histories.ts';
-
-/** Caps the events kept per lane and kind in a run that serves external clients, since it may last for hours. */
-const MAX_KEPT = 5_000;
 
 export interface SimulationResult {
   readonly result: ScenarioResult;
@@ -77,8 +66,8 @@ export interface SimulationOptions
   extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
-  /** Wall-clock pacing for a run against real daemons. Such a run skips invariants, as it yields too few events. */
-  readonly realTime?: { readonly pace: Pacer; readonly slackMs: number };
+  /** Replaces the simulated mode, if `makeHosts` creates real hosts. */
+  readonly mode?: RunMode;
   /** Called before anything of the run is scheduled. */
   readonly prepare?: (runner: TimelineRunner) => void;
   /** Reports the currently running process to the watchdog. */
@@ -93,13 +82,13 @@ export async function simulate(
   options: SimulationOptions,
 ): Promise<SimulationResult> {
   const startedAt = performance.now();
-  const { outside } = options;
+  const mode = selectMode(options);
   const spec = {
-    ...createRunSpecification(scenario, options.seed, outside?.neighbours),
+    ...createRunSpecification(scenario, options.seed, mode.neighbours),
     recordedRoles: options.keepPoints?.roles,
   };
   const registry = await loadClusterRegistry(spec, options.plugins);
-  const executor = await makeExecutor(spec, options);
+  const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
   const hosts = scenario.cluster.hosts.map(({ name }) => name);
   const names = ['the timeline', ...hosts, ...spec.outside.map(({ name }) => name)];
   const timeline = new TimelineHost(
@@ -107,18 +96,15 @@ export async function simulate(
     spec.lookahead,
   );
   timeline.lane.progress = options.progress;
-  const maxEvents = outside ? MAX_KEPT : Number.POSITIVE_INFINITY;
+  const maxEvents = mode.maxKeptEvents;
   const { tracker = new ReadTracker() } = options;
   const view = new WorldView(timeline, tracker, names, scenario.cluster.hosts, maxEvents);
-  const runner = new TimelineRunner(timeline, view, registry, scenario, options);
+  const runner = new TimelineRunner(timeline, view, registry, scenario, mode, options);
   options.prepare?.(runner);
-  runner.slack = options.realTime && options.realTime.slackMs * 1_000;
-  // Skip invariants if external servers take part: they emit no events, so the trace is incomplete.
-  const seesAll = outside === undefined || outside.neighbours.length === 0;
-  const vacuousInvariants = seesAll && !options.realTime ? watchInvariants(runner) : () => [];
+  const vacuousInvariants = mode.checksInvariants ? watchInvariants(runner) : () => [];
   const aborts = options.keepAborts && watchAborts(runner);
   endOnFailure(runner, names);
-  if (!outside) endAtLimit(runner);
+  if (mode.endsWithTimeline) endAtLimit(runner);
   timeline.lane.at(0, () => {
     timeline.lane.markWoken();
     runner.run().catch((error: unknown) => runner.failOnException(error));
@@ -129,8 +115,8 @@ export async function simulate(
     lookahead: spec.lookahead,
     windows: options.windows ?? 'reach',
     keepTrace: options.keepTrace ? Number.POSITIVE_INFINITY : maxEvents,
-    pace: options.realTime?.pace ?? outside?.live?.pace,
-    inputs: outside?.inputs,
+    pace: mode.pace,
+    inputs: mode.inputs,
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
       options.onProgress(time, runner.current);
@@ -149,19 +135,14 @@ export async function simulate(
       annotations: () => coordinator.annotations(end),
       stepAt: (path) => runner.stepTracker.stepAt(path),
     });
-  if (options.client) {
-    const readTrace = () => createReader((wants) => coordinator.visibleRecords(wants));
-    runner.session = new InteractiveSession(runner, options.client, readTrace, executor);
-  }
-  if (outside)
-    serve(runner, outside, coordinator, () => createReader(() => coordinator.tail().records));
+  const hooks = mode.attach({ runner, executor, coordinator, readTrace: createReader });
+  runner.hooks = hooks;
   try {
     const histories = new WorkloadHistories(runner);
     await histories.open();
     const outcome = await coordinator.run();
     if (outcome.reason === 'idle') failIdle(runner, outcome);
-    const interrupted =
-      outcome.reason === 'interrupted' || runner.serving?.wasStoppedEarly === true;
+    const interrupted = outcome.reason === 'interrupted' || hooks.wasStoppedEarly?.() === true;
     if (outcome.reason === 'ended' && !interrupted && !options.ofSweep)
       runner.failure ??= sometimesFailure(runner.sightings, outcome.end);
     if (!interrupted) failByHistory(runner, histories.check(outcome.end, options.progress));
@@ -242,6 +223,11 @@ export async function simulate(
   }
 }
 
+export function selectMode({ mode = SIMULATED_MODE, outside, client }: SimulationOptions): RunMode {
+  const base = outside ? servedMode(outside) : mode;
+  return client ? interactiveMode(base, client) : base;
+}
+
 /** Returns a function to call before each window, which says whether the run has spent its budget of events. */
 function watchBudget(
   executor: Executor,
@@ -254,46 +240,6 @@ function watchBudget(
     firedBefore ??= fired;
     return fired - firedBefore > budget.events;
   };
-}
-
-function serve(
-  runner: TimelineRunner,
-  { live }: ExternalPeers,
-  coordinator: Coordinator,
-  readTrace: () => TraceReader,
-): void {
-  const inspector = new RunInspector(runner, readTrace);
-  const serving = new ServedRunController(runner, live, (error) => runner.failOnException(error));
-  runner.serving = serving;
-  live?.onStart({
-    inspector,
-    ports: clientPorts(runner),
-    serving: servingDeclaration(runner.registry),
-    webPorts: () => webPorts(runner),
-    programs: serving.programs,
-    place: () => ({
-      ...inspector.place(runner.names),
-      why: 'end',
-      step: undefined,
-      failure: undefined,
-    }),
-    tail: () => coordinator.tail(),
-  });
-}
-
-async function makeExecutor(spec: RunSpecification, options: SimulationOptions): Promise<Executor> {
-  const hosts = await options.makeHosts(spec);
-  const live = options.outside?.live;
-  if (spec.outside.length === 0) return hosts;
-  const { portObservers: _, ...network } = networkOptionsFor(spec);
-  const { lookahead } = spec;
-  const isLocal = spec.outside.some(({ ports }) => ports.length > 0);
-  const lanes = spec.outside.map((self) => {
-    const { lane, ports } = self;
-    const gate = live?.gateOf(lane);
-    return new OutsideHost(self, { network, lookahead, ports, isLocal, gate }).lane;
-  });
-  return new SocketLaneExecutor(hosts, lanes);
 }
 
 /** Ends the run when a host reports a defect in its code, such as an uncaught exception. */

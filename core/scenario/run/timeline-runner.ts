@@ -37,9 +37,6 @@ import { RefusedHarm } from './checks/refused-harm.ts';
 import { noteSkippedMembers } from './checks/skipped-members.ts';
 import { StepSignals } from './checks/step-signals.ts';
 import { ClientEvidence } from './clients/client-evidence.ts';
-import type { InteractiveSession } from './live/interactive-session.ts';
-import type { ServedRunController } from './live/serving.ts';
-import type { RunOptions } from './options.ts';
 import {
   type FailureDraft,
   type FailureReason,
@@ -54,6 +51,7 @@ import { dispatchStep } from './steps/index.ts';
 import type { ArmedStep, StepContext } from './steps/step-context.ts';
 import { describeTimeLimit } from './steps/within.ts';
 import type { TimelineHost } from './timeline.ts';
+import type { TimelineHooks, TimelineMode } from './timeline-mode.ts';
 import { tracedMessage } from './traced-message.ts';
 import { FaultState } from './view/fault-state.ts';
 import { HolderWatcher } from './view/holders.ts';
@@ -69,7 +67,14 @@ const TYPING_VERBS: readonly Step['verb'][] = ['run', 'type', 'transcript'];
 /** Steps that may stop a daemon on purpose. They turn off the automatic restarts after `heal: everything`. */
 const DISRUPTIVE_VERBS: readonly Step['verb'][] = ['fault', ...TYPING_VERBS];
 
-type RunnerOptions = Pick<RunOptions, 'seed' | 'update' | 'keepStates' | 'keepOutages' | 'onStep'>;
+export interface TimelineOptions {
+  readonly seed: number;
+  /** If a transcript's expected output differs, report an update for the file instead of a failure. */
+  readonly update?: boolean;
+  readonly keepStates?: boolean;
+  readonly keepOutages?: boolean;
+  readonly onStep: (step: StepResult) => void;
+}
 
 export class TimelineRunner implements StepContext {
   readonly questions: ProbeWatcher;
@@ -90,8 +95,8 @@ export class TimelineRunner implements StepContext {
   readonly measures: Measures;
   readonly stepTracker = new StepTracker();
   readonly monitors: Monitor[] = [];
-  /** The faults that are still waiting for their trigger, by id. */
   readonly missedFaults = new Set<Step>();
+  /** The faults that are still waiting for their trigger, by id. */
   readonly armed = new Map<string, ArmedStep>();
   readonly steps: StepResult[] = [];
   failure: FailureDraft | undefined;
@@ -104,10 +109,7 @@ export class TimelineRunner implements StepContext {
   startedAt = 0;
   current: Text = '';
   currentAt: Span;
-  /** How late a step with `at` may begin, in microseconds. Set only in a run against real daemons. */
-  slack: number | undefined;
-  session: InteractiveSession | undefined;
-  serving: ServedRunController | undefined;
+  hooks: TimelineHooks = {};
   readonly worldSources: WorldSources;
   onLossAccepted: StepContext['onLossAccepted'] = () => {};
   private readonly refusedHarm: RefusedHarm;
@@ -119,7 +121,8 @@ export class TimelineRunner implements StepContext {
     readonly view: WorldView,
     readonly registry: Registry,
     readonly scenario: ScenarioModel,
-    private readonly options: RunnerOptions,
+    readonly mode: TimelineMode,
+    private readonly options: TimelineOptions,
   ) {
     this.currentAt = scenario.at;
     this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
@@ -182,22 +185,18 @@ export class TimelineRunner implements StepContext {
       const parts = [bindings, workloads, scenario.timeline, watchedChecks(scenario), eventually];
       const asking = this.followHolders(parts);
       if (asking) await asking;
-      this.supervisor.begin(this.slack !== undefined);
+      this.supervisor.begin();
       const idle = idleStep(scenario, this.uptimeUs);
       if (idle) await this.runStep(idle, { ...setup, path: `0.${scenario.setup.length + 1}` });
       this.startedAt = timeline.now;
-      this.serving?.notifyReady();
+      this.hooks.afterSetup?.();
       for (const binding of bindings) {
         at = binding.at;
         await this.bind([binding], names);
       }
       at = scenario.at;
       await this.workloads.start();
-      if (this.slack !== undefined) {
-        // Set the timeline's start only after the workloads are running, because real clients take seconds to start.
-        this.startedAt = timeline.now;
-        this.workloads.countFromNow();
-      }
+      this.hooks.afterWorkloadsStart?.();
       const monitor = new Monitor(this, scenario, names);
       this.monitors.push(monitor);
       await this.runSteps(scenario.timeline, { names, path: '', depth: 0, setup: false });
@@ -208,24 +207,25 @@ export class TimelineRunner implements StepContext {
     timeline.end();
   }
 
-  /** The one end of a timeline. A served run goes on after it, and so do its watches. */
+  /** The one end of a timeline. If the run goes on after it, so does its monitor. */
   private async finish(monitor: Monitor): Promise<void> {
-    if (!this.serving) await monitor.close();
+    const { endsWithTimeline } = this.mode;
+    if (endsWithTimeline) await monitor.close();
     failOnUntriggeredFault(this);
     if (this.failure) return;
-    await this.workloads.stop(!this.serving);
-    if (!this.serving) monitor.closeMeasures();
+    await this.workloads.stop(endsWithTimeline);
+    if (endsWithTimeline) monitor.closeMeasures();
     this.effects.allEnded();
     if (this.failure) return;
     noteMissedStep(this);
     await checkEventually(this);
-    if (!this.serving) this.shutdowns.noteThoseToCome();
+    if (endsWithTimeline) this.shutdowns.noteThoseToCome();
     if (this.scenario.awaitsJobs) await this.jobHarm.awaitJobs();
-    else if (!this.serving && (!this.scenario.fails || this.knownFailure))
+    else if (endsWithTimeline && (!this.scenario.fails || this.knownFailure))
       this.jobHarm.noteRunningJobs();
     this.workloads.noteErrors();
     this.workloads.noteUncheckedUnknowns();
-    await this.serving?.runUntilStopped();
+    await this.hooks.afterFinalChecks?.();
   }
 
   async runSteps(steps: readonly Step[], scope: StepScope): Promise<void> {
@@ -234,12 +234,12 @@ export class TimelineRunner implements StepContext {
     let count = 0;
     const nextPath = () => `${prefix}${++count}`;
     for (const [at, step] of steps.entries()) {
-      await this.session?.before(step, scope, nextPath, `${prefix}${at + 1}`);
+      await this.hooks.beforeStep?.(step, scope, nextPath, `${prefix}${at + 1}`);
       const position = { steps, index: at, outer: scope.position };
       await this.runStep(step, { ...scope, position, path: nextPath() });
     }
     this.signals.closeAll(steps);
-    if (scope.path === '') await this.session?.atEnd(scope, nextPath);
+    if (scope.path === '') await this.hooks.afterLastStep?.(scope, nextPath);
   }
 
   async runStep(step: Step, scope: StepScope): Promise<StepOutcome> {
@@ -252,12 +252,11 @@ export class TimelineRunner implements StepContext {
     this.current = translatableTitle(step);
     if (!scope.setup) this.currentAt = step.at;
     const started = timeline.now;
-    this.session?.begins(step, scope);
+    this.hooks.onStepBegin?.(step, scope);
     timeline.lane.cause = undefined;
     timeline.lane.emit('timeline/step', { path: scope.path, title: step.title });
     this.stepTracker.begins(scope.path, step);
-    // On real hosts every check has a `within`, for slack.
-    if (this.slack === undefined) this.emptyChecks.begins(step, scope);
+    if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
     if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
       this.supervisor.keepRunning(false);
     const isTyping = TYPING_VERBS.includes(step.verb);
@@ -271,7 +270,7 @@ export class TimelineRunner implements StepContext {
     } catch (error) {
       if (error instanceof StepFailure) outcome = { commands: error.commands };
       this.report(step, scope, started, outcome, false);
-      if (error instanceof Error) await this.session?.atFailure(step, scope, error);
+      if (error instanceof Error) await this.hooks.onStepFailure?.(step, scope, error);
       const remark = describeTimeLimit(step, scope.names);
       if (!scope.byHand) this.failed(error, step.at, scope.path, remark);
       throw error;
@@ -371,7 +370,7 @@ export class TimelineRunner implements StepContext {
 
   private async waitUntil(step: Step, moment: number): Promise<void> {
     const time = this.startedAt + moment;
-    if (time + (this.slack ?? 0) < this.timeline.now) {
+    if (time + this.mode.slackUs < this.timeline.now) {
       const elapsed = `${((this.timeline.now - this.startedAt) / 1e6).toFixed(3)} s`;
       const message = msg`[already-past-since] \`at\` is already past: it is ${elapsed} since the start`;
       throw new StepFailure(message, { at: step.at });

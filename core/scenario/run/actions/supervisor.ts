@@ -65,11 +65,10 @@ export class Supervisor {
   ) {}
 
   /** Starts supervising. Called once the cluster has started, so that nothing is restarted during the setup. */
-  begin(isReal: boolean): void {
-    const { timeline, scenario } = this.context;
+  begin(): void {
+    const { timeline, scenario, mode } = this.context;
     this.systemd = scenario.cluster.systemd;
-    // Ignore `restart-times` in a run against real daemons, whose startup time cannot be controlled.
-    const times = isReal ? {} : (scenario.cluster.restartTimes ?? {});
+    const times = mode.appliesRestartTimes ? (scenario.cluster.restartTimes ?? {}) : {};
     for (const [program, time] of Object.entries(times)) {
       for (const { name } of scenario.cluster.hosts)
         timeline.send(name, { verb: 'startup', program, ...time });

@@ -156,8 +156,8 @@ export class StepSignals {
  * The limit of a `wait` without `within`. Some events take hours, so it may use the rest of the run, but then fails
  * as a step. With less than an hour left, the limit of the run is to blame, and comes first.
  */
-export function longestWait({ timeline, scenario, serving, uptimeUs }: RunContext) {
-  if (serving) return { min: 0, max: Number.POSITIVE_INFINITY };
+export function longestWait({ timeline, scenario, mode, uptimeUs }: RunContext) {
+  if (!mode.endsWithTimeline) return { min: 0, max: Number.POSITIVE_INFINITY };
   const leftUs = scenario.cluster.limits.time + uptimeUs - timeline.now;
   return { min: 0, max: Math.max(PATIENCE_US, Math.floor(leftUs / SECOND - 1) * SECOND) };
 }

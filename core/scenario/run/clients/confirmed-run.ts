@@ -4,7 +4,12 @@ import { msg } from '../../../errors/message.ts';
 import type { ScenarioModel } from '../../model.ts';
 import type { StepResult, VacuousCheck } from '../../result.ts';
 import { CheckNotes } from '../checks/notes.ts';
-import { type SimulationOptions, type SimulationResult, simulate } from '../simulate.ts';
+import {
+  type SimulationOptions,
+  type SimulationResult,
+  selectMode,
+  simulate,
+} from '../simulate.ts';
 import type { ClientChange, ClientEvidence } from './client-evidence.ts';
 import { type ClientOutcome, ClientTrial } from './client-trial.ts';
 import { Confirmation, momentBudget, type Unconfirmed } from './confirmation.ts';
@@ -16,7 +21,7 @@ export async function simulateConfirmed(
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<SimulationResult> {
-  if (options.outside || options.client || options.realTime) return simulateLive(scenario, options);
+  if (!selectMode(options).isReplayable) return simulateLive(scenario, options);
   const startedAt = performance.now();
   const confirmation: Confirmation = new Confirmation((atUs) =>
     tryClients(scenario, options, confirmation.changes, atUs),

@@ -194,14 +194,14 @@ function failedChild({ scenario, registry }: TimelineRunner, reader: TraceReader
 
 /** Selects the logs to quote: a daemon that exited with an error, else the stuck daemons, else all daemons. */
 function relevantLogs(
-  { scenario, steps, serving }: TimelineRunner,
+  { scenario, steps, mode }: TimelineRunner,
   { kind, step, exit }: FailureDraft,
   diagnosis: Diagnosis | undefined,
   history: TraceIndex,
 ): LogSource[] {
   const [spinning] = LIVELOCK_KINDS.includes(kind) ? (diagnosis?.parts[0]?.events ?? []) : [];
   if (spinning) return [{ ...history.actorOf(spinning), since: 0 }];
-  if (exit !== 1 || serving || kind === 'sometimes' || kind === 'fault') return [];
+  if (exit !== 1 || !mode.endsWithTimeline || kind === 'sometimes' || kind === 'fault') return [];
   const ended = diagnosis?.parts
     .flatMap(({ events }) => events)
     .find((record) => history.exitedWithError(record));

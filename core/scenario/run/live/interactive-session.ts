@@ -18,6 +18,7 @@ import { CheckRun } from '../checks/check-run.ts';
 import { checkGoal } from '../checks/final-checks.ts';
 import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
+import type { NextPath } from '../timeline-mode.ts';
 import type { TraceReader } from '../trace-reader.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { WatchedProbe } from '../view/probe-watcher.ts';
@@ -30,8 +31,6 @@ import type {
   StepRef,
 } from './interactive-client.ts';
 import { RunInspector } from './run-inspector.ts';
-
-export type NextPath = () => string;
 
 const MAX_ERROR_CHARS = 50_000;
 

@@ -88,10 +88,6 @@ export class ServedRunController {
     );
   }
 
-  notifyReady(): void {
-    this.live?.onReady(this.context.timeline.now);
-  }
-
   /** Marks the timeline as finished and never resolves. From now on, only {@link input} can end the run. */
   runUntilStopped(): Promise<never> {
     this.isTimelineOver = true;

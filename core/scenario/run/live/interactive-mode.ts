@@ -1,0 +1,25 @@
+/** The mode of a run that a client, such as a shell, can pause and type steps into. */
+
+import type { InteractiveClient } from './interactive-client.ts';
+import { InteractiveSession } from './interactive-session.ts';
+import type { RunMode } from './run-mode.ts';
+
+/** Adds breakpoints to another mode. */
+export function interactiveMode(base: RunMode, client: InteractiveClient): RunMode {
+  return {
+    ...base,
+    isReplayable: false,
+    attach(run) {
+      const { runner, coordinator, executor } = run;
+      const readTrace = () => run.readTrace((wants) => coordinator.visibleRecords(wants));
+      const session = new InteractiveSession(runner, client, readTrace, executor);
+      return {
+        ...base.attach(run),
+        beforeStep: (step, scope, nextPath, path) => session.before(step, scope, nextPath, path),
+        onStepBegin: (step, scope) => session.begins(step, scope),
+        onStepFailure: (step, scope, error) => session.atFailure(step, scope, error),
+        afterLastStep: (scope, nextPath) => session.atEnd(scope, nextPath),
+      };
+    },
+  };
+}
