@@ -4,12 +4,10 @@ import { messageAt } from '../errors/message.ts';
 import { warning } from '../plugin/values/problem.ts';
 import type { ScenarioModel } from './model.ts';
 import type { ScenarioResult } from './result.ts';
+import { JOB_RUNNING, LONGEST_JOB_SLEEP_US } from './run/checks/job-harm.ts';
 import { noteKey, toNote } from './strict.ts';
 
 export const HARM_PENDING = 'check/harm-pending';
-export const JOB_RUNNING = 'check/job-running';
-/** The second run waits at most this long for a sleeping job. */
-export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
 
 /** Replaces the notes about running jobs: with one about their harm, or with none if they are harmless. */
 export async function withPendingJobsVerified(

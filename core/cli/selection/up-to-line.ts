@@ -6,7 +6,7 @@
 import { QuorateError } from '../../errors/quorate-error.ts';
 import type { Truncation } from '../../pool/planned-run.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
-import { JOB_RUNNING } from '../../scenario/pending-jobs.ts';
+import { JOB_RUNNING } from '../../scenario/run/checks/job-harm.ts';
 
 export interface TruncatedScenario {
   readonly scenario: ScenarioModel;

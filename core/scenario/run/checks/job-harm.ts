@@ -5,7 +5,6 @@ import { EVENT_KIND } from '../../../machine/kinds.ts';
 import { formatDuration } from '../../../plugin/values/duration.ts';
 import type { Span } from '../../../plugin/values/source.ts';
 import type { Step } from '../../model.ts';
-import { JOB_RUNNING, LONGEST_JOB_SLEEP_US } from '../../pending-jobs.ts';
 import { SHUTDOWN_ASKED } from '../actions/shutdowns.ts';
 import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
@@ -15,6 +14,9 @@ import { GOALS_PATH } from './final-checks.ts';
 import { Monitor } from './monitor.ts';
 import { isAction } from './step-order.ts';
 
+export const JOB_RUNNING = 'check/job-running';
+/** The second run waits at most this long for a sleeping job. */
+export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
 /** A job that keeps working for this long without harm, such as a polling loop, counts as harmless. */
 const WATCH_US = 16 * 60 * 1_000_000;
 /** How long the last command of a job may need to take effect, as when a daemon handles SIGTERM. */
