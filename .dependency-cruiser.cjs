@@ -1,52 +1,57 @@
 /** Which file may import which: see the layers in docs/contributing/architecture.md. */
 
-/** Folders of core, from the lowest layer to the highest. */
+/** From the lowest layer to the highest. Directories of one layer do not import each other. */
 const LAYERS = [
-  'errors|input|util',
-  'kernel|output',
-  'machine',
-  'executor|java|http',
-  'zookeeper|formats',
-  'plugin',
-  'scenario',
-  'import|real|reduce',
-  'report',
-  'pool|serve',
-  'trials|experiment|changes',
-  'assess|explore|interactive',
-  'play|rehearse',
-  'cli',
+  ['core/base'],
+  ['core/simulator'],
+  ['core/workers', 'core/stdlib'],
+  ['core/zookeeper'],
+  ['core/plugin'],
+  ['core/scenario'],
+  ['core/timeline'],
+  ['core/diagnosis', 'core/redaction'],
+  ['core/report'],
+  ['core/runner'],
+  ['features/import', 'features/real', 'features/serve', 'features/why'],
+  ['features/trials'],
+  ['features/changes'],
+  ['features/assess', 'features/explore', 'features/rehearse', 'features/interactive'],
+  ['features/test-api'],
+  ['cli'],
 ];
 
-const upwards = LAYERS.slice(0, -1).map((layer, number) => ({
-  name: `layer-${number}-imports-upwards`,
-  comment: 'A file imports only its own layer and lower ones.',
-  from: { path: `^core/(${layer})/` },
-  to: { path: `^core/(${LAYERS.slice(number + 1).join('|')})/` },
+const inAnyOf = (directories) => `^(${directories.join('|')})/`;
+const SOURCE = inAnyOf(['core', 'features', 'cli', 'plugins', 'ui']);
+
+const downwards = LAYERS.slice(0, -1).map((layer, number) => ({
+  name: `layer-${number}-imports-only-lower-layers`,
+  from: { path: inAnyOf(layer) },
+  to: { path: inAnyOf(LAYERS.slice(number).flat()), pathNot: '^$1/' },
 }));
 
 const rules = [
-  ...upwards,
+  ...downwards,
   {
-    name: 'commands-share-only-trials',
-    from: { path: '^core/(assess|explore|rehearse)/' },
-    to: { path: '^core/(assess|explore|rehearse)/', pathNot: '^core/$1/' },
+    name: 'core-knows-no-feature',
+    comment: 'This also holds for a new directory that has no layer yet.',
+    from: { path: '^core/' },
+    to: { path: '^features/' },
   },
   {
     name: 'nothing-imports-the-command-line',
-    from: { path: '^(core|plugins|ui)/', pathNot: '^core/cli/' },
-    to: { path: '^core/cli/' },
+    from: { path: SOURCE, pathNot: '^cli/' },
+    to: { path: '^cli/' },
   },
   {
     name: 'no-circles',
     comment: 'Not even imports of types go round in a circle.',
-    from: { path: '^(core|plugins|ui)/' },
+    from: { path: SOURCE },
     to: { circular: true },
   },
   {
     name: 'core-imports-no-plugin',
     comment: 'Core loads plugins by name.',
-    from: { path: '^core/' },
+    from: { path: '^(core|features|cli)/' },
     to: { path: '^plugins/' },
   },
   {
@@ -54,11 +59,11 @@ const rules = [
     comment: 'A plugin imports the public modules of core, and the api.ts of other plugins.',
     from: { path: '^plugins/([^/]+)/' },
     to: {
-      path: '^(core|plugins)/',
+      path: '^(core|features|cli|plugins)/',
       pathNot: [
         '^core/plugin/(index|internal|zookeeper|kerberos|real)\\.ts$',
         // Shared with the built-in plugins only.
-        '^core/(java|http)/index\\.ts$',
+        '^core/stdlib/(java|http)/index\\.ts$',
         '^plugins/[^/]+/(api|public/index)\\.ts$',
         '^core/plugin/guest\\.ts$',
         '^plugins/$1/',
@@ -74,18 +79,18 @@ const rules = [
   },
   {
     name: 'only-pages-import-pages',
-    from: { path: '^(core|plugins)/' },
+    from: { path: '^(core|features|cli|plugins)/' },
     to: { path: '^ui/' },
   },
   {
     name: 'only-tests-import-tests',
-    from: { path: '^(core|plugins|ui)/' },
+    from: { path: SOURCE },
     to: { path: '^(test|tools|bench)/' },
   },
   {
     name: 'threads-start-fast',
     comment: 'What runs in threads loads neither the YAML parser nor the command line.',
-    from: { path: '^core/(kernel|machine|executor|zookeeper|scenario/run)/|^core/pool/run-worker' },
+    from: { path: '^core/(simulator|workers|zookeeper|timeline|diagnosis|runner)/' },
     to: { path: 'node_modules/(yaml|commander|tinyglobby|jiti)/' },
   },
   { name: 'nothing-unresolved', from: {}, to: { couldNotResolve: true } },

@@ -6,14 +6,22 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
-import { SHORT_RUN_FLAGS } from './core/executor/short-runs.ts';
+import { SHORT_RUN_FLAGS } from './core/workers/short-runs.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
 
 const LONG = 'test/**/*.long.test.ts';
 
-const ENTRY =
-  /^(?:\.\.\/)+(core\/(?:(?:play|import)\/index|plugin\/(?:index|zookeeper)|real\/compare\/compare|scenario\/(?:load-scenarios|run\/run)))\.ts$/;
+const BUILT_ENTRIES = [
+  'core/plugin/index',
+  'core/plugin/zookeeper',
+  'core/runner/run',
+  'core/scenario/load-scenarios',
+  'features/import/index',
+  'features/real/compare/compare',
+  'features/test-api/index',
+];
+const ENTRY = new RegExp(`^(?:\\.\\./)+(${BUILT_ENTRIES.join('|')})\\.ts$`);
 
 /**
  * Tests run scenarios with the code in `dist`, which loads faster than the sources. Tests of
@@ -24,7 +32,7 @@ const built: Plugin = {
   enforce: 'pre',
   resolveId(name, importer = '') {
     const isTest =
-      /\/(test|tools)\//.test(importer) && !importer.includes('/test/core/scenario/check/');
+      /\/(test|tools)\//.test(importer) && !importer.includes('/test/core/scenario/validate/');
     const entry = isTest ? ENTRY.exec(name)?.[1] : undefined;
     return entry && resolve(`dist/${entry}.js`);
   },
@@ -34,7 +42,7 @@ const built: Plugin = {
 const isCoverage = process.argv.includes('--coverage');
 
 /** Node imports the sources itself: through Vitest, each use of an imported name would call a getter. */
-const SOURCES = new RegExp(`${resolve().replace(/\W/g, '.')}/(core|plugins)/.*\\.ts$`);
+const SOURCES = new RegExp(`${resolve().replace(/\W/g, '.')}/(core|features|cli|plugins)/.*\\.ts$`);
 
 export default defineConfig({
   plugins: isCoverage ? [] : [built],
@@ -46,7 +54,7 @@ export default defineConfig({
     globalSetup: ['test/support/build.ts'],
     ...(process.env.FORBID_SKIPS && { reporters: ['default', new NoSkips()] }),
     coverage: {
-      include: ['{core,plugins,ui}/**/*.ts'],
+      include: ['{core,features,cli,plugins,ui}/**/*.ts'],
       exclude: ['**/*_pb.ts'],
       reporter: ['text-summary', 'html', 'json-summary'],
       reportOnFailure: true,

@@ -1,7 +1,7 @@
 /** The wall time of one failover of each system, simulated and on the real software, from `quorate compare`. */
 
 import { spawnSync } from 'node:child_process';
-import type { Comparison } from '../core/cli/commands/compare/comparison.ts';
+import type { Comparison } from '../cli/commands/compare/comparison.ts';
 import type { TimesBeside } from './beside-turmoil.ts';
 import { CLI, SOURCES } from './places.ts';
 

@@ -80,7 +80,7 @@ async function compareWithBuild(dist: string): Promise<void> {
     process.stdout.write(`${`${ratio.toFixed(2)}x`.padStart(29)} in this build: ${name}\n`);
   if (!new RegExp(only ?? '').test('assess')) return;
   const [before, after, table] = [
-    await timeAssess(0, resolve(dist, 'core/cli/main.js')),
+    await timeAssess(0, resolve(dist, 'cli/main.js')),
     await timeAssess(0),
     await timeAssess(0, CLI, ['--no-advice']),
   ];

@@ -3,8 +3,8 @@
  * through. `mesh.rs` is the same program on turmoil. Arguments: hosts, virtual seconds.
  */
 
-import { SECOND } from '../core/kernel/time.ts';
-import type { Connection, Program, System } from '../core/machine/system.ts';
+import type { Connection, Program, System } from '../core/simulator/host/system.ts';
+import { SECOND } from '../core/simulator/kernel/time.ts';
 import { playStage, start } from './stage.ts';
 
 const PORT = 7000;

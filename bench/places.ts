@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { compiledModule } from '../core/executor/compiled.ts';
+import { compiledModule } from '../core/workers/compiled.ts';
 
 export const BUILD = fileURLToPath(compiledModule(''));
-export const CLI = join(BUILD, 'core/cli/main.js');
+export const CLI = join(BUILD, 'cli/main.js');
 export const SOURCES = join(BUILD, '..');

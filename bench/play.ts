@@ -3,11 +3,11 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ProgressBoard } from '../core/executor/watch.ts';
+import { runScenario } from '../core/runner/run.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../core/scenario/result.ts';
-import { runScenario } from '../core/scenario/run/run.ts';
+import { ProgressBoard } from '../core/workers/progress-board.ts';
 import { SOURCES } from './places.ts';
 
 export type ExecutorName = 'inline' | 'threads';

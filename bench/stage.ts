@@ -1,13 +1,13 @@
 /** Runs programs on bare hosts in this thread, without a scenario, to measure the simulator alone. */
 
 import { performance } from 'node:perf_hooks';
-import { InlineExecutor } from '../core/executor/inline.ts';
-import { Coordinator } from '../core/kernel/coordinator.ts';
-import { errorOfFailedEvent, FAILED_EVENT } from '../core/kernel/failure.ts';
-import type { FileTree } from '../core/machine/image.ts';
-import { Machine } from '../core/machine/machine.ts';
-import type { Program } from '../core/machine/system.ts';
-import { TimelineHost } from '../core/scenario/run/timeline.ts';
+import type { FileTree } from '../core/simulator/host/image.ts';
+import { Machine } from '../core/simulator/host/machine.ts';
+import type { Program } from '../core/simulator/host/system.ts';
+import { Coordinator } from '../core/simulator/kernel/coordinator.ts';
+import { errorOfFailedEvent, FAILED_EVENT } from '../core/simulator/kernel/failure.ts';
+import { TimelineHost } from '../core/timeline/timeline.ts';
+import { InlineExecutor } from '../core/workers/inline.ts';
 
 const LOOKAHEAD = 500;
 

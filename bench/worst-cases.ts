@@ -5,15 +5,15 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import type { Assessment, Row } from '../core/assess/assessment.ts';
-import { cellField } from '../core/assess/report/grid.ts';
-import { faultTimeMs } from '../core/assess/rows/outcome.ts';
-import { RunPool } from '../core/pool/run-pool.ts';
-import { measuresOf } from '../core/trials/readings.ts';
-import { TrialRunner } from '../core/trials/runner.ts';
-import { durationOf } from '../core/trials/scenario.ts';
-import { listServices } from '../core/trials/services.ts';
-import { firstValidCluster } from '../core/trials/target.ts';
+import { RunPool } from '../core/runner/pool/run-pool.ts';
+import type { Assessment, Row } from '../features/assess/assessment.ts';
+import { cellField } from '../features/assess/report/grid.ts';
+import { faultTimeMs } from '../features/assess/rows/outcome.ts';
+import { measuresOf } from '../features/trials/readings.ts';
+import { TrialRunner } from '../features/trials/runner.ts';
+import { durationOf } from '../features/trials/scenario.ts';
+import { listServices } from '../features/trials/services.ts';
+import { firstValidCluster } from '../features/trials/target.ts';
 import { CLI } from './places.ts';
 
 /** A run exceeds a cell if it is longer by this factor, and by more than the pause between two operations. */

@@ -1,7 +1,7 @@
 /** Measures ZooKeeper's write throughput inline, with 100 requests in flight. */
 
-import type { Program } from '../core/machine/system.ts';
 import { connect } from '../core/plugin/zookeeper.ts';
+import type { Program } from '../core/simulator/host/system.ts';
 import { quorumPeerMain } from '../plugins/zookeeper/quorum-peer-main.ts';
 import { playStage, start } from './stage.ts';
 

@@ -9,4 +9,4 @@ if (existsSync(build)) {
   const { buildIfChanged, CODE } = await import(build.href);
   buildIfChanged(CODE);
 }
-await import('../dist/core/cli/main.js');
+await import('../dist/cli/main.js');

@@ -7,9 +7,9 @@ import { join, posix, resolve, win32 } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { globSync } from 'tinyglobby';
 import { expect, onTestFinished, test } from 'vitest';
-import { retryWhileLocked } from '../core/output/write-file.ts';
-import { play } from '../core/play/index.ts';
-import { displayPath, isPath, relativeReference } from '../core/util/paths.ts';
+import { retryWhileLocked } from '../core/base/output/write-file.ts';
+import { displayPath, isPath, relativeReference } from '../core/base/util/paths.ts';
+import { play } from '../features/test-api/index.ts';
 
 function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorate 中文 #'));

@@ -6,10 +6,10 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
-import { ERRORS } from '../core/errors/table.ts';
+import { ERRORS } from '../core/base/errors/table.ts';
 
 const SOURCES = globSync([
-  'core/**/*.ts',
+  '{core,features,cli}/**/*.ts',
   'plugins/**/*.ts',
   'ui/**/*.{ts,tsx}',
   'tools/**/*.ts',
@@ -18,7 +18,7 @@ const SOURCES = globSync([
 ]).sort();
 
 /** Rooms whose code runs inside a host: everything real is out of reach there. */
-const SIMULATED = /^(core\/(kernel|machine|java|http|zookeeper|formats)|plugins)\//;
+const SIMULATED = /^(core\/(simulator|stdlib|zookeeper)|plugins)\//;
 
 interface Ban {
   readonly what: string;
@@ -91,7 +91,7 @@ describe('the error table', () => {
   const codes = Object.keys(ERRORS);
 
   test('has no code that nothing raises', () => {
-    const code = SOURCES.filter((file) => !file.startsWith('core/errors/'))
+    const code = SOURCES.filter((file) => !file.startsWith('core/base/errors/'))
       .map(textOf)
       .join('\n');
     expect(codes.filter((candidate) => !code.includes(`'${candidate}'`))).toEqual([]);

@@ -32,9 +32,9 @@ jobs:
       - uses: actions/setup-node@v7
         with: { node-version: 26.15.1, cache: npm }
       - run: npm ci
-      - run: npx vitest run --project short test/systems.test.ts test/core/kernel
-      - run: node --test test/core/play/node-test.mjs
-      - run: node dist/core/cli/main.js run "clusters/*/lab.yaml" --reporter pretty --reporter json=reports/${{ matrix.os }}.json --reporter html=report.html
+      - run: npx vitest run --project short test/systems.test.ts test/core/simulator/kernel
+      - run: node --test test/features/test-api/node-test.mjs
+      - run: node dist/cli/main.js run "clusters/*/lab.yaml" --reporter pretty --reporter json=reports/${{ matrix.os }}.json --reporter html=report.html
       - uses: actions/upload-artifact@v7
         with: { name: "report-${{ matrix.os }}", path: reports }
 
@@ -50,4 +50,4 @@ jobs:
       - uses: actions/download-artifact@v8
         with: { path: reports, pattern: "report-*", merge-multiple: true }
       # Fails if one scenario and seed has two different traces.
-      - run: node dist/core/cli/main.js merge-reports reports
+      - run: node dist/cli/main.js merge-reports reports

@@ -1,7 +1,7 @@
 /** A cluster before it runs: its hosts, their configuration files and roles. */
 
-import type { Release } from '../machine/release.ts';
-import { getOrCreate, memoize } from '../util/maps.ts';
+import { getOrCreate, memoize } from '../base/util/maps.ts';
+import type { Release } from '../simulator/host/release.ts';
 
 /** Maps each configuration file name to the keys that the cluster file sets explicitly, on any host. */
 export type WrittenKeys = Readonly<Record<string, readonly string[]>>;

@@ -3,30 +3,30 @@
  * are not public, because each of them can break determinism.
  */
 
-import { DiskAccess } from '../machine/disk/access.ts';
-import type { Inode, OpenNode } from '../machine/disk/device.ts';
-import type { Host } from '../machine/host.ts';
-import type { DatagramSocket, Datagrams } from '../machine/network/datagrams.ts';
-import type { Socket } from '../machine/network/socket.ts';
-import type { Process } from '../machine/process.ts';
-import type { ProcessSystem } from '../machine/process-system.ts';
-import type { Connection, System } from '../machine/system.ts';
+import { DiskAccess } from '../simulator/host/disk/access.ts';
+import type { Inode, OpenNode } from '../simulator/host/disk/device.ts';
+import type { Host } from '../simulator/host/host.ts';
+import type { DatagramSocket, Datagrams } from '../simulator/host/network/datagrams.ts';
+import type { Socket } from '../simulator/host/network/socket.ts';
+import type { Process } from '../simulator/host/process.ts';
+import type { ProcessSystem } from '../simulator/host/process-system.ts';
+import type { Connection, System } from '../simulator/host/system.ts';
 
-export { withoutTraps } from '../executor/traps.ts';
-export type { Inode, OpenNode } from '../machine/disk/device.ts';
-export { loginEnvironment } from '../machine/host.ts';
+export { localizeTemporal } from '../base/util/temporal-locale.ts';
+export type { Inode, OpenNode } from '../simulator/host/disk/device.ts';
+export { loginEnvironment } from '../simulator/host/host.ts';
 export {
   type Datagram,
   type DatagramSocket,
   type Endpoint,
   isBroadcast,
   RECEIVE_BUFFER_BYTES,
-} from '../machine/network/datagrams.ts';
-export { localizeTemporal } from '../util/temporal-locale.ts';
-export { testMatcher } from './checks/match.ts';
+} from '../simulator/host/network/datagrams.ts';
+export { withoutTraps } from '../workers/traps.ts';
 export type * from './declarations/programs.ts';
 export { loadModel } from './history/load-model.ts';
 export { HttpError, request } from './http.ts';
+export { testMatcher } from './matchers/match.ts';
 export { expandPlaceholders } from './values/placeholders.ts';
 
 export class GuestSystem {

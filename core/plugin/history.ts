@@ -1,6 +1,6 @@
 /** `quorate/plugin/history`: checks whether a history of operations is linearizable. */
 
-import { groupBy } from '../util/lists.ts';
+import { groupBy } from '../base/util/lists.ts';
 import { type Counterexample, findCounterexample } from './history/counterexample.ts';
 import { findMissingEvidence } from './history/evidence.ts';
 import type { HistoryOperation, Model } from './history/model.ts';

@@ -1,15 +1,15 @@
 /** `quorate/plugin/http`: an HTTP server and client for programs on simulated hosts. */
 
-import { msg } from '../errors/message.ts';
-import { exchange, HttpFailure, hostHeader } from '../http/client.ts';
+import { msg } from '../base/errors/message.ts';
+import type { RemoteCall } from '../simulator/host/system.ts';
+import { type Listener, ProgramError, type System } from '../simulator/host/system.ts';
+import { exchange, HttpFailure, hostHeader } from '../stdlib/http/client.ts';
 import {
   type HttpResponse,
   type HttpRequest as Received,
   serveHttp as serve,
   urlDecoded,
-} from '../http/server.ts';
-import type { RemoteCall } from '../machine/system.ts';
-import { type Listener, ProgramError, type System } from '../machine/system.ts';
+} from '../stdlib/http/server.ts';
 
 /** The headers and body of a received request or response. */
 export interface Content {

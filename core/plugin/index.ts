@@ -20,18 +20,15 @@ import type {
 } from './declarations/typed.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './declarations/workload.ts';
 
-export type { SizeLimit } from '../errors/limits.ts';
-export type { IncludeReader, XmlProperty } from '../formats/hadoop-xml.ts';
-export { type HttpMessage, MessageReader, writeMessage } from '../http/message.ts';
-export { JavaException } from '../java/exception.ts';
-export type { PlainValue } from '../kernel/codec.ts';
-export { formatTime } from '../machine/calendar.ts';
-export type { Caveat } from '../machine/caveat.ts';
-export type { Shown } from '../machine/diagram.ts';
-export type { DiskFault } from '../machine/disk/device.ts';
-export { type FileContent, type FileTree, programHeader } from '../machine/image.ts';
-export type { LinkRule } from '../machine/network/links.ts';
-export type { Peer, Published } from '../machine/published.ts';
+export type { SizeLimit } from '../base/errors/limits.ts';
+export type { Truth } from '../base/util/truth.ts';
+export { formatTime } from '../simulator/host/calendar.ts';
+export type { Caveat } from '../simulator/host/caveat.ts';
+export type { Shown } from '../simulator/host/diagram.ts';
+export type { DiskFault } from '../simulator/host/disk/device.ts';
+export { type FileContent, type FileTree, programHeader } from '../simulator/host/image.ts';
+export type { LinkRule } from '../simulator/host/network/links.ts';
+export type { Peer, Published } from '../simulator/host/published.ts';
 export type {
   Child,
   Clock,
@@ -62,16 +59,13 @@ export type {
   Timer,
   TraceValue,
   TypedLine,
-} from '../machine/system.ts';
-export { ERRNO_TEXT, ProgramError, SystemError } from '../machine/system.ts';
-export { readTicket, type Ticket, ticketPath } from '../machine/ticket-cache.ts';
-export type { Truth } from '../util/truth.ts';
-export type { Holder } from './checks/holder.ts';
-export { describeMatcher, textOf } from './checks/match.ts';
-export type { Matcher } from './checks/matcher.ts';
-export { describeMeasure, type MeasureUnit, type MeasureValue } from './checks/measurement.ts';
-export type { RoleGroup } from './checks/observed.ts';
-export { describeSelector, type Selector } from './checks/selector.ts';
+} from '../simulator/host/system.ts';
+export { ERRNO_TEXT, ProgramError, SystemError } from '../simulator/host/system.ts';
+export { readTicket, type Ticket, ticketPath } from '../simulator/host/ticket-cache.ts';
+export type { PlainValue } from '../simulator/kernel/codec.ts';
+export type { IncludeReader, XmlProperty } from '../stdlib/formats/hadoop-xml.ts';
+export { type HttpMessage, MessageReader, writeMessage } from '../stdlib/http/message.ts';
+export { JavaException } from '../stdlib/java/exception.ts';
 export type * from './declarations/define.ts';
 export type { EventHints } from './declarations/event-hints.ts';
 export type * from './declarations/typed.ts';
@@ -84,6 +78,12 @@ export type {
   WorkloadDefinition,
 } from './declarations/workload.ts';
 export type * from './keys/key-facts.ts';
+export type { Holder } from './matchers/holder.ts';
+export { describeMatcher, textOf } from './matchers/match.ts';
+export type { Matcher } from './matchers/matcher.ts';
+export { describeMeasure, type MeasureUnit, type MeasureValue } from './matchers/measurement.ts';
+export type { RoleGroup } from './matchers/observed.ts';
+export { describeSelector, type Selector } from './matchers/selector.ts';
 // Types that the declaration files of a plugin package refer to.
 export type * from './values/scalars.ts';
 export type * from './values/type.ts';
@@ -94,32 +94,32 @@ export { type Form, t } from './values/types.ts';
 export {
   /** @deprecated */ pastLimit,
   /** @deprecated */ SIZE_LIMITS,
-} from '../errors/limits.ts';
-export {
-  /** @deprecated */ readHadoopXml,
-  /** @deprecated */ writeHadoopXml,
-} from '../formats/hadoop-xml.ts';
-export {
-  /** @deprecated */ remembered,
-} from '../formats/remembered.ts';
-export {
-  /** @deprecated */ encodeMessage,
-} from '../http/message.ts';
-export {
-  /** @deprecated */ Decoder,
-  /** @deprecated */ Encoder,
-} from '../kernel/codec.ts';
+} from '../base/errors/limits.ts';
 export {
   /** @deprecated */ javaProperties,
   /** @deprecated */ ownProperties,
-} from '../machine/java-properties.ts';
+} from '../simulator/host/java-properties.ts';
 export {
-  /** @deprecated */ Absence,
-} from './checks/absence.ts';
+  /** @deprecated */ Decoder,
+  /** @deprecated */ Encoder,
+} from '../simulator/kernel/codec.ts';
+export {
+  /** @deprecated */ readHadoopXml,
+  /** @deprecated */ writeHadoopXml,
+} from '../stdlib/formats/hadoop-xml.ts';
+export {
+  /** @deprecated */ remembered,
+} from '../stdlib/formats/remembered.ts';
+export {
+  /** @deprecated */ encodeMessage,
+} from '../stdlib/http/message.ts';
 export {
   /** @deprecated */ isNamed,
   /** @deprecated */ namesOf,
 } from './cluster-plan.ts';
+export {
+  /** @deprecated */ Absence,
+} from './matchers/absence.ts';
 export {
   /** @deprecated */ nearest as nearestName,
 } from './values/names.ts';
@@ -176,8 +176,8 @@ export function defineMeasure<S>(measure: MeasureDefinition<S>): MeasureDefiniti
 export function defineInvariant<S>(invariant: InvariantDefinition<S>): InvariantDefinition<S> {
   return invariant;
 }
-export type { CallFault } from '../machine/call-faults.ts';
-export type { CallOrigin, RemoteCall } from '../machine/system.ts';
-export type { RedundancyDefinition, RunningSystem, WritesDefinition } from './checks/world.ts';
+export type { CallFault } from '../simulator/host/call-faults.ts';
+export type { CallOrigin, RemoteCall } from '../simulator/host/system.ts';
 export type { Holders, HoldersWorld } from './declarations/role.ts';
+export type { RedundancyDefinition, RunningSystem, WritesDefinition } from './matchers/world.ts';
 export { type ShellLine, type ShellWord, sh } from './values/shell-words.ts';

@@ -9,22 +9,22 @@ export {
   render,
   type Text,
   term,
-} from '../errors/message.ts';
-export { elementsNamed, readXmlRoot } from '../formats/hadoop-xml.ts';
-export { encodeUtf8 } from '../kernel/utf8.ts';
-export { immutableCopy, isZeros } from '../kernel/zeros.ts';
-export { recordRefusal, refuse } from '../machine/caveat.ts';
-export { EXAMINER_TERMINAL } from '../machine/control.ts';
-export { parseProgramHeader } from '../machine/image.ts';
-export { DNS_CACHE_PROPERTIES } from '../machine/network/java-dns-cache.ts';
-export { blocksNewConnections, isHeavyLoss } from '../machine/network/links.ts';
-export { compareVersions, type Release } from '../machine/release.ts';
-export { joinBytes } from '../machine/streams.ts';
-export { OutputError } from '../machine/system.ts';
-export { immutable } from '../machine/view-answers.ts';
-export { groupBy } from '../util/lists.ts';
-export { memoize, setOf } from '../util/maps.ts';
-export { every, some } from '../util/truth.ts';
+} from '../base/errors/message.ts';
+export { groupBy } from '../base/util/lists.ts';
+export { memoize, setOf } from '../base/util/maps.ts';
+export { every, some } from '../base/util/truth.ts';
+export { recordRefusal, refuse } from '../simulator/host/caveat.ts';
+export { EXAMINER_TERMINAL } from '../simulator/host/control.ts';
+export { parseProgramHeader } from '../simulator/host/image.ts';
+export { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
+export { blocksNewConnections, isHeavyLoss } from '../simulator/host/network/links.ts';
+export { compareVersions, type Release } from '../simulator/host/release.ts';
+export { joinBytes } from '../simulator/host/streams.ts';
+export { OutputError } from '../simulator/host/system.ts';
+export { immutable } from '../simulator/host/view-answers.ts';
+export { encodeUtf8 } from '../simulator/kernel/utf8.ts';
+export { immutableCopy, isZeros } from '../simulator/kernel/zeros.ts';
+export { elementsNamed, readXmlRoot } from '../stdlib/formats/hadoop-xml.ts';
 export { ZOOKEEPER_METHODS } from '../zookeeper/client/calls.ts';
 export type { ClientLogger } from '../zookeeper/client/client-log.ts';
 export { parseConnectString } from '../zookeeper/client/paths.ts';
@@ -32,10 +32,6 @@ export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { isNotedProperty } from '../zookeeper/unmodelled-properties.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
-export { matcherToMessage, testMatcher } from './checks/match.ts';
-export { measureToMessage } from './checks/measurement.ts';
-export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './checks/nearest-line.ts';
-export { withEvidence } from './checks/verdict.ts';
 export { findNamed, hostPlan, isNamed, namesOf } from './cluster-plan.ts';
 export { type Assumption, equivalent, stated, weighedAsGuess } from './declarations/assumption.ts';
 export type { KeyInRelease } from './declarations/configuration-file.ts';
@@ -65,6 +61,10 @@ export * from './keys/change-rules.ts';
 export { isMissingClass } from './keys/class-names.ts';
 export { matchesNamePattern, UNUSED_VALUE } from './keys/configuration-keys.ts';
 export { fileThatSets, type LoadedFile } from './keys/loaded-files.ts';
+export { matcherToMessage, testMatcher } from './matchers/match.ts';
+export { measureToMessage } from './matchers/measurement.ts';
+export { MAX_SHOWN_LINES, NearestLine, requiredParts } from './matchers/nearest-line.ts';
+export { withEvidence } from './matchers/verdict.ts';
 export { deriveOwnAddress, isLocal } from './own-addresses.ts';
 export {
   rejectUnmodelledOptions,

@@ -5,12 +5,12 @@ export {
   JavaLogin,
   JavaLoginError,
   realmOf,
-} from '../machine/kerberos/java-login.ts';
+} from '../simulator/host/kerberos/java-login.ts';
 export {
   KerberosError,
   MIT_KDC_TIMEOUTS,
   requestTicket,
-} from '../machine/kerberos/kdc-client.ts';
+} from '../simulator/host/kerberos/kdc-client.ts';
 export {
   formatKeytab,
   type KeytabEntry,
@@ -18,15 +18,15 @@ export {
   newestKey,
   parseJsonLines,
   readKeytab,
-} from '../machine/kerberos/keytab.ts';
+} from '../simulator/host/kerberos/keytab.ts';
 export {
   hasKdc,
   KRB5_CONF,
   Krb5Conf,
   parseLifetimeMs,
   REALM_FILE,
-} from '../machine/kerberos/krb5-conf.ts';
-export * from '../machine/kerberos/messages.ts';
-export { mitTicketCache, type TicketCache } from '../machine/kerberos/mit-cache.ts';
-export { decodeUrlToken, encodeUrlToken } from '../machine/kerberos/url-token.ts';
-export { readTicketCache, writeTicketCache } from '../machine/ticket-cache.ts';
+} from '../simulator/host/kerberos/krb5-conf.ts';
+export * from '../simulator/host/kerberos/messages.ts';
+export { mitTicketCache, type TicketCache } from '../simulator/host/kerberos/mit-cache.ts';
+export { decodeUrlToken, encodeUrlToken } from '../simulator/host/kerberos/url-token.ts';
+export { readTicketCache, writeTicketCache } from '../simulator/host/ticket-cache.ts';

@@ -11,8 +11,8 @@
  * Hosts see the folder as `/quorate/plugins/PLUGIN`, and jars in `/quorate/software/NAME`.
  */
 
-import type { Published } from '../machine/published.ts';
-import type { TraceValue } from '../machine/system.ts';
+import type { Published } from '../simulator/host/published.ts';
+import type { TraceValue } from '../simulator/host/system.ts';
 import type { ConfPlan, HostPlan } from './cluster-plan.ts';
 
 export interface RealDefinition {

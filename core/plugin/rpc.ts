@@ -1,7 +1,7 @@
 /** `quorate/plugin/rpc`: typed calls between a plugin's roles, over HTTP and with failover. */
 
-import { Decoder, Encoder, type PlainValue } from '../kernel/codec.ts';
-import { type Listener, ProgramError, type System } from '../machine/system.ts';
+import { type Listener, ProgramError, type System } from '../simulator/host/system.ts';
+import { Decoder, Encoder, type PlainValue } from '../simulator/kernel/codec.ts';
 import { HttpError, type Reply, type RequestOptions, request, serveHttp } from './http.ts';
 
 /** The server's side of a protocol `P`, which is an interface of methods. Each may be `async`. */

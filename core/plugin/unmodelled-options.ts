@@ -1,9 +1,9 @@
 /** Rejects or notes the subcommands and options of a real tool that are not modelled. */
 
-import type { Text } from '../errors/message.ts';
-import { recordRefusal } from '../machine/caveat.ts';
-import type { System } from '../machine/system.ts';
-import { mapValues } from '../util/records.ts';
+import type { Text } from '../base/errors/message.ts';
+import { mapValues } from '../base/util/records.ts';
+import { recordRefusal } from '../simulator/host/caveat.ts';
+import type { System } from '../simulator/host/system.ts';
 
 export interface UnmodelledOptions {
   /** The name of the command or role in its plugin: `DFSAdmin`. */

@@ -3,8 +3,8 @@
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type { Jiti, JitiOptions, ModuleCache } from 'jiti';
-import { compiledModule } from '../executor/compiled.ts';
-import { readText } from '../input/text.ts';
+import { readText } from '../base/input/text.ts';
+import { compiledModule } from '../workers/compiled.ts';
 import { hiddenFromCoverage, isCoverageOn, registerSourceMaps } from './loading/coverage.ts';
 import { PUBLIC_MODULES } from './loading/public-modules.ts';
 import { isVitestCoverageOn, translatedByVitest } from './loading/vitest-coverage.ts';

@@ -24,7 +24,7 @@ export type { QuorumConfig } from '../zookeeper/zoo-cfg/quorum-config.ts';
 export {
   /** @deprecated */ lastOfEach,
   /** @deprecated */ readProperties,
-} from '../formats/properties.ts';
+} from '../stdlib/formats/properties.ts';
 export {
   /** @deprecated */ hashMapOrder,
   /** @deprecated */ hex,
@@ -36,7 +36,7 @@ export {
   /** @deprecated */ mediumDate,
   /** @deprecated */ notANumber,
   /** @deprecated */ shortDate,
-} from '../java/index.ts';
+} from '../stdlib/java/index.ts';
 export {
   /** @deprecated */ ZOOKEEPER_EVENT_FIELDS,
   /** @deprecated */ ZOOKEEPER_EVENTS,

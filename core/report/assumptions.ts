@@ -1,7 +1,7 @@
 /** Names the guesses and substitutes on which the verdict of a run rests. */
 
+import { unique, uniqueBy } from '../base/util/lists.ts';
 import { type CaveatResult, type RunAssumption, STOP_ORDER } from '../scenario/result.ts';
-import { unique, uniqueBy } from '../util/lists.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 const MAX_SUMMARIES = 5;

@@ -4,9 +4,9 @@
  */
 
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { omit } from '../base/util/records.ts';
 import { blankFailure } from '../scenario/blank.ts';
 import type { Failure } from '../scenario/result.ts';
-import { omit } from '../util/records.ts';
 import { type JsonScenario, jsonReporter } from './json.ts';
 import type { Reporter, ReporterOptions } from './reporter.ts';
 import { countSteps } from './totals.ts';

@@ -1,7 +1,7 @@
 /** Says that a program got another time than it asked for. */
 
-import { msg, type Text, term } from '../errors/message.ts';
-import { measureToMessage } from '../plugin/checks/measurement.ts';
+import { msg, type Text, term } from '../base/errors/message.ts';
+import { measureToMessage } from '../plugin/matchers/measurement.ts';
 import type { CappedResult } from '../scenario/result.ts';
 
 export function describeCapped(capped: CappedResult): Text {

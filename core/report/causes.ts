@@ -1,6 +1,6 @@
 /** Formats events with their causes: host, time, sentence, configuration key and location. */
 
-import { concat, joinTexts, messageAt, msg, type Text } from '../errors/message.ts';
+import { concat, joinTexts, messageAt, msg, type Text } from '../base/errors/message.ts';
 import type { CauseLink } from '../scenario/result.ts';
 import { type Style, styled } from './style.ts';
 import { formatTimestamp } from './units.ts';

@@ -3,10 +3,10 @@
  * needs no scripts. States are always labelled with text, not only by colour.
  */
 
+import { type HostNames, hostNames } from '../base/util/host-names.ts';
+import { compact } from '../base/util/lists.ts';
 import type { FaultBar, HostChart, Period, RunChart } from '../scenario/chart.ts';
 import type { StepResult } from '../scenario/result.ts';
-import { type HostNames, hostNames } from '../util/host-names.ts';
-import { compact } from '../util/lists.ts';
 import {
   type Bar,
   faultBar,

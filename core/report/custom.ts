@@ -6,11 +6,11 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Text } from '../errors/message.ts';
-import { QuorateError } from '../errors/quorate-error.ts';
+import type { Text } from '../base/errors/message.ts';
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import { isPath } from '../base/util/paths.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { formatList } from '../plugin/values/problem.ts';
-import { isPath } from '../util/paths.ts';
 import type { Reporter, ReporterFactory, ReporterOptions } from './reporter.ts';
 
 export const REPORTER_METHODS = [

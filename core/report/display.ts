@@ -1,7 +1,7 @@
 /** Prepares a result for the text reports: hosts get their display names. */
 
+import { type HostNames, hostNames } from '../base/util/host-names.ts';
 import type { CauseLink, Failure, StepResult } from '../scenario/result.ts';
-import { type HostNames, hostNames } from '../util/host-names.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 /** What programs printed stays as it is, since a full name may be what an error is about. */

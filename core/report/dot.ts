@@ -3,7 +3,7 @@
  * interrupted, `-` skipped. Failures and notes follow at the end.
  */
 
-import { uniqueBy } from '../util/lists.ts';
+import { uniqueBy } from '../base/util/lists.ts';
 import { formatAssumptions, isStopOrder } from './assumptions.ts';
 import { prepareReportWidths } from './failure.ts';
 import {

@@ -3,7 +3,7 @@
  * 3 a defect in code; 130 and 143 after a signal. The highest of 3, 2, 1 wins.
  */
 
-import { exitCodeForError } from '../errors/table.ts';
+import { exitCodeForError } from '../base/errors/table.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 export type StopSignal = 'SIGINT' | 'SIGTERM';

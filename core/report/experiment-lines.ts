@@ -1,6 +1,6 @@
 /** Lays out the result of `run --why` for a terminal of 80 columns. */
 
-import { english } from '../errors/message.ts';
+import { english } from '../base/errors/message.ts';
 import type { Failure } from '../scenario/result.ts';
 import { sanitizeLine } from './clean.ts';
 import { type ExperimentLine, experimentParts } from './experiment.ts';

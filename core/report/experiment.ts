@@ -1,9 +1,9 @@
 /** The result of `run --why` in words, for the terminal and the page. */
 
-import { msg, type Text } from '../errors/message.ts';
+import { msg, type Text } from '../base/errors/message.ts';
+import { compact } from '../base/util/lists.ts';
 import type { ExperimentResult, LeftOut, RaisedLimit } from '../scenario/experiment-result.ts';
 import type { Failure } from '../scenario/result.ts';
-import { compact } from '../util/lists.ts';
 
 export interface ExperimentPart {
   readonly label: Text;

@@ -1,5 +1,6 @@
 /** Formats an explanation of a scenario or cluster as text, designed for 80 columns. */
 
+import { groupBy } from '../base/util/lists.ts';
 import type {
   ExplainedFile,
   ExplainedHost,
@@ -8,7 +9,6 @@ import type {
   ExplainedStep,
   Explanation,
 } from '../scenario/explain/explanation.ts';
-import { groupBy } from '../util/lists.ts';
 import type { Style } from './style.ts';
 import { formatVersions } from './units.ts';
 import { displayWidth, padEnd, wrap } from './width.ts';

@@ -1,7 +1,7 @@
 /** A cluster that does not start fails every scenario that uses it, but is only one problem to report. */
 
-import { errorInOutput } from '../scenario/run/failure/error-text.ts';
-import { getOrCreate } from '../util/maps.ts';
+import { getOrCreate } from '../base/util/maps.ts';
+import { errorInOutput } from '../diagnosis/error-text.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 export class FailedStarts {

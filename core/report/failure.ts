@@ -1,6 +1,6 @@
 /** Formats the whole report of a failure, for `-v` and for files. `short-failure.ts` has the default form. */
 
-import { english } from '../errors/message.ts';
+import { english } from '../base/errors/message.ts';
 import type { CauseLink, Failure, StepResult } from '../scenario/result.ts';
 import { formatCauses } from './causes.ts';
 import { sanitizeLine } from './clean.ts';

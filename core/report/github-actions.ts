@@ -5,9 +5,9 @@
 
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
-import { describeFileError } from '../errors/file-reason.ts';
+import { describeFileError } from '../base/errors/file-reason.ts';
+import { compact } from '../base/util/lists.ts';
 import type { Problem, Span } from '../plugin/values/source.ts';
-import { compact } from '../util/lists.ts';
 import { formatError } from './error.ts';
 import { drawFailure } from './failure.ts';
 import { summaryMarkdown } from './github-summary.ts';

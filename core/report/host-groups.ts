@@ -1,7 +1,7 @@
 /** Arranges the hosts of a chart by site and rack, and folds those that are alike, for the page and the SVG chart. */
 
+import { groupBy, runsOf, unique } from '../base/util/lists.ts';
 import type { HostChart, Period, RunChart } from '../scenario/chart.ts';
-import { groupBy, runsOf, unique } from '../util/lists.ts';
 
 /** A cluster of this size is shown host by host. */
 export const MAX_UNFOLDED_HOSTS = 6;

@@ -3,7 +3,7 @@
  * simulator. With JavaScript disabled, the page shows charts and the text report.
  */
 
-import { english, render } from '../errors/message.ts';
+import { english, render } from '../base/errors/message.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { Reporter, ReporterOptions, RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
 import { EmbeddedRuns } from './web/kept-runs.ts';

@@ -3,8 +3,8 @@
  * the run's transcript unless the scenario passed.
  */
 
+import { groupBy } from '../base/util/lists.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { groupBy } from '../util/lists.ts';
 import { drawFailure, type FailureOptions } from './failure.ts';
 import {
   formatRunFacts,

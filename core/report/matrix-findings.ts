@@ -1,8 +1,8 @@
 /** Says whether a variable of a matrix makes a difference to a measure. Only ranges that do not overlap do. */
 
-import { joinTexts, msg, type Text } from '../errors/message.ts';
+import { joinTexts, msg, type Text } from '../base/errors/message.ts';
+import { groupBy, maxBy } from '../base/util/lists.ts';
 import type { Distribution } from '../scenario/over-seeds.ts';
-import { groupBy, maxBy } from '../util/lists.ts';
 
 /** Two like cells with four seeds each separate by chance once in 35 times, with five once in 126. */
 const MAX_CHANCE = 1 / 40;

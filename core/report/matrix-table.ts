@@ -1,6 +1,6 @@
 /** The table at the end of a matrix, for the terminal. */
 
-import { english } from '../errors/message.ts';
+import { english } from '../base/errors/message.ts';
 import { sanitizeLine } from './clean.ts';
 import { columnsOf, type MatrixTable } from './matrix.ts';
 import { fitColumns } from './measures.ts';

@@ -1,9 +1,9 @@
 /** Compares the cells of each matrix by their measures. The terminal and the page draw the same tables. */
 
-import { messageAt, msg, type Text } from '../errors/message.ts';
+import { messageAt, msg, type Text } from '../base/errors/message.ts';
+import { compact, groupBy, maxBy, unique } from '../base/util/lists.ts';
 import { distributions, seedsWithoutValue } from '../scenario/over-seeds.ts';
 import type { CheckedMeasure, ScenarioResult, TimeSpent } from '../scenario/result.ts';
-import { compact, groupBy, maxBy, unique } from '../util/lists.ts';
 import { type ComparedCell, describeFindings, type MeasureRange } from './matrix-findings.ts';
 import { compareStepPaths } from './step-order.ts';
 import { humanDuration } from './units.ts';

@@ -1,7 +1,7 @@
 /** A table of measures: one row per workload, and the measures of plugins. */
 
+import { unique } from '../base/util/lists.ts';
 import type { MeasureResult, ScenarioResult } from '../scenario/result.ts';
-import { unique } from '../util/lists.ts';
 import { DETAIL_MEASURES } from './matrix.ts';
 import { formatOutage } from './outage.ts';
 import type { ReporterOptions } from './reporter.ts';

@@ -1,9 +1,9 @@
 /** Derives what all reporters show about a run: its outcome, unique name, key facts and notes. */
 
-import { english } from '../errors/message.ts';
+import { english } from '../base/errors/message.ts';
+import { compact, groupBy } from '../base/util/lists.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { CaveatResult, Failure } from '../scenario/result.ts';
-import { compact, groupBy } from '../util/lists.ts';
 import { formatAssumptions, isStopOrder } from './assumptions.ts';
 import { describeCapped } from './capped.ts';
 import { sanitizeLine } from './clean.ts';

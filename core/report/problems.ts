@@ -1,7 +1,7 @@
 /** Formats problems in files: location, message, marked excerpt and suggestion. */
 
+import { groupBy } from '../base/util/lists.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { groupBy } from '../util/lists.ts';
 import { formatExcerpt } from './excerpt.ts';
 import { maskValues } from './mask-values.ts';
 import type { ReporterOptions } from './reporter.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { Problem } from '../plugin/values/source.ts';
-import type { ReducedSources } from '../reduce/sources.ts';
+import type { ReducedSources } from '../redaction/sources.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 import type { CaveatResult, ScenarioResult, StepResult } from '../scenario/result.ts';

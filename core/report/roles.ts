@@ -1,8 +1,8 @@
 /** Says what runs where, in a line or two: `m1, m2: NameNode   m1 to m4: DataNode   c1: no daemon`. */
 
+import { hostNames } from '../base/util/host-names.ts';
+import { groupBy, unique } from '../base/util/lists.ts';
 import { untunedName } from '../scenario/named-clusters.ts';
-import { hostNames } from '../util/host-names.ts';
-import { groupBy, unique } from '../util/lists.ts';
 import type { HostRoles } from './reporter.ts';
 import type { Style } from './style.ts';
 import { packLines } from './width.ts';

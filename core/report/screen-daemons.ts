@@ -1,8 +1,8 @@
 /** The part of the failure screen that lists the daemons that do not work. */
 
+import { compact, groupBy, uniqueBy } from '../base/util/lists.ts';
+import { isDown } from '../diagnosis/broken-daemons.ts';
 import type { BrokenDaemon, Failure } from '../scenario/result.ts';
-import { isDown } from '../scenario/run/failure/broken-daemons.ts';
-import { compact, groupBy, uniqueBy } from '../util/lists.ts';
 import { sanitizeLine } from './clean.ts';
 import { formatHosts } from './roles.ts';
 import { clip, heightOf, type Part } from './screen.ts';

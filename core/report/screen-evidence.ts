@@ -1,7 +1,9 @@
 /** The parts of the failure screen that show evidence: the longest wait, errors, events and the cause. */
 
-import { isMessage, type Message } from '../errors/message.ts';
-import { EVENT_KIND } from '../machine/kinds.ts';
+import { isMessage, type Message } from '../base/errors/message.ts';
+import { compact, maxBy, uniqueBy } from '../base/util/lists.ts';
+import { isDown } from '../diagnosis/broken-daemons.ts';
+import { errorInOutput, isOfSilentPeer } from '../diagnosis/error-text.ts';
 import type {
   CauseLink,
   Failure,
@@ -9,9 +11,7 @@ import type {
   StepResult,
   TimeSpent,
 } from '../scenario/result.ts';
-import { isDown } from '../scenario/run/failure/broken-daemons.ts';
-import { errorInOutput, isOfSilentPeer } from '../scenario/run/failure/error-text.ts';
-import { compact, maxBy, uniqueBy } from '../util/lists.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import { sanitizeLine } from './clean.ts';
 import { quotedError } from './display.ts';
 import { otherOperationErrors } from './failure.ts';

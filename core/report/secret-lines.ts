@@ -1,7 +1,7 @@
 /** Masks the secrets in a line of a file, also where the name that gives them away is in an earlier line. */
 
-import { isMaskedName, maskSecrets } from '../reduce/secrets.ts';
-import { SECRET_MASK } from '../util/secret-names.ts';
+import { SECRET_MASK } from '../base/util/secret-names.ts';
+import { isMaskedName, maskSecrets } from '../redaction/secrets.ts';
 
 /** A property whose value has not ended yet. */
 const OPEN_PROPERTY = /<name>\s*([\w.-]+)\s*<\/name>\s*(<value>[^<]*)?$/;

@@ -1,7 +1,7 @@
 /** The table at the end of a sweep: how each measure is distributed over the seeds. */
 
+import { groupBy } from '../base/util/lists.ts';
 import { type Distribution, distributions, STATISTICS } from '../scenario/over-seeds.ts';
-import { groupBy } from '../util/lists.ts';
 import type { ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { humanDuration } from './units.ts';

@@ -1,8 +1,8 @@
 /** The default form of a failure, which fits one screen. `failure.ts` has the whole report, for `-v` and for files. */
 
+import { compact } from '../base/util/lists.ts';
+import { errorInOutput } from '../diagnosis/error-text.ts';
 import type { Failure } from '../scenario/result.ts';
-import { errorInOutput } from '../scenario/run/failure/error-text.ts';
-import { compact } from '../util/lists.ts';
 import { sanitizeLine } from './clean.ts';
 import { formatExcerpt } from './excerpt.ts';
 import { formatExperiment } from './experiment-lines.ts';

@@ -1,8 +1,8 @@
 /** The notes of a run without `--verbose`: those of one kind share a line. */
 
-import { isMessage } from '../errors/message.ts';
+import { isMessage } from '../base/errors/message.ts';
+import { groupBy, unique } from '../base/util/lists.ts';
 import type { CaveatResult, VacuousCheck } from '../scenario/result.ts';
-import { groupBy, unique } from '../util/lists.ts';
 import { isStopOrder } from './assumptions.ts';
 import { checkNotes, formatCaveat, MAX_LISTED, type Note, runNotes } from './outcome.ts';
 import type { ScenarioReport } from './reporter.ts';

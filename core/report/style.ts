@@ -1,7 +1,7 @@
 /** Decides whether reports use colour. Precedence: the `--color` flag, NO_COLOR, FORCE_COLOR, TTY detection. */
 
 import picocolors from 'picocolors';
-import { concat, type Text } from '../errors/message.ts';
+import { concat, type Text } from '../base/errors/message.ts';
 
 export type Style = ReturnType<typeof picocolors.createColors>;
 

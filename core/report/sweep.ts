@@ -1,8 +1,8 @@
 /** Reports a sweep of one scenario: the first failure in full, and later failures on one line each. */
 
-import { english } from '../errors/message.ts';
+import { english } from '../base/errors/message.ts';
+import { groupBy, unique, uniqueBy } from '../base/util/lists.ts';
 import { isAboutAllRuns, noteKey } from '../scenario/strict.ts';
-import { groupBy, unique, uniqueBy } from '../util/lists.ts';
 import { formatAssumptions, isStopOrder } from './assumptions.ts';
 import { describeCapped } from './capped.ts';
 import { checkNotes, formatCaveat, outcomeBadge, placedText } from './outcome.ts';

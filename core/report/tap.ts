@@ -1,8 +1,8 @@
 /** Test Anything Protocol, version 14: a test point per scenario and seed. */
 
+import { groupBy } from '../base/util/lists.ts';
 import type { Problem } from '../plugin/values/source.ts';
 import type { CauseLink } from '../scenario/result.ts';
-import { groupBy } from '../util/lists.ts';
 import { withoutControls } from './clean.ts';
 import { otherOperationErrors } from './failure.ts';
 import { formatRunFacts, placedText, runNotes, testCaseName, toTestCases } from './outcome.ts';

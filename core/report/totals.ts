@@ -1,6 +1,6 @@
 /** The last lines of a text report: number of passed and failed scenarios, and the duration. */
 
-import { uniqueBy } from '../util/lists.ts';
+import { uniqueBy } from '../base/util/lists.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from './reporter.ts';
 import type { Style } from './style.ts';
 import { humanDuration, pluralize } from './units.ts';

@@ -3,9 +3,9 @@
  * microseconds, 64-bit numbers are decimal strings and bytes are hexadecimal.
  */
 
-import type { PlainValue } from '../kernel/codec.ts';
-import type { TraceRecord } from '../kernel/trace.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
+import type { PlainValue } from '../simulator/kernel/codec.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
 
 export interface TraceLine {
   readonly scenario: string;

@@ -1,8 +1,8 @@
 /** Formats a run as a terminal session. The start stage (`start: running`) takes one line. */
 
-import type { HitCall } from '../machine/hit-call.ts';
+import { runsOf } from '../base/util/lists.ts';
 import type { CommandResult, ScenarioResult, ScreenPart, StepResult } from '../scenario/result.ts';
-import { runsOf } from '../util/lists.ts';
+import type { HitCall } from '../simulator/host/hit-call.ts';
 import { sanitizeLine } from './clean.ts';
 import { formatHosts } from './roles.ts';
 import { compareStepPaths } from './step-order.ts';

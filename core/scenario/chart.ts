@@ -3,10 +3,10 @@
  * and the terminal output. The web UI, reports and images render this data.
  */
 
-import type { Translatable } from '../errors/message.ts';
-import type { EventRef } from '../kernel/trace.ts';
-import type { LinkRule } from '../machine/network/links.ts';
+import type { Translatable } from '../base/errors/message.ts';
 import type { Standing } from '../plugin/declarations/role.ts';
+import type { LinkRule } from '../simulator/host/network/links.ts';
+import type { EventRef } from '../simulator/kernel/trace.ts';
 import type { CauseLink, ScreenPart } from './result.ts';
 
 export type { Standing } from '../plugin/declarations/role.ts';

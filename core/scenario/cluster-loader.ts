@@ -2,8 +2,9 @@
 
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { msg, type Text } from '../errors/message.ts';
-import { allErrors, QuorateError } from '../errors/quorate-error.ts';
+import { msg, type Text } from '../base/errors/message.ts';
+import { allErrors, QuorateError } from '../base/errors/quorate-error.ts';
+import { getOrCreate } from '../base/util/maps.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import {
@@ -16,21 +17,6 @@ import { builtInPluginOf, subPluginsOf } from '../plugin/loading/reserved.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { collectInto, formatList, report } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/values/source.ts';
-import { getOrCreate } from '../util/maps.ts';
-import { readCluster } from './check/cluster.ts';
-import { droppedDaemons, droppedDefaults } from './check/dropped-daemons.ts';
-import { HostLayers } from './check/host-layers.ts';
-import { InvalidConfValue } from './check/invalid-conf-value.ts';
-import { hostEntries, mergeClusters } from './check/merge.ts';
-import type { ConfOrigins } from './check/origins.ts';
-import { readPrograms } from './check/programs.ts';
-import type { ScopeContext, StepSources } from './check/scope-context.ts';
-import { asList, entryOf, expectMap, scalarsAt } from './check/shape.ts';
-import { ClusterTooLarge, findUnstartableEnsemble } from './check/size.ts';
-import { overrideProductVersions } from './check/software.ts';
-import { readStages, type Stages } from './check/stages.ts';
-import { addedVoters, pluginsWithoutDaemons } from './check/surprises.ts';
-import { Warnings } from './check/warnings.ts';
 import { documentChecker } from './document-schemas.ts';
 import { listPackagedClusters } from './load/packaged-clusters.ts';
 import { type ParsedYaml, readYaml } from './load/read-yaml.ts';
@@ -44,6 +30,20 @@ import {
   type SourceImporter,
 } from './source.ts';
 import type { UptimeSetting } from './uptime.ts';
+import { readCluster } from './validate/cluster.ts';
+import { droppedDaemons, droppedDefaults } from './validate/dropped-daemons.ts';
+import { HostLayers } from './validate/host-layers.ts';
+import { InvalidConfValue } from './validate/invalid-conf-value.ts';
+import { hostEntries, mergeClusters } from './validate/merge.ts';
+import type { ConfOrigins } from './validate/origins.ts';
+import { readPrograms } from './validate/programs.ts';
+import type { ScopeContext, StepSources } from './validate/scope-context.ts';
+import { asList, entryOf, expectMap, scalarsAt } from './validate/shape.ts';
+import { ClusterTooLarge, findUnstartableEnsemble } from './validate/size.ts';
+import { overrideProductVersions } from './validate/software.ts';
+import { readStages, type Stages } from './validate/stages.ts';
+import { addedVoters, pluginsWithoutDaemons } from './validate/surprises.ts';
+import { Warnings } from './validate/warnings.ts';
 
 export interface LoadedCluster {
   readonly model: ClusterModel;

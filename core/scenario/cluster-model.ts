@@ -1,15 +1,15 @@
 /** A loaded and validated cluster, as plain data that can be sent to worker threads. */
 
-import type { WriteBack } from '../machine/disk/write-back.ts';
-import type { SiteLatencies } from '../machine/network/peers.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { ClusterPlan } from '../plugin/declarations/define.ts';
 import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Values } from '../plugin/values/type.ts';
-import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './check/sections.ts';
+import type { WriteBack } from '../simulator/host/disk/write-back.ts';
+import type { SiteLatencies } from '../simulator/host/network/peers.ts';
 import type { RunAssumption } from './result.ts';
+import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
 
 /** Microseconds of virtual time. */
 export type Micros = number;

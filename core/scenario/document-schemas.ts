@@ -1,7 +1,7 @@
 /** Compiles the JSON Schemas of configuration files. Imports ajv lazily, only if some file has a schema. */
 
 import type { ErrorObject, ValidateFunction } from 'ajv';
-import { QuorateError } from '../errors/quorate-error.ts';
+import { QuorateError } from '../base/errors/quorate-error.ts';
 import type { ConfigurationFile } from '../plugin/declarations/define.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { Sources } from './load/sources.ts';

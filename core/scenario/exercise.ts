@@ -3,7 +3,7 @@
  * `eventually` holds. An exercise with a `message` is also listed among the known errors ("troubles").
  */
 
-import { createMessage, type Message } from '../errors/message.ts';
+import { createMessage, type Message } from '../base/errors/message.ts';
 
 /** Creates a message from a text that a file provides in both English and Chinese. */
 export function bilingual(en: string, zh: string): Message {

@@ -1,7 +1,7 @@
 /** The parsed `fails` key of a scenario: the failure that the scenario is expected to end with. */
 
 import type { Span } from '../plugin/values/source.ts';
-import { FAILING_WATCH_WORDS } from './watches.ts';
+import { FAILING_WATCH_WORDS } from './monitors.ts';
 
 /** Values of `fails: { by: … }` in addition to invariants and the names of steps. */
 export const FAILURE_KINDS = ['expectation', ...FAILING_WATCH_WORDS, 'fault', 'linearizability'];

@@ -6,10 +6,10 @@
 import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
+import { toPosixPath } from '../base/util/paths.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { problem } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { toPosixPath } from '../util/paths.ts';
 import { findPackagedCluster, listPackagedClusters } from './load/packaged-clusters.ts';
 import { syntheticSpan } from './load/plain.ts';
 import type { Sources } from './load/sources.ts';

@@ -1,10 +1,10 @@
 /** Warns before a run of the harmful commands in a timeline, which would be refused. */
 
-import type { WarningCode } from '../errors/warnings.ts';
+import type { WarningCode } from '../base/errors/warnings.ts';
+import { uniqueBy } from '../base/util/lists.ts';
 import { faultsInstead, harmsInScript } from '../plugin/harmful-commands.ts';
 import { warning } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { uniqueBy } from '../util/lists.ts';
 import { expectsRefusalIn } from './expected-refusal.ts';
 import { allSteps, type Step } from './model.ts';
 import type { LoadedScenario } from './scenario-loader.ts';

@@ -1,15 +1,13 @@
 /** Loads scenario and cluster files, follows `cluster:` and `extends:`, and returns all problems together. */
 
-import { msg } from '../errors/message.ts';
+import { msg } from '../base/errors/message.ts';
+import { unique } from '../base/util/lists.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { collectInto, formatList, problem } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { unique } from '../util/lists.ts';
-import { entryOf, expectMap } from './check/shape.ts';
-import { checkStepsFile } from './check-steps-file.ts';
 import {
   ClusterCache,
   ClusterLoader,
@@ -33,6 +31,8 @@ import {
 } from './scenario-loader.ts';
 import type { SourceImporter } from './source.ts';
 import type { UptimeSetting } from './uptime.ts';
+import { entryOf, expectMap } from './validate/shape.ts';
+import { checkStepsFile } from './validate-steps-file.ts';
 
 /** The paths on a command line, and the files that they expand to. */
 export interface FoundFiles {

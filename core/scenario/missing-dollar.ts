@@ -1,6 +1,6 @@
 /** Gives an error about a value such as `"{{ params.pause }}"` the fix, whichever type has refused that value. */
 
-import { render } from '../errors/message.ts';
+import { render } from '../base/errors/message.ts';
 import { findBarePlaceholders, missingDollarHint } from '../plugin/values/placeholders.ts';
 import type { Problem } from '../plugin/values/source.ts';
 

@@ -1,7 +1,7 @@
 /** Suggests the intended command for a misspelt command name. */
 
-import { msg, type Text } from '../errors/message.ts';
-import type { WarningCode } from '../errors/warnings.ts';
+import { msg, type Text } from '../base/errors/message.ts';
+import type { WarningCode } from '../base/errors/warnings.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import { nearestStrictly } from '../plugin/values/names.ts';
 import { warning } from '../plugin/values/problem.ts';

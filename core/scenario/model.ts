@@ -1,16 +1,16 @@
 /** A loaded and validated scenario, as plain data. Strings may still contain `${{ … }}` placeholders. */
 
-import type { Selector } from '../plugin/checks/selector.ts';
+import type { Selector } from '../plugin/matchers/selector.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExpectedFailure } from './fails.ts';
+import type { Watches } from './monitors.ts';
 import type { Nemesis } from './nemesis.ts';
 import type { SeedLimit } from './over-seeds.ts';
 import type { Binding, Check, CheckWarning, StepBase } from './step-parts.ts';
 import type { VERBS, Verb } from './verbs/index.ts';
-import type { Watches } from './watches.ts';
 
 export type { ClusterModel } from './cluster-model.ts';
 

@@ -1,6 +1,6 @@
 /** A scenario's `nemesis:` section: the rules for random faults in `quorate explore`. Other commands ignore it. */
 
-import type { Selector } from '../plugin/checks/selector.ts';
+import type { Selector } from '../plugin/matchers/selector.ts';
 import { t, type Values } from '../plugin/values/types.ts';
 
 const MAX_FAULTS = 8;

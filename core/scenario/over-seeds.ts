@@ -3,12 +3,12 @@
  * the value of an actual run (nearest rank), so that an outlier can be reproduced by its seed.
  */
 
-import { render, type Translatable } from '../errors/message.ts';
-import { testMatcher } from '../plugin/checks/match.ts';
-import type { Matcher } from '../plugin/checks/matcher.ts';
-import { formatValueOrLowerBound } from '../plugin/checks/measurement.ts';
+import { render, type Translatable } from '../base/errors/message.ts';
+import { mapValues } from '../base/util/records.ts';
+import { testMatcher } from '../plugin/matchers/match.ts';
+import type { Matcher } from '../plugin/matchers/matcher.ts';
+import { formatValueOrLowerBound } from '../plugin/matchers/measurement.ts';
 import type { Span } from '../plugin/values/source.ts';
-import { mapValues } from '../util/records.ts';
 import type { MeasureResult, ScenarioResult } from './result.ts';
 
 /** Maps each statistic that `over-seeds` accepts to its quantile. */

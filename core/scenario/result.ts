@@ -1,11 +1,11 @@
 /** The result of a run, as plain data. `--reporter json` writes it unchanged. */
 
-import type { Translatable } from '../errors/message.ts';
-import type { CappedTime } from '../machine/capped.ts';
-import type { HitCall } from '../machine/hit-call.ts';
-import type { MeasureUnit } from '../plugin/checks/measurement.ts';
-import type { Violation } from '../plugin/checks/world.ts';
+import type { Translatable } from '../base/errors/message.ts';
+import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
+import type { Violation } from '../plugin/matchers/world.ts';
 import type { Span } from '../plugin/values/source.ts';
+import type { CappedTime } from '../simulator/host/capped.ts';
+import type { HitCall } from '../simulator/host/hit-call.ts';
 import type { ExperimentResult, LeftOut, RaisedLimit } from './experiment-result.ts';
 
 export interface ScenarioResult {

@@ -1,17 +1,17 @@
 /** Loads a scenario file: resolves parameters, expands the matrix, and checks each scenario. */
 
-import { msg } from '../errors/message.ts';
+import { msg } from '../base/errors/message.ts';
 import { collectInto, problem } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, SourceNode } from '../plugin/values/source.ts';
-import { readScenario } from './check/scenario.ts';
-import type { StepSources } from './check/scope-context.ts';
-import { entryOf } from './check/shape.ts';
 import { ClusterLoader, type LoadContext, type LoadedCluster } from './cluster-loader.ts';
 import { cellTitle, matrixAxisValues, mergeProblems, readMatrix } from './expand/matrix.ts';
 import { type Param, paramValues, parseParamFlag, readParams } from './expand/params.ts';
 import { substitute, substituteInMap } from './expand/substitute.ts';
 import type { ScenarioModel } from './model.ts';
 import { withFindingFormat } from './saved-finding.ts';
+import { readScenario } from './validate/scenario.ts';
+import type { StepSources } from './validate/scope-context.ts';
+import { entryOf } from './validate/shape.ts';
 
 export interface LoadedScenario {
   readonly model: ScenarioModel;

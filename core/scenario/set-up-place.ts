@@ -1,6 +1,6 @@
 /** The steps by which a plugin sets up a cluster are in no file, so their failure is shown at the scenario's `cluster`. */
 
-import { msg, type Text } from '../errors/message.ts';
+import { msg, type Text } from '../base/errors/message.ts';
 import type { Span } from '../plugin/values/source.ts';
 import { allSteps, type ScenarioModel } from './model.ts';
 

@@ -1,10 +1,10 @@
 /** Finds single points of failure: roles with too few processes to survive losing one, however they are configured. */
 
-import { concat, joinTexts, msg, render, type Translatable, term } from '../errors/message.ts';
+import { concat, joinTexts, msg, render, type Translatable, term } from '../base/errors/message.ts';
+import { groupBy, unique } from '../base/util/lists.ts';
 import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import { leadingStates, type Vote } from '../plugin/declarations/service.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
-import { groupBy, unique } from '../util/lists.ts';
 
 export interface SinglePointOfFailure extends Translatable {
   readonly role: string;

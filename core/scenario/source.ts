@@ -7,10 +7,10 @@ import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import { expandRanges } from '../plugin/values/host-range.ts';
 import type { MapNode, Problem, SourceNode, Span } from '../plugin/values/source.ts';
-import { REMOVED } from './check/host-layers.ts';
-import { hostEntries } from './check/merge.ts';
-import { entryOf, scalarsAt } from './check/shape.ts';
 import type { Unsettled } from './cluster-model.ts';
+import { REMOVED } from './validate/host-layers.ts';
+import { hostEntries } from './validate/merge.ts';
+import { entryOf, scalarsAt } from './validate/shape.ts';
 
 /** What the user knows better than the source. The import assumes nothing about these. */
 export interface Corrections {

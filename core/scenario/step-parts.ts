@@ -1,8 +1,8 @@
 /** Types that the steps of several verbs share: common fields, expected results, time limits and checks. */
 
-import { concat, messageAt, type Text, type Translatable, term } from '../errors/message.ts';
-import type { Matcher } from '../plugin/checks/matcher.ts';
-import type { Selector } from '../plugin/checks/selector.ts';
+import { concat, messageAt, type Text, type Translatable, term } from '../base/errors/message.ts';
+import type { Matcher } from '../plugin/matchers/matcher.ts';
+import type { Selector } from '../plugin/matchers/selector.ts';
 import type { Problem, Span } from '../plugin/values/source.ts';
 import type { Micros } from './cluster-model.ts';
 

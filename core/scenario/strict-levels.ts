@@ -1,6 +1,6 @@
 /** The level of each `--strict` rule. A released level never gains a rule, so an upgrade fails no true scenario. */
 
-import type { WarningCode } from '../errors/warnings.ts';
+import type { WarningCode } from '../base/errors/warnings.ts';
 
 export const STRICT_LEVELS = [1, 2] as const;
 

@@ -1,15 +1,15 @@
 /** Notes about checks that proved less than they seem to say, and `--strict`, which fails a run for them. */
 
-import { messageAt, render } from '../errors/message.ts';
-import type { WarningCode } from '../errors/warnings.ts';
+import { messageAt, render } from '../base/errors/message.ts';
+import type { WarningCode } from '../base/errors/warnings.ts';
+import { groupBy } from '../base/util/lists.ts';
 import { warning } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
-import { groupBy } from '../util/lists.ts';
 import { blankFailure } from './blank.ts';
 import { allSteps, type ScenarioModel, type Step } from './model.ts';
+import { watchedChecks } from './monitors.ts';
 import type { ScenarioResult, VacuousCheck } from './result.ts';
 import { failingLevel, type StrictLevel, strictFlags } from './strict-levels.ts';
-import { watchedChecks } from './watches.ts';
 
 /** The notes that one round, cell or seed refutes for all others. */
 const EMPTY_CHECK_CODES: readonly string[] = [

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { compiledModule } from '../executor/compiled.ts';
+import { compiledModule } from '../workers/compiled.ts';
 
 export function packageVersion(): string {
   return (createRequire(import.meta.url)('quorate/package.json') as { version: string }).version;

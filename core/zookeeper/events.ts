@@ -3,8 +3,8 @@
  * epochs and server ids are numbers, and a digest is a short hash of a transaction's bytes.
  */
 
-import { hexId } from '../java/index.ts';
-import type { TraceValue } from '../machine/system.ts';
+import type { TraceValue } from '../simulator/host/system.ts';
+import { hexId } from '../stdlib/java/index.ts';
 
 export type FieldType = 'integer' | 'long' | 'text';
 

@@ -1,8 +1,8 @@
 /** Bugs of the real ZooKeeper that are not simulated. A run that would hit one reports a caveat. */
 
-import { msg, type Text } from '../errors/message.ts';
-import type { KnownBug } from '../machine/caveat.ts';
-import type { System } from '../machine/system.ts';
+import { msg, type Text } from '../base/errors/message.ts';
+import type { KnownBug } from '../simulator/host/caveat.ts';
+import type { System } from '../simulator/host/system.ts';
 import { Op } from './protocol/opcodes.ts';
 import type { Txn } from './protocol/txn.ts';
 import { parseQuota, parseQuotaPath } from './tree/quota.ts';

@@ -3,7 +3,7 @@
  * guarantee of ZooKeeper, which the invariants must detect.
  */
 
-import type { System } from '../machine/system.ts';
+import type { System } from '../simulator/host/system.ts';
 
 export const MUTANTS = {
   'commit-without-quorum': 'the leader commits a proposal that only it has logged',

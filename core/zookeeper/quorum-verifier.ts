@@ -3,7 +3,7 @@
  * more than half of the groups (`QuorumHierarchical`).
  */
 
-import { inHashOrder } from '../java/index.ts';
+import { inHashOrder } from '../stdlib/java/index.ts';
 import { type Membership, parseMembership } from './zoo-cfg/members.ts';
 import type { ServerSpec } from './zoo-cfg/quorum-config.ts';
 import { formatServerLine } from './zoo-cfg/server-line.ts';

@@ -3,9 +3,9 @@
  * whose effect is not modelled. The error messages match ZooKeeper 3.8.4.
  */
 
-import { msg } from '../errors/message.ts';
-import { javaInt, notANumber } from '../java/index.ts';
-import type { System } from '../machine/system.ts';
+import { msg } from '../base/errors/message.ts';
+import type { System } from '../simulator/host/system.ts';
+import { javaInt, notANumber } from '../stdlib/java/index.ts';
 import { JaasError } from './sasl/jaas.ts';
 import { JAAS_KEY, readJaas } from './sasl/login.ts';
 import type { Logger } from './server/logger.ts';

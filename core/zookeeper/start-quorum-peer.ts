@@ -1,7 +1,7 @@
 /** The entry point of the engine: starts a standalone server or an ensemble member. */
 
-import { watchPauses } from '../java/index.ts';
-import { type System, SystemError } from '../machine/system.ts';
+import { type System, SystemError } from '../simulator/host/system.ts';
+import { watchPauses } from '../stdlib/java/index.ts';
 import { startWebServers } from './admin/start.ts';
 import { Exit } from './exit-codes.ts';
 import { serverMetrics } from './metrics/server-metrics.ts';

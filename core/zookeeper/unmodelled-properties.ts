@@ -3,8 +3,8 @@
  * noted in the result of a run that sets it, or declared harmless.
  */
 
-import { msg } from '../errors/message.ts';
-import type { System } from '../machine/system.ts';
+import { msg } from '../base/errors/message.ts';
+import type { System } from '../simulator/host/system.ts';
 
 /** Maps a property to the value with which the real software behaves like the model, or to null if there is none. */
 type Properties = Readonly<Record<string, string | null>>;

@@ -1,6 +1,6 @@
 /** The API of `hadoop-common` for other plugins: RPC, configuration, HA services. */
 
-export { isJava, JAVA, JavaException } from '../../core/java/index.ts';
+export { isJava, JAVA, JavaException } from '../../core/stdlib/java/index.ts';
 export * from './archive.ts';
 export * from './async-helpers.ts';
 export * from './bytes-text.ts';

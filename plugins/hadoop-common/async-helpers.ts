@@ -1,7 +1,7 @@
 /** Helpers for async tasks: run one under a lock, or get its Java exception as a value. */
 
-import { JavaException } from '../../core/java/index.ts';
 import type { Lock } from '../../core/plugin/index.ts';
+import { JavaException } from '../../core/stdlib/java/index.ts';
 
 export async function withLock<T>(lock: Lock, task: () => T | Promise<T>): Promise<T> {
   await lock.acquire();

@@ -1,8 +1,8 @@
 /** Helpers for bytes: concatenation, hexadecimal text, and random UUIDs. */
 
-import { hexOf } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { joinBytes as copyJoined } from '../../core/plugin/internal.ts';
+import { hexOf } from '../../core/stdlib/java/index.ts';
 
 export { hexOf as hex };
 

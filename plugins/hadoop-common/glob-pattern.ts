@@ -1,6 +1,6 @@
 /** `GlobPattern`: wildcards of the HDFS shell, for one path component, and of the patterns of principals. */
 
-import { illegalArgument } from '../../core/java/index.ts';
+import { illegalArgument } from '../../core/stdlib/java/index.ts';
 
 const WILDCARD = /[*?[{]/;
 const ESCAPED = /\\(.)/g;

@@ -1,6 +1,6 @@
 /** Tells workloads whether an operation that threw counts as `failed` or as `unknown`. */
 
-import { JAVA, type JavaException } from '../../core/java/index.ts';
+import { JAVA, type JavaException } from '../../core/stdlib/java/index.ts';
 
 const NOT_CONNECTED: readonly string[] = [
   JAVA.connect,

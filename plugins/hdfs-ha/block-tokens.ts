@@ -1,6 +1,6 @@
 /** With Kerberos, NameNodes and DataNodes refuse to start unless block access tokens are enabled. */
 
-import { ioError } from '../../core/java/index.ts';
+import { ioError } from '../../core/stdlib/java/index.ts';
 import { type DaemonProcess, kerberosUserOf } from '../hadoop-common/api.ts';
 import { hdfsKeys } from './keys/index.ts';
 

@@ -1,7 +1,7 @@
 /** Reads nameservices and NameNode addresses from a `Configuration` or from a host's planned configuration. */
 
-import { hadoopIllegalArgument, illegalArgument } from '../../core/java/index.ts';
 import { type HostPlan, isNamed, type System } from '../../core/plugin/index.ts';
+import { hadoopIllegalArgument, illegalArgument } from '../../core/stdlib/java/index.ts';
 import {
   addressOf,
   type HadoopKey,

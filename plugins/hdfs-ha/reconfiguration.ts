@@ -1,8 +1,8 @@
 /** The server side of `dfsadmin -reconfig`: a running daemon reloads its reconfigurable keys. */
 
-import { illegalArgument } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { msg, recordRefusal } from '../../core/plugin/internal.ts';
+import { illegalArgument } from '../../core/stdlib/java/index.ts';
 import {
   Configuration,
   canReload,

@@ -1,7 +1,7 @@
 /** Helpers for the storage directories of NameNodes, DataNodes and JournalNodes. */
 
-import { ioError, JavaException, javaDate } from '../../core/java/index.ts';
 import type { System } from '../../core/plugin/index.ts';
+import { ioError, JavaException, javaDate } from '../../core/stdlib/java/index.ts';
 import type { Logger } from '../hadoop-common/api.ts';
 
 export const STORAGE_LOGGER = 'common.Storage';

@@ -1,7 +1,7 @@
 /** The client that decides `cluster: serving`: it submits an application, and waits until its master is launched. */
 
-import { ioError } from '../../core/java/index.ts';
 import type { System, Truth, Verdict } from '../../core/plugin/index.ts';
+import { ioError } from '../../core/stdlib/java/index.ts';
 import { HadoopProcess, hadoopSite } from '../hadoop-common/api.ts';
 import { asHadoopClient, HDFS_SITE } from '../hdfs-ha/api.ts';
 import { hasEnded, YarnClient } from './client/yarn-client.ts';

@@ -3,7 +3,7 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import { javaStartError, reportSmallHeap } from '../../core/java/index.ts';
+import { javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
 import { hasPermission, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
 import { EXIT_INVALID_INVOCATION, readTextIfExists } from './commands/java-tool.ts';

@@ -1,8 +1,8 @@
 /** Plays the scenarios beside this file. Each states a behaviour that a test of Hadoop or HBase asserts. */
 
 import { expect, test } from 'vitest';
-import { playAll } from '../../core/play/index.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { playAll } from '../../features/test-api/index.ts';
 
 const { scenarios, problems } = await loadScenarios(['test/apache']);
 

@@ -1,8 +1,8 @@
 /** Each shipped scenario passes, and matches its saved outcome of the real software. */
 
 import { expect, test } from 'vitest';
-import { findSavedOutcome } from '../../core/real/compare/saved.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { findSavedOutcome } from '../../features/real/compare/saved.ts';
 import { playScenarios } from './play-scenarios.ts';
 import { problems, scenarios } from './scenarios.ts';
 

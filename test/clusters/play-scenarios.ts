@@ -4,8 +4,8 @@
  */
 
 import { afterAll, expect, test } from 'vitest';
+import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { withPendingJobsVerified } from '../../core/scenario/pending-jobs.ts';
 import type { Failure } from '../../core/scenario/result.ts';
 import { applyStrict, isAboutAllRuns } from '../../core/scenario/strict.ts';
 import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';

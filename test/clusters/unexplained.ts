@@ -1,7 +1,7 @@
 /** `quorate troubles` must explain each error that a scenario of `clusters/` logs. */
 
-import { allTroubles } from '../../core/cli/commands/troubles/log-lines.ts';
-import { TroubleMatcher } from '../../core/interactive/troubles/match.ts';
+import { allTroubles } from '../../cli/commands/troubles/log-lines.ts';
+import { TroubleMatcher } from '../../features/interactive/troubles/match.ts';
 
 export const ADD_A_ROW = 'errors that need a row in clusters/troubles/log-lines.json';
 

@@ -5,7 +5,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { matchText } from '../../core/plugin/checks/pattern.ts';
+import { matchText } from '../../core/plugin/matchers/pattern.ts';
 import { quorate } from '../support/cli.ts';
 
 const CHAPTER = `root@m1:~# hdfs haadmin -getServiceState nn1

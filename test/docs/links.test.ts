@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { MOVED_PAGES } from '../../tools/site/moved-pages.ts';
 import { brokenLinksIn, brokenMentionsIn, leadsSomewhere } from './links.ts';
 
-const SHIPPED = '{core,plugins,ui,clusters,docs,examples,schemas,templates}';
+const SHIPPED = '{core,features,cli,plugins,ui,clusters,docs,examples,schemas,templates}';
 const files = globSync(['*.md', `${SHIPPED}/**`, '!**/node_modules'], { dot: true }).sort();
 const isPage = (file: string) => file.endsWith('.md');
 const isDead = (link: string) => !leadsSomewhere('README.md', link);

@@ -8,7 +8,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { matchText, trimmedLines } from '../../core/plugin/checks/pattern.ts';
+import { matchText, trimmedLines } from '../../core/plugin/matchers/pattern.ts';
 import { quorate, withoutSlowRunNote } from '../support/cli.ts';
 
 export type Block =
@@ -143,7 +143,7 @@ function type(
   folder: string,
   environment: Readonly<Record<string, string>>,
 ): Promise<string> {
-  const main = resolve('dist/core/cli/main.js');
+  const main = resolve('dist/cli/main.js');
   // `shell` does not read the variable.
   const executor = environment.QUORATE_EXECUTOR;
   const line = command

@@ -5,11 +5,6 @@ import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import { t } from '../../core/plugin/values/types.ts';
-import {
-  DISK_OPTIONS,
-  LIMITS_OPTIONS,
-  NETWORK_OPTIONS,
-} from '../../core/scenario/check/sections.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, SCENARIO_KEYS } from '../../core/scenario/grammar/index.ts';
 import { SCENARIO_KEYWORDS } from '../../core/scenario/grammar/scenario-words.ts';
@@ -20,6 +15,11 @@ import {
   RESULT_KEYWORDS,
 } from '../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../core/scenario/grammar/word.ts';
+import {
+  DISK_OPTIONS,
+  LIMITS_OPTIONS,
+  NETWORK_OPTIONS,
+} from '../../core/scenario/validate/sections.ts';
 import { MODIFIERS, VERB_NAMES, VERBS } from '../../core/scenario/verbs/index.ts';
 import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { HDFS_SITE } from '../../plugins/hdfs-ha/keys/index.ts';

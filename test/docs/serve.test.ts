@@ -2,14 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { makeProgram } from '../../core/cli/program.ts';
-import { ServedCluster } from '../../core/play/index.ts';
-import { HELP } from '../../core/serve/control/help.ts';
+import { makeProgram } from '../../cli/program.ts';
+import { HELP } from '../../features/serve/control/help.ts';
+import { ServedCluster } from '../../features/test-api/index.ts';
 
 const PAGE = readFileSync('docs/reference/serve.md', 'utf8');
 
 test('its example is the test that is run', () => {
-  const source = readFileSync('test/core/serve/example.long.test.ts', 'utf8');
+  const source = readFileSync('test/features/serve/example.long.test.ts', 'utf8');
   const code = source.replace(/^\/\*\*.*\*\/\n\n/, '');
   expect(PAGE).toContain(`\`\`\`ts\n${code}\`\`\``);
 });

@@ -1,7 +1,7 @@
 /** Prints the globals and built-in module exports of this Node as JSON, and whether each is trapped for plugins. */
 
 import { builtinModules } from 'node:module';
-import { trapAllNodeApis, trapCommonNodeApis } from '../../core/executor/forbidden-calls.ts';
+import { trapAllNodeApis, trapCommonNodeApis } from '../../core/workers/forbidden-calls.ts';
 import { describe, resolveOwner } from './describe.cjs';
 
 /** Globals that mix pure members with others. */

@@ -14,7 +14,7 @@ function failuresOf(files: Record<string, string>): (string | undefined)[] {
   const command = ['run', '--executor', 'inline', '--jobs', '1', '--reporter', 'json'];
   const { stdout } = spawnSync(
     process.execPath,
-    [...flags, resolve('dist/core/cli/main.js'), ...command],
+    [...flags, resolve('dist/cli/main.js'), ...command],
     { cwd: project(files), env: { TZ: 'Europe/Berlin', LC_ALL: 'de_DE.UTF-8' }, encoding: 'utf8' },
   );
   const { scenarios }: { scenarios: { failure?: Error }[] } = JSON.parse(stdout);

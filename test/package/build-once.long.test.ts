@@ -31,7 +31,7 @@ test('a clone builds once, again after each change, and runs nothing if that fai
     'tools/build/bundle.mjs',
     `import { cpSync } from 'node:fs';
     console.log('bundles');
-    cpSync('core/main.js', 'dist/core/cli/main.js');`,
+    cpSync('core/main.js', 'dist/cli/main.js');`,
   );
   put('tools/build/bundle-ui.mjs', '');
   put('tools/build/declarations.mjs', '');
@@ -44,7 +44,7 @@ test('a clone builds once, again after each change, and runs nothing if that fai
 
   put('core/main.js', 'console.log("newer")');
   expect(quorate()).toEqual({ status: 0, printed: 'newer', hasBuilt: true });
-  put('dist/core/cli/main.js', 'console.log("built by hand")');
+  put('dist/cli/main.js', 'console.log("built by hand")');
   expect(quorate()).toEqual({ status: 0, printed: 'newer', hasBuilt: true });
   rmSync(join(clone, 'core/main.js'));
   expect(quorate()).toEqual({ status: 1, printed: '', hasBuilt: true });

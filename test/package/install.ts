@@ -26,7 +26,7 @@ export function makeRoot(): string {
 
 /** Whoever bundles by hand leaves the declarations out. */
 export async function addDeclarations(): Promise<void> {
-  if (existsSync('dist/core/play/index.d.ts')) return;
+  if (existsSync('dist/features/test-api/index.d.ts')) return;
   await run(process.execPath, [TSC, '-p', 'tsconfig.build.json']);
   await run(process.execPath, ['tools/build/declarations.mjs']);
 }

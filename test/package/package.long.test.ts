@@ -32,7 +32,7 @@ import {
 
 /** Catches what is packed by accident. It is no reason to leave out a page. */
 const MAX_PACKED_BYTES = 3_500_000;
-const MAIN = resolve('dist/core/cli/main.js');
+const MAIN = resolve('dist/cli/main.js');
 /** For runs that need no threads: the first run in a new project tests those. */
 const INLINE = ['--executor', 'inline'];
 const FIXTURE = 'test/package/fixture';

@@ -1,7 +1,7 @@
 /** Everything that the real tools and web servers have is modelled, or is declared absent and refused. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../core/play/index.ts';
+import { play } from '../../features/test-api/index.ts';
 import { refusedRoute } from '../../plugins/hadoop-common/http/absent-routes.ts';
 import { ABSENT } from '../../tools/docs/fidelity-pages.ts';
 import { REAL_COMMANDS, REAL_KADMIN } from './real-commands.ts';

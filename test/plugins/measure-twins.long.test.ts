@@ -1,8 +1,8 @@
 /** A measure that cannot move satisfies every limit. So each has two runs that differ in one cause, and in its value. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../core/play/index.ts';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
+import { play } from '../../features/test-api/index.ts';
 import { builtInRegistry } from '../support/built-in.ts';
 
 interface Twin {

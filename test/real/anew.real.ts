@@ -1,9 +1,9 @@
 /** `npm run test:real`: plays each scenario that has a saved outcome on the real software again. */
 
 import { expect, test } from 'vitest';
-import { uniqueNameFilter } from '../../core/pool/planned-run.ts';
-import { findSavedOutcome } from '../../core/real/compare/saved.ts';
+import { uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { findSavedOutcome } from '../../features/real/compare/saved.ts';
 import { start } from '../support/cli.ts';
 import { expectKnown } from './saved.ts';
 

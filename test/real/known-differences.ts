@@ -3,7 +3,7 @@
  * exactly these differences, and docs/evidence/proof.md lists them. Remove an entry when its cause is mended.
  */
 
-import type { Difference } from '../../core/real/compare/outcome.ts';
+import type { Difference } from '../../features/real/compare/outcome.ts';
 
 interface KnownDifference {
   /** `STEP WHAT` for each difference that `quorate compare --json` lists. */

@@ -1,17 +1,17 @@
 /** Holds a simulated run to the outcome that the real software had in the same scenario. */
 
 import { expect } from 'vitest';
-import { compareRuns } from '../../core/real/compare/compare.ts';
-import type { Difference } from '../../core/real/compare/outcome.ts';
-import { outcomeOf } from '../../core/real/compare/outcome.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { compareRuns } from '../../features/real/compare/compare.ts';
+import type { Difference } from '../../features/real/compare/outcome.ts';
+import { outcomeOf } from '../../features/real/compare/outcome.ts';
 import {
   findSavedOutcome,
   type SavedOutcome,
   savedOutcomePath,
-} from '../../core/real/compare/saved.ts';
-import { findPlayablePart } from '../../core/real/prepare.ts';
-import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../core/scenario/result.ts';
+} from '../../features/real/compare/saved.ts';
+import { findPlayablePart } from '../../features/real/prepare.ts';
 import { play } from '../support/ways.ts';
 import { KNOWN_DIFFERENCES } from './known-differences.ts';
 

@@ -1,11 +1,11 @@
 /** docs/reference/znodes.md lists every znode of a cluster, and the saved real runs have deleted each of them. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../core/play/index.ts';
-import { outcomeOf } from '../../core/real/compare/outcome.ts';
-import { findSavedOutcome } from '../../core/real/compare/saved.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
+import { outcomeOf } from '../../features/real/compare/outcome.ts';
+import { findSavedOutcome } from '../../features/real/compare/saved.ts';
+import { play } from '../../features/test-api/index.ts';
 import { ZNODES } from '../../tools/docs/znodes.ts';
 
 interface Deletion {

@@ -8,7 +8,7 @@ import { statSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 
 /** Written last by each build. */
-const BUILT = 'dist/core/cli/main.js';
+const BUILT = 'dist/cli/main.js';
 
 export default function build(): void {
   if (isCurrent()) return;
@@ -21,9 +21,12 @@ export default function build(): void {
 /** Folders count too: a file that was deleted changes them. */
 function isCurrent(): boolean {
   const built = timeOf(BUILT);
-  const sources = globSync(['{core,plugins,ui,bench}/**', 'tools/build/*', 'package-lock.json'], {
-    onlyFiles: false,
-  });
+  const sources = globSync(
+    ['{core,features,cli,plugins,ui,bench}/**', 'tools/build/*', 'package-lock.json'],
+    {
+      onlyFiles: false,
+    },
+  );
   return sources.every((source) => timeOf(source) < built);
 }
 

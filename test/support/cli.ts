@@ -7,11 +7,11 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import { Readable, Writable } from 'node:stream';
 import { vi } from 'vitest';
-import type * as CommandLine from '../../core/cli/command-line.ts';
+import type * as CommandLine from '../../cli/command-line.ts';
 import { shareThreads } from './warm-threads.ts';
 
-const MAIN = resolve('dist/core/cli/main.js');
-const COMMAND_LINE = resolve('dist/core/cli/command-line.js');
+const MAIN = resolve('dist/cli/main.js');
+const COMMAND_LINE = resolve('dist/cli/command-line.js');
 
 /** Clears the environment variables that would change the output. */
 const PLAIN = {

@@ -1,8 +1,8 @@
 /** Draws the kind, target and duration of each fault for `random-faults.ts`. */
 
-import { RandomStream } from '../../core/kernel/random.ts';
-import type { Selector } from '../../core/plugin/checks/selector.ts';
+import type { Selector } from '../../core/plugin/matchers/selector.ts';
 import type { FaultTrigger } from '../../core/scenario/step-parts.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
 
 export interface Drawn {
   readonly fault: string;

@@ -1,6 +1,6 @@
 /** Short ways to write the programs of a test. */
 
-import type { Connection, Program, System } from '../../core/machine/system.ts';
+import type { Connection, Program, System } from '../../core/simulator/host/system.ts';
 
 export function program(
   name: string,

@@ -5,7 +5,7 @@
  */
 
 import { fileURLToPath } from 'node:url';
-import type { Selector } from '../../core/plugin/checks/selector.ts';
+import type { Selector } from '../../core/plugin/matchers/selector.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import {
   type Drawn,

@@ -31,7 +31,7 @@ export class RealTerminal {
    * `EDITOR=cat`. No history file is written unless they name one.
    */
   constructor(parameters: readonly string[], cwd = process.cwd(), settings = '') {
-    const words = [process.execPath, resolve('dist/core/cli/main.js'), ...parameters];
+    const words = [process.execPath, resolve('dist/cli/main.js'), ...parameters];
     const line = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
     const script = `QUORATE_HISTORY= ${settings} ${line}; echo "ENDED $?"; stty -a; exec cat`;
     const size = ['-x', String(COLUMNS), '-y', String(ROWS), '-c', cwd];

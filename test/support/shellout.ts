@@ -2,7 +2,7 @@
  * Runs commands on simulated hosts without a shell: a program that starts one command, collects
  * what it prints on either stream, and observes the result.
  */
-import type { Program } from '../../core/machine/system.ts';
+import type { Program } from '../../core/simulator/host/system.ts';
 import type { Stage } from './simulate.ts';
 
 export interface Ran {

@@ -3,16 +3,20 @@
  * `simulate` runs inline by default.
  */
 
-import { InlineExecutor } from '../../core/executor/inline.ts';
-import { Coordinator, type RunOutcome, type WindowMode } from '../../core/kernel/coordinator.ts';
-import { errorOfFailedEvent, FAILED_EVENT } from '../../core/kernel/failure.ts';
-import type { TraceRecord } from '../../core/kernel/trace.ts';
-import type { HostCommand } from '../../core/machine/control.ts';
-import type { FileTree } from '../../core/machine/image.ts';
-import { EVENT_KIND } from '../../core/machine/kinds.ts';
-import { Machine } from '../../core/machine/machine.ts';
-import type { Program } from '../../core/machine/system.ts';
-import { TimelineHost } from '../../core/scenario/run/timeline.ts';
+import type { HostCommand } from '../../core/simulator/host/control.ts';
+import type { FileTree } from '../../core/simulator/host/image.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { Machine } from '../../core/simulator/host/machine.ts';
+import type { Program } from '../../core/simulator/host/system.ts';
+import {
+  Coordinator,
+  type RunOutcome,
+  type WindowMode,
+} from '../../core/simulator/kernel/coordinator.ts';
+import { errorOfFailedEvent, FAILED_EVENT } from '../../core/simulator/kernel/failure.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { TimelineHost } from '../../core/timeline/timeline.ts';
+import { InlineExecutor } from '../../core/workers/inline.ts';
 
 export interface SimulateOptions {
   readonly hosts: readonly string[];

@@ -1,4 +1,4 @@
-/** Lets Node import `core/` and `plugins/` itself, and seeds property tests. It runs before each test file, but imports only once. */
+/** Lets Node import the sources itself, and seeds property tests. It runs before each test file, but imports only once. */
 
 import '../../tools/build/strip-types.mjs';
 import './seed.ts';

@@ -1,8 +1,8 @@
 /** Plays a scenario at each strict level, on a small cluster with a daemon that does almost nothing. */
 
-import { play } from '../../core/play/index.ts';
 import { definePlugin } from '../../core/plugin/index.ts';
 import { STRICT_LEVELS, type StrictLevel } from '../../core/scenario/strict-levels.ts';
+import { play } from '../../features/test-api/index.ts';
 
 const HOOK = '/root/hook.sh';
 

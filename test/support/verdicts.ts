@@ -1,7 +1,7 @@
 /** Plays a scenario that is given as data, and reduces its result to what tests of checks compare. */
 
-import { play } from '../../core/play/index.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { play } from '../../features/test-api/index.ts';
 
 export const LINUX = { plugins: ['linux'], hosts: ['m1', 'm2', 'm3'] };
 export const ENSEMBLE = { plugins: ['zookeeper'], hosts: ['m1', 'm2', 'm3'] };

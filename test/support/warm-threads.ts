@@ -7,9 +7,9 @@
 import { createRequire } from 'node:module';
 import type { Piscina as Pool } from 'piscina';
 import { vi } from 'vitest';
+import { getOrCreate } from '../../core/base/util/maps.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
-import type { RunTask, WarmUpTask } from '../../core/pool/run-worker.ts';
-import { getOrCreate } from '../../core/util/maps.ts';
+import type { RunTask, WarmUpTask } from '../../core/runner/pool/run-worker.ts';
 
 type Options = NonNullable<ConstructorParameters<typeof Pool>[0]>;
 

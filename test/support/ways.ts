@@ -1,10 +1,10 @@
 /** The execution modes that run in this process. Each must give the same trace. */
 
-import { ProgressBoard } from '../../core/executor/watch.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
+import { type RunReport, runScenario } from '../../core/runner/run.ts';
+import { createRunSpecification } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { RunOptions } from '../../core/scenario/run/options.ts';
-import { type RunReport, runScenario } from '../../core/scenario/run/run.ts';
-import { createRunSpecification } from '../../core/scenario/run/specification.ts';
+import { ProgressBoard } from '../../core/workers/progress-board.ts';
 
 export type Way = Pick<
   RunOptions,

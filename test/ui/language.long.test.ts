@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { parseAst } from 'rolldown/parseAst';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { msg } from '../../core/errors/message.ts';
+import { msg } from '../../core/base/errors/message.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import { BUILT_IN_PLUGINS, NODE_ONLY_PLUGIN } from '../../core/plugin/loading/reserved.ts';
@@ -52,25 +52,28 @@ test('the markup has no untranslated words', () => {
 
 test('each message code has a translation with the same number of facts, and each translation is used', () => {
   const used = new Set(['bilingual']);
-  const wrong = nodesOf(['{core,plugins,ui}/**/*.ts'], /\bmsg`/).flatMap(({ file, node }) => {
-    if (node.tag?.name !== 'msg') return [];
-    const { code } = msg([node.quasi.quasis[0].value.cooked]);
-    used.add(code);
-    if (MESSAGES[code] === undefined) return `${file}: ${code} has no translation`;
-    const last = Math.max(0, ...factsIn(MESSAGES[code]).map(Number));
-    return last === node.quasi.expressions.length ? [] : `${file}: ${code} has other facts`;
-  });
+  const wrong = nodesOf(['{core,features,cli,plugins,ui}/**/*.ts'], /\bmsg`/).flatMap(
+    ({ file, node }) => {
+      if (node.tag?.name !== 'msg') return [];
+      const { code } = msg([node.quasi.quasis[0].value.cooked]);
+      used.add(code);
+      if (MESSAGES[code] === undefined) return `${file}: ${code} has no translation`;
+      const last = Math.max(0, ...factsIn(MESSAGES[code]).map(Number));
+      return last === node.quasi.expressions.length ? [] : `${file}: ${code} has other facts`;
+    },
+  );
   expect(wrong).toEqual([]);
   expect(Object.keys(MESSAGES).filter((code) => !used.has(code))).toEqual([]);
 });
 
 test('failures, hints and caveats are messages, not plain strings', () => {
   const producers = [
-    'core/scenario/{check,expand,load,verbs,run/{checks,steps,view}}/*.ts',
-    'core/interactive/shell/colon-*.ts',
+    'core/scenario/{validate,expand,load,verbs}/*.ts',
+    'core/timeline/{assertions,steps,view}/*.ts',
+    'features/interactive/shell/colon-*.ts',
     'plugins/*/{expectations,faults,invariants}/*.ts',
     // Warnings are printed only by the command line.
-    '!core/scenario/check/{conf-xml,warnings}.ts',
+    '!core/scenario/validate/{conf-xml,warnings}.ts',
   ];
   const texts = nodesOf(producers).flatMap(({ node }) => {
     if (/^(fail|StepFailure|SelectionError|report|problem|usage)$/.test(node.callee?.name))
@@ -80,7 +83,7 @@ test('failures, hints and caveats are messages, not plain strings', () => {
       ? [node.value ?? node.init]
       : [];
   });
-  const caveats = nodesOf(['{core,plugins}/**/*.ts'], /\.caveat\(/)
+  const caveats = nodesOf(['{core,features,cli,plugins}/**/*.ts'], /\.caveat\(/)
     .filter(({ node }) => node.callee?.property?.name === 'caveat')
     .map(
       ({ node }) =>
@@ -90,7 +93,7 @@ test('failures, hints and caveats are messages, not plain strings', () => {
 });
 
 test('each fixed label of a time-out is a term', () => {
-  const nodes = nodesOf(['{core/{machine,zookeeper},plugins}/**/*.ts'], /label: '/);
+  const nodes = nodesOf(['{core/{simulator/host,zookeeper},plugins}/**/*.ts'], /label: '/);
   const labels = nodes.flatMap(
     ({ node }) => (node.key?.name === 'label' && sentenceIn(node.value)) || [],
   );

@@ -3,13 +3,13 @@
  * writes before fsync. A storm counts if it fails with that bug and passes without it.
  */
 
-import { prepareScenarioUnderTest } from '../../core/explore/open-subject.ts';
-import { StormGenerator } from '../../core/explore/storm/storm-generator.ts';
-import { StormRunner } from '../../core/explore/trial.ts';
-import { RandomStream } from '../../core/kernel/random.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
-import type { TrialRunner } from '../../core/trials/runner.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { prepareScenarioUnderTest } from '../../features/explore/open-subject.ts';
+import { StormGenerator } from '../../features/explore/storm/storm-generator.ts';
+import { StormRunner } from '../../features/explore/trial.ts';
+import type { TrialRunner } from '../../features/trials/runner.ts';
 
 const MAX_STORMS = 20;
 const SEEDS = 10;

@@ -15,19 +15,19 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { MAX_STORMS_IN_FLIGHT } from '../../core/explore/explore.ts';
-import { diagnose } from '../../core/explore/finding/causes.ts';
-import { formatFindingFile } from '../../core/explore/finding/file.ts';
-import { prepareScenarioUnderTest } from '../../core/explore/open-subject.ts';
-import type { Storm, StormAction } from '../../core/explore/storm/storm.ts';
-import { StormGenerator } from '../../core/explore/storm/storm-generator.ts';
-import type { ScenarioUnderTest } from '../../core/explore/subject.ts';
-import { StormRunner, type Trial } from '../../core/explore/trial.ts';
-import { RandomStream } from '../../core/kernel/random.ts';
-import { RunPool } from '../../core/pool/run-pool.ts';
+import { RunPool } from '../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
-import { applyClusterLayers, TrialRunner } from '../../core/trials/runner.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { MAX_STORMS_IN_FLIGHT } from '../../features/explore/explore.ts';
+import { diagnose } from '../../features/explore/finding/causes.ts';
+import { formatFindingFile } from '../../features/explore/finding/file.ts';
+import { prepareScenarioUnderTest } from '../../features/explore/open-subject.ts';
+import type { Storm, StormAction } from '../../features/explore/storm/storm.ts';
+import { StormGenerator } from '../../features/explore/storm/storm-generator.ts';
+import type { ScenarioUnderTest } from '../../features/explore/subject.ts';
+import { StormRunner, type Trial } from '../../features/explore/trial.ts';
+import { applyClusterLayers, TrialRunner } from '../../features/trials/runner.ts';
 import { findUnsyncedWrites } from './blind-unsynced.ts';
 import { bugsOf, errorsOf, SYSTEMS } from './errors.ts';
 
@@ -118,7 +118,7 @@ async function culpritOf(
   return undefined;
 }
 
-/** Draws and judges storms as core/explore/explore.ts does, without shrinking. */
+/** Draws and judges storms as features/explore/explore.ts does, without shrinking. */
 async function search(errors: readonly string[]): Promise<void> {
   const guide = new StormGenerator(subject);
   const draw = (number: number) =>

@@ -1,6 +1,6 @@
 /**
  * Bundles the sources into a few scripts in core/shared, because a thread that loads 300 modules spends
- * most of its time on that. core/executor/scripts.ts loads them with cached bytecode. Each entry point
+ * most of its time on that. core/workers/scripts.ts loads them with cached bytecode. Each entry point
  * keeps its path in the tree, and re-exports its script.
  * `node tools/build/bundle.mjs [folder]`, `dist` by default.
  */
@@ -12,41 +12,46 @@ import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
 import { fastSpreads } from './fast-spreads.mjs';
 import { licencesIn } from './licences.mjs';
+import { RELEASED_PATHS } from './released-paths.mjs';
 
 const folder = process.argv[2] ?? 'dist';
 
 const ENTRIES = [
-  'core/cli/main.ts',
-  'core/cli/command-line.ts',
-  'core/pool/run-worker.ts',
-  'core/cli/settings/define.ts',
-  'core/executor/host-thread.ts',
-  'core/scenario/run/world.ts',
-  'core/serve/serve-worker.ts',
-  'core/real/run.ts',
+  'cli/main.ts',
+  'cli/command-line.ts',
+  'core/runner/pool/run-worker.ts',
+  'cli/settings/define.ts',
+  'core/workers/host-thread.ts',
+  'core/runner/host-factory.ts',
+  'features/serve/serve-worker.ts',
+  'features/real/run.ts',
   'core/plugin/index.ts',
   'core/plugin/zookeeper.ts',
   'core/plugin/http.ts',
   'core/plugin/rpc.ts',
   'core/plugin/history.ts',
   'core/report/index.ts',
-  'core/play/index.ts',
+  'features/test-api/index.ts',
   // Browsers run the same modules, put together by core/report/web/engine.ts.
   'ui/engine/worker.ts',
   'bench/main.ts',
   'bench/mesh.ts',
   // For tests, which run many scenarios.
-  'core/scenario/run/run.ts',
+  'core/runner/run.ts',
   'core/scenario/load-scenarios.ts',
-  'core/import/index.ts',
-  'core/real/compare/compare.ts',
+  'features/import/index.ts',
+  'features/real/compare/compare.ts',
   'bench/raw-client.ts',
   ...globSync(['plugins/*/index.ts', 'plugins/*/{public,real}/index.ts']).sort(),
 ];
 const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
 /** These entries are CommonJS, so that a thread starts Node's slow ES module loader only if it needs it. */
-const THREADS = ['core/pool/run-worker', 'core/executor/host-thread', 'core/serve/serve-worker'];
+const THREADS = [
+  'core/runner/pool/run-worker',
+  'core/workers/host-thread',
+  'features/serve/serve-worker',
+];
 const IMPORTS = /(?<![.\w])import\((?!\))/g;
 
 /** Not bundled: packages that start threads from their own files, or that few commands load. */
@@ -74,7 +79,9 @@ const { output } = await bundle.write({
 
 for (const { fileName, code, isEntry, name, exports } of output) {
   if (code) writeFileSync(join(folder, fileName), rewriteDynamicImports(code));
-  if (isEntry) writeEntry(name, basename(fileName), exports);
+  if (!isEntry) continue;
+  for (const path of [name, RELEASED_PATHS[name] ?? []].flat())
+    writeEntry(path, { name, script: basename(fileName), names: exports });
 }
 
 // HTML pages embed this file, so it must include the notice.
@@ -85,15 +92,19 @@ const entries = output
   .filter(({ isEntry }) => isEntry)
   .map(({ name, fileName }) => [`${name}.js`, basename(fileName)]);
 const loader = await rolldown({
-  input: 'core/executor/scripts.ts',
+  input: 'core/workers/scripts.ts',
   platform: 'node',
   transform: { define: { ENTRIES: JSON.stringify(Object.fromEntries(entries)) } },
 });
 await loader.write({ file: join(folder, LOADER), format: 'cjs', comments: false });
 
 // Real hosts run standalone files: the agent, and the scripts in each plugin's real/ folder.
-const agent = await rolldown({ input: 'core/real/agent/main.ts', platform: 'node' });
-await agent.write({ file: join(folder, 'core/real/agent.cjs'), format: 'cjs', comments: false });
+const agent = await rolldown({ input: 'features/real/agent/main.ts', platform: 'node' });
+await agent.write({
+  file: join(folder, 'features/real/agent.cjs'),
+  format: 'cjs',
+  comments: false,
+});
 for (const file of globSync(['plugins/*/real/**', '!**/*.ts'])) cpSync(file, join(folder, file));
 
 /** Code that is loaded from bytecode cannot use `import()`, so it calls the loader instead. */
@@ -103,13 +114,13 @@ function rewriteDynamicImports(code) {
   return own + code.replace(IMPORTS, '$import(');
 }
 
-function writeEntry(name, script, names) {
+function writeEntry(entryPath, { name, script, names }) {
   const isThread = THREADS.includes(name);
-  const file = join(folder, `${name}.${isThread ? 'cjs' : 'js'}`);
+  const file = join(folder, `${entryPath}.${isThread ? 'cjs' : 'js'}`);
   // The path is written into code, so it needs `/` on every system.
-  const path = posix.relative(posix.dirname(name), LOADER);
+  const path = posix.relative(posix.dirname(entryPath), LOADER);
   const values = names.filter((name) => name !== 'default');
-  const isProgram = name === 'core/cli/main';
+  const isProgram = name === 'cli/main';
   const lines = isThread
     ? [`module.exports = require('${path}').load('${script}');`]
     : [
@@ -123,10 +134,9 @@ function writeEntry(name, script, names) {
       ];
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${lines.filter(Boolean).join('\n')}\n`);
+  // Links that an earlier release made to the command lead here.
+  if (isProgram) chmodSync(file, 0o755);
 }
-
-// Links that an earlier release made to the command lead here.
-chmodSync(join(folder, 'core/cli/main.js'), 0o755);
 
 // Remove the chunks of earlier builds, which would otherwise be packed.
 const written = new Set([LOADER, ...output.map(({ fileName }) => fileName)]);

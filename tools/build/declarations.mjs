@@ -3,10 +3,11 @@
  * cannot be imported, and would add about 200 KB to the packed package.
  */
 
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
+import { RELEASED_PATHS } from './released-paths.mjs';
 
 /** The `outDir` of tsconfig.build.json. */
 const EMITTED = '.cache/declarations';
@@ -27,4 +28,10 @@ for (const file of needed) {
       needed.add(declarationOf(posix.join(posix.dirname(file), fileName)));
   }
   cpSync(posix.join(EMITTED, file), posix.join('dist', file));
+}
+
+for (const [entry, released] of Object.entries(RELEASED_PATHS)) {
+  if (!needed.has(`${entry}.d.ts`)) continue;
+  const path = posix.relative(posix.dirname(released), entry);
+  writeFileSync(posix.join('dist', `${released}.d.ts`), `export * from '${path}.js';\n`);
 }

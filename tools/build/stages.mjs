@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 const SOURCES = [
-  ...['core', 'plugins', 'ui', 'bench', 'tools/build'],
+  ...['core', 'features', 'cli', 'plugins', 'ui', 'bench', 'tools/build'],
   ...['clusters/named/texts.json', 'clusters/troubles/value-refusals.json'],
   ...['package-lock.json', 'tsconfig.json', 'tsconfig.build.json', 'NOTICE'],
 ];

@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-const MAIN = 'dist/core/cli/main.js';
+const MAIN = 'dist/cli/main.js';
 const LAB = 'clusters/ha-hdfs/lab.yaml';
 /** These scenarios use the streams and the `http` module of the Node that runs them. */
 const NODE_PROGRAMS = 'test/fixtures/node/every-node.yaml';

@@ -5,7 +5,7 @@
  */
 
 import { parseArgs } from 'node:util';
-import { ReadTracker } from '../../core/scenario/run/view/reads.ts';
+import { ReadTracker } from '../../core/timeline/view/reads.ts';
 import { type Combination, drawCombination, drawWatched } from './draw/combination.ts';
 import { differingFields, PlainEvaluation, resultWith } from './plain-evaluation.ts';
 import {
@@ -37,7 +37,7 @@ if (!areNumbers || onlyLaw !== values.law) {
   process.exit(2);
 }
 
-const built = new URL('../../dist/core/play/index.js', import.meta.url);
+const built = new URL('../../dist/features/test-api/index.js', import.meta.url);
 const { play } = (await import(built.href)) as { play: Play };
 
 async function tryTracked({ name, scenario }: Combination) {

@@ -2,11 +2,11 @@
 
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { ProgressBoard } from '../../core/executor/watch.ts';
+import { runScenario } from '../../core/runner/run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
-import { runScenario } from '../../core/scenario/run/run.ts';
-import { type Reads, ReadTracker } from '../../core/scenario/run/view/reads.ts';
+import { type Reads, ReadTracker } from '../../core/timeline/view/reads.ts';
+import { ProgressBoard } from '../../core/workers/progress-board.ts';
 
 /** Nothing is ever current, so everything is evaluated after every event. */
 export class PlainEvaluation extends ReadTracker {

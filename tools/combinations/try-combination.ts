@@ -3,14 +3,14 @@
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Document, visit } from 'yaml';
-import type { PlayedRun } from '../../core/play/index.ts';
+import type { PlayedRun } from '../../features/test-api/index.ts';
 import { USER_PLUGIN } from './draw/cluster.ts';
 import type { Combination } from './draw/combination.ts';
 import type { YamlMap } from './draw/model.ts';
 import { type BrokenLaw, judgePlain, judgeTwin, type Outcome } from './laws.ts';
 
 /** `play` of the built package, which is the only one that has threads. */
-export type Play = typeof import('../../core/play/index.ts').play;
+export type Play = typeof import('../../features/test-api/index.ts').play;
 
 const USER_PLUGIN_SOURCE = new URL(`../../clusters/custom-role/${USER_PLUGIN}`, import.meta.url);
 

@@ -8,14 +8,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
-import type { Comparison } from '../../core/cli/commands/compare/comparison.ts';
-import { RandomStream } from '../../core/kernel/random.ts';
+import type { Comparison } from '../../cli/commands/compare/comparison.ts';
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import { savedOutcomePath } from '../../core/real/compare/saved.ts';
+import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { loadClusterRegistry } from '../../core/scenario/run/machines.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { savedOutcomePath } from '../../features/real/compare/saved.ts';
 import { scoresOf } from '../../test/real/damages/score.ts';
 import { type Daemon, SYSTEMS, type System } from './damage-targets.ts';
 
@@ -198,7 +198,7 @@ function quiet(run: string): string {
 
 async function printScore(): Promise<void> {
   const compare = (...words: string[]) =>
-    spawnSync(process.execPath, ['dist/core/cli/main.js', 'compare', ...words], {
+    spawnSync(process.execPath, ['dist/cli/main.js', 'compare', ...words], {
       ...{ encoding: 'utf8', maxBuffer: 1e8 },
       stdio: ['ignore', 'pipe', 'inherit'],
     }).stdout;

@@ -1,9 +1,9 @@
 /** docs/reference/command-line.md: every subcommand and flag, from the program itself. */
 
 import type { Command, Option } from 'commander';
-import { isHidden } from '../../core/cli/commands/completion/candidates.ts';
-import { makeProgram } from '../../core/cli/program.ts';
-import { CONFIG_KEYS, type ConfigShape } from '../../core/cli/settings/keys.ts';
+import { isHidden } from '../../cli/commands/completion/candidates.ts';
+import { makeProgram } from '../../cli/program.ts';
+import { CONFIG_KEYS, type ConfigShape } from '../../cli/settings/keys.ts';
 
 export function commandLinePage(): string {
   const program = makeProgram('0.0.0', () => {});

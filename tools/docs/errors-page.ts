@@ -1,7 +1,7 @@
 /** docs/reference/errors.md: every error a user can see, from the table that raises them. */
 
-import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/errors/table.ts';
-import { WARNINGS } from '../../core/errors/warnings.ts';
+import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/base/errors/table.ts';
+import { WARNINGS } from '../../core/base/errors/warnings.ts';
 
 const AREAS: Readonly<Record<string, string>> = {
   'command-line': 'The command line',
@@ -55,7 +55,7 @@ ${rows.join('\n')}
 
 const HEAD = `# Errors
 
-<!-- Generated from core/errors/ by \`npm run generate\`; do not edit. -->
+<!-- Generated from core/base/errors/ by \`npm run generate\`; do not edit. -->
 
 Every error message has a code. Words in braces are replaced by names or values. The last column is
 the exit code: 2, ${EXITS[2]}; 3, ${EXITS[3]}. A check or invariant that

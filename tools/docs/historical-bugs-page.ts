@@ -1,8 +1,8 @@
 /** docs/reference/historical-bugs.md: every historical bug that can be switched on, with its scenario. */
 
-import { compareVersions } from '../../core/machine/release.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
+import { compareVersions } from '../../core/simulator/host/release.ts';
 import { VERSION } from '../../plugins/hadoop-common/daemon/version.ts';
 import type { HistoricalBug } from '../../plugins/hadoop-common/historical-bugs.ts';
 import { HBASE_VERSION } from '../../plugins/hbase/conf/places.ts';

@@ -1,12 +1,6 @@
 /** Fills the keyword lists of docs/reference/language.md from the grammar. */
 
 import type { Type } from '../../core/plugin/values/types.ts';
-import {
-  DISK_OPTIONS,
-  LIMITS_OPTIONS,
-  NETWORK_OPTIONS,
-  SYSTEMD_OPTIONS,
-} from '../../core/scenario/check/sections.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../core/scenario/grammar/index.ts';
 import { SCENARIO_KEYWORDS } from '../../core/scenario/grammar/scenario-words.ts';
@@ -19,6 +13,12 @@ import {
 import type { Keyword, Keywords } from '../../core/scenario/grammar/word.ts';
 import { toFlowYaml } from '../../core/scenario/schema/examples.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
+import {
+  DISK_OPTIONS,
+  LIMITS_OPTIONS,
+  NETWORK_OPTIONS,
+  SYSTEMD_OPTIONS,
+} from '../../core/scenario/validate/sections.ts';
 import { COMMON_STEP_KEYS } from '../../core/scenario/verbs/common.ts';
 import { VERB_NAMES, type Verb, verbDefinition } from '../../core/scenario/verbs/index.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';

@@ -1,11 +1,11 @@
 /** The sections of the labs in their tutorials, from the texts that the page shows too. */
 
+import { lessonSections } from '../../core/scenario/lesson.ts';
 import {
   createStepLineContext,
   type ShellLine,
   stepToLines,
-} from '../../core/interactive/lesson/lines.ts';
-import { lessonSections } from '../../core/scenario/lesson.ts';
+} from '../../features/interactive/lesson/lines.ts';
 import { filledIn } from './markdown.ts';
 import { loaded } from './scenarios.ts';
 

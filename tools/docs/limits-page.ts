@@ -1,7 +1,7 @@
 /** docs/reference/limits.md: the limits of sizes and of runs, from their tables. */
 
-import { SIZE_LIMITS } from '../../core/errors/limits.ts';
-import { LIMITS_OPTIONS } from '../../core/scenario/check/sections.ts';
+import { SIZE_LIMITS } from '../../core/base/errors/limits.ts';
+import { LIMITS_OPTIONS } from '../../core/scenario/validate/sections.ts';
 
 export function limitsPage(): string {
   const sizes = Object.values(SIZE_LIMITS).map(
@@ -10,7 +10,7 @@ export function limitsPage(): string {
   const ofRun = Object.entries(LIMITS_OPTIONS).map(
     ([key, type]) => `| ${type.default} | ${type.about} | \`limits.${key}\` in the cluster file |`,
   );
-  return `<!-- Generated from core/errors/limits.ts by \`npm run generate\`; do not edit. -->
+  return `<!-- Generated from core/base/errors/limits.ts by \`npm run generate\`; do not edit. -->
 
 # Limits
 

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
-import { uniqueBy } from '../../core/util/lists.ts';
+import { uniqueBy } from '../../core/base/util/lists.ts';
 
 export interface Described {
   readonly name: string;
@@ -25,8 +25,8 @@ export interface DescribedInterface {
 
 const FILES = globSync([
   'core/plugin/**/*.ts',
-  'core/machine/{system,call-faults,caveat,diagram,image,mistakes,release,disk/device,network/links}.ts',
-  'core/util/truth.ts',
+  'core/simulator/host/{system,call-faults,caveat,diagram,image,mistakes,release,disk/device,network/links}.ts',
+  'core/base/util/truth.ts',
 ]).sort();
 /** Only built-in plugins use what these files describe. */
 const INTERNAL = /\/(importing|programs|releases|published|source|problem)\.ts$/;

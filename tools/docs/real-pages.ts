@@ -1,9 +1,9 @@
 /** What the docs say about the real software: what real hosts support, and the compared scenarios. */
 
-import { findSavedOutcome, type SavedOutcome } from '../../core/real/compare/saved.ts';
-import { loggedEventFields } from '../../core/real/hosts/daemons.ts';
-import { loadRealPlugins } from '../../core/real/plugins.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { findSavedOutcome, type SavedOutcome } from '../../features/real/compare/saved.ts';
+import { loggedEventFields } from '../../features/real/hosts/daemons.ts';
+import { loadRealPlugins } from '../../features/real/plugins.ts';
 import { KNOWN_DIFFERENCES } from '../../test/real/known-differences.ts';
 import { code, filledIn, table } from './markdown.ts';
 import { supportTables } from './real-support.ts';

@@ -1,11 +1,11 @@
 /** The tables of docs/real.md that say how real hosts treat each fault, check, workload and command. */
 
+import { unique } from '../../core/base/util/lists.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { RealTreatment } from '../../core/plugin/real.ts';
-import type { RealPlugin } from '../../core/real/plugins.ts';
-import { SupportChecker } from '../../core/real/unsupported.ts';
-import { unique } from '../../core/util/lists.ts';
+import type { RealPlugin } from '../../features/real/plugins.ts';
+import { SupportChecker } from '../../features/real/unsupported.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
 import { code, table } from './markdown.ts';
 

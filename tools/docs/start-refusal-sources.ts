@@ -26,7 +26,7 @@ const YARN = [
 
 export const REFUSING_CODE: readonly RefusingCode[] = [
   {
-    files: ['core/java/heap.ts'],
+    files: ['core/stdlib/java/heap.ts'],
     reason:
       'The JVM rejects the size of its heap: it is malformed, too small, or the initial size is above the maximum.',
     fix: 'Correct `-Xms`, `-Xmx` or the HEAPSIZE variable in the env file of the daemon. Write a unit, as in `-Xmx4g`.',
@@ -155,7 +155,7 @@ export const VALUE_CHECKS = [
   ...ZOO_CFG,
   ...NAMENODE,
   ...YARN,
-  'core/java/heap.ts',
+  'core/stdlib/java/heap.ts',
   'core/zookeeper/start-checks.ts',
   'plugins/hadoop-common/{conf/check-numbers,conf/values,ipc/rpc-settings,ha/zkfc/zk-settings}.ts',
   'plugins/hdfs-ha/datanode/settings.ts',

@@ -6,8 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
-import { writtenTroubles } from '../../core/cli/commands/troubles/log-lines.ts';
-import { TroubleMatcher } from '../../core/interactive/troubles/match.ts';
+import { writtenTroubles } from '../../cli/commands/troubles/log-lines.ts';
+import { TroubleMatcher } from '../../features/interactive/troubles/match.ts';
 import {
   DEPENDS_ON_HOST,
   OTHER_VALUE_REFUSALS,

@@ -1,6 +1,6 @@
 /** docs/course/troubles.md and its Chinese version: the known messages that have an exercise, with their causes. */
 
-import { troublesWithExercises } from '../../core/cli/commands/troubles/log-lines.ts';
+import { troublesWithExercises } from '../../cli/commands/troubles/log-lines.ts';
 import type { Trouble, TroubleCause } from '../../core/scenario/exercise.ts';
 
 interface Words {

@@ -7,7 +7,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { globSync } from 'tinyglobby';
-import { groupBy } from '../../core/util/lists.ts';
+import { groupBy } from '../../core/base/util/lists.ts';
 import { instrument } from './instrument.ts';
 import {
   COVERAGE,

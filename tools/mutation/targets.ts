@@ -8,56 +8,56 @@ export interface MutationTarget {
 
 /** Those with tiny clusters, since each mutant that survives needs all tests that reach it. */
 const TIMELINE_TESTS = [
-  'test/core/scenario/run/{time.long,transcripts,actions/terminals}.test.ts',
-  'test/core/scenario/run/steps/{fault,verbs,wait,within,write}.test.ts',
-  'test/core/scenario/run/checks/{compare-result,expected-failure,fails,meaning,signals}.test.ts',
+  'test/core/timeline/{time.long,transcripts,actions/terminals}.test.ts',
+  'test/core/timeline/steps/{fault,verbs,wait,within,write}.test.ts',
+  'test/core/timeline/assertions/{compare-result,expected-failure,fails,meaning,signals}.test.ts',
 ];
 
 export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   time: {
-    sources: ['core/scenario/judge/*.ts'],
-    tests: ['test/core/scenario/judge/*.test.ts'],
+    sources: ['core/timeline/temporal/*.ts'],
+    tests: ['test/core/timeline/temporal/*.test.ts'],
   },
-  steps: { sources: ['core/scenario/run/steps/*.ts'], tests: TIMELINE_TESTS },
-  checks: { sources: ['core/scenario/run/checks/*.ts'], tests: TIMELINE_TESTS },
+  steps: { sources: ['core/timeline/steps/*.ts'], tests: TIMELINE_TESTS },
+  checks: { sources: ['core/timeline/assertions/*.ts'], tests: TIMELINE_TESTS },
   matchers: {
-    sources: ['core/plugin/*/{match,matcher,pattern,quantity}.ts', 'core/util/truth.ts'],
+    sources: ['core/plugin/*/{match,matcher,pattern,quantity}.ts', 'core/base/util/truth.ts'],
     tests: [
       'test/core/plugin/{matchers,matcher-edges,types,units,screen-text}.test.ts',
-      'test/core/util/*.test.ts',
+      'test/core/base/util/*.test.ts',
     ],
   },
   trials: {
-    sources: ['core/trials/*.ts'],
+    sources: ['features/trials/*.ts'],
     tests: [
-      'test/core/trials/*.test.ts',
-      'test/core/trials/stored-runs.long.test.ts',
-      'test/core/assess/rows.test.ts',
+      'test/features/trials/*.test.ts',
+      'test/features/trials/stored-runs.long.test.ts',
+      'test/features/assess/rows.test.ts',
     ],
   },
   assess: {
     sources: [
-      'core/assess/{advice,comparison,rows}/{against,claims,evidence,explain,failing-row,known-bugs,match-rows,outcome,policy,row-trial,sample,tolerances}.ts',
+      'features/assess/{advice,comparison,rows}/{against,claims,evidence,explain,failing-row,known-bugs,match-rows,outcome,policy,row-trial,sample,tolerances}.ts',
     ],
-    tests: ['test/core/assess/{against,explain,outcome,plan,policy.long,rows}.test.ts'],
+    tests: ['test/features/assess/{against,explain,outcome,plan,policy.long,rows}.test.ts'],
   },
   rehearse: {
     sources: [
-      'core/rehearse/*/{diagnose,excuses,failovers,fatal-differences,faults,outcome,relied-keys}.ts',
-      'core/changes/judge-settings.ts',
+      'features/rehearse/*/{diagnose,excuses,failovers,fatal-differences,faults,outcome,relied-keys}.ts',
+      'features/changes/judge-settings.ts',
     ],
     tests: [
-      'test/core/rehearse/{diagnose,excuses,failovers,faults,judge-settings,outcome,relied-keys}.test.ts',
-      'test/core/trials/edges.test.ts',
+      'test/features/rehearse/{diagnose,excuses,failovers,faults,judge-settings,outcome,relied-keys}.test.ts',
+      'test/features/trials/edges.test.ts',
     ],
   },
   notes: {
     sources: [
       'core/scenario/strict.ts',
       'core/scenario/strict-levels.ts',
-      'core/pool/runs-judge.ts',
+      'core/runner/verdict/runs-judge.ts',
     ],
-    tests: ['test/core/scenario/strict.test.ts', 'test/core/scenario/strict-levels.test.ts'],
+    tests: ['test/core/runner/verdict/strict.test.ts', 'test/core/scenario/strict-levels.test.ts'],
   },
   keys: {
     sources: [
@@ -65,44 +65,44 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'plugins/{hadoop-common/conf,zookeeper}/key-rules.ts',
     ],
     tests: [
-      'test/core/rehearse/{key-rules,key-answers.long,judge-settings,differences.long}.test.ts',
+      'test/features/rehearse/{key-rules,key-answers.long,judge-settings,differences.long}.test.ts',
     ],
   },
   differences: {
     sources: [
-      'core/changes/{differences,gate,harmless-fields,scope,launch-changes,judge-launches,java-options,java-starts,log-settings,sizes}.ts',
-      'core/rehearse/remarks.ts',
+      'features/changes/{differences,gate,harmless-fields,scope,launch-changes,judge-launches,java-options,java-starts,log-settings,sizes}.ts',
+      'features/rehearse/remarks.ts',
     ],
     tests: [
-      'test/core/rehearse/{differences.long,java-options,key-rules,runbook.long}.test.ts',
-      'test/core/changes/{judge.long,launches.long,reach,scope.long}.test.ts',
+      'test/features/rehearse/{differences.long,java-options,key-rules,runbook.long}.test.ts',
+      'test/features/changes/{judge.long,launches.long,reach,scope.long}.test.ts',
     ],
   },
   runbook: {
     sources: [
-      'core/rehearse/plan/way-list.ts',
-      'core/rehearse/runbook/{shell-text,layouts}.ts',
+      'features/rehearse/plan/rollback-list.ts',
+      'features/rehearse/runbook/{shell-text,layouts}.ts',
       'core/plugin/values/shell-words.ts',
     ],
-    tests: ['test/core/rehearse/shell-text.test.ts'],
+    tests: ['test/features/rehearse/shell-text.test.ts'],
   },
   clusters: {
-    sources: ['core/scenario/check/{surprises,wiring,wired-files,wiring-problems}.ts'],
+    sources: ['core/scenario/validate/{surprises,wiring,wired-files,wiring-problems}.ts'],
     tests: [
-      'test/core/scenario/check/roles.test.ts',
-      'test/core/scenario/check/wiring.long.test.ts',
+      'test/core/scenario/validate/roles.test.ts',
+      'test/core/scenario/validate/wiring.long.test.ts',
     ],
   },
   import: {
-    sources: ['core/import/{assumptions,stand-ins}.ts'],
-    tests: ['test/core/import/{assumptions,stand-ins}.test.ts'],
+    sources: ['features/import/{assumptions,stand-ins}.ts'],
+    tests: ['test/features/import/{assumptions,stand-ins}.test.ts'],
   },
   history: {
     sources: ['core/plugin/history.ts', 'core/plugin/history/*.ts', '!**/load-model.ts'],
     tests: ['test/core/plugin/history/*.test.ts'],
   },
   reduce: {
-    sources: ['core/reduce/*.ts'],
-    tests: ['test/core/reduce/*.test.ts'],
+    sources: ['core/redaction/*.ts'],
+    tests: ['test/core/redaction/*.test.ts'],
   },
 };

@@ -54,7 +54,7 @@ async function save(page: Page, path: string, size: ViewportSize): Promise<void>
 }
 
 function pageOf(words: readonly string[], cwd: string): string {
-  const given = [resolve('dist/core/cli/main.js'), ...words, '--reporter', 'html'];
+  const given = [resolve('dist/cli/main.js'), ...words, '--reporter', 'html'];
   const { stdout, status } = spawnSync(process.execPath, given, {
     cwd,
     encoding: 'utf8',

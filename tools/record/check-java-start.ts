@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { javaReleaseOf, javaStart } from '../../core/java/index.ts';
+import { javaReleaseOf, javaStart } from '../../core/stdlib/java/index.ts';
 
 const [seed = '1', count = '100', ...homes] = process.argv.slice(2);
 const folder = mkdtempSync(join(tmpdir(), 'quorate-java-'));

@@ -1,8 +1,8 @@
 /** Compares the keys in the jars of several releases with those of the modelled one. */
 
-import { compareVersions } from '../../core/machine/release.ts';
 import { type Product, releaseLine } from '../../core/plugin/declarations/releases.ts';
 import { matchesNamePattern } from '../../core/plugin/keys/configuration-keys.ts';
+import { compareVersions } from '../../core/simulator/host/release.ts';
 import type { HadoopSite } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import type { KeyState, ReleaseKeys } from '../../plugins/hadoop-common/conf/release-keys.ts';
 

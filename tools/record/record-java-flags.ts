@@ -1,10 +1,10 @@
-/** Writes core/java/flags.json: the `-XX` flags that the given JDKs take. Usage: record-java-flags.ts JAVA_HOME... */
+/** Writes core/stdlib/java/flags.json: the `-XX` flags that the given JDKs take. Usage: record-java-flags.ts JAVA_HOME... */
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
-import type { JavaFlag } from '../../core/java/flags.ts';
-import { groupBy, unique } from '../../core/util/lists.ts';
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { JavaFlag } from '../../core/stdlib/java/flags.ts';
 
 interface Sighting extends Omit<JavaFlag, 'releases'> {
   readonly name: string;
@@ -102,4 +102,4 @@ const groups = groupBy(flags, (sightings) => JSON.stringify(merge(sightings))).m
     .sort()
     .join(' '),
 }));
-writeFileSync('core/java/flags.json', `${JSON.stringify(groups, undefined, 2)}\n`);
+writeFileSync('core/stdlib/java/flags.json', `${JSON.stringify(groups, undefined, 2)}\n`);

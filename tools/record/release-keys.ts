@@ -5,8 +5,8 @@
 
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { readHadoopXml } from '../../core/formats/hadoop-xml.ts';
-import { fetchJars } from '../../core/real/machine/maven.ts';
+import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
+import { fetchJars } from '../../features/real/machine/maven.ts';
 import { CORE_SITE } from '../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { HADOOP } from '../../plugins/hadoop-common/releases.ts';
 import { HBASE_SITE } from '../../plugins/hbase/conf/places.ts';

@@ -4,8 +4,8 @@
  */
 
 import { diffArrays } from 'diff';
-import { groupBy } from '../../core/util/lists.ts';
-import { isRecord } from '../../core/util/records.ts';
+import { groupBy } from '../../core/base/util/lists.ts';
+import { isRecord } from '../../core/base/util/records.ts';
 import type { Outputs } from './invoke.ts';
 
 export interface Difference {

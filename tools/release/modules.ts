@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { isRecord, mapValues } from '../../core/util/records.ts';
+import { isRecord, mapValues } from '../../core/base/util/records.ts';
 import type { Outputs } from './invoke.ts';
 
 export async function describeModules(build: string): Promise<Outputs> {

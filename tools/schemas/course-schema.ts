@@ -1,4 +1,4 @@
-/** The JSON Schema of a course file, for editors. core/interactive/course/read-course.ts has the checks. */
+/** The JSON Schema of a course file, for editors. features/interactive/course/read-course.ts has the checks. */
 
 import { LESSON_LEVELS } from '../../core/report/web/embedded.ts';
 

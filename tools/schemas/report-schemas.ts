@@ -1,11 +1,11 @@
 /** The JSON Schemas of the reports and of the project's configuration, derived from their types. */
 
-import { ASSESSMENT_SCHEMA } from '../../core/assess/assessment.ts';
-import { CONFIG_KEYS } from '../../core/cli/settings/keys.ts';
-import { EXPLORATION_SCHEMA } from '../../core/explore/exploration.ts';
+import { CONFIG_KEYS } from '../../cli/settings/keys.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import { mapValues } from '../../core/base/util/records.ts';
 import type { JsonSchema } from '../../core/plugin/values/json-schema.ts';
-import { unique } from '../../core/util/lists.ts';
-import { mapValues } from '../../core/util/records.ts';
+import { ASSESSMENT_SCHEMA } from '../../features/assess/assessment.ts';
+import { EXPLORATION_SCHEMA } from '../../features/explore/exploration.ts';
 import { type TypeSchemaOptions, typeSchemas } from './type-schema.ts';
 
 interface Source extends TypeSchemaOptions {
@@ -18,7 +18,7 @@ interface Source extends TypeSchemaOptions {
 
 /**
  * The reports of earlier releases must stay valid. So a new field is optional in its type, or is listed under `optional`.
- * test/core/cli/stored-reports.test.ts opens reports of each release.
+ * test/cli/stored-reports.test.ts opens reports of each release.
  */
 const SOURCES: Readonly<Record<string, Source>> = {
   'run-report': {
@@ -28,14 +28,14 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
   assessment: {
     title: 'The JSON report of `quorate assess`',
-    file: 'core/cli/commands/assess/old-report.ts',
+    file: 'cli/commands/assess/old-report.ts',
     type: 'OldReport',
     writesNull: true,
     complete: withHeader(ASSESSMENT_SCHEMA),
   },
   rehearsal: {
     title: 'The JSON report of `quorate rehearse`',
-    file: 'core/rehearse/rehearsal.ts',
+    file: 'features/rehearse/rehearsal.ts',
     type: 'Rehearsal',
     writesNull: true,
     optional: {
@@ -48,24 +48,24 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
   exploration: {
     title: 'The JSON report of `quorate explore`',
-    file: 'core/explore/exploration.ts',
+    file: 'features/explore/exploration.ts',
     type: 'Exploration',
     complete: withHeader(EXPLORATION_SCHEMA),
   },
   comparison: {
     title: 'The JSON report of `quorate compare`',
-    file: 'core/cli/commands/compare/comparison.ts',
+    file: 'cli/commands/compare/comparison.ts',
     type: 'Comparison',
     complete: ({ definitions, ...items }) => ({ type: 'array', items, definitions }),
   },
   'saved-outcomes': {
     title: 'The outcomes that `quorate compare --save` writes',
-    file: 'core/real/compare/saved.ts',
+    file: 'features/real/compare/saved.ts',
     type: 'SavedOutcomes',
   },
   config: {
     title: 'The configuration of a Quorate project',
-    file: 'core/cli/settings/keys.ts',
+    file: 'cli/settings/keys.ts',
     type: 'QuorateConfig',
     complete: asConfig,
   },

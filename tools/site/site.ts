@@ -8,8 +8,8 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { dirname, join, normalize, relative } from 'node:path/posix';
 import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
-import { PageFolder } from '../../core/cli/commands/ui/page-files.ts';
-import { buildPlaygroundPage } from '../../core/cli/commands/ui/playground.ts';
+import { PageFolder } from '../../cli/commands/ui/page-files.ts';
+import { buildPlaygroundPage } from '../../cli/commands/ui/playground.ts';
 import { buildWebPage } from '../../core/report/web/page.ts';
 import { toFragment } from '../../ui/page/address.ts';
 import { TUTORIALS } from '../docs/lesson-pages.ts';

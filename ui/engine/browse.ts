@@ -1,9 +1,9 @@
 /** Loads a web page of a simulated daemon with `curl`, and follows redirects as a browser does. */
 
-import { msg, TranslatableError } from '../../core/errors/message.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
 import type { CommandResult } from '../../core/scenario/result.ts';
-import type { PauseState } from '../../core/scenario/run/live/interactive-client.ts';
 import type { WebResponse } from './protocol.ts';
 
 type RunCommand = (host: string, line: string) => Promise<CommandResult | undefined>;

@@ -1,11 +1,11 @@
 /** Implements protocol.ts, in a worker or in Node. Files are kept in memory, and runs use this thread. */
 
-import { msg, TranslatableError } from '../../core/errors/message.ts';
-import { gradeSteps } from '../../core/interactive/exercise/grade.ts';
-import type { PlainStep } from '../../core/interactive/shell/plain-step.ts';
-import type { EventRef } from '../../core/kernel/trace.ts';
-import type { Explainer } from '../../core/scenario/run/failure/explainer.ts';
-import type { TraceReader } from '../../core/scenario/run/trace-reader.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
+import type { Explainer } from '../../core/diagnosis/explainer.ts';
+import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
+import type { EventRef } from '../../core/simulator/kernel/trace.ts';
+import { gradeSteps } from '../../features/interactive/exercise/grade.ts';
+import type { PlainStep } from '../../features/interactive/shell/plain-step.ts';
 import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';
 import { prepareLab } from './lab/setup.ts';

@@ -1,6 +1,6 @@
 /** Replays a student's steps in a separate run, to grade them. */
 
-import type { InteractiveRunner } from '../../core/interactive/shell/live-options.ts';
+import type { InteractiveRunner } from '../../features/interactive/shell/live-options.ts';
 import type { LabSetup } from './lab/setup.ts';
 import { runInline } from './run-inline.ts';
 

@@ -1,7 +1,7 @@
 /** An in-memory file system for the files that are embedded in the page. */
 
 import { resolve } from 'node:path';
-import type { Listing } from '../../core/input/folder.ts';
+import type { Listing } from '../../core/base/input/directory.ts';
 import type { Files } from '../../core/scenario/load/files.ts';
 
 /** The default base folder for relative paths. */

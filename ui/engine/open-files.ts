@@ -1,13 +1,13 @@
 /** Loads the files of the page, and lists their scenarios and clusters. */
 
-import { allowsFaults } from '../../core/interactive/exercise/rules.ts';
-import { goalNames } from '../../core/interactive/exercise/tutor.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { lessonSections } from '../../core/scenario/lesson.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
 import { type LoadedFiles, loadFiles } from '../../core/scenario/load-files.ts';
 import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
+import { allowsFaults } from '../../features/interactive/exercise/rules.ts';
+import { goalNames } from '../../features/interactive/exercise/tutor.ts';
 import { MemoryFiles } from './memory-files.ts';
 import { createPluginSource } from './plugins.ts';
 import type { ScenarioInfo, WebSite } from './protocol.ts';

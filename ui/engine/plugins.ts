@@ -1,8 +1,8 @@
 /** Loads plugins in the page: the built-in ones, and a user's plugins that were bundled with it. */
 
 import { resolve } from 'node:path';
-import { msg } from '../../core/errors/message.ts';
-import { QuorateError } from '../../core/errors/quorate-error.ts';
+import { msg } from '../../core/base/errors/message.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { registerReloader } from '../../core/plugin/loading/fresh-plugin.ts';
 import { type PluginSource, validatePlugin } from '../../core/plugin/loading/plugin-source.ts';
 import { BUILT_IN_PLUGINS, NODE_ONLY_PLUGIN } from '../../core/plugin/loading/reserved.ts';

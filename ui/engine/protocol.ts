@@ -3,22 +3,22 @@
  * It uses only plain data and promises, so that calls can cross to the worker.
  */
 
-import type { Text, Translatable } from '../../core/errors/message.ts';
-import type { Solutions } from '../../core/interactive/exercise/solutions.ts';
-import type { Language } from '../../core/interactive/exercise/texts.ts';
-import type { ShellLine } from '../../core/interactive/lesson/lines.ts';
-import type { ShellLocation } from '../../core/interactive/shell/location.ts';
-import type { EventRef } from '../../core/kernel/trace.ts';
+import type { Text, Translatable } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { ChainLink, ChartEvent, EventQuery, RunChart } from '../../core/scenario/chart.ts';
 import type { ExerciseTexts, Trouble } from '../../core/scenario/exercise.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
+import type { EventRef } from '../../core/simulator/kernel/trace.ts';
+import type { Solutions } from '../../features/interactive/exercise/solutions.ts';
+import type { Language } from '../../features/interactive/exercise/texts.ts';
+import type { ShellLine } from '../../features/interactive/lesson/lines.ts';
+import type { ShellLocation } from '../../features/interactive/shell/location.ts';
 
-export type { Solutions } from '../../core/interactive/exercise/solutions.ts';
-export type { Language } from '../../core/interactive/exercise/texts.ts';
-export type { ShellLine } from '../../core/interactive/lesson/lines.ts';
 export type { ChainLink, ChartEvent, EventQuery } from '../../core/scenario/chart.ts';
+export type { Solutions } from '../../features/interactive/exercise/solutions.ts';
+export type { Language } from '../../features/interactive/exercise/texts.ts';
+export type { ShellLine } from '../../features/interactive/lesson/lines.ts';
 
 export interface Engine {
   /**

@@ -3,18 +3,18 @@
  * take virtual time, so they go to this copy and never to the user's own run.
  */
 
-import { msg, TranslatableError } from '../../core/errors/message.ts';
-import type { PlainStep } from '../../core/interactive/shell/plain-step.ts';
-import { parseTypedStep } from '../../core/interactive/shell/typed-step.ts';
-import type { PlainValue } from '../../core/kernel/codec.ts';
-import type { CommandResult } from '../../core/scenario/result.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type {
   Breakpoints,
   InteractiveClient,
   InteractiveEvent,
   InteractiveRequest,
   PauseState,
-} from '../../core/scenario/run/live/interactive-client.ts';
+} from '../../core/runner/modes/interactive-client.ts';
+import type { CommandResult } from '../../core/scenario/result.ts';
+import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
+import type { PlainStep } from '../../features/interactive/shell/plain-step.ts';
+import { parseTypedStep } from '../../features/interactive/shell/typed-step.ts';
 import { browse } from './browse.ts';
 import { inspect } from './lab/inspect.ts';
 import type { LabSetup } from './lab/setup.ts';

@@ -1,13 +1,13 @@
 /** Renders the text that `quorate run` prints for a run, without colours. */
 
+import { exitCodeForRun } from '../../core/report/exit-code.ts';
+import { prettyReporter } from '../../core/report/pretty.ts';
 import {
   replayCommand,
   scenarioRef,
   uniqueNameFilter,
   whyOffer,
-} from '../../core/pool/planned-run.ts';
-import { exitCodeForRun } from '../../core/report/exit-code.ts';
-import { prettyReporter } from '../../core/report/pretty.ts';
+} from '../../core/runner/pool/planned-run.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';

@@ -1,9 +1,9 @@
 /** Runs a scenario in this thread, with the plugins of the page. */
 
+import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
+import { createInlineExecutor } from '../../core/runner/machines.ts';
+import type { SimulationOptions, SimulationResult } from '../../core/runner/simulate.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { simulateConfirmed } from '../../core/scenario/run/clients/confirmed-run.ts';
-import { createInlineExecutor } from '../../core/scenario/run/machines.ts';
-import type { SimulationOptions, SimulationResult } from '../../core/scenario/run/simulate.ts';
 import { PLUGINS } from './plugins.ts';
 
 export function runInline(

@@ -1,10 +1,10 @@
 /** Runs a scenario to its end, and collects its result, chart and text report. */
 
-import { msg, TranslatableError } from '../../core/errors/message.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
+import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
-import type { TraceReader } from '../../core/scenario/run/trace-reader.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';
 import { renderRunReport } from './report-text.ts';

@@ -1,7 +1,7 @@
 /** The entry of the Web Worker. Exposes the engine to the page through comlink. */
 
 import { expose, proxy, transferHandlers } from 'comlink';
-import type { Translatable } from '../../core/errors/message.ts';
+import type { Translatable } from '../../core/base/errors/message.ts';
 import { openEngine } from './engine.ts';
 import type { Engine } from './protocol.ts';
 

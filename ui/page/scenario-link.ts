@@ -1,6 +1,6 @@
 /** Compresses files into a string for the URL fragment, and unpacks them. */
 
-import { msg, TranslatableError } from '../../core/errors/message.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { ScenarioLocation } from '../../core/report/web/embedded.ts';
 
 export interface SharedScenario {

@@ -1,12 +1,12 @@
 /** The state of the page: its files, its two engines, and the finished runs. */
 
 import { proxy } from 'comlink';
-import { msg, TranslatableError } from '../../core/errors/message.ts';
-import type { EventRef } from '../../core/kernel/trace.ts';
+import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { Course, PageData, ScenarioLocation } from '../../core/report/web/embedded.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type {
   ChainLink,
   ChartEvent,

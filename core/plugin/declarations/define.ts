@@ -4,11 +4,12 @@
  * keep no state in its module. `typed.ts` contains the types of `definePlugin`.
  */
 
-import type { Text } from '../../errors/message.ts';
-import type { FileTree } from '../../machine/image.ts';
-import type { TraceValue } from '../../machine/system.ts';
-import type { Truth } from '../../util/truth.ts';
-import type { Selector } from '../checks/selector.ts';
+import type { Text } from '../../base/errors/message.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { FileTree } from '../../simulator/host/image.ts';
+import type { TraceValue } from '../../simulator/host/system.ts';
+import type { ClusterPlan, HostPlan, WrittenKeys } from '../cluster-plan.ts';
+import type { Selector } from '../matchers/selector.ts';
 import type {
   BoundValues,
   CheckWorld,
@@ -19,8 +20,7 @@ import type {
   TraceEvent,
   Verdict,
   WritesDefinition,
-} from '../checks/world.ts';
-import type { ClusterPlan, HostPlan, WrittenKeys } from '../cluster-plan.ts';
+} from '../matchers/world.ts';
 import type { Options, Type, Values } from '../values/type.ts';
 import type { AdviceDefinition } from './advice.ts';
 import type { ConfigurationSpec } from './configuration-file.ts';
@@ -36,8 +36,8 @@ import type { FaultRandom, StormsDefinition } from './storms.ts';
 import type { Wiring } from './wiring.ts';
 import type { MeasureDefinition, WorkloadDefinition } from './workload.ts';
 
-export type * from '../checks/world.ts';
 export type * from '../cluster-plan.ts';
+export type * from '../matchers/world.ts';
 export type { Options } from '../values/type.ts';
 export type * from './advice.ts';
 export type * from './configuration-file.ts';

@@ -3,7 +3,7 @@
  * record, since a script can send its errors anywhere.
  */
 
-import type { Disk } from '../../machine/system.ts';
+import type { Disk } from '../../simulator/host/system.ts';
 
 /** Only hosts that have this file record anything. Each line is a {@link Lack} as JSON. */
 export const LACKS_FILE = '/quorate/lacks';

@@ -1,6 +1,6 @@
 /** How an operator restarts, adds and removes the daemons of a role. Used by `quorate rehearse` to build plans. */
 
-import type { JavaVariables } from '../../java/launch-options.ts';
+import type { JavaVariables } from '../../stdlib/java/launch-options.ts';
 import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
 
 export interface Procedure {

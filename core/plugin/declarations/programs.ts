@@ -1,6 +1,6 @@
 /** The scripts under `programs:` of a cluster. A plugin turns each of them into a role. */
 
-import type { Matcher } from '../checks/matcher.ts';
+import type { Matcher } from '../matchers/matcher.ts';
 import type { Standing } from './role.ts';
 
 /** Maps each state to patterns for the output lines that show the program has entered it. */

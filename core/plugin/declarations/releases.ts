@@ -1,8 +1,8 @@
 /** Describes each supported software release by how it differs from the modelled release. */
 
-import { JAVA_PRODUCT } from '../../java/version.ts';
-import { compareVersions, type Release, versionNumbers } from '../../machine/release.ts';
-import { maxBy } from '../../util/lists.ts';
+import { maxBy } from '../../base/util/lists.ts';
+import { compareVersions, type Release, versionNumbers } from '../../simulator/host/release.ts';
+import { JAVA_PRODUCT } from '../../stdlib/java/version.ts';
 import type { AffectedVerdicts, Assumption } from './assumption.ts';
 
 /** Product -> version, as under `software:`. */

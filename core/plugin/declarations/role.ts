@@ -1,11 +1,11 @@
 /** Declarations of programs: roles, which are daemons, and shell commands. */
 
-import type { Text } from '../../errors/message.ts';
-import type { LinkRule } from '../../machine/network/links.ts';
-import type { Program, System, TraceValue } from '../../machine/system.ts';
-import type { Probe, ProcessView, RoleGroup, TraceEvent } from '../checks/observed.ts';
-import type { Selector } from '../checks/selector.ts';
+import type { Text } from '../../base/errors/message.ts';
+import type { LinkRule } from '../../simulator/host/network/links.ts';
+import type { Program, System, TraceValue } from '../../simulator/host/system.ts';
 import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
+import type { Probe, ProcessView, RoleGroup, TraceEvent } from '../matchers/observed.ts';
+import type { Selector } from '../matchers/selector.ts';
 
 /** The category of a role's state: leader (`leads`), follower or worker (`follows`), or not ready yet (`seeks`). */
 export type Standing = 'leads' | 'follows' | 'seeks';

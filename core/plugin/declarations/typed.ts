@@ -3,8 +3,8 @@
  * time, core treats the same object as a {@link PluginDefinition}.
  */
 
-import type { System } from '../../machine/system.ts';
-import type { Selector } from '../checks/selector.ts';
+import type { System } from '../../simulator/host/system.ts';
+import type { Selector } from '../matchers/selector.ts';
 import type { Values } from '../values/types.ts';
 import type { DocumentSpec } from './configuration-file.ts';
 import type {

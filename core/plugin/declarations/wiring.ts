@@ -1,6 +1,6 @@
 /** What a plugin writes for a cluster that says who runs what. */
 
-import type { Text } from '../../errors/message.ts';
+import type { Text } from '../../base/errors/message.ts';
 import type { HostPlan } from '../cluster-plan.ts';
 
 /** File name -> its keys, or its text. */

@@ -4,13 +4,13 @@
  * from the trace by a plugin.
  */
 
-import type { Text } from '../../errors/message.ts';
-import type { System } from '../../machine/system.ts';
-import type { MeasureUnit, MeasureValue } from '../checks/measurement.ts';
-import type { CheckWorld, EventPlace, TraceEvent } from '../checks/world.ts';
+import type { Text } from '../../base/errors/message.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import type { Model } from '../history/model.ts';
 import type { ModelName } from '../history/models.ts';
+import type { MeasureUnit, MeasureValue } from '../matchers/measurement.ts';
+import type { CheckWorld, EventPlace, TraceEvent } from '../matchers/world.ts';
 import type { Options, Values } from '../values/type.ts';
 
 export interface MeasureSpec {

@@ -1,6 +1,6 @@
 /** Ready answers to `cluster: serving` and `cluster: redundant`. */
 
-import type { RedundancyDefinition, WritesDefinition } from '../checks/world.ts';
+import type { RedundancyDefinition, WritesDefinition } from '../matchers/world.ts';
 
 /** For daemons that only work for another system, whose own answer covers them. */
 export const NO_WRITES: WritesDefinition = { check: () => ({ holds: true, saw: '' }) };

@@ -1,6 +1,6 @@
 /** Loads the model that a cluster file names. */
 
-import { QuorateError } from '../../errors/quorate-error.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
 import { importUserModule } from '../user-module.ts';
 import type { Model } from './model.ts';
 import { MODELS, type ModelName } from './models.ts';

@@ -1,7 +1,7 @@
 /** `sys.conf`: reads the configuration files of a host for its programs. */
 
-import { lastOfEach, readProperties } from '../../formats/properties.ts';
-import { ProgramError } from '../../machine/system.ts';
+import { ProgramError } from '../../simulator/host/system.ts';
+import { lastOfEach, readProperties } from '../../stdlib/formats/properties.ts';
 import type { ConfigurationFile } from '../declarations/configuration-file.ts';
 import type { Registry } from '../loading/registry.ts';
 import { collectInto, createScalarNode, NO_LOCATION } from '../values/problem.ts';

@@ -3,7 +3,7 @@
  * loaded only for plugins that have such a file.
  */
 
-import { ProgramError } from '../../machine/system.ts';
+import { ProgramError } from '../../simulator/host/system.ts';
 import type {
   ConfigurationFile,
   ConfigurationSpec,

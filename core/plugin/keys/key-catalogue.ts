@@ -1,6 +1,6 @@
 /** Answers all questions about a configuration key, from its declaration or from what its file says of undeclared keys. */
 
-import { getOrCreate, memoize } from '../../util/maps.ts';
+import { getOrCreate, memoize } from '../../base/util/maps.ts';
 import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
 import type { KeyInRelease } from '../declarations/configuration-file.ts';
 import type { KeyChange } from '../declarations/failure-mode.ts';

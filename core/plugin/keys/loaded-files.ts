@@ -1,6 +1,6 @@
 /** Which value a daemon sees, given the files that its role loads. Planning, wiring and warnings all ask here. */
 
-import { type IncludeReader, readHadoopXml } from '../../formats/hadoop-xml.ts';
+import { type IncludeReader, readHadoopXml } from '../../stdlib/formats/hadoop-xml.ts';
 import type { ConfPlan, HostPlan } from '../cluster-plan.ts';
 
 export interface LoadedFile {

@@ -1,6 +1,6 @@
 /** Which roles load a configuration file, from the `files` that they declare. */
 
-import { getOrCreate, memoize } from '../../util/maps.ts';
+import { getOrCreate, memoize } from '../../base/util/maps.ts';
 import type { Registry } from '../loading/registry.ts';
 import { typeOfKey } from './configuration-keys.ts';
 import type { LoadedFile } from './loaded-files.ts';

@@ -6,7 +6,7 @@
 import { Module } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import type { Jiti, JitiOptions } from 'jiti';
-import { readText } from '../../input/text.ts';
+import { readText } from '../../base/input/text.ts';
 
 const MAP_COMMENT = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';
 const PARAMETERS = 'exports, require, module, __filename, __dirname, jitiImport, jitiESMResolve';

@@ -1,22 +1,22 @@
 /** Imports plugins. Each load of a user's plugin creates a new module instance. */
 
-import { QuorateError, throwAll } from '../../errors/quorate-error.ts';
+import { QuorateError, throwAll } from '../../base/errors/quorate-error.ts';
+import { readText } from '../../base/input/text.ts';
+import { unique } from '../../base/util/lists.ts';
+import { toPosixPath } from '../../base/util/paths.ts';
 import {
   type Addition,
   additionsToBuiltIns,
   allAdditions,
   type PluginCode,
-} from '../../executor/built-in-objects.ts';
-import { trapAllNodeApis } from '../../executor/forbidden-calls.ts';
+} from '../../workers/built-in-objects.ts';
+import { trapAllNodeApis } from '../../workers/forbidden-calls.ts';
 import {
   separateEnvironment,
   separateProperty,
   separateRunningProcess,
-} from '../../executor/process-globals.ts';
-import { whileLoading } from '../../executor/traps.ts';
-import { readText } from '../../input/text.ts';
-import { unique } from '../../util/lists.ts';
-import { toPosixPath } from '../../util/paths.ts';
+} from '../../workers/process-globals.ts';
+import { whileLoading } from '../../workers/traps.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { importFromPackage, importUserModule } from '../user-module.ts';
 import { registerReloader, registerStart } from './fresh-plugin.ts';

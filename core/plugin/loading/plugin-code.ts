@@ -1,8 +1,8 @@
 /** Reads from the text of a plugin's files which globals it may use, so that other plugins pay nothing for them. */
 
-import { type PluginCode, wordsOf } from '../../executor/built-in-objects.ts';
-import { readText } from '../../input/text.ts';
-import { toPosixPath } from '../../util/paths.ts';
+import { readText } from '../../base/input/text.ts';
+import { toPosixPath } from '../../base/util/paths.ts';
+import { type PluginCode, wordsOf } from '../../workers/built-in-objects.ts';
 
 /** `global` counts only before a member, a cast or the end of an expression, since it is also a word of comments. */
 const GLOBAL_OBJECT = /\bglobalThis\b|\bglobal(\.\w|\[| as |[,;)])/;

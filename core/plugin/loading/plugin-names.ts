@@ -1,6 +1,6 @@
 /** The names that plugins define, as plain data, for a shell that may run in another process. */
 
-import { mapValues } from '../../util/records.ts';
+import { mapValues } from '../../base/util/records.ts';
 import { faultLasts } from '../declarations/define.ts';
 import type { Registry } from './registry.ts';
 

@@ -1,6 +1,6 @@
 /** Loads the plugins of a cluster from a source: by import, or from objects in memory. */
 
-import { QuorateError, throwAll } from '../../errors/quorate-error.ts';
+import { QuorateError, throwAll } from '../../base/errors/quorate-error.ts';
 import type { PluginDefinition } from '../declarations/define.ts';
 import { prepareDocuments } from '../keys/document.ts';
 import { BUILT_IN_PLUGINS, subPluginsOf } from './reserved.ts';

@@ -3,7 +3,7 @@
 import coerce from 'semver/functions/coerce.js';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
-import { QuorateError } from '../../errors/quorate-error.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
 import type { Options, PluginDefinition } from '../declarations/define.ts';
 import type { Standing } from '../declarations/role.ts';
 import { hasKnownFormat, isKeysOnly } from '../keys/configuration-keys.ts';

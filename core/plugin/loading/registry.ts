@@ -4,8 +4,8 @@
  * The registry is immutable, and used by the main thread and by host threads.
  */
 
-import { QuorateError, throwAll } from '../../errors/quorate-error.ts';
-import { mapValues } from '../../util/records.ts';
+import { QuorateError, throwAll } from '../../base/errors/quorate-error.ts';
+import { mapValues } from '../../base/util/records.ts';
 import type { AdviceDefinition } from '../declarations/advice.ts';
 import type {
   ClusterPlan,

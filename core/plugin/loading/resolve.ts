@@ -6,8 +6,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { Module } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
-import { QuorateError } from '../../errors/quorate-error.ts';
-import { isPath } from '../../util/paths.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
+import { isPath } from '../../base/util/paths.ts';
 import { nearest } from '../values/names.ts';
 import { BUILT_IN_PLUGINS } from './reserved.ts';
 

@@ -1,7 +1,7 @@
 /** Validates the structure of a plugin, since JavaScript does not detect misspelt keys. */
 
-import { QuorateError } from '../../errors/quorate-error.ts';
-import { isRecord } from '../../util/records.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
+import { isRecord } from '../../base/util/records.ts';
 import { formatSuggestion, nearest } from '../values/names.ts';
 import { formatList } from '../values/problem.ts';
 

@@ -6,7 +6,7 @@
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { JitiOptions } from 'jiti';
-import { toPosixPath } from '../../util/paths.ts';
+import { toPosixPath } from '../../base/util/paths.ts';
 import { wrapperOf } from './coverage.ts';
 import { PUBLIC_MODULES } from './public-modules.ts';
 

@@ -1,9 +1,9 @@
 /** Substitutes run-time variables into the options of a step: `more than ${{ token }}`. */
 
-import { msg, TranslatableError, term } from '../../errors/message.ts';
-import { mapValues } from '../../util/records.ts';
-import type { Matcher } from '../checks/matcher.ts';
-import type { NameResolver } from '../checks/pattern.ts';
+import { msg, TranslatableError, term } from '../../base/errors/message.ts';
+import { mapValues } from '../../base/util/records.ts';
+import type { Matcher } from '../matchers/matcher.ts';
+import type { NameResolver } from '../matchers/pattern.ts';
 import { type Parsed, parseDuration } from './duration.ts';
 import { expandPlaceholders } from './placeholders.ts';
 import { comparisonBounds, parseBytes, parsePercent } from './quantity.ts';

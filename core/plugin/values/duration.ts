@@ -3,7 +3,7 @@
  * microseconds.
  */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 
 /** Unit -> microseconds, largest first. */
 const UNITS: ReadonlyMap<string, number> = new Map([

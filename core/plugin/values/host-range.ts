@@ -1,7 +1,7 @@
 /** Ranges in the names of hosts, as in Ansible's inventories: `w[1:20]`, `w[01:20:2]`, `db-[a:c]`. */
 
-import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { msg } from '../../errors/message.ts';
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { msg } from '../../base/errors/message.ts';
 import { type ProblemSink, report } from './problem.ts';
 import type { Span } from './source.ts';
 

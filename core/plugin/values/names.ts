@@ -1,7 +1,7 @@
 /** Finds the intended name for a misspelt word, and builds "did you mean" hints. */
 
 import { distance } from 'fastest-levenshtein';
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import { formatList, type ProblemSink, report } from './problem.ts';
 import type { ScalarNode } from './source.ts';
 

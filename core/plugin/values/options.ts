@@ -1,6 +1,6 @@
 /** Parses the options of a fault or expectation, as declared with `t.*`. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import { formatSuggestion, nearestStrictly } from './names.ts';
 import { collectInto, createScalarNode, formatList, report } from './problem.ts';
 import type { MapEntry, Problem, SourceNode, Span } from './source.ts';

@@ -1,6 +1,6 @@
 /** Finds and checks `${{ name }}` and `${{ name.field }}`, which the runner fills in. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import { didYouMean } from './names.ts';
 import { formatList, report, substringSpan } from './problem.ts';
 import type { ScalarNode } from './source.ts';

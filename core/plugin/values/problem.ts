@@ -1,10 +1,10 @@
 /** Creates diagnostics (problems) about the user's files. Their messages come from the error table, by code. */
 
-import type { ErrorEntry } from '../../errors/entry.ts';
-import { concat, type Facts, msg, render, type Text, term } from '../../errors/message.ts';
-import { renderErrorEntry } from '../../errors/quorate-error.ts';
-import { ERRORS, type ErrorCode } from '../../errors/table.ts';
-import { WARNINGS, type WarningCode } from '../../errors/warnings.ts';
+import type { ErrorEntry } from '../../base/errors/entry.ts';
+import { concat, type Facts, msg, render, type Text, term } from '../../base/errors/message.ts';
+import { renderErrorEntry } from '../../base/errors/quorate-error.ts';
+import { ERRORS, type ErrorCode } from '../../base/errors/table.ts';
+import { WARNINGS, type WarningCode } from '../../base/errors/warnings.ts';
 import type { Problem, ScalarNode, SourceNode, Span } from './source.ts';
 
 /** Creates a problem. `hint` defaults to the fix in the error table. */

@@ -3,7 +3,7 @@
  * Comparisons use words because `>` starts a block scalar in YAML.
  */
 
-import { concat, msg, type Text, term } from '../../errors/message.ts';
+import { concat, msg, type Text, term } from '../../base/errors/message.ts';
 import type { Parsed } from './duration.ts';
 
 const BYTES: ReadonlyMap<string, number> = new Map([

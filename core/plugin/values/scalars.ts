@@ -1,6 +1,6 @@
 /** The scalar types of `t.*`. They parse source text, so `022` and 20-digit numbers stay exact. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import type { Parsed } from './duration.ts';
 import { type DurationRange, parseDuration, parseDurationRange } from './duration.ts';
 import type { JsonSchema } from './json-schema.ts';

@@ -3,7 +3,7 @@
  * and all nodes have a location. Only the loader reads YAML.
  */
 
-import type { Translatable } from '../../errors/message.ts';
+import type { Translatable } from '../../base/errors/message.ts';
 
 export interface Span {
   /** The file name as the user gave it. */

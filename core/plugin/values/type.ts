@@ -1,7 +1,7 @@
 /** The interface of the types in `t.*`, which are in `scalars.ts` and `types.ts`. */
 
-import type { Facts, Text } from '../../errors/message.ts';
-import type { WarningCode } from '../../errors/warnings.ts';
+import type { Facts, Text } from '../../base/errors/message.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { ClusterPlan, ClusterView } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import { toYamlScalar } from './json-schema.ts';

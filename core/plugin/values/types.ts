@@ -1,18 +1,23 @@
 /** The `t.*` type builders. Each type has a parser, a JSON Schema, a default and help text. See also `scalars.ts`. */
 
-import { msg } from '../../errors/message.ts';
-import { ProgramError } from '../../machine/system.ts';
-import { type Holder, readHolder } from '../checks/holder.ts';
-import { anyHostOf } from '../checks/host-matcher.ts';
-import { type Matcher, MatcherReader, NUMERIC_KINDS, reportBadMatcher } from '../checks/matcher.ts';
+import { msg } from '../../base/errors/message.ts';
+import { ProgramError } from '../../simulator/host/system.ts';
+import type { ClusterPlan } from '../cluster-plan.ts';
+import type { EventHints } from '../declarations/event-hints.ts';
+import { type Holder, readHolder } from '../matchers/holder.ts';
+import { anyHostOf } from '../matchers/host-matcher.ts';
+import {
+  type Matcher,
+  MatcherReader,
+  NUMERIC_KINDS,
+  reportBadMatcher,
+} from '../matchers/matcher.ts';
 import {
   describeSelector,
   readSelector,
   reportBadSelector,
   type Selector,
-} from '../checks/selector.ts';
-import type { ClusterPlan } from '../cluster-plan.ts';
-import type { EventHints } from '../declarations/event-hints.ts';
+} from '../matchers/selector.ts';
 import {
   type JsonSchema,
   oneOrManySchema,

@@ -1,6 +1,6 @@
 /** The format-independent report of a command such as `assess` or `explore`. Each output format has a renderer. */
 
-import type { ConfEdit } from '../../formats/conf-edit.ts';
+import type { ConfEdit } from '../../stdlib/formats/conf-edit.ts';
 import type { WebPage } from '../web/page.ts';
 import type { XmlElement } from '../xml.ts';
 

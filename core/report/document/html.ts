@@ -1,6 +1,6 @@
 /** Renders a document as one HTML file that embeds the simulator. Clicking a field replays its scenario, if any. */
 
-import { groupBy } from '../../util/lists.ts';
+import { groupBy } from '../../base/util/lists.ts';
 import { humanDuration } from '../units.ts';
 import { buildWebPage, renderHtmlPage } from '../web/page.ts';
 import { element, serializeXml, type XmlElement } from '../xml.ts';

@@ -3,7 +3,7 @@
  * `quorate ui`, `--reporter html` and exported sites write it; the page reads it when it starts.
  */
 
-import type { Translatable } from '../../errors/message.ts';
+import type { Translatable } from '../../base/errors/message.ts';
 import type { RunChart } from '../../scenario/chart.ts';
 import type { Trouble } from '../../scenario/exercise.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';

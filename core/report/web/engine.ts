@@ -5,16 +5,16 @@
 
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import type { BundledFile } from '../../executor/call-origin.ts';
-import { compiledModule } from '../../executor/compiled.ts';
 import { PUBLIC_MODULES } from '../../plugin/loading/public-modules.ts';
 import { BUILT_IN_PLUGINS, NODE_ONLY_PLUGIN } from '../../plugin/loading/reserved.ts';
+import type { BundledFile } from '../../workers/call-origin.ts';
+import { compiledModule } from '../../workers/compiled.ts';
 import { compileUserPlugins, type UserPlugins } from './own-plugins.ts';
 
 /** Matches a `require` of another script. Group 1 marks a lazy `import()`, which the bundler does not follow. */
 const REQUIRED = /(\.then\(\(\)=>)?\brequire\("\.\/([^"]+)"\)/g;
 
-/** The module loader of the worker: the counterpart of core/executor/scripts.ts under Node. */
+/** The module loader of the worker: the counterpart of core/workers/scripts.ts under Node. */
 const LOADER = `
 const loaded = {};
 function require(id) {

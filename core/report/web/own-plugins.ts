@@ -6,8 +6,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { toPosixPath } from '../../base/util/paths.ts';
 import type { ClusterModel } from '../../scenario/model.ts';
-import { toPosixPath } from '../../util/paths.ts';
 
 /** Maps a plugin's name in the HTML page to the absolute path of its file. */
 export type UserPlugins = ReadonlyMap<string, string>;

@@ -3,7 +3,7 @@
  * that `quorate run` prints.
  */
 
-import { english, joinTexts, msg, type Text } from '../../errors/message.ts';
+import { english, joinTexts, msg, type Text } from '../../base/errors/message.ts';
 import type { RunChart } from '../../scenario/chart.ts';
 import { drawChart } from '../chart-svg.ts';
 import { drawHistorySvg } from '../history-svg.ts';

@@ -1,6 +1,6 @@
 /** Expands `matrix` into one scenario per combination of values. Each title shows the values' text or `name`. */
 
-import { SIZE_LIMITS } from '../../errors/limits.ts';
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
 import {
   concat,
   joinTexts,
@@ -9,12 +9,12 @@ import {
   render,
   type Text,
   term,
-} from '../../errors/message.ts';
+} from '../../base/errors/message.ts';
+import { unique } from '../../base/util/lists.ts';
+import { mapValues } from '../../base/util/records.ts';
 import { type ProblemSink, reportEmpty, reportWrongShape } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Problem } from '../../plugin/values/source.ts';
-import { unique } from '../../util/lists.ts';
-import { mapValues } from '../../util/records.ts';
-import { checkName, expectMap } from '../check/shape.ts';
+import { checkName, expectMap } from '../validate/shape.ts';
 import { type Axis, combinations } from './combinations.ts';
 
 /** One combination of matrix values. A scenario without a matrix has one empty cell. */

@@ -3,7 +3,7 @@
  * string parameter with that default; a map declares the type, choices and description.
  */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { reportInvalidChoice } from '../../plugin/values/names.ts';
 import { type ProblemSink, report, reportWrongShape } from '../../plugin/values/problem.ts';
 import type {
@@ -15,8 +15,8 @@ import type {
 } from '../../plugin/values/source.ts';
 import { plainContext } from '../../plugin/values/type.ts';
 import { type Type, t } from '../../plugin/values/types.ts';
-import { checkKeys, checkName, entryOf, expectMap, mapAt, scalarsAt } from '../check/shape.ts';
 import { syntheticSpan } from '../load/plain.ts';
+import { checkKeys, checkName, entryOf, expectMap, mapAt, scalarsAt } from '../validate/shape.ts';
 
 const TYPES = {
   text: t.text(),

@@ -3,7 +3,7 @@
  * can stand for any value, even a whole step. A substituted scalar gets its placeholder's source location.
  */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import {
   describeNodeKind,
@@ -20,7 +20,7 @@ import type {
   SourceNode,
   Span,
 } from '../../plugin/values/source.ts';
-import { formatOneLine } from '../check/shape.ts';
+import { formatOneLine } from '../validate/shape.ts';
 
 /** Values by the first segment of a placeholder, such as `params`, or by its whole path. Placeholders not listed are left unchanged. */
 export type Substitutions = ReadonlyMap<string, SourceNode>;

@@ -1,7 +1,7 @@
 /** Unique names for the values of a matrix or loop, for titles. */
 
 import type { MapNode, SourceNode } from '../../plugin/values/source.ts';
-import { entryOf, formatOneLine, truncate } from '../check/shape.ts';
+import { entryOf, formatOneLine, truncate } from '../validate/shape.ts';
 import { isVerb } from '../verbs/index.ts';
 
 const MAX_NAME_LENGTH = 40;

@@ -1,13 +1,13 @@
 /** Builds the explanation of a loaded scenario or cluster. */
 
-import { describeSelector } from '../../plugin/checks/selector.ts';
+import { describeSelector } from '../../plugin/matchers/selector.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
-import { entryOf, formatOneLine } from '../check/shape.ts';
-import { type Stage, stagePath } from '../check/stages.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import { allSteps, type ScenarioModel } from '../model.ts';
+import { WATCH_WORDS } from '../monitors.ts';
 import type { LoadedScenario } from '../scenario-loader.ts';
-import { WATCH_WORDS } from '../watches.ts';
+import { entryOf, formatOneLine } from '../validate/shape.ts';
+import { type Stage, stagePath } from '../validate/stages.ts';
 import type {
   ExplainedCheck,
   ExplainedInvariant,

@@ -1,7 +1,7 @@
 /** The expanded form of a scenario or cluster, as plain data, created without a simulation. */
 
-import type { KeyOrigin } from '../check/origins.ts';
-import type { WatchWord } from '../watches.ts';
+import type { WatchWord } from '../monitors.ts';
+import type { KeyOrigin } from '../validate/origins.ts';
 
 export interface Explanation {
   readonly kind: 'scenario' | 'cluster';

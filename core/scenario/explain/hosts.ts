@@ -1,11 +1,11 @@
 /** Explains the origin of each configuration key, and which keys assign a role to a host. */
 
-import { english } from '../../errors/message.ts';
+import { english } from '../../base/errors/message.ts';
 import type { ConfPlan, HostPlan } from '../../plugin/declarations/define.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { Span } from '../../plugin/values/source.ts';
-import type { KeyOrigin } from '../check/origins.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
+import type { KeyOrigin } from '../validate/origins.ts';
 import type { ExplainedFile, ExplainedHost, ExplainedKey } from './explanation.ts';
 
 export function explainHosts(cluster: LoadedCluster): ExplainedHost[] {

@@ -1,9 +1,9 @@
 /** Describes which hosts each selector of a scenario can select, without running the scenario. */
 
-import { describeSelector, type Selector } from '../../plugin/checks/selector.ts';
+import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { ClusterModel, ScenarioModel } from '../model.ts';
-import { watchedChecks } from '../watches.ts';
+import { watchedChecks } from '../monitors.ts';
 
 type RoleSelector = Extract<Selector, { kind: 'role' }>;
 

@@ -1,12 +1,12 @@
 /** Renders each step as YAML for `explain`, expanding groups, loop iterations and included files. */
 
 import type { MapEntry, MapNode } from '../../plugin/values/source.ts';
-import type { StepSources } from '../check/scope-context.ts';
 import { toSourceNode } from '../load/plain.ts';
 import { formatListItem, formatMapEntry } from '../load/write-yaml.ts';
 import type { Step } from '../model.ts';
+import { GROUP_WATCH_WORDS } from '../monitors.ts';
+import type { StepSources } from '../validate/scope-context.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
-import { GROUP_WATCH_WORDS } from '../watches.ts';
 import type { ExplainedStep } from './explanation.ts';
 
 const WIDTH = 70;

@@ -8,8 +8,8 @@ import { createRequire, isBuiltin } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Jiti } from 'jiti';
-import { listFilesBelow } from '../../input/folder.ts';
-import { getOrCreate } from '../../util/maps.ts';
+import { listFilesBelow } from '../../base/input/directory.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
 
 const CODE_FILE = /\.[cm]?[jt]sx?$/;
 const IMPORT = /\b(?:from|import|require)[\s(]*['"`]([^'"`\n]+)['"`]/g;

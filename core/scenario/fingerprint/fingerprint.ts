@@ -1,7 +1,7 @@
 /** The hash that decides whether results may be joined or reused. Everything counts unless the caller excludes it. */
 
 import { createHash } from 'node:crypto';
-import { memoize } from '../../util/maps.ts';
+import { memoize } from '../../base/util/maps.ts';
 
 const LENGTH = 32;
 

@@ -1,8 +1,8 @@
 /** Fingerprints of everything that a run loads. They are the same in every checkout of a project. */
 
 import { isAbsolute } from 'node:path';
-import { getOrCreate, memoize } from '../../util/maps.ts';
-import { isRecord, omit } from '../../util/records.ts';
+import { getOrCreate, memoize } from '../../base/util/maps.ts';
+import { isRecord, omit } from '../../base/util/records.ts';
 import type { LoadedFiles } from '../load-scenarios.ts';
 import type { ClusterModel, ScenarioModel } from '../model.ts';
 import { buildFingerprint } from '../version.ts';

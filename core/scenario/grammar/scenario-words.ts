@@ -1,10 +1,10 @@
 /** The keys of a scenario file, in their usual order. */
 
 import { t } from '../../plugin/values/types.ts';
-import { exerciseType } from '../check/exercise.ts';
-import { goalsType } from '../check/goals.ts';
-import { seedLimitsType } from '../check/seed-limits.ts';
-import { WHENEVER_EXAMPLE, wheneverType } from '../check/whenever.ts';
+import { exerciseType } from '../validate/exercise.ts';
+import { goalsType } from '../validate/goals.ts';
+import { seedLimitsType } from '../validate/seed-limits.ts';
+import { WHENEVER_EXAMPLE, wheneverType } from '../validate/whenever.ts';
 import { bindings } from '../verbs/let.ts';
 import { continuousChecks, plainText, skipReason, textList } from './value-types.ts';
 import type { Keywords } from './word.ts';

@@ -1,10 +1,10 @@
 /** Value types of the grammar in addition to `t.*`: plain texts, reasons, checks. */
 
-import { msg, term } from '../../errors/message.ts';
+import { msg, term } from '../../base/errors/message.ts';
 import { schemaRef, TEXT_LIST_SCHEMA, TEXT_SCHEMA } from '../../plugin/values/json-schema.ts';
-import { readChecks } from '../check/checks.ts';
-import { readScalars } from '../check/shape.ts';
 import type { Check } from '../step-parts.ts';
+import { readChecks } from '../validate/checks.ts';
+import { readScalars } from '../validate/shape.ts';
 import type { ValueType } from './word.ts';
 
 /** A text for display, in which placeholders are not resolved. */

@@ -2,8 +2,8 @@
 
 import type { JsonSchema } from '../../plugin/values/json-schema.ts';
 import type { MapNode, SourceNode } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf } from '../check/shape.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf } from '../validate/shape.ts';
 
 /** Names of value types that are parsed elsewhere. `core/scenario/schema` has their JSON Schemas. */
 export type ValueShape =

@@ -1,6 +1,6 @@
 /** Keywords of other tools that users write by mistake, with hints that name Quorate's equivalent. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 
 export const WRONG_HOST_KEYS: readonly string[] = ['on', 'true', 'hosts', 'node'];
 

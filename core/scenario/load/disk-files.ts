@@ -1,8 +1,8 @@
 /** Implements the loader's `Files` interface with the local file system. */
 
 import { readFileSync, statSync } from 'node:fs';
-import { listFilesBelow } from '../../input/folder.ts';
-import { registerInputFile } from '../../output/inputs.ts';
+import { listFilesBelow } from '../../base/input/directory.ts';
+import { registerInputFile } from '../../base/output/inputs.ts';
 import { findPluginPackage } from '../../plugin/loading/resolve.ts';
 import type { Files } from './files.ts';
 

@@ -1,6 +1,6 @@
 /** The file system from which the loader reads: the disk, or memory. */
 
-import type { Listing } from '../../input/folder.ts';
+import type { Listing } from '../../base/input/directory.ts';
 
 /** A read-only file system. All paths are absolute. */
 export interface Files {

@@ -4,7 +4,7 @@
  */
 
 import { parseDocument, type YAMLError } from 'yaml';
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import { problem } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';
 

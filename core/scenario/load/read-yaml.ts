@@ -17,12 +17,12 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
-import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { type Facts, msg, type Text } from '../../errors/message.ts';
-import type { ErrorCode } from '../../errors/table.ts';
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { type Facts, msg, type Text } from '../../base/errors/message.ts';
+import type { ErrorCode } from '../../base/errors/table.ts';
 import { createScalarNode, problem } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Problem, SourceNode, Span } from '../../plugin/values/source.ts';
-import { asList } from '../check/shape.ts';
+import { asList } from '../validate/shape.ts';
 import { findWrongIndent } from './indentation.ts';
 import { pastedTextProblems } from './pasted-text.ts';
 import { SpanFinder } from './span-finder.ts';

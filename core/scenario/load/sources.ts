@@ -1,10 +1,10 @@
 /** Reads and caches source files by display name. A path inside a file is resolved against that file's folder. */
 
 import { dirname, resolve } from 'node:path';
-import { msg } from '../../errors/message.ts';
-import { type DecodeResult, decodeText } from '../../input/decode.ts';
-import type { Listing } from '../../input/folder.ts';
-import { displayPath, toPosixPath } from '../../util/paths.ts';
+import { msg } from '../../base/errors/message.ts';
+import { type DecodeResult, decodeText } from '../../base/input/decode.ts';
+import type { Listing } from '../../base/input/directory.ts';
+import { displayPath, toPosixPath } from '../../base/util/paths.ts';
 import { isClusterName, namedClusterText } from '../named-clusters.ts';
 import type { Files } from './files.ts';
 import { findPackagedCluster } from './packaged-clusters.ts';

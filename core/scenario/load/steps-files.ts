@@ -1,12 +1,12 @@
 /** Loads files of steps, which `use:` runs with parameters. */
 
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapNode } from '../../plugin/values/source.ts';
-import { getOrCreate } from '../../util/maps.ts';
-import type { ScopeContext } from '../check/scope-context.ts';
-import { checkKeys, entryOf, expectMap } from '../check/shape.ts';
 import { STEPS_FILE_KEYWORDS } from '../grammar/steps-file-words.ts';
+import type { ScopeContext } from '../validate/scope-context.ts';
+import { checkKeys, entryOf, expectMap } from '../validate/shape.ts';
 import { isVerb } from '../verbs/index.ts';
 import { type ParsedYaml, readYaml } from './read-yaml.ts';
 import type { Sources } from './sources.ts';

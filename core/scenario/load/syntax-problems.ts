@@ -4,8 +4,8 @@
  */
 
 import type { YAMLParseError } from 'yaml';
-import { msg, type Text } from '../../errors/message.ts';
-import type { ErrorCode } from '../../errors/table.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
+import type { ErrorCode } from '../../base/errors/table.ts';
 import { findBarePlaceholders } from '../../plugin/values/placeholders.ts';
 import { problem } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';

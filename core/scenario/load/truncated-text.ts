@@ -1,7 +1,7 @@
 /** Detects values that a YAML comment cuts short: in `run: echo 'a # b'`, YAML treats ` # b'` as a comment. */
 
 import type { Scalar } from 'yaml';
-import { msg, type Text } from '../../errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 
 /** Keys whose values are command lines, outputs, data or parts of these. */
 const TEXT_KEYS: ReadonlySet<string> = new Set([

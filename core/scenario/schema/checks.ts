@@ -3,7 +3,8 @@
  * qualify, the expectation registered first wins, except that `event` always wins, as its fields can have any name.
  */
 
-import { CHECK_NOTE_CODES } from '../../errors/warnings.ts';
+import { CHECK_NOTE_CODES } from '../../base/errors/warnings.ts';
+import { mapValues } from '../../base/util/records.ts';
 import type { ExpectationDefinition } from '../../plugin/declarations/define.ts';
 import { type Registry, unqualifiedName } from '../../plugin/loading/registry.ts';
 import {
@@ -15,9 +16,8 @@ import {
 } from '../../plugin/values/json-schema.ts';
 import type { Options } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
-import { mapValues } from '../../util/records.ts';
-import { WHENEVER_KEYWORDS } from '../check/whenever.ts';
 import { COMBINATOR_KEYWORDS } from '../grammar/value-words.ts';
+import { WHENEVER_KEYWORDS } from '../validate/whenever.ts';
 import { toFlowYaml } from './examples.ts';
 import { eventTemplate } from './sentences.ts';
 import {

@@ -1,6 +1,7 @@
 /** JSON Schema of cluster files. */
 
-import { WARNINGS } from '../../errors/warnings.ts';
+import { WARNINGS } from '../../base/errors/warnings.ts';
+import { mapValues } from '../../base/util/records.ts';
 import type { ConfigurationFile, Options } from '../../plugin/declarations/define.ts';
 import { softwareNames } from '../../plugin/declarations/releases.ts';
 import { matchesNamePattern } from '../../plugin/keys/configuration-keys.ts';
@@ -14,10 +15,11 @@ import {
   TEXT_LIST_SCHEMA,
   TEXT_SCHEMA,
 } from '../../plugin/values/json-schema.ts';
-import { mapValues } from '../../util/records.ts';
-import { REMOVED } from '../check/host-layers.ts';
-import { HOST_NAME_PATTERN } from '../check/hosts.ts';
-import { PROGRAM_OPTIONS } from '../check/programs.ts';
+import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../grammar/cluster-words.ts';
+import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
+import { REMOVED } from '../validate/host-layers.ts';
+import { HOST_NAME_PATTERN } from '../validate/hosts.ts';
+import { PROGRAM_OPTIONS } from '../validate/programs.ts';
 import {
   DISK_OPTIONS,
   LIMITS_OPTIONS,
@@ -26,9 +28,7 @@ import {
   STAND_IN_OPTIONS,
   SYSTEMD_OPTIONS,
   UNKNOWN_OPTIONS,
-} from '../check/sections.ts';
-import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../grammar/cluster-words.ts';
-import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
+} from '../validate/sections.ts';
 import {
   asSentence,
   closedObject,

@@ -1,6 +1,6 @@
 /** Formats the examples in plugin definitions as YAML. */
 
-import { isRecord } from '../../util/records.ts';
+import { isRecord } from '../../base/util/records.ts';
 
 export function toFlowYaml(example: Readonly<Record<string, unknown>>): string {
   const entries = Object.entries(example).map(([key, value]) => `${key}: ${flowValue(value)}`);

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Ajv, ErrorObject, ValidateFunction } from 'ajv';
+import { uniqueBy } from '../../base/util/lists.ts';
 import type { JsonSchema } from '../../plugin/values/json-schema.ts';
-import { uniqueBy } from '../../util/lists.ts';
 
 /** A value that its schema does not allow. */
 export interface Mismatch {

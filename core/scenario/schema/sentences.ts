@@ -1,7 +1,7 @@
 /** Renders an event's description as a template, with field names for values: `elected server <leader>`. */
 
+import { mapValues } from '../../base/util/records.ts';
 import type { EventDefinition } from '../../plugin/declarations/define.ts';
-import { mapValues } from '../../util/records.ts';
 
 /** Returns the event's description as a template, or undefined if it cannot be rendered without actual values. */
 export function eventTemplate(event: EventDefinition): string | undefined {

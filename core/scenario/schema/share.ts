@@ -1,8 +1,8 @@
 /** Deduplicates a JSON Schema: replaces each repeated subschema with a `$ref` to one definition. */
 
 import { createHash } from 'node:crypto';
+import { mapValues } from '../../base/util/records.ts';
 import { type JsonSchema, schemaRef } from '../../plugin/values/json-schema.ts';
-import { mapValues } from '../../util/records.ts';
 
 type Definitions = Readonly<Record<string, JsonSchema>>;
 

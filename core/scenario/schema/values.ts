@@ -1,7 +1,7 @@
 /** JSON Schema of values in steps and checks. */
 
-import { MATCHER_KEYS } from '../../plugin/checks/matcher.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import { MATCHER_KEYS } from '../../plugin/matchers/matcher.ts';
 import {
   BOOL_SCHEMA,
   choiceSchema,

@@ -1,6 +1,7 @@
 /** Converts keywords of the grammar tables to JSON Schema: description, example and type. */
 
-import { english, type Text } from '../../errors/message.ts';
+import { english, type Text } from '../../base/errors/message.ts';
+import { mapValues } from '../../base/util/records.ts';
 import type { Entries } from '../../plugin/loading/registry.ts';
 import {
   ifThenElse,
@@ -11,9 +12,8 @@ import {
 } from '../../plugin/values/json-schema.ts';
 import type { Options } from '../../plugin/values/type.ts';
 import type { Type } from '../../plugin/values/types.ts';
-import { mapValues } from '../../util/records.ts';
-import { NAME_PATTERN } from '../check/shape.ts';
 import type { Keyword, Keywords, ValueShape } from '../grammar/word.ts';
+import { NAME_PATTERN } from '../validate/shape.ts';
 
 /** Returns the definition name of a shape: `text-map` for `text map`. */
 export function shapeName(shape: ValueShape): string {

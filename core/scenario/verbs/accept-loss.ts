@@ -1,11 +1,11 @@
 /** `accept-loss`: says that daemons will come back with older data on purpose, as in a restore from a backup. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import {
   describeSelector,
   reportBadSelector,
   type Selector,
-} from '../../plugin/checks/selector.ts';
+} from '../../plugin/matchers/selector.ts';
 import { t } from '../../plugin/values/types.ts';
 import { defineVerb } from './define-verb.ts';
 

@@ -1,12 +1,12 @@
 /** Checks the step of a fault at a remote call, whose options say when it fires. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import type { MapNode, ScalarNode } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf } from '../check/shape.ts';
 import type { FaultTrigger } from '../step-parts.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf } from '../validate/shape.ts';
 
 const PLUGIN_RPC = 'rpc/';
 

@@ -2,8 +2,8 @@
 
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import { t } from '../../plugin/values/types.ts';
-import { lessonType } from '../check/lesson.ts';
 import { plainText, skipReason, textList } from '../grammar/value-types.ts';
+import { lessonType } from '../validate/lesson.ts';
 
 export const COMMON_STEP_KEYS = {
   as: {

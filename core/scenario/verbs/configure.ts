@@ -1,16 +1,16 @@
 /** `configure`: sets or removes keys in a configuration file during a run. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
+import { mayBeSecret, SECRET_MASK } from '../../base/util/secret-names.ts';
 import type { ConfigurationFile } from '../../plugin/declarations/define.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
 import { checkPlaceholders } from '../../plugin/values/placeholders.ts';
 import { createScalarNode } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
-import { mayBeSecret, SECRET_MASK } from '../../util/secret-names.ts';
-import { checkChangedKeys } from '../check/conf.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf, formatOneLine, scalarsAt } from '../check/shape.ts';
+import { checkChangedKeys } from '../validate/conf.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf, formatOneLine, scalarsAt } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { host } from './modifiers.ts';
 import { readStepHost } from './place.ts';

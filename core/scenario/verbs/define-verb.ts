@@ -1,11 +1,11 @@
 /** The definition of a verb, for the checker, the JSON Schema, editors and docs/reference/language.md. */
 
-import type { Text } from '../../errors/message.ts';
+import type { Text } from '../../base/errors/message.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import type { BoundKind } from '../../plugin/values/types.ts';
-import type { Scope } from '../check/scope.ts';
 import type { Keyword, KeywordValues, ValueOf } from '../grammar/word.ts';
 import type { StepBase } from '../step-parts.ts';
+import type { Scope } from '../validate/scope.ts';
 
 export interface Modifier extends Keyword {
   readonly needs?: string;

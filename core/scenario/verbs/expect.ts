@@ -1,11 +1,11 @@
 /** `expect`: checks the cluster, or what a terminal has printed since the last step that used it. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { t } from '../../plugin/values/types.ts';
-import { readChecks } from '../check/checks.ts';
-import { readResult } from '../check/result.ts';
-import { entryOf } from '../check/shape.ts';
 import type { Check, ExpectedResult, TimeLimit } from '../step-parts.ts';
+import { readChecks } from '../validate/checks.ts';
+import { readResult } from '../validate/result.ts';
+import { entryOf } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { readTimeLimit, since, terminal, within } from './modifiers.ts';
 import { readStepTerminal } from './place.ts';

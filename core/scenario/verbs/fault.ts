@@ -1,10 +1,10 @@
 /** `fault`: injects a fault, either immediately or when a process reaches a given system call or event. */
 
-import { createMessage, msg, render } from '../../errors/message.ts';
+import { createMessage, msg, render } from '../../base/errors/message.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { readOptions } from '../../plugin/values/options.ts';
 import { t } from '../../plugin/values/types.ts';
-import { entryOf } from '../check/shape.ts';
+import { entryOf } from '../validate/shape.ts';
 import { readCallTrigger } from './call-trigger.ts';
 import { COMMON_STEP_KEYS } from './common.ts';
 import { defineVerb } from './define-verb.ts';

@@ -1,13 +1,13 @@
 /** `heal`: ends faults, and starts the daemons that are down. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import { reportInvalidChoice } from '../../plugin/values/names.ts';
 import type { SourceNode } from '../../plugin/values/source.ts';
 import { readHandle, t } from '../../plugin/values/types.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf, scalarsAt } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf, scalarsAt } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 
 const KEYWORDS = ['all', 'daemons', 'everything'] as const;

@@ -1,14 +1,14 @@
 /** `let`: binds names to hosts or texts when the step runs. */
 
-import { msg } from '../../errors/message.ts';
-import { readSelector, standsForSelector } from '../../plugin/checks/selector.ts';
+import { msg } from '../../base/errors/message.ts';
+import { readSelector, standsForSelector } from '../../plugin/matchers/selector.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import { checkPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { MapEntry } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
-import { expectMap } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { Binding } from '../step-parts.ts';
+import type { Scope } from '../validate/scope.ts';
+import { expectMap } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 
 /** Parses `{ old: leader QuorumPeerMain, path: /lock }`. Each binding can use the names bound before it. */

@@ -4,11 +4,11 @@ import type { DurationRange } from '../../plugin/values/duration.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import type { MapNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
-import { type DefaultStream, readResult } from '../check/result.ts';
-import { entryOf } from '../check/shape.ts';
 import { plainText } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { ExpectedResult, TimeLimit } from '../step-parts.ts';
+import { type DefaultStream, readResult } from '../validate/result.ts';
+import { entryOf } from '../validate/shape.ts';
 
 export const host = {
   about: 'The host of the step; with a list or `all`, one host after another',

@@ -1,8 +1,8 @@
 /** `parallel`: steps that begin together. Names bound in a branch stay local until all branches have ended. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { reportWrongShape } from '../../plugin/values/problem.ts';
-import type { Scope } from '../check/scope.ts';
+import type { Scope } from '../validate/scope.ts';
 import { defineVerb } from './define-verb.ts';
 
 export const parallel = defineVerb({

@@ -1,13 +1,13 @@
 /** Parses a step's `host` and `terminal` keys, which determine where its command runs. */
 
-import { msg } from '../../errors/message.ts';
-import { describeSelector, type Selector } from '../../plugin/checks/selector.ts';
+import { msg } from '../../base/errors/message.ts';
+import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
 import { nearest } from '../../plugin/values/names.ts';
 import type { MapNode } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf } from '../check/shape.ts';
 import { WRONG_HOST_KEYS } from '../grammar/wrong-keys.ts';
 import type { StepBase } from '../step-parts.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf } from '../validate/shape.ts';
 
 interface StepWithHost {
   readonly beside: {

@@ -1,16 +1,16 @@
 /** `run`: types commands into the terminal of a host. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
 import { findMissingDollars, noteMissingDollar } from '../../plugin/values/placeholders.ts';
 import type { SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
-import { readExit } from '../check/result.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf } from '../check/shape.ts';
 import { plainText } from '../grammar/value-types.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { ExitMatcher } from '../step-parts.ts';
+import { readExit } from '../validate/result.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { atOnce, expectOutput, host, readTimeLimit, since, terminal, within } from './modifiers.ts';
 import { readStepHost } from './place.ts';

@@ -1,12 +1,12 @@
 /** `steps`: a group that runs once or several times. */
 
-import { SIZE_LIMITS } from '../../errors/limits.ts';
-import { msg } from '../../errors/message.ts';
-import type { Selector } from '../../plugin/checks/selector.ts';
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { msg } from '../../base/errors/message.ts';
+import type { Selector } from '../../plugin/matchers/selector.ts';
 import { t } from '../../plugin/values/types.ts';
-import { WHENEVER_EXAMPLE, wheneverType } from '../check/whenever.ts';
 import { continuousChecks } from '../grammar/value-types.ts';
-import type { Watches } from '../watches.ts';
+import type { Watches } from '../monitors.ts';
+import { WHENEVER_EXAMPLE, wheneverType } from '../validate/whenever.ts';
 import { defineVerb } from './define-verb.ts';
 
 /**

@@ -1,11 +1,11 @@
 /** `transcript`: a pasted terminal session with prompts, commands and expected output. */
 
-import { msg } from '../../errors/message.ts';
-import { MatcherReader } from '../../plugin/checks/matcher.ts';
+import { msg } from '../../base/errors/message.ts';
+import { MatcherReader } from '../../plugin/matchers/matcher.ts';
 import { findHostByName } from '../../plugin/values/names.ts';
 import { formatList, substringSpan } from '../../plugin/values/problem.ts';
 import type { ScalarNode, Span } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
+import type { Scope } from '../validate/scope.ts';
 import { defineVerb } from './define-verb.ts';
 
 export interface PastedCommand {

@@ -1,17 +1,17 @@
 /** Parses a fault's `before` and `after` keys: the system call or event that triggers the fault. */
 
-import { msg } from '../../errors/message.ts';
-import type { Matcher } from '../../plugin/checks/matcher.ts';
+import { msg } from '../../base/errors/message.ts';
+import type { Matcher } from '../../plugin/matchers/matcher.ts';
 import { TEXT_SCHEMA } from '../../plugin/values/json-schema.ts';
 import type { MapEntry, MapNode, ScalarNode } from '../../plugin/values/source.ts';
 import type { Options } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
-import { readEvent } from '../check/checks.ts';
-import { checkFilter } from '../check/event-filters.ts';
-import type { Scope } from '../check/scope.ts';
-import { checkKeys, entryOf, expectMap } from '../check/shape.ts';
 import { readKeywords, type ValueType } from '../grammar/word.ts';
 import type { FaultTrigger } from '../step-parts.ts';
+import { readEvent } from '../validate/checks.ts';
+import { checkFilter } from '../validate/event-filters.ts';
+import type { Scope } from '../validate/scope.ts';
+import { checkKeys, entryOf, expectMap } from '../validate/shape.ts';
 
 /** The system calls that can trigger a fault, as the simulated machine names them. */
 const TRIGGER_CALLS: readonly string[] = [

@@ -1,9 +1,9 @@
 /** `type`: types a line or a key into a named terminal. */
 
-import { msg } from '../../errors/message.ts';
-import type { TerminalInput } from '../../machine/control.ts';
+import { msg } from '../../base/errors/message.ts';
 import { t } from '../../plugin/values/types.ts';
-import { entryOf } from '../check/shape.ts';
+import type { TerminalInput } from '../../simulator/host/control.ts';
+import { entryOf } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { expectOutput, host, readTimeLimit, since, terminal, within } from './modifiers.ts';
 import { readStepTerminal } from './place.ts';

@@ -1,14 +1,14 @@
 /** `use`: runs the steps of another file. Those steps see only the values in `with`, and their names stay local. */
 
-import { msg } from '../../errors/message.ts';
-import { readSelector } from '../../plugin/checks/selector.ts';
+import { msg } from '../../base/errors/message.ts';
+import { readSelector } from '../../plugin/matchers/selector.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { formatList, reportEmpty } from '../../plugin/values/problem.ts';
 import type { MapEntry, SourceNode } from '../../plugin/values/source.ts';
-import type { Scope } from '../check/scope.ts';
-import { entryOf, expectMap, formatOneLine } from '../check/shape.ts';
 import { checkParamValue, errorPlaceholder, type Param, readParams } from '../expand/params.ts';
 import { substituteParams } from '../expand/substitute.ts';
+import type { Scope } from '../validate/scope.ts';
+import { entryOf, expectMap, formatOneLine } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import type { GroupNameScope } from './steps.ts';
 

@@ -1,12 +1,12 @@
 /** `wait`: waits for a duration, until a fault or workload ends, or until an event occurs. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { parseDuration } from '../../plugin/values/duration.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
-import { readChecks } from '../check/checks.ts';
-import { entryOf, NAME_PATTERN } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { Check } from '../step-parts.ts';
+import { readChecks } from '../validate/checks.ts';
+import { entryOf, NAME_PATTERN } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { readFaultHandle } from './heal.ts';
 import { ifPossible, readTimeLimit, since, within } from './modifiers.ts';

@@ -1,14 +1,14 @@
 /** `write`: changes a file on a host, as a user would in an editor. */
 
-import { msg } from '../../errors/message.ts';
+import { msg } from '../../base/errors/message.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
 import { checkPlaceholders } from '../../plugin/values/placeholders.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
-import type { Scope } from '../check/scope.ts';
-import { readScalars } from '../check/shape.ts';
 import type { ValueType } from '../grammar/word.ts';
+import type { Scope } from '../validate/scope.ts';
+import { readScalars } from '../validate/shape.ts';
 import { defineVerb } from './define-verb.ts';
 import { atOnce, host } from './modifiers.ts';
 import { readStepHost } from './place.ts';

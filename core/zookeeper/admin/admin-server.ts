@@ -1,7 +1,12 @@
 /** The admin server (`JettyAdminServer`): JSON over HTTP on its own port, whatever the server's quorum role. */
 
-import { type HttpRequest, type HttpResponse, serveHttp, urlDecoded } from '../../http/index.ts';
-import { httpDate, prettyJson } from '../../java/index.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  serveHttp,
+  urlDecoded,
+} from '../../stdlib/http/index.ts';
+import { httpDate, prettyJson } from '../../stdlib/java/index.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import type { AdminConfig } from '../zoo-cfg/quorum-config.ts';
 import { COMMAND_NAMES, CommandCrash, runAdminCommand } from './commands.ts';

@@ -1,6 +1,6 @@
 /** The commands of the admin server (`Commands.java`). Some work only while the server is serving clients. */
 
-import { jsonMembers } from '../../java/index.ts';
+import { jsonMembers } from '../../stdlib/java/index.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { environment, systemProperties } from '../server/environment.ts';
 import { NOT_SERVING } from '../server/four-letter.ts';

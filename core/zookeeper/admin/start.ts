@@ -1,6 +1,6 @@
 /** Starts a ZooKeeper process's HTTP servers: the admin server and the Prometheus metrics endpoint. */
 
-import { SystemError } from '../../machine/system.ts';
+import { SystemError } from '../../simulator/host/system.ts';
 import { Exit } from '../exit-codes.ts';
 import { serveMetrics } from '../metrics/prometheus.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';

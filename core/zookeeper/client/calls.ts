@@ -1,6 +1,6 @@
 /** Describes a request for faults at a call. Methods have the names of the client's API, not those of the opcodes. */
 
-import type { CallOrigin, RemoteCall } from '../../machine/system.ts';
+import type { CallOrigin, RemoteCall } from '../../simulator/host/system.ts';
 import { encodeFrame } from '../protocol/frame.ts';
 import { JuteReader, JuteWriter } from '../protocol/jute.ts';
 import { MultiRequest } from '../protocol/multi.ts';

@@ -1,7 +1,7 @@
 /** The warnings with which the Java client says why it lost a connection or a session. */
 
-import { hexId } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import { javaAddress } from '../server/logger.ts';
 import type { ServerAddress } from './host-list.ts';
 

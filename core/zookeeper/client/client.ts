@@ -1,6 +1,7 @@
 /** The ZooKeeper client for simulated programs ({@link connect}), with helpers that tolerate lost replies. */
-import type { System } from '../../machine/system.ts';
-import { unique } from '../../util/lists.ts';
+
+import { unique } from '../../base/util/lists.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';
 import type { Stat } from '../protocol/records.ts';
 import { type Guard, guardedAdd } from './guarded-addition.ts';

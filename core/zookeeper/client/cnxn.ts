@@ -4,8 +4,8 @@
  * were tried, 100 ms for clean-up. Requests fail with ConnectionLoss if the connection breaks.
  */
 
-import { SESSION_TIME_OUT } from '../../machine/capped.ts';
-import type { System } from '../../machine/system.ts';
+import { SESSION_TIME_OUT } from '../../simulator/host/capped.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader } from '../protocol/jute.ts';
 import { KeeperState, Op, Xid } from '../protocol/opcodes.ts';

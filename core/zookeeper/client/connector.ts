@@ -1,7 +1,7 @@
 /** Opens a client's connections, with TLS if its JVM properties enable it. */
 
-import { ownProperties } from '../../machine/java-properties.ts';
-import type { Connection, System } from '../../machine/system.ts';
+import { ownProperties } from '../../simulator/host/java-properties.ts';
+import type { Connection, System } from '../../simulator/host/system.ts';
 import { fieldLimit, packetLimit, propertyInt } from '../protocol/jute-limits.ts';
 import { javaAddress, javaError } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';

@@ -2,7 +2,7 @@
  * A client's event thread (`ClientCnxn.EventThread`). Each reply and watch event is delivered in its own simulator
  * event, so that promise continuations run in between. A session event that repeats the last state is dropped.
  */
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { KeeperState } from '../protocol/opcodes.ts';
 import type { WatchedEvent, Watcher } from './events.ts';

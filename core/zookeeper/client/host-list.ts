@@ -4,7 +4,7 @@
  * delay, so that the clients of a dead server do not all reconnect at once.
  */
 
-import type { Random } from '../../machine/system.ts';
+import type { Random } from '../../simulator/host/system.ts';
 
 export interface ServerAddress {
   readonly host: string;

@@ -1,5 +1,5 @@
 /** `KeeperException`, with the protocol's codes and Java's messages. */
-import { ProgramError } from '../../machine/system.ts';
+import { ProgramError } from '../../simulator/host/system.ts';
 import { Code, keeperErrorMessage } from '../protocol/codes.ts';
 import type { MultiResult } from '../protocol/multi.ts';
 

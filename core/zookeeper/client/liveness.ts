@@ -3,7 +3,7 @@
  * and drops the connection after receiving nothing for two thirds of it. While connecting, each
  * server gets an equal share of the time-out.
  */
-import type { AwaitedPeer, System, Timer } from '../../machine/system.ts';
+import type { AwaitedPeer, System, Timer } from '../../simulator/host/system.ts';
 
 /** Pings are sent at least every 10 s, and up to 1 s early so that the second ping is not missed. */
 const PING_INTERVAL_MAX_MS = 10_000;

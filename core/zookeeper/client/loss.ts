@@ -1,5 +1,5 @@
 /** Handling of lost replies, after which the outcome of an operation is unknown. */
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { KeeperState } from '../protocol/opcodes.ts';
 import type { Stat } from '../protocol/records.ts';
 import type { WatchedEvent } from './events.ts';

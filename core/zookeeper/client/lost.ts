@@ -1,5 +1,5 @@
 /** Signals that a lock or znode may be lost: poll `lost.settled`, or `await lost` for the reason. */
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 
 export class Lost implements PromiseLike<string> {
   #settle: (reason: string) => void = () => {};

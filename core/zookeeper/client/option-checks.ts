@@ -3,7 +3,7 @@
  * silently make a persistent znode.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { CreateMode } from '../protocol/opcodes.ts';
 import type { CreateOptions, MultiOp, ReadOp, ServerChange } from './operations.ts';
 import type { ClientOptions, ConnectOptions, RemoveOptions } from './options.ts';

@@ -1,5 +1,5 @@
 /** A client's outgoing packets: requests, and the auth and setWatches packets that are resent after a reconnect. */
-import type { RemoteCall, Timer } from '../../machine/system.ts';
+import type { RemoteCall, Timer } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteReader, type JuteWriter } from '../protocol/jute.ts';
 import { Op, Xid } from '../protocol/opcodes.ts';

@@ -2,7 +2,7 @@
  * Looks for a read-write server while the client is connected to a read-only one: sends `isro` to
  * each server in turn, with exponential backoff up to a minute.
  */
-import type { Connection, System, Timer } from '../../machine/system.ts';
+import type { Connection, System, Timer } from '../../simulator/host/system.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/jute.ts';
 import type { HostList } from './host-list.ts';
 

@@ -1,7 +1,7 @@
 /** A client's SASL login on each of its connections. Requests wait until it has finished. */
 
-import { ownProperties } from '../../machine/java-properties.ts';
-import type { System } from '../../machine/system.ts';
+import { ownProperties } from '../../simulator/host/java-properties.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import type { JuteReader, JuteWriter } from '../protocol/jute.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';

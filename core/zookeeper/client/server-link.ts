@@ -1,6 +1,6 @@
 /** A client's TCP connection to a server. A frame above `jute.maxbuffer` closes it. */
 
-import type { Connection } from '../../machine/system.ts';
+import type { Connection } from '../../simulator/host/system.ts';
 import { encodeFrame, FrameAssembler } from '../protocol/frame.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import type { Connector } from './connector.ts';

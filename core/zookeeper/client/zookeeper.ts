@@ -3,7 +3,7 @@
  * that reject with a {@link KeeperException}. Paths are validated before sending.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8, JuteError, type JuteReader, type JuteWriter } from '../protocol/jute.ts';
 import { MultiRequest, MultiResponse } from '../protocol/multi.ts';

@@ -3,7 +3,7 @@
  * that vote is resent on each new connection, because the previous connection may have lost it.
  */
 
-import type { Connection } from '../../machine/system.ts';
+import type { Connection } from '../../simulator/host/system.ts';
 import { Deframer, withLengthPrefix } from './messages.ts';
 
 export class PeerChannel {

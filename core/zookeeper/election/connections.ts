@@ -7,14 +7,14 @@
  * - Binding the port is tried once per second, up to `electionPortBindRetry` times.
  */
 
-import { concatBytes } from '../../machine/streams.ts';
+import { concatBytes } from '../../simulator/host/streams.ts';
 import {
   type Connection,
   type Listener,
   type System,
   SystemError,
   type Timer,
-} from '../../machine/system.ts';
+} from '../../simulator/host/system.ts';
 import { Exit } from '../exit-codes.ts';
 import type { Membership } from '../quorum/membership.ts';
 import { NEGATIVE_TIMEOUT } from '../quorum/negative-limits.ts';

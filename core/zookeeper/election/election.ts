@@ -7,9 +7,9 @@
  * - A peer in an older round, or a non-voter, gets a reply at once.
  */
 
-import { msg } from '../../errors/message.ts';
-import { assert } from '../../kernel/assert.ts';
-import type { System, Timer } from '../../machine/system.ts';
+import { msg } from '../../base/errors/message.ts';
+import type { System, Timer } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import type { Membership } from '../quorum/membership.ts';
 import type { PeerNetwork } from '../quorum/peer-network.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';

@@ -10,7 +10,7 @@
  * - Only voters can vote or be elected. A server without data (zxid -1) can only join an existing leader.
  */
 
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { hasAllQuorums } from '../quorum/ack-set.ts';
 import type { Membership } from '../quorum/membership.ts';
 import { type Candidate, isBetterCandidate, sameVote, type Vote } from './vote.ts';

@@ -3,7 +3,7 @@
  * caused by clock skew, are ignored.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { JuteReader } from '../protocol/jute.ts';
 import type { Summary } from './summary.ts';
 

@@ -1,7 +1,7 @@
 /** `PrometheusMetricsProvider`: serves `/metrics` in the text format of Prometheus. */
 
-import { serveHttp } from '../../http/index.ts';
-import { doubleText, httpDate } from '../../java/index.ts';
+import { serveHttp } from '../../stdlib/http/index.ts';
+import { doubleText, httpDate } from '../../stdlib/java/index.ts';
 import { errorPage, SERVER } from '../admin/pages.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';
 import { gaugeValues } from '../server/monitor.ts';

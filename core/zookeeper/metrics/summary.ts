@@ -1,6 +1,6 @@
 /** The kinds of metrics: counters, summaries with and without percentiles, and sets of them by key. */
 
-import { concurrentMapOrder, javaDouble, type RawJson } from '../../java/index.ts';
+import { concurrentMapOrder, javaDouble, type RawJson } from '../../stdlib/java/index.ts';
 
 export type MetricValue = string | number | RawJson;
 

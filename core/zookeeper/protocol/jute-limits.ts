@@ -1,6 +1,6 @@
 /** The size limits from `jute.maxbuffer`. Each server, client and tool can have its own value. */
 
-import { javaInt } from '../../java/index.ts';
+import { javaInt } from '../../stdlib/java/index.ts';
 import { JUTE_MAX_BUFFER } from './jute.ts';
 
 type Properties = ReadonlyMap<string, string>;

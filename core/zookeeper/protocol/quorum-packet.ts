@@ -3,7 +3,7 @@
  * so the reader waits for more data if one is incomplete. A raw mode reads snapshots.
  */
 
-import { concatBytes } from '../../machine/streams.ts';
+import { concatBytes } from '../../simulator/host/streams.ts';
 import { encodeUtf8, JuteReader, JuteUnderflow, JuteWriter } from './jute.ts';
 import { buffer, int, long, nullableList, record, type ValueOf } from './record.ts';
 import { Id } from './records.ts';

@@ -3,7 +3,7 @@
  * disk, strictly in zxid order.
  */
 
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { addLatency, readPreparedTimeMs } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
 import { decodeUtf8, JuteWriter } from '../protocol/jute.ts';

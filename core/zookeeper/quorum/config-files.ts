@@ -3,9 +3,9 @@
  * `zoo.cfg.dynamic.<version>` for a committed one, and `zoo.cfg`, which points to the committed file.
  */
 
-import { lastOfEach, readProperties } from '../../formats/properties.ts';
-import { concurrentMapOrder } from '../../java/index.ts';
-import { type System, SystemError } from '../../machine/system.ts';
+import { type System, SystemError } from '../../simulator/host/system.ts';
+import { lastOfEach, readProperties } from '../../stdlib/formats/properties.ts';
+import { concurrentMapOrder } from '../../stdlib/java/index.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { Logger } from '../server/logger.ts';
 import { replaceFile } from '../storage/files.ts';

@@ -4,7 +4,12 @@
  * may finish the election later than its followers.
  */
 
-import type { Connection, ConnectOptions, SystemError, Timer } from '../../machine/system.ts';
+import type {
+  Connection,
+  ConnectOptions,
+  SystemError,
+  Timer,
+} from '../../simulator/host/system.ts';
 import { ticksToMs } from '../zoo-cfg/quorum-config.ts';
 import type { PeerContext } from './role.ts';
 

@@ -1,6 +1,6 @@
 /** Pings the learners twice per tick, and steps down if a quorum no longer responds. */
 
-import type { Timer } from '../../machine/system.ts';
+import type { Timer } from '../../simulator/host/system.ts';
 import { hasAllQuorums } from './ack-set.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import type { PeerContext, TimeLimit } from './role.ts';

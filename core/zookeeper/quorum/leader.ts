@@ -1,7 +1,12 @@
 /** The leader role (`Leader`): gets a quorum for a new epoch, then runs the broadcast. */
 
-import { assert } from '../../kernel/assert.ts';
-import { type Connection, type Listener, SystemError, type Timer } from '../../machine/system.ts';
+import {
+  type Connection,
+  type Listener,
+  SystemError,
+  type Timer,
+} from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { mutant } from '../mutants.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import { LogWriter } from '../server/log-writer.ts';

@@ -3,7 +3,7 @@
  * closes when the learner is silent, or acknowledges no proposal, for syncLimit.
  */
 
-import type { Connection } from '../../machine/system.ts';
+import type { Connection } from '../../simulator/host/system.ts';
 import {
   encode,
   encodeUtf8,

@@ -3,8 +3,8 @@
  * it updates currentEpoch. The order used by 3.8 can lose committed transactions.
  */
 
-import { assert } from '../../kernel/assert.ts';
-import { type Connection, SystemError } from '../../machine/system.ts';
+import { type Connection, SystemError } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { addLatency, readPreparedTimeMs } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
 import { encode, JuteError, JuteReader, NO_BYTES } from '../protocol/jute.ts';

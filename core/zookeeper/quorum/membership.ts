@@ -1,8 +1,8 @@
 /** The members of the ensemble as this server knows them: the committed and the proposed set. */
 
-import { assert } from '../../kernel/assert.ts';
-import type { Published } from '../../machine/published.ts';
-import type { System } from '../../machine/system.ts';
+import type { Published } from '../../simulator/host/published.ts';
+import type { System } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { type QuorumVerifier, quorumVerifier } from '../quorum-verifier.ts';
 import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import type { ConfigFiles } from './config-files.ts';

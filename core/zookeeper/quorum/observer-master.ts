@@ -3,7 +3,7 @@
  * transactions, and forwards their clients' requests to the leader.
  */
 
-import type { Connection, Listener, Timer } from '../../machine/system.ts';
+import type { Connection, Listener, Timer } from '../../simulator/host/system.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
 import type { Request } from '../server/request.ts';

@@ -4,7 +4,7 @@
  * observer waits before each attempt to connect to the leader, and after it has tried all voters.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import type { LeaderAddress } from './leader-connector.ts';

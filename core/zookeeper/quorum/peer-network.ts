@@ -1,6 +1,11 @@
 /** Connections between servers, with or without TLS (`UnifiedServerSocket`, `QuorumX509Util`). */
 
-import { type Connection, type Network, type System, SystemError } from '../../machine/system.ts';
+import {
+  type Connection,
+  type Network,
+  type System,
+  SystemError,
+} from '../../simulator/host/system.ts';
 import type { Logger } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
 import { SecureConnection } from '../tls/secure-connection.ts';

@@ -3,7 +3,7 @@
  * held back until NEWLEADER has been acknowledged.
  */
 
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { addLatency, readPreparedTimeMs } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
 import { LogWriter } from '../server/log-writer.ts';

@@ -1,6 +1,6 @@
 /** A server's membership in the form in which checks read it. */
 
-import type { Published } from '../../machine/published.ts';
+import type { Published } from '../../simulator/host/published.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 
 /** Learners connect to the leader, so each voter has the quorum port of the server that publishes. */

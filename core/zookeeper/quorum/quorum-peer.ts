@@ -1,6 +1,6 @@
 /** A member of an ensemble (`QuorumPeer`): repeatedly looks for a leader and runs its role. */
 
-import { type System, SystemError } from '../../machine/system.ts';
+import { type System, SystemError } from '../../simulator/host/system.ts';
 import { startMemberWebServers } from '../admin/start.ts';
 import { Election } from '../election/election.ts';
 import type { PeerState, Vote } from '../election/vote.ts';

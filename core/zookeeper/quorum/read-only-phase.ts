@@ -3,7 +3,7 @@
  * stops it when a leader is found.
  */
 
-import type { Timer } from '../../machine/system.ts';
+import type { Timer } from '../../simulator/host/system.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import type { PeerContext } from './role.ts';
 

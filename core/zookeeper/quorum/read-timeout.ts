@@ -3,7 +3,7 @@
  * without data, so that the trace is not flooded with timers that are soon cancelled.
  */
 
-import type { Connection, System, Timer, TimerOrigin } from '../../machine/system.ts';
+import type { Connection, System, Timer, TimerOrigin } from '../../simulator/host/system.ts';
 import type { TimeLimit } from './role.ts';
 
 export class ReadTimeout {

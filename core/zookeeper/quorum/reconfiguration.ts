@@ -8,7 +8,7 @@
  * - A server that is no longer a member follows without voting.
  */
 
-import { SystemError } from '../../machine/system.ts';
+import { SystemError } from '../../simulator/host/system.ts';
 import type { Election } from '../election/election.ts';
 import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-verifier.ts';
 import type { ClientPort } from '../server/client-port.ts';

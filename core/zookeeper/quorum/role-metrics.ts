@@ -1,6 +1,6 @@
 /** Metrics for the time spent electing, synchronizing and unavailable, by the monotonic clock. */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { PeerState } from '../election/vote.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 

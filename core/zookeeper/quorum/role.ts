@@ -3,7 +3,7 @@
  * its connections and flushes its log, and the peer looks for a leader again.
  */
 
-import { SystemError, type TimerOrigin } from '../../machine/system.ts';
+import { SystemError, type TimerOrigin } from '../../simulator/host/system.ts';
 import { Exit } from '../exit-codes.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { ConnectedClients } from '../server/connected-clients.ts';

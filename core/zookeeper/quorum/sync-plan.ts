@@ -7,8 +7,8 @@
  *   transactions and its missing ones are from different epochs.
  */
 
-import { hexId } from '../../java/index.ts';
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import type { ServerContext } from '../server/server-context.ts';
 import type { LogEntry } from '../storage/txn-log.ts';
 

@@ -1,8 +1,8 @@
 /** The lower half of a zxid counts the proposals of an epoch. A leader that has used it up steps down. */
 
-import { msg } from '../../errors/message.ts';
-import { javaLong } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
+import { msg } from '../../base/errors/message.ts';
+import type { System } from '../../simulator/host/system.ts';
+import { javaLong } from '../../stdlib/java/index.ts';
 import type { PeerContext } from './role.ts';
 
 export const LAST_COUNTER = 0xffffffffn;

@@ -1,6 +1,6 @@
 /** The client's side of a SASL login, with DIGEST-MD5 or simulated Kerberos. */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import { digestResponse, newNonce, parseDirectives } from './digest-md5.ts';
 import { JAAS_KEY, LoginError, logIn, readJaas } from './login.ts';

@@ -1,7 +1,7 @@
 /** The SASL mechanism DIGEST-MD5 (RFC 2831), for authentication only: no integrity or encryption. */
 
 import { createHash } from 'node:crypto';
-import type { Random } from '../../machine/system.ts';
+import type { Random } from '../../simulator/host/system.ts';
 import { SaslError } from './mechanism.ts';
 
 /** ZooKeeper's clients and servers hard-code this realm. */

@@ -1,6 +1,6 @@
 /** The server's side of SASL: its own login at start-up, and the authentication of clients. */
 
-import type { Random, System } from '../../machine/system.ts';
+import type { Random, System } from '../../simulator/host/system.ts';
 import { encodeUtf8 } from '../protocol/jute.ts';
 import type { Logger } from '../server/logger.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';

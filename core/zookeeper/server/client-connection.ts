@@ -3,7 +3,7 @@
  * auth packets itself, and hands all other requests to the server.
  */
 
-import type { Connection, SocketAddress } from '../../machine/system.ts';
+import type { Connection, SocketAddress } from '../../simulator/host/system.ts';
 import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { beginFrame, encodeFrame, endFrame } from '../protocol/frame.ts';

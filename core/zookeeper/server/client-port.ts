@@ -1,6 +1,6 @@
 /** The plain and the TLS port on which clients connect. They stay open when the role changes. */
 
-import type { Connection, Listener } from '../../machine/system.ts';
+import type { Connection, Listener } from '../../simulator/host/system.ts';
 import type { Id } from '../protocol/records.ts';
 import { ClientConnection } from './client-connection.ts';
 import { ClientTls } from './client-tls.ts';

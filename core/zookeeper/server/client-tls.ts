@@ -1,6 +1,6 @@
 /** TLS for clients (`NettyServerCnxnFactory`, `X509AuthenticationProvider`). */
 
-import type { Connection } from '../../machine/system.ts';
+import type { Connection } from '../../simulator/host/system.ts';
 import type { Id } from '../protocol/records.ts';
 import type { Certificate } from '../tls/certificate.ts';
 import { SecureConnection } from '../tls/secure-connection.ts';

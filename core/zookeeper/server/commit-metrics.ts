@@ -3,7 +3,7 @@
  * one wake-up of ZooKeeper's `CommitProcessor` thread.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import type { Request } from './request.ts';
 

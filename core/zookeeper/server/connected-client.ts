@@ -1,6 +1,6 @@
 /** The interface through which the server and its reports use a client connection. */
 
-import type { Connection, SocketAddress } from '../../machine/system.ts';
+import type { Connection, SocketAddress } from '../../simulator/host/system.ts';
 import type { JuteWriter } from '../protocol/jute.ts';
 import type { Id } from '../protocol/records.ts';
 import type { Watcher } from '../tree/watches.ts';

@@ -1,6 +1,6 @@
 /** The client connections of a server (`ServerCnxnFactory`). This registry outlives role changes. */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import { ServerLogin } from '../sasl/server-login.ts';

@@ -1,6 +1,6 @@
 /** Log messages about client connections, as in `NIOServerCnxn` and `ZooKeeperServer`. */
 
-import { hexId } from '../../java/index.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import { decodeUtf8, JuteError } from '../protocol/jute.ts';
 import type { Id } from '../protocol/records.ts';
 import type { Logger } from './logger.ts';

@@ -6,8 +6,8 @@
  * child in the meantime, its deletion fails and it stays.
  */
 
-import { JavaStringSet } from '../../java/hash-order.ts';
-import type { Timer } from '../../machine/system.ts';
+import type { Timer } from '../../simulator/host/system.ts';
+import { JavaStringSet } from '../../stdlib/java/hash-order.ts';
 import { mutant } from '../mutants.ts';
 import { ownerKind, ttlOfOwner } from '../tree/ephemeral-owner.ts';
 import type { ServerContext } from './server-context.ts';

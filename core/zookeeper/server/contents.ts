@@ -3,7 +3,7 @@
  * enabled. Invariants replay these changes on a model tree and check every reply against that tree.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { decodeUtf8 } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import { type Acl, OPEN_ACL } from '../protocol/records.ts';

@@ -1,7 +1,7 @@
 /** The output of `envi` and of the admin server's `environment`, for a simulated OpenJDK 8. */
 
-import { JAVA_VERSION } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
+import { JAVA_VERSION } from '../../stdlib/java/index.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 

@@ -3,7 +3,7 @@
  * multiple of the interval, so that all members of one bucket expire on one timer.
  */
 
-import type { AwaitedPeer, System, Timer, TimerOrigin } from '../../machine/system.ts';
+import type { AwaitedPeer, System, Timer, TimerOrigin } from '../../simulator/host/system.ts';
 
 interface Bucket {
   /** Number of members with this deadline. `timer` runs only while this is above 0. */

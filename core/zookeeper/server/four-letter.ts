@@ -1,6 +1,6 @@
 /** The four-letter words (`command/*Command.java`): the whitelist, and the answer to each word. */
 
-import { hexId } from '../../java/index.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import { JuteReader } from '../protocol/jute.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClient } from './connected-client.ts';

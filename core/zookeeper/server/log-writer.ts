@@ -3,8 +3,8 @@
  * arrive during an fsync share the next fsync. If an fsync fails, the process exits.
  */
 
-import { assert } from '../../kernel/assert.ts';
-import { type System, SystemError } from '../../machine/system.ts';
+import { type System, SystemError } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { Exit } from '../exit-codes.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';

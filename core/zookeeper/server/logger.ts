@@ -4,8 +4,8 @@
  * for are logged.
  */
 
-import { logDate } from '../../java/index.ts';
-import { ERRNO_TEXT, type System, type SystemError } from '../../machine/system.ts';
+import { ERRNO_TEXT, type System, type SystemError } from '../../simulator/host/system.ts';
+import { logDate } from '../../stdlib/java/index.ts';
 import { TlsError } from '../tls/tls-error.ts';
 
 export type LogLevel = 'INFO' | 'WARN' | 'ERROR';

@@ -1,6 +1,6 @@
 /** The values of `mntr`: gauges computed on request, then the counters. */
 
-import { javaDouble } from '../../java/index.ts';
+import { javaDouble } from '../../stdlib/java/index.ts';
 import type { MetricLine } from '../metrics/summary.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { ConnectedClients } from './connected-clients.ts';

@@ -3,7 +3,7 @@
  * is overloaded. A malformed packet closes only its own connection.
  */
 
-import type { Connection, System } from '../../machine/system.ts';
+import type { Connection, System } from '../../simulator/host/system.ts';
 import { FrameAssembler, type FrameHandlers } from '../protocol/frame.ts';
 import { JuteError } from '../protocol/jute.ts';
 

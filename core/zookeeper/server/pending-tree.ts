@@ -4,8 +4,8 @@
  * transaction succeeds and dropped once the transaction is applied to the `DataTree`.
  */
 
-import type { JavaStringSet } from '../../java/hash-order.ts';
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
+import type { JavaStringSet } from '../../stdlib/java/hash-order.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import type { Acl, StatPersisted } from '../protocol/records.ts';
 import type { DataTree } from '../tree/data-tree.ts';

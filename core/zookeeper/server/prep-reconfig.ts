@@ -1,6 +1,6 @@
 /** Validates a reconfig and computes its membership. The order of checks decides the error. */
 
-import { javaLong } from '../../java/index.ts';
+import { javaLong } from '../../stdlib/java/index.ts';
 import { Code } from '../protocol/codes.ts';
 import { encodeUtf8, JuteReader } from '../protocol/jute.ts';
 import { Op, Perm } from '../protocol/opcodes.ts';

@@ -1,6 +1,6 @@
 /** The quota gauges of `mntr` (`QuotaMetricsUtils`), by the first component of the path. */
 
-import { concurrentMapOrder } from '../../java/index.ts';
+import { concurrentMapOrder } from '../../stdlib/java/index.ts';
 import type { MetricLine } from '../metrics/summary.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 import { topNamespace } from '../tree/path.ts';

@@ -1,6 +1,6 @@
 /** Reports of a running server, for four-letter words and the admin server. */
 
-import { hexId, javaDate } from '../../java/index.ts';
+import { hexId, javaDate } from '../../stdlib/java/index.ts';
 import type { Database } from '../storage/database.ts';
 import { versionDirectory } from '../storage/files.ts';
 import type { Watcher } from '../tree/watches.ts';

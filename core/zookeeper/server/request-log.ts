@@ -3,7 +3,7 @@
  * `FinalRequestProcessor`. Common errors are not logged, as in the real server.
  */
 
-import { hexId, hexOf } from '../../java/index.ts';
+import { hexId, hexOf } from '../../stdlib/java/index.ts';
 import { Code } from '../protocol/codes.ts';
 import { decodeUtf8, JuteReader, JuteUnderflow, NULL_FIELD } from '../protocol/jute.ts';
 import { OP_NAMES, Op } from '../protocol/opcodes.ts';

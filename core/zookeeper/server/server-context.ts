@@ -1,6 +1,6 @@
 /** The dependencies that all server roles share. */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import type { QuorumVerifier } from '../quorum-verifier.ts';
 import type { Database } from '../storage/database.ts';

@@ -3,8 +3,8 @@
  * Times are in milliseconds of the monotonic clock.
  */
 
-import type { RawJson } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
+import type { RawJson } from '../../stdlib/java/index.ts';
 import { roundedAverage, Summary } from '../metrics/summary.ts';
 
 export class ServerStats {

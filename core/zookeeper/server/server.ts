@@ -3,8 +3,8 @@
  * subclasses decide how a request is committed.
  */
 
-import { hexId } from '../../java/index.ts';
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { addLatency } from '../metrics/latency.ts';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';

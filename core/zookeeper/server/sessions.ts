@@ -11,7 +11,7 @@
  *   local session of that server.
  */
 
-import type { System } from '../../machine/system.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { ExpiryQueue } from './expiry-queue.ts';
 import type { SessionOwner } from './request.ts';

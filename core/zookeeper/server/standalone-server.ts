@@ -1,6 +1,6 @@
 /** A standalone server (`ZooKeeperServer` in `ZooKeeperServerMain`). */
 
-import { assert } from '../../kernel/assert.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { LogWriter } from './log-writer.ts';
 import { PrimaryServer } from './primary-server.ts';
 import type { Request } from './request.ts';

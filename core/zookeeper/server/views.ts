@@ -3,8 +3,8 @@
  * simulation events, even while the server is not serving.
  */
 
-import { hexId } from '../../java/index.ts';
-import type { System, TraceValue } from '../../machine/system.ts';
+import type { System, TraceValue } from '../../simulator/host/system.ts';
+import { hexId } from '../../stdlib/java/index.ts';
 import type { Database } from '../storage/database.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 

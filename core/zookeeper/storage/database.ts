@@ -3,7 +3,7 @@
  * kept when the server changes its role.
  */
 
-import type { System, SystemError } from '../../machine/system.ts';
+import type { System, SystemError } from '../../simulator/host/system.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { type ServerMetrics, serverMetrics } from '../metrics/server-metrics.ts';
 import { TreeMetrics } from '../metrics/tree-metrics.ts';

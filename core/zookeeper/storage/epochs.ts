@@ -3,8 +3,8 @@
  * `currentEpoch` is the epoch of the last leader that it synchronized with.
  */
 
-import { assert } from '../../kernel/assert.ts';
-import type { Disk, SystemError } from '../../machine/system.ts';
+import type { Disk, SystemError } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { replaceFile, StorageError } from './files.ts';
 
 const ACCEPTED = 'acceptedEpoch';

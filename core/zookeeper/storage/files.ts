@@ -3,8 +3,8 @@
  * first zxid, `snapshot.<hex>` with the last zxid.
  */
 
-import { hex } from '../../java/index.ts';
-import { type Disk, SystemError } from '../../machine/system.ts';
+import { type Disk, SystemError } from '../../simulator/host/system.ts';
+import { hex } from '../../stdlib/java/index.ts';
 
 export const LOG_PREFIX = 'log';
 export const SNAPSHOT_PREFIX = 'snapshot';

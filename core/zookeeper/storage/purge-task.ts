@@ -1,7 +1,7 @@
 /** Purges old snapshots and logs at start-up and every `autopurge.purgeInterval` hours (`DatadirCleanupManager`). */
 
-import { mediumDate } from '../../java/index.ts';
-import { type System, SystemError } from '../../machine/system.ts';
+import { type System, SystemError } from '../../simulator/host/system.ts';
+import { mediumDate } from '../../stdlib/java/index.ts';
 import type { Logger } from '../server/logger.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { Database } from './database.ts';

@@ -3,8 +3,8 @@
  * pads them in steps of 64 MiB.
  */
 
-import { assert } from '../../kernel/assert.ts';
-import type { Disk, FileHandle, SystemError } from '../../machine/system.ts';
+import type { Disk, FileHandle, SystemError } from '../../simulator/host/system.ts';
+import { assert } from '../../simulator/kernel/assert.ts';
 import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from '../protocol/jute.ts';
 import { readEntryZxid, readTxnEntry, type TxnEntry } from '../protocol/txn.ts';
 import { LOG_PREFIX, StorageError, type ZxidFile, zxidFileName, zxidFiles } from './files.ts';

@@ -1,8 +1,8 @@
 /** Reads and writes X.509 certificates, both real and simulated. */
 
 import { createHash } from 'node:crypto';
-import { hexOf } from '../../java/index.ts';
-import { concatBytes } from '../../machine/streams.ts';
+import { concatBytes } from '../../simulator/host/streams.ts';
+import { hexOf } from '../../stdlib/java/index.ts';
 import {
   bitString,
   type DerElement,

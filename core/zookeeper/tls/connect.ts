@@ -1,7 +1,7 @@
 /** Opens TLS connections as a client. */
 
-import { concatBytes } from '../../machine/streams.ts';
-import type { ConnectOptions, System } from '../../machine/system.ts';
+import { concatBytes } from '../../simulator/host/streams.ts';
+import type { ConnectOptions, System } from '../../simulator/host/system.ts';
 import type { Certificate } from './certificate.ts';
 import { decodeChain, encodeMessage, readMessage } from './messages.ts';
 import { SecureConnection } from './secure-connection.ts';

@@ -1,6 +1,6 @@
 /** Names in certificates, as `X500Principal.getName` writes them: `CN=alice,O=Lab`. */
 
-import { hexOf } from '../../java/index.ts';
+import { hexOf } from '../../stdlib/java/index.ts';
 import {
   type DerElement,
   DerError,

@@ -3,9 +3,15 @@
  * TCP connection. The data that follows is not encrypted.
  */
 
-import { hexOf } from '../../java/index.ts';
-import { concatBytes } from '../../machine/streams.ts';
-import type { Connection, System, SystemError, Timer, TimerOrigin } from '../../machine/system.ts';
+import { concatBytes } from '../../simulator/host/streams.ts';
+import type {
+  Connection,
+  System,
+  SystemError,
+  Timer,
+  TimerOrigin,
+} from '../../simulator/host/system.ts';
+import { hexOf } from '../../stdlib/java/index.ts';
 import type { Certificate } from './certificate.ts';
 import { DerError } from './der.ts';
 import {

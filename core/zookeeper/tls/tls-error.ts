@@ -1,6 +1,6 @@
 /** Errors of a TLS handshake. */
 
-import { SystemError } from '../../machine/system.ts';
+import { SystemError } from '../../simulator/host/system.ts';
 
 /** The TLS alert that one side sends when it aborts the handshake. */
 export type Alert =

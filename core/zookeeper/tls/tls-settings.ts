@@ -3,7 +3,7 @@
  * between servers. The stores are read once, on the first connection.
  */
 
-import { type System, SystemError } from '../../machine/system.ts';
+import { type System, SystemError } from '../../simulator/host/system.ts';
 import type { Certificate } from './certificate.ts';
 import { type Entry, readKeyStore, readPem, StoreError } from './key-store.ts';
 

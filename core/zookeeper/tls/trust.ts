@@ -1,6 +1,6 @@
 /** Verifies certificate chains and host names, with Java's rules and messages. */
 
-import { javaDate } from '../../java/index.ts';
+import { javaDate } from '../../stdlib/java/index.ts';
 import type { Certificate } from './certificate.ts';
 import { commonName } from './distinguished-name.ts';
 import type { CertificateRejection } from './tls-error.ts';

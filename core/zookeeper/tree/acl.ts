@@ -5,7 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { hashMapCapacity, inHashOrder, javaHash, javaInt } from '../../java/index.ts';
+import { hashMapCapacity, inHashOrder, javaHash, javaInt } from '../../stdlib/java/index.ts';
 import { decodeUtf8 } from '../protocol/jute.ts';
 import { Perm } from '../protocol/opcodes.ts';
 import type { Acl, Id } from '../protocol/records.ts';

@@ -3,7 +3,7 @@
  * transactions, which were already validated when they were prepared.
  */
 
-import { JavaStringSet } from '../../java/index.ts';
+import { JavaStringSet } from '../../stdlib/java/index.ts';
 import type { TreeMetrics } from '../metrics/tree-metrics.ts';
 import { Code } from '../protocol/codes.ts';
 import { NO_BYTES } from '../protocol/jute.ts';

@@ -1,6 +1,6 @@
 /** A znode in a server (`DataNode`): data, ACL, persisted stat and child names. */
 
-import { JavaStringSet } from '../../java/index.ts';
+import { JavaStringSet } from '../../stdlib/java/index.ts';
 import type { Acl, Stat, StatPersisted } from '../protocol/records.ts';
 import { ownerKind } from './ephemeral-owner.ts';
 

@@ -1,6 +1,6 @@
 /** The error for an invalid `zoo.cfg`. */
 
-import type { Property } from '../../formats/properties.ts';
+import type { Property } from '../../stdlib/formats/properties.ts';
 
 export type WrappedException =
   | 'java.lang.IllegalArgumentException'

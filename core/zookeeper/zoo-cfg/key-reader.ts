@@ -1,7 +1,7 @@
 /** Access to the keys of a `zoo.cfg` with the conversions and messages of `QuorumPeerConfig`. */
 
-import type { Property } from '../../formats/properties.ts';
-import { javaInt, notANumber } from '../../java/index.ts';
+import type { Property } from '../../stdlib/formats/properties.ts';
+import { javaInt, notANumber } from '../../stdlib/java/index.ts';
 import { ConfigError, NUMBER_FORMAT, type WrappedException } from './config-error.ts';
 import { ZOO_KEYS, type ZooKeyName } from './keys.ts';
 

@@ -1,8 +1,8 @@
 /** Reads the membership: the lines `server.N`, `group.N` and `weight.N`. */
 
-import type { Property } from '../../formats/properties.ts';
-import { lastOfEach, readProperties } from '../../formats/properties.ts';
-import { javaLong, notANumber } from '../../java/index.ts';
+import type { Property } from '../../stdlib/formats/properties.ts';
+import { lastOfEach, readProperties } from '../../stdlib/formats/properties.ts';
+import { javaLong, notANumber } from '../../stdlib/java/index.ts';
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT, withPosition } from './config-error.ts';
 import type { QuorumConfig, ServerSpec } from './quorum-config.ts';
 import { parseServerLine } from './server-line.ts';

@@ -3,8 +3,8 @@
  * order, the same error messages and the same log output.
  */
 
-import { lastOfEach, type Property, readProperties } from '../../formats/properties.ts';
-import { javaInt, javaLong, notANumber } from '../../java/index.ts';
+import { lastOfEach, type Property, readProperties } from '../../stdlib/formats/properties.ts';
+import { javaInt, javaLong, notANumber } from '../../stdlib/java/index.ts';
 import { X509_PROVIDER } from './auth-providers.ts';
 import { type BasicConfig, type ConfigLogLine, readBasicConfig } from './basics.ts';
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT } from './config-error.ts';

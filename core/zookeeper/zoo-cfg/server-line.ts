@@ -3,7 +3,7 @@
  * in `QuorumPeer.QuorumServer`.
  */
 
-import { javaInt } from '../../java/index.ts';
+import { javaInt } from '../../stdlib/java/index.ts';
 import { ConfigError, ILLEGAL_ARGUMENT } from './config-error.ts';
 import type { LearnerType, ServerSpec } from './quorum-config.ts';
 

@@ -3,8 +3,8 @@
  * Quorate reads later or never. Records a caveat for a value that the real daemon might reject.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { readFloat, readLong } from './values.ts';
 

@@ -4,7 +4,6 @@
  * earlier ones unless an earlier file marks them `final`.
  */
 
-import { ioError, JavaException } from '../../../core/java/index.ts';
 import {
   type IncludeReader,
   readHadoopXml,
@@ -18,6 +17,7 @@ import {
   msg,
   UNUSED_VALUE,
 } from '../../../core/plugin/internal.ts';
+import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
 import { type Logger, loggerOf } from '../log/logger.ts';
 import { expandVariables } from './expand.ts';

@@ -3,7 +3,7 @@
  * value. Expansion stops at the first unset variable.
  */
 
-import { illegalState } from '../../../core/java/index.ts';
+import { illegalState } from '../../../core/stdlib/java/index.ts';
 
 const MAX_SUBSTITUTIONS = 20;
 

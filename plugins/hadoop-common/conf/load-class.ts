@@ -1,7 +1,7 @@
 /** `Configuration.getClass`, for the keys that name classes. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import { isMissingClass } from '../../../core/plugin/internal.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import type { Configuration } from './configuration.ts';
 import type { HadoopKey } from './hadoop-key.ts';
 import { CORE_SITE, type RoleFiles } from './hadoop-site.ts';

@@ -1,7 +1,7 @@
 /** Records a caveat for each value that may overflow Java's `int`. The model computes with the full value. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import type { Configuration } from './configuration.ts';
 

@@ -6,7 +6,7 @@ import {
   JavaException,
   numberFormatException,
   parseJavaLong,
-} from '../../../core/java/index.ts';
+} from '../../../core/stdlib/java/index.ts';
 
 export type TimeUnit = 'ns' | 'us' | 'ms' | 's' | 'm' | 'h' | 'd';
 

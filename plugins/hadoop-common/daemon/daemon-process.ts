@@ -1,8 +1,8 @@
 /** A daemon process: `StringUtils.startupShutdownMessage`, signals and `ExitUtil.terminate`. */
 
-import type { JavaException } from '../../../core/java/index.ts';
-import { JAVA_VERSION } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import type { JavaException } from '../../../core/stdlib/java/index.ts';
+import { JAVA_VERSION } from '../../../core/stdlib/java/index.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { localHostName } from '../ipc/net-utils.ts';
 import { HadoopProcess } from './hadoop-process.ts';

@@ -1,14 +1,14 @@
 /** Declares a Hadoop daemon as a role, with the startup and error handling common to all. */
 
+import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
+import { hasKdc } from '../../../core/plugin/kerberos.ts';
 import {
   JavaException,
   javaStartError,
   launchOptions,
   reportSmallHeap,
   watchPauses,
-} from '../../../core/java/index.ts';
-import type { RoleDefinition, System } from '../../../core/plugin/index.ts';
-import { hasKdc } from '../../../core/plugin/kerberos.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { checkNumbers, type NumberChecks } from '../conf/check-numbers.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import { fileNamesOf, type RoleFiles } from '../conf/hadoop-site.ts';

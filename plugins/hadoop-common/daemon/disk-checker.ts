@@ -1,7 +1,7 @@
 /** `DiskChecker`: the test that daemons apply to a folder of their host before they use it. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import { type System, SystemError } from '../../../core/plugin/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { hasPermission } from '../../linux/api.ts';
 
 export const DISK_ERROR = 'org.apache.hadoop.util.DiskChecker$DiskErrorException';

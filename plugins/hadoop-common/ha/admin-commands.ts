@@ -4,7 +4,7 @@
  * active, or with `--forceactive`.
  */
 
-import { illegalState, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
+import { illegalState, isJava, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
 import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';

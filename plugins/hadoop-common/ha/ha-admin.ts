@@ -1,6 +1,6 @@
 /** The command line that `haadmin` and `rmadmin` share. `admin-commands.ts` has the commands. */
 
-import { JAVA, JavaException, tryCommandLine } from '../../../core/java/index.ts';
+import { JAVA, JavaException, tryCommandLine } from '../../../core/stdlib/java/index.ts';
 import { confirmPrompt } from '../tool/confirm-prompt.ts';
 import { FAILED } from '../tool/generic-options.ts';
 import { ADMIN_COMMANDS, Refusal } from './admin-commands.ts';

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ha.HAServiceTarget`: the addresses and RPC proxies through which an HA service is controlled. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { socketAddressText } from '../ipc/net-utils.ts';
 import type { ProxyOptions } from '../ipc/rpc-settings.ts';
 import type { NetAddress, Remote } from '../ipc/types.ts';

@@ -6,8 +6,8 @@
  * old active is forced back to active, unless it was fenced.
  */
 
-import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { illegalArgument, isJava, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, resultOrException } from '../async-helpers.ts';
 import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';

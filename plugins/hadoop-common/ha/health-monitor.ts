@@ -4,7 +4,7 @@
  * it gets the HA state, but of good health afterwards.
  */
 
-import { JAVA, type JavaException } from '../../../core/java/index.ts';
+import { JAVA, type JavaException } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf } from '../async-helpers.ts';
 import { commonKeys } from '../keys.ts';
 import { haCallTimeout } from './call-limits.ts';

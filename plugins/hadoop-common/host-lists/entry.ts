@@ -1,6 +1,6 @@
 /** What a list of hosts says, whatever its format. */
 
-import type { JavaException } from '../../../core/java/index.ts';
+import type { JavaException } from '../../../core/stdlib/java/index.ts';
 
 /** `DatanodeInfo.AdminStates` */
 export const LISTED_STATES = [

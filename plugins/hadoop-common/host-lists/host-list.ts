@@ -1,7 +1,7 @@
 /** The lists of included and excluded workers, in text, JSON and XML. Daemons, imports and plans all read them here. */
 
-import { ioError, JavaException } from '../../../core/java/index.ts';
 import { type HostPlan, type System, SystemError } from '../../../core/plugin/index.ts';
+import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
 import { plannedKeys } from '../conf/planned.ts';
 import type { HostEntry, HostList } from './entry.ts';

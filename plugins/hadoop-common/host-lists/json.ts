@@ -1,6 +1,6 @@
 /** The list of DataNodes in JSON: an array of objects or, in the legacy form, one object after another. */
 
-import { illegalArgument, JavaException } from '../../../core/java/index.ts';
+import { illegalArgument, JavaException } from '../../../core/stdlib/java/index.ts';
 import { type HostEntry, type HostList, LISTED_STATES } from './entry.ts';
 
 const PARSE_EXCEPTION = 'com.fasterxml.jackson.core.JsonParseException';

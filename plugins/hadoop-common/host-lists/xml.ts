@@ -1,7 +1,7 @@
 /** YARN's list of excluded hosts in XML: each `<host>` has a `<name>` with one or more hosts, and may have a `<timeout>`. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import { elementsNamed, readXmlRoot } from '../../../core/plugin/internal.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { readList } from '../conf/values.ts';
 import type { HostEntry, HostList } from './entry.ts';
 

@@ -1,7 +1,7 @@
 /** `ConfServlet`: `/conf`, the configuration that a daemon read, and the file of each value. */
 
-import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import type { Configuration, Property } from '../conf/configuration.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import { escapeMarkup, webPage } from './web-page.ts';

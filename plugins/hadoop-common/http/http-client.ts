@@ -1,8 +1,13 @@
 /** `HttpURLConnection` as used by Hadoop: one request with a connect and a read timeout. */
 
-import { exchange, type HttpCall, HttpFailure, type HttpResult } from '../../../core/http/index.ts';
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
+import {
+  exchange,
+  type HttpCall,
+  HttpFailure,
+  type HttpResult,
+} from '../../../core/stdlib/http/index.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { parseAddress } from '../ipc/net-utils.ts';
 import { requestorHeaders } from './requestor.ts';
 

@@ -1,15 +1,15 @@
 /** `HttpServer2`: a daemon's web server, which serves fsimages, edit logs and web pages. */
 
+import { type Listener, type System, SystemError } from '../../../core/plugin/index.ts';
+import { msg, recordRefusal } from '../../../core/plugin/internal.ts';
 import {
   type HttpHandler,
   type HttpRequest,
   type HttpResponse,
   serveHttp,
   urlDecoded,
-} from '../../../core/http/index.ts';
-import { JAVA, JavaException } from '../../../core/java/index.ts';
-import { type Listener, type System, SystemError } from '../../../core/plugin/index.ts';
-import { msg, recordRefusal } from '../../../core/plugin/internal.ts';
+} from '../../../core/stdlib/http/index.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { boundTo } from '../ipc/net-utils.ts';
 import { type AbsentRoutes, ignoredParameters, refusedRoute } from './absent-routes.ts';
 

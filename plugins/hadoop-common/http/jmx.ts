@@ -1,8 +1,8 @@
 /** `JMXJsonServlet`: `/jmx`, where monitoring reads the beans of a daemon. */
 
-import { jsonMembers, prettyJson } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { jsonMembers, prettyJson } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import type { Bean } from './metrics.ts';
 import { matchesObjectName, parseObjectName } from './object-name.ts';

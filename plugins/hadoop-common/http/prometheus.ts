@@ -1,7 +1,7 @@
 /** `PrometheusServlet`: `/prom`, the metrics of a daemon in the text format of Prometheus. */
 
-import { jsonMembers } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { jsonMembers } from '../../../core/stdlib/java/index.ts';
 import type { HttpResponse } from './http-server.ts';
 import type { Bean, MetricsRecord } from './metrics.ts';
 import { webPage } from './web-page.ts';

@@ -3,10 +3,10 @@
  * Daemons send their name in place of a SPNEGO ticket; `curl --negotiate` sends a ticket.
  */
 
-import type { HttpRequest, HttpResponse } from '../../../core/http/index.ts';
-import { JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { decodeUrlToken, encodeUrlToken } from '../../../core/plugin/kerberos.ts';
+import type { HttpRequest, HttpResponse } from '../../../core/stdlib/http/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { kerberosUserOf } from '../security/kerberos-user.ts';
 
 interface Requestor {

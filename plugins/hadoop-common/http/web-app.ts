@@ -1,7 +1,7 @@
 /** `HttpServer2.addDefaultServlets`: the pages that every daemon of Hadoop has. */
 
-import { jsonMembers } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { jsonMembers } from '../../../core/stdlib/java/index.ts';
 import type { Configuration } from '../conf/configuration.ts';
 import { commonKeys } from '../keys.ts';
 import { confPage } from './conf-page.ts';

@@ -1,6 +1,6 @@
 /** `KerberosAuthenticationHandler.init`: a web server that asks for tickets does not start without its keytab. */
 
-import { ioError, JavaException } from '../../../core/java/index.ts';
+import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import type { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { commonKeys } from '../keys.ts';
 import { kerberosUserOf } from '../security/kerberos-user.ts';

@@ -1,7 +1,7 @@
 /** Responses with the headers that the web server of a daemon adds, and its error pages. */
 
-import { httpDate } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { httpDate } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 
 /** `dfs.xframe.enabled`: a header of NameNodes and DataNodes. */

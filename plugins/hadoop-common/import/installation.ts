@@ -1,6 +1,5 @@
 /** Adapts imported environment scripts to simulated hosts, which lack the files of the original hosts. */
 
-import { javaStartError } from '../../../core/java/index.ts';
 import {
   type DraftCluster,
   type DraftHost,
@@ -8,6 +7,7 @@ import {
   programHeader,
 } from '../../../core/plugin/index.ts';
 import { equivalent, stated } from '../../../core/plugin/internal.ts';
+import { javaStartError } from '../../../core/stdlib/java/index.ts';
 import { assignmentsOf, findUnmodelledConstruct, isPlainPath } from '../../zookeeper/api.ts';
 import { JAVA_HOME } from '../daemon/version.ts';
 

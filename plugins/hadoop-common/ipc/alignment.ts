@@ -3,7 +3,7 @@
  * server which lags can hold a call back. The protocol decides what the state is.
  */
 
-import type { JavaException } from '../../../core/java/index.ts';
+import type { JavaException } from '../../../core/stdlib/java/index.ts';
 
 export interface ClientAlignment {
   requestState(): unknown;

@@ -3,7 +3,6 @@
  * pings. Closes when idle. When the connection is lost, all pending calls fail.
  */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type {
   Connection,
   Decoder,
@@ -13,6 +12,7 @@ import type {
   Timer,
 } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 import { loggerOf } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';

@@ -8,8 +8,8 @@
  * A call and its response may end with a state (`alignment.ts`).
  */
 
-import { JavaException } from '../../../core/java/index.ts';
 import { Decoder, Encoder, type PlainValue } from '../../../core/plugin/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 
 const LENGTH_BYTES = 4;

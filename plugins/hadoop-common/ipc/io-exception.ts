@@ -1,7 +1,7 @@
 /** Converts errors of the operating system to `IOException` with Linux's message. */
 
-import { ioError, JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, SystemError } from '../../../core/plugin/index.ts';
+import { ioError, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 
 /** Converts a caught error. Rethrows everything that is not a {@link SystemError}. */
 export function ioException(error: unknown): JavaException {

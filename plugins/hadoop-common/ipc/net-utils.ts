@@ -1,7 +1,7 @@
 /** `org.apache.hadoop.net.NetUtils`: network errors with Hadoop's messages. */
 
-import { illegalArgument, JAVA, JavaException } from '../../../core/java/index.ts';
 import { ERRNO_TEXT, type System, SystemError } from '../../../core/plugin/index.ts';
+import { illegalArgument, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import type { NetAddress } from './types.ts';
 
 /** Returns this host as `m3/192.168.0.4`, with the address from `/etc/hosts` (`NetUtils.getHostname`). */

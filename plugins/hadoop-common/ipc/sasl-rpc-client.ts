@@ -1,8 +1,8 @@
 /** `SaslRpcClient`: authenticates a new connection, and renews the Kerberos login if the server rejects it. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Decoder, System } from '../../../core/plugin/index.ts';
 import { JavaLoginError } from '../../../core/plugin/kerberos.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { loggerOf } from '../log/logger.ts';
 import type { KerberosUser } from '../security/kerberos-user.ts';
 import { principalOfPeer, serverRejection } from '../security/protocol-principals.ts';

@@ -1,8 +1,8 @@
 /** `SaslRpcServer`: authenticates a client before its calls are accepted. */
 
-import { JAVA, JavaException } from '../../../core/java/index.ts';
 import type { Connection, Decoder, System } from '../../../core/plugin/index.ts';
 import { JavaLoginError, type ServiceTicket } from '../../../core/plugin/kerberos.ts';
+import { JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { loggerOf } from '../log/logger.ts';
 import { type KerberosUser, kerberosUserOf } from '../security/kerberos-user.ts';
 import { expectedClient, principalOfPeer } from '../security/protocol-principals.ts';

@@ -3,9 +3,9 @@
  * ipc.Client: text`. Written to stderr, which the start scripts redirect to the daemon's .log.
  */
 
-import type { JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import type { ClientLogger } from '../../../core/plugin/internal.ts';
+import type { JavaException } from '../../../core/stdlib/java/index.ts';
 import { logDate } from '../../zookeeper/api.ts';
 
 export type LogLevel = 'INFO' | 'WARN' | 'ERROR' | 'FATAL';

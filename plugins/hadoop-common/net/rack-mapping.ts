@@ -1,7 +1,7 @@
 /** `DNSToSwitchMapping`: maps hosts to racks, using a topology script or a mapping table. */
 
-import { ioError, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import { joinBytes } from '../bytes-text.ts';
 import type { Configuration } from '../conf/configuration.ts';
 import { commonKeys } from '../keys.ts';

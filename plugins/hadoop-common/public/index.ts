@@ -1,8 +1,8 @@
 /** `quorate/plugin/elector`: the leader election of NameNodes and ResourceManagers, for a user's roles. */
 
-import { ioError } from '../../../core/java/index.ts';
 import { ProgramError, type System } from '../../../core/plugin/index.ts';
 import { connect, Lost, OPEN_ACL } from '../../../core/plugin/zookeeper.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { ActiveStandbyElector } from '../ha/elector/active-standby-elector.ts';
 

@@ -1,6 +1,6 @@
 /** `FailoverProxyProvider`: selects the server of an HA service for the next call. */
 
-import type { JavaException } from '../../../core/java/index.ts';
+import type { JavaException } from '../../../core/stdlib/java/index.ts';
 import type { Remote } from '../ipc/types.ts';
 
 export interface ProxyInfo<P> {

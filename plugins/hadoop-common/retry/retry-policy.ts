@@ -1,7 +1,7 @@
 /** `RetryPolicies`: what a client does after a failed call. Limits come from the service's keys. */
 
-import { JAVA, type JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { JAVA, type JavaException } from '../../../core/stdlib/java/index.ts';
 import { SASL_EXCEPTION } from '../ipc/sasl.ts';
 
 export interface Attempts {

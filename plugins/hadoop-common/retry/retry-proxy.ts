@@ -1,7 +1,7 @@
 /** `RetryProxy`, `RetryInvocationHandler`: all attempts of a call have the same call id. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { type RpcClient, remoteOf } from '../ipc/rpc-client.ts';
 import type { Remote } from '../ipc/types.ts';
 import { loggerOf } from '../log/logger.ts';

@@ -1,6 +1,6 @@
 /** The variables from which the scripts of Hadoop and HBase build the Java options of a daemon. */
 
-import type { JavaVariables } from '../../../core/java/index.ts';
+import type { JavaVariables } from '../../../core/stdlib/java/index.ts';
 
 const HEAP = ['HADOOP_HEAPSIZE_MAX', 'HADOOP_HEAPSIZE'];
 

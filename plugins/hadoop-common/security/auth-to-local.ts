@@ -5,8 +5,8 @@
  * formats a two-component principal, matches it against the filter, and substitutes. `/L` lowercases the result.
  */
 
-import { illegalArgument, JavaException } from '../../../core/java/index.ts';
 import type { HostPlan } from '../../../core/plugin/index.ts';
+import { illegalArgument, JavaException } from '../../../core/stdlib/java/index.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
 import { plannedKeys } from '../conf/planned.ts';
 

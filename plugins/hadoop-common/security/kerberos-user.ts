@@ -3,7 +3,6 @@
  * without a KDC, `hadoop.security.authentication` has no effect, and there is no such user.
  */
 
-import { illegalArgument, ioError, JAVA, JavaException } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import {
   hasKdc,
@@ -12,6 +11,7 @@ import {
   Krb5Conf,
   type ServiceTicket,
 } from '../../../core/plugin/kerberos.ts';
+import { illegalArgument, ioError, JAVA, JavaException } from '../../../core/stdlib/java/index.ts';
 import { Configuration } from '../conf/configuration.ts';
 import { confDirOf } from '../conf/places.ts';
 import { commonKeys } from '../keys.ts';

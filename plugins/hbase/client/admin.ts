@@ -1,6 +1,6 @@
 /** `HBaseAdmin`: what administrators do with tables, regions and servers. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import type { Remote } from '../../hadoop-common/api.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';

@@ -1,7 +1,7 @@
 /** `ConnectionImplementation.getMaster` and `MasterCallable`: calls to the active master. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, type Remote, resultOrException } from '../../hadoop-common/api.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
 import type { MasterService, SubmittedProcedure } from '../protocols/master-service.ts';

@@ -3,7 +3,7 @@
  * saved in a failsafe snapshot, to which a failed restore rolls back.
  */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 import { hbaseException } from '../protocols/exceptions.ts';

@@ -1,6 +1,6 @@
 /** The master's JMX beans, which report live and dead RegionServers and regions in transition. */
 
-import { javaDouble } from '../../../core/java/index.ts';
+import { javaDouble } from '../../../core/stdlib/java/index.ts';
 import type { Bean } from '../../hadoop-common/api.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
 import type { HMaster } from './master.ts';

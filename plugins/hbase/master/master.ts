@@ -1,7 +1,7 @@
 /** `HMaster`: waits to become active, then takes the cluster over in the order of HBase 2.5. */
 
-import { javaDate } from '../../../core/java/index.ts';
 import type { Timer } from '../../../core/plugin/index.ts';
+import { javaDate } from '../../../core/stdlib/java/index.ts';
 import {
   checkNumbers,
   type DaemonProcess,

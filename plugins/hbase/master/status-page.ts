@@ -1,6 +1,6 @@
 /** The `master-status` web page, which lists RegionServers and tables under the same headings as in HBase. */
 
-import { javaDate } from '../../../core/java/index.ts';
+import { javaDate } from '../../../core/stdlib/java/index.ts';
 import { escapeMarkup, htmlTable, tableRows } from '../../hadoop-common/api.ts';
 import { HBASE_VERSION } from '../conf/places.ts';
 import { serverAddress } from '../protocols/names.ts';

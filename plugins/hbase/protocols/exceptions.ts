@@ -1,6 +1,6 @@
 /** The Java classes of the exceptions in HBase's RPC responses, grouped by how a client reacts to them. */
 
-import { JavaException } from '../../../core/java/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 
 /** `DoNotRetryIOException` and its subclasses. */
 export const DO_NOT_RETRY = {

@@ -3,7 +3,7 @@
  * 'binary:x')`. A client sends this text, and a RegionServer applies it to each row.
  */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { type Bytes, textOfBytes } from './bytes.ts';
 import type { Cell, Result } from './cells.ts';

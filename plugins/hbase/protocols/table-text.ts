@@ -1,6 +1,6 @@
 /** Formats table descriptors as `describe` and exceptions print them, and defines column family defaults. */
 
-import { inHashOrder, javaHash } from '../../../core/java/index.ts';
+import { inHashOrder, javaHash } from '../../../core/stdlib/java/index.ts';
 import type { ColumnFamilyDescriptor, TableDescriptor } from './tables.ts';
 
 type Values = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@
  * can show them. The real HBase uses the HFile and WAL formats.
  */
 
-import { JavaException } from '../../../core/java/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import type { Logger } from '../../hadoop-common/api.ts';
 import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { fileName } from '../fs/layout.ts';

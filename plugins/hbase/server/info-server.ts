@@ -1,6 +1,6 @@
 /** `InfoServer`: the web UI of a master or RegionServer. Serves its JMX beans at `/jmx` and as HTML tables, and its keys at `/conf`. */
 
-import { jsonMembers, RawJson } from '../../../core/java/index.ts';
+import { jsonMembers, RawJson } from '../../../core/stdlib/java/index.ts';
 import {
   addHomePage,
   type Bean,

@@ -1,13 +1,13 @@
 /** `AbstractHBaseTool`: parses the options of a tool, with one dash or two, and reports mistakes. */
 
+import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
 import {
   type CommandLine,
   isParseException,
   type OptionTable,
   optionHelp,
   parseCommandLine,
-} from '../../../core/java/index.ts';
-import type { CommandDefinition, System } from '../../../core/plugin/index.ts';
+} from '../../../core/stdlib/java/index.ts';
 import {
   applyGenericOptions,
   COMMAND_STARTUP,

@@ -3,8 +3,8 @@
  * regions of that file back. Regions move one at a time, and are spread round-robin over the other servers.
  */
 
-import { parseJavaInt } from '../../../core/java/index.ts';
 import { msg, refuse, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
+import { parseJavaInt } from '../../../core/stdlib/java/index.ts';
 import { hostsIn, isJava, userOf } from '../../hadoop-common/api.ts';
 import { resolvePath } from '../../zookeeper/api.ts';
 import { HBaseConnection } from '../client/connection.ts';

@@ -1,7 +1,7 @@
 /** `DistributedFileSystem`: HDFS as a file system on top of {@link DFSClient}. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   commonKeys,

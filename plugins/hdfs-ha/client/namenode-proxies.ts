@@ -3,9 +3,9 @@
  * the configured proxy provider finds the active NameNode. A provider that is not modelled is an error.
  */
 
-import { illegalArgument, ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { msg, recordRefusal } from '../../../core/plugin/internal.ts';
+import { illegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
 import {
   type ClientAlignment,
   type Configuration,

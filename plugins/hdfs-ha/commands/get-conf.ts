@@ -1,7 +1,12 @@
 /** `org.apache.hadoop.hdfs.tools.GetConf` (`hdfs getconf`), also used by the start scripts. */
 
-import { hadoopIllegalArgument, inHashOrder, ioError, javaHash } from '../../../core/java/index.ts';
 import { type CommandDefinition, type System, SystemError } from '../../../core/plugin/index.ts';
+import {
+  hadoopIllegalArgument,
+  inHashOrder,
+  ioError,
+  javaHash,
+} from '../../../core/stdlib/java/index.ts';
 import {
   COMMAND_STARTUP,
   Configuration,

@@ -1,7 +1,7 @@
 /** Declares the commands of HDFS that take Hadoop's generic options, such as `-D` and `-fs`. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
 import type { CommandDefinition } from '../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   applyGenericOptions,
   COMMAND_STARTUP,

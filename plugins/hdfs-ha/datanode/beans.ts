@@ -1,6 +1,6 @@
 /** The beans of a DataNode at `/jmx`: its disks, and the state of its link to each NameNode. */
 
-import { json } from '../../../core/java/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import { type Bean, metricsBean, REVISION, VERSION } from '../../hadoop-common/api.ts';
 import type { DataNode } from './datanode.ts';
 

@@ -6,8 +6,8 @@
  * the previous active NameNode ever reported, so a NameNode that missed a failover cannot take over.
  */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { Lock } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, type HAServiceState, VERSION, withLock } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { isMutantOn } from '../mutants.ts';

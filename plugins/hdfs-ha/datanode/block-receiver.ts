@@ -1,6 +1,6 @@
 /** `BlockReceiver`: writes the packets of a block to a replica and forwards them. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { ioException, isJava, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import { HEARTBEAT_SEQNO, type PacketHeader, type WriteBlock } from '../protocols/data-transfer.ts';

@@ -6,7 +6,7 @@
  * replicas that qualify get the new stamp, and their locations are reported to the active NameNode.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import { blockName, extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ReplicaState } from '../protocols/blocks.ts';

@@ -1,7 +1,7 @@
 /** `BlockSender`: sends a range of a replica as packets to a reader or another DataNode. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';

@@ -1,6 +1,6 @@
 /** Executes commands of the active NameNode. */
 
-import { JAVA } from '../../../core/java/index.ts';
+import { JAVA } from '../../../core/stdlib/java/index.ts';
 import { ioException, JavaException } from '../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';

@@ -1,7 +1,7 @@
 /** `DataStorage`: the directories of `dfs.datanode.data.dir`, with their `VERSION` files and locks. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { ioException, type Logger, randomUuid } from '../../hadoop-common/api.ts';
 import {
   checkEmpty,

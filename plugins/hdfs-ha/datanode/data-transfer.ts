@@ -1,6 +1,6 @@
 /** `DataNode.DataTransfer`: sends a replica to another DataNode, or to a new pipeline member. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import {

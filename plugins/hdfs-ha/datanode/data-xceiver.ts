@@ -1,6 +1,6 @@
 /** `DataXceiver`: handles a connection to the streaming port: write, read or transfer a block. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { ioException, JavaException } from '../../hadoop-common/api.ts';
 import { extendedName, xferAddress } from '../protocols/block-names.ts';
 import {

@@ -1,7 +1,7 @@
 /** Starts a DataNode: its data transfer, HTTP and IPC servers, and a link to every NameNode. */
 
-import { ioError, JAVA } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
+import { ioError, JAVA } from '../../../core/stdlib/java/index.ts';
 import {
   ALL_METHODS,
   addDefaultPages,

@@ -1,6 +1,6 @@
 /** `ErasureCodingWorker`: computes a lost internal block from the other blocks of its group. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { ioException } from '../../hadoop-common/api.ts';
 import { StripedReader } from '../client/streams/striped-reader.ts';
 import { ecPolicyById } from '../erasure/policies.ts';

@@ -1,7 +1,7 @@
 /** `FsDatasetImpl`: all replicas of a DataNode. Block recovery is in `replica-recovery.ts`. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { Lock, System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, type Logger, withLock } from '../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../protocols/block-names.ts';
 import type { Block, ExtendedBlock, StorageReport } from '../protocols/blocks.ts';

@@ -9,7 +9,7 @@
  * refresh removes the NameNode.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import {
   exceptionOf,
   type HAServiceState,

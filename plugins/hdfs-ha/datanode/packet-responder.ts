@@ -1,7 +1,7 @@
 /** `BlockReceiver.PacketResponder`: acknowledges a packet once this and all downstream DataNodes have it. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, type Logger } from '../../hadoop-common/api.ts';
 import {
   type PipelineAck,

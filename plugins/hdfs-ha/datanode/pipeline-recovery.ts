@@ -4,7 +4,7 @@
  * were not acknowledged are truncated, because the writer sends them again.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ReplicaState } from '../protocols/blocks.ts';
 import type { WriteBlock } from '../protocols/data-transfer.ts';

@@ -1,6 +1,6 @@
 /** `InterDatanodeProtocol` of `FsDatasetImpl`: reports and changes replicas in a recovery. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { extendedName } from '../protocols/block-names.ts';
 import type { ExtendedBlock } from '../protocols/blocks.ts';

@@ -1,6 +1,6 @@
 /** `DNConf`: the settings of a DataNode, read at its start. `dfsadmin -reconfig` changes a few. */
 
-import { JAVA } from '../../../core/java/index.ts';
+import { JAVA } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   HANDLER_COUNT,

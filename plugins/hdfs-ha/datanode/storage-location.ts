@@ -1,6 +1,6 @@
 /** `StorageLocation`: an entry of `dfs.datanode.data.dir`, such as `[SSD]file:///ssd`. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { STORAGE_TYPES, type StorageType } from '../protocols/storage-policy.ts';
 
 export interface StorageLocation {

@@ -1,8 +1,8 @@
 /** `StorageLocationChecker`: which directories a DataNode can use, and how many it may lose. */
 
-import { hadoopIllegalArgument } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { hadoopIllegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   checkFolder,
   DISK_ERROR,

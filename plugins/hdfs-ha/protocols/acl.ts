@@ -1,6 +1,6 @@
 /** `AclEntry`: what users and groups may do, besides the permission bits of a file. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 
 export const ACL_TYPES = ['user', 'group', 'mask', 'other'] as const;
 

@@ -1,6 +1,6 @@
 /** `XAttr`: extended attributes of files and directories, and the text encodings of their values. */
 
-import { hadoopIllegalArgument, ioError } from '../../../core/java/index.ts';
+import { hadoopIllegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
 import { hex, type JavaException } from '../../hadoop-common/api.ts';
 
 export interface XAttr {

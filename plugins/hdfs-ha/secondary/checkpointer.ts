@@ -3,7 +3,7 @@
  * the new image back.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import {
   DaemonLoop,
   type DaemonProcess,

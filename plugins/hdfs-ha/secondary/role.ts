@@ -1,6 +1,6 @@
 /** `hdfs secondarynamenode`: makes checkpoints for a NameNode without high availability. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { daemon, plannedKeys, plannedPort, portIn } from '../../hadoop-common/api.ts';
 import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 import { readNodeConf } from '../namenode/startup/node-conf.ts';

@@ -1,6 +1,6 @@
 /** Turns the error status in a DataNode's response into an exception. */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import type { BlockOpResponse } from '../protocols/data-transfer.ts';
 
 /** @param context the operation, for the error message. @throws JavaException */

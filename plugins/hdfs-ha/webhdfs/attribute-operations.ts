@@ -1,6 +1,6 @@
 /** WebHDFS for extended attributes, storage policies and erasure coding. */
 
-import { json } from '../../../core/java/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import type { ErasureCodingPolicy } from '../erasure/policies.ts';
 import { HOT, policyById, type StoragePolicy } from '../protocols/storage-policy.ts';
 import {

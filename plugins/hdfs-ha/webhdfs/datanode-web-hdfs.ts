@@ -1,7 +1,7 @@
 /** `WebHdfsHandler`: a DataNode reads and writes files for clients that a NameNode has redirected to it. */
 
-import { illegalArgument, json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { illegalArgument, json } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   commonKeys,

@@ -1,6 +1,6 @@
 /** `JsonUtil`: the JSON forms of file metadata in WebHDFS. Members are in alphabetical order. */
 
-import { json } from '../../../core/java/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import { DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import { ecPolicyById } from '../erasure/policies.ts';
 import { formatAclEntry } from '../protocols/acl.ts';

@@ -1,7 +1,7 @@
 /** The operations of `NamenodeWebHdfsMethods`, by HTTP method and name. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
 import { encodeUrlToken } from '../../../core/plugin/kerberos.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { type HttpRequest, tokenFor } from '../../hadoop-common/api.ts';
 import { ecPolicyName } from '../erasure/policies.ts';
 import type { FileStatus } from '../protocols/client-protocol.ts';

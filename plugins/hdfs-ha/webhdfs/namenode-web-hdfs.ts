@@ -1,8 +1,8 @@
 /** `/webhdfs/v1` of a NameNode: the file system for programs without Hadoop's libraries. */
 
-import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
 import { msg, recordRefusal } from '../../../core/plugin/internal.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import {
   FRAMES,
   type HttpRequest,

@@ -1,6 +1,6 @@
 /** The parameters of a WebHDFS request: `org.apache.hadoop.hdfs.web.resources`. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, JavaException } from '../../hadoop-common/api.ts';
 import { type AclEntry, parseAclSpec } from '../protocols/acl.ts';
 

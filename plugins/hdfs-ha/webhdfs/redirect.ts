@@ -3,8 +3,8 @@
  * redirect URL lists the parameters in alphabetical order, and fills in some defaults.
  */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { kerberosUserOf } from '../../hadoop-common/api.ts';
 import type { DatanodeManager } from '../namenode/blocks/datanode-manager.ts';
 import { chooseTargets } from '../namenode/blocks/placement.ts';

@@ -1,6 +1,6 @@
 /** `ExceptionHandler`: converts an exception to an HTTP status and a JSON body. */
 
-import { json } from '../../../core/java/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { HDFS_EXCEPTION } from '../namenode/namesystem/exceptions.ts';
 

@@ -1,6 +1,6 @@
 /** Adapts the local NameNode to the HA service interface that a failover controller manages. */
 
-import { hadoopIllegalArgument } from '../../../core/java/index.ts';
+import { hadoopIllegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   addressOf,
   type ControlledService,

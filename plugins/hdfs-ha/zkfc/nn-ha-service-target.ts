@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.hdfs.tools.NNHAServiceTarget`: a NameNode as an HA service. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   badFencingConfiguration,
   type Fencer,

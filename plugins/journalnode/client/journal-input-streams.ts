@@ -4,7 +4,7 @@
  * majority has them in its caches, or if a JournalNode knows that they are committed.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import type { EditLogInputStream, EditSelection } from '../edits/journal-manager.ts';
 import { chainStreams } from '../edits/redundant-input-stream.ts';

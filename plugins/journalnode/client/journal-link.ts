@@ -6,8 +6,8 @@
  * is out of sync until the next segment starts: it gets no edits, only a heartbeat each second.
  */
 
-import { illegalState } from '../../../core/java/index.ts';
 import type { Peer, System } from '../../../core/plugin/index.ts';
+import { illegalState } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   exceptionOf,

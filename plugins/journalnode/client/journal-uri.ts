@@ -1,6 +1,6 @@
 /** `qjournal://m1:8485;m2:8485;m3:8485/mycluster`: the JournalNodes and the journal id. */
 
-import { illegalArgument, ioError } from '../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
 import { type NetAddress, parseAddress } from '../../hadoop-common/api.ts';
 
 /** `DFS_JOURNALNODE_RPC_PORT_DEFAULT` */

@@ -3,8 +3,8 @@
  * has promised it a new epoch. Edits are durable when a majority has them. Formatting needs all JournalNodes.
  */
 
-import { illegalState } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { illegalState } from '../../../core/stdlib/java/index.ts';
 import {
   addressOf,
   type Configuration,

@@ -5,7 +5,7 @@
  * process was paused for more than 30% of the limit, that time does not count.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { type HadoopKey, JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import { type JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
 

@@ -1,7 +1,7 @@
 /** `FileJournalManager.EditLogFile`: segments in a directory of a JournalNode or NameNode. */
 
-import { illegalState } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { illegalState } from '../../../core/stdlib/java/index.ts';
 import type { RemoteEditLog } from '../protocol.ts';
 import { INVALID_TXID, paddedTxId, parseSegmentName, type SegmentName } from './segment-name.ts';
 import { type SegmentScan, scanSegment } from './segment-scan.ts';

@@ -1,7 +1,7 @@
 /** The beans of a JournalNode at `/jmx`. */
 
-import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import {
   type Bean,
   metricsBean,

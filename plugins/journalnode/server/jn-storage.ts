@@ -1,7 +1,7 @@
 /** `JNStorage`: the directory of one journal: file paths, format state and namespace. */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import type { Logger } from '../../hadoop-common/api.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { finalizedName, inProgressName, parseSegmentName } from '../edits/segment-name.ts';

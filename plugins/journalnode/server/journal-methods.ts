@@ -3,7 +3,7 @@
  * accepted only if the journal is formatted, and the writer's epoch is the promised one or newer.
  */
 
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import type { RpcCall, RpcImplementation } from '../../hadoop-common/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import type {

@@ -1,7 +1,7 @@
 /** `JournalNode`: stores edits for NameNodes. Each journal is created on first use. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   addDefaultPages,
   type Configuration,

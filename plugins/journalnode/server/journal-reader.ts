@@ -1,7 +1,7 @@
 /** The calls that need no epoch: reading edits, and adding or discarding whole segments. */
 
-import { ioError } from '../../../core/java/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, releaseName } from '../../hadoop-common/api.ts';
 import { listEditLogs, remoteEditLogs } from '../edits/edit-log-file.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';

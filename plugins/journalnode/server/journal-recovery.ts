@@ -7,7 +7,7 @@
  * Finalized or committed edits are never replaced.
  */
 
-import { illegalArgument, illegalState } from '../../../core/java/index.ts';
+import { illegalArgument, illegalState } from '../../../core/stdlib/java/index.ts';
 import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { isMutantOn } from '../mutants.ts';

@@ -4,7 +4,7 @@
  * Edits are synced before the reply, unless they are already committed.
  */
 
-import { illegalArgument, ioError } from '../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
 import { describeEditLog, findEditLog } from '../edits/edit-log-file.ts';
 import { digestOfEncoded } from '../edits/edits-digest.ts';
 import { isMutantOn } from '../mutants.ts';

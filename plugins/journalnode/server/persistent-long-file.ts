@@ -4,8 +4,8 @@
  * without a sync.
  */
 
-import { ioError } from '../../../core/java/index.ts';
 import type { FileHandle, System } from '../../../core/plugin/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import type { JavaException } from '../../hadoop-common/api.ts';
 import { dirname } from '../../zookeeper/api.ts';
 

@@ -1,7 +1,7 @@
 /** The segment files of a journal: create, finalize and move aside. */
 
-import { illegalState } from '../../../core/java/index.ts';
 import { SystemError } from '../../../core/plugin/index.ts';
+import { illegalState } from '../../../core/stdlib/java/index.ts';
 import { ioException } from '../../hadoop-common/api.ts';
 import {
   describeEditLog,

@@ -1,6 +1,6 @@
 /** A journal's fencing state: promised and writer epochs, last IPC serial number, and committed txid. */
 
-import { illegalArgument, ioError } from '../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../core/stdlib/java/index.ts';
 import type { JavaException } from '../../hadoop-common/api.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { isMutantOn } from '../mutants.ts';

@@ -1,8 +1,8 @@
 /** Requests of `kadmin.local` for principals. */
 
-import { javaDate } from '../../../core/java/index.ts';
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { keyFromPassword } from '../../../core/plugin/kerberos.ts';
+import { javaDate } from '../../../core/stdlib/java/index.ts';
 import { limitsOf, type Principal } from '../database.ts';
 import {
   CIPHER,

@@ -1,14 +1,14 @@
 /** curl: one HTTP request to a host of the cluster, with the messages and exit codes of curl 7.88. */
 
+import { type System, SystemError } from '../../../core/plugin/index.ts';
+import { joinBytes } from '../../../core/plugin/internal.ts';
 import {
   exchange,
   HttpFailure,
   type HttpResult,
   type HttpTarget,
   hostHeader,
-} from '../../../core/http/index.ts';
-import { type System, SystemError } from '../../../core/plugin/index.ts';
-import { joinBytes } from '../../../core/plugin/internal.ts';
+} from '../../../core/stdlib/http/index.ts';
 import { negotiateHeader } from '../kerberos/service-ticket.ts';
 import { command } from '../lib/command.ts';
 import { CommandError, NotModelled } from '../lib/errors.ts';

@@ -1,13 +1,13 @@
 /** Downloads of `wget` from hosts of the cluster, with the messages of wget 1.21. */
 
+import { formatTime, type System } from '../../../core/plugin/index.ts';
 import {
   exchange,
   HttpFailure,
   type HttpResult,
   type HttpTarget,
   hostHeader,
-} from '../../../core/http/index.ts';
-import { formatTime, type System } from '../../../core/plugin/index.ts';
+} from '../../../core/stdlib/http/index.ts';
 import { NotModelled, strerror } from './errors.ts';
 import type { Options } from './options.ts';
 import { joinPath, resolvePath } from './paths.ts';

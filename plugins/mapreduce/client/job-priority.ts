@@ -1,6 +1,6 @@
 /** `JobPriority`: the names that MapReduce has for the priorities of YARN. */
 
-import { parseJavaInt } from '../../../core/java/index.ts';
+import { parseJavaInt } from '../../../core/stdlib/java/index.ts';
 
 /** Indexed by the priority of the application. */
 export const PRIORITIES = ['DEFAULT', 'VERY_LOW', 'LOW', 'NORMAL', 'HIGH', 'VERY_HIGH'];

@@ -1,6 +1,6 @@
 /** `pi`: estimates π from the fraction of sample points in a square that fall inside its inscribed circle. */
 
-import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
+import { parseJavaInt, parseJavaLong } from '../../../core/stdlib/java/index.ts';
 import { GENERIC_USAGE, JAVA, JavaException } from '../../hadoop-common/api.ts';
 import { readFile, writeFile } from '../io/files.ts';
 import { readSequenceFile, SYNC_BYTES, sequenceFile } from '../io/sequence-file.ts';

@@ -1,6 +1,6 @@
 /** `sleep`: a job whose tasks only sleep, for as long as its options say. */
 
-import { parseJavaInt, parseJavaLong } from '../../../core/java/index.ts';
+import { parseJavaInt, parseJavaLong } from '../../../core/stdlib/java/index.ts';
 import { type Configuration, GENERIC_USAGE, JavaException } from '../../hadoop-common/api.ts';
 import { INT, NULL } from '../io/writable.ts';
 import type { JobType } from './job-type.ts';

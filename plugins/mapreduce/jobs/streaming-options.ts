@@ -1,13 +1,13 @@
 /** The options of Hadoop Streaming (`StreamJob.parseArgv`). */
 
+import type { System } from '../../../core/plugin/index.ts';
+import { msg, refuse, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
 import {
   type CommandLine,
   isParseException,
   optionHelp,
   parseCommandLine,
-} from '../../../core/java/index.ts';
-import type { System } from '../../../core/plugin/index.ts';
-import { msg, refuse, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { GENERIC_USAGE } from '../../hadoop-common/api.ts';
 import { resolvePath } from '../../linux/api.ts';
 import type { JobTool } from './job-type.ts';

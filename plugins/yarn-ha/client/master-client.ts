@@ -3,7 +3,7 @@
  * After a failover, the client registers again and resends its outstanding requests.
  */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   type HadoopProcess,
   ioException,

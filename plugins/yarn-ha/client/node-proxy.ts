@@ -1,6 +1,6 @@
 /** `NMProxy`: retries calls to a NodeManager while it is unreachable. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   type HadoopProcess,
   JAVA,

@@ -1,6 +1,6 @@
 /** Proxies of the active ResourceManager, by protocol. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { addressOf, type HAContext, JAVA, type Remote } from '../../hadoop-common/api.ts';
 import {
   APPLICATION_CLIENT_PROTOCOL,

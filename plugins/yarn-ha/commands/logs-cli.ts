@@ -3,8 +3,8 @@
  * nodes. Those of a finished application come from HDFS, if `yarn.log-aggregation-enable` is on.
  */
 
-import { type CommandLine, optionHelp } from '../../../core/java/index.ts';
 import { msg, reportIgnoredOptions } from '../../../core/plugin/internal.ts';
+import { type CommandLine, optionHelp } from '../../../core/stdlib/java/index.ts';
 import { FAILED, httpGet } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { hasEnded } from '../client/yarn-client.ts';

@@ -1,7 +1,7 @@
 /** `org.apache.hadoop.yarn.client.cli.NodeCLI`: `yarn node`. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
 import { formatTime, type System } from '../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { DEFAULT_RACK, FAILED } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';

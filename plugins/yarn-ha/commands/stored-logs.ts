@@ -1,7 +1,7 @@
 /** Reads the aggregated logs of a finished application from HDFS, for `yarn logs`. */
 
-import type { CommandLine } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
 import { type ContainerLog, formatContainerLog } from '../records/container-log.ts';

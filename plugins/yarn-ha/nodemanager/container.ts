@@ -1,7 +1,7 @@
 /** `ContainerImpl`: the lifecycle of one container on its node, from localization until its process exits. */
 
-import { heapFlagError } from '../../../core/java/index.ts';
 import { type Child, SystemError } from '../../../core/plugin/index.ts';
+import { heapFlagError } from '../../../core/stdlib/java/index.ts';
 import { type HadoopProcess, ioException, tryMakeFolder } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import { Lifecycle, type StateOf, transitionTable } from '../lifecycle.ts';

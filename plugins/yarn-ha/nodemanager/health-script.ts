@@ -1,6 +1,6 @@
 /** `NodeHealthScriptRunner`: an administrator's script, which a NodeManager runs to learn whether its node is healthy. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import { DaemonLoop, type DaemonProcess } from '../../hadoop-common/api.ts';
 import { hasPermission, resolvePath } from '../../zookeeper/api.ts';
 import { yarnKeys } from '../keys/index.ts';

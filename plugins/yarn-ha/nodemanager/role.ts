@@ -1,6 +1,6 @@
 /** The role `NodeManager`: runs the containers of one host. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   type DaemonProcess,
   daemon,

@@ -1,6 +1,6 @@
 /** Formats and parses the ids of applications, attempts and containers, as Hadoop prints them. */
 
-import { illegalArgument } from '../../../core/java/index.ts';
+import { illegalArgument } from '../../../core/stdlib/java/index.ts';
 
 /** `application_1797606950000_0002` */
 export interface ApplicationId {

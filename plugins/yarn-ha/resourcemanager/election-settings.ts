@@ -1,7 +1,7 @@
 /** Settings of the embedded elector, and the ZooKeeper servers of the ResourceManager. */
 
 import { create, toBinary } from '@bufbuild/protobuf';
-import { hadoopIllegalArgument } from '../../../core/java/index.ts';
+import { hadoopIllegalArgument } from '../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   commonKeys,

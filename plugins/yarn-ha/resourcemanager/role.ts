@@ -1,7 +1,7 @@
 /** The role `ResourceManager`, and the checks of its configuration at the start. */
 
-import { hadoopIllegalArgument, illegalArgument, JAVA } from '../../../core/java/index.ts';
 import { recordRefusal } from '../../../core/plugin/internal.ts';
+import { hadoopIllegalArgument, illegalArgument, JAVA } from '../../../core/stdlib/java/index.ts';
 import {
   bugHookName,
   type Configuration,

@@ -1,6 +1,6 @@
 /** Writes records as XML, as JAXB does: a list becomes repeated elements with the same name. */
 
-import { jsonMembers, RawJson } from '../../../core/java/index.ts';
+import { jsonMembers, RawJson } from '../../../core/stdlib/java/index.ts';
 
 export function marshalXml(value: object): string {
   return `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>${elements(value)}`;

@@ -1,7 +1,7 @@
 /** Responses of YARN's web servers, with the headers that Jetty adds. */
 
-import { json } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { json } from '../../../core/stdlib/java/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,

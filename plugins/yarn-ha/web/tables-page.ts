@@ -1,7 +1,7 @@
 /** HTML pages without scripts, which show the records of the REST API as tables. */
 
-import { jsonMembers, RawJson } from '../../../core/java/index.ts';
 import type { System } from '../../../core/plugin/index.ts';
+import { jsonMembers, RawJson } from '../../../core/stdlib/java/index.ts';
 import {
   escapeMarkup,
   type HttpRequest,

@@ -2,7 +2,7 @@
  * The error of a command in zkCli.sh, with its exit code (`CliException` and its subclasses;
  * `CliWrapperException` for the messages).
  */
-import { isParseException } from '../../../core/java/index.ts';
+import { isParseException } from '../../../core/stdlib/java/index.ts';
 import { Code, KeeperException, PathError } from '../platform.ts';
 
 export class CliError extends Error {

@@ -1,6 +1,6 @@
 /** A command of zkCli.sh: its help line, its options, and its action. */
 
-import type { CommandLine, CommandSyntax } from '../../../core/java/index.ts';
+import type { CommandLine, CommandSyntax } from '../../../core/stdlib/java/index.ts';
 import type { OutputStream, System, ZooKeeper } from '../platform.ts';
 
 export interface CliContext {

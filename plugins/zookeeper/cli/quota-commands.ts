@@ -3,7 +3,7 @@
  * paths that have limits. Quotas do not nest, and a mirror without a quota is deleted.
  */
 
-import type { CommandLine } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
 import {
   is,
   limitsPath,

@@ -1,6 +1,6 @@
 /** `reconfig` of zkCli.sh: changes the membership, incrementally or as a whole. */
 
-import type { CommandLine } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
 import { resolvePath } from '../../linux/api.ts';
 import { type ServerChange, type System, SystemError, verifierFromText } from '../platform.ts';
 import { CliError } from './cli-error.ts';

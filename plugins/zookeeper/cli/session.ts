@@ -11,7 +11,7 @@ import {
   JavaException,
   numberFormatException,
   parseCommandLine,
-} from '../../../core/java/index.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { type ClientOptions, eventText, PathError, type System, ZooKeeper } from '../platform.ts';
 import { CliError, toCliError } from './cli-error.ts';
 import type { CliCommand } from './command.ts';

@@ -1,5 +1,5 @@
 /** The persistent watch commands of zkCli.sh: addWatch, removewatches. */
-import { JavaException } from '../../../core/java/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { PathError } from '../platform.ts';
 import { CliError } from './cli-error.ts';
 import { type CliCommand, pathArgument } from './command.ts';

@@ -1,7 +1,7 @@
 /** The write commands of zkCli.sh. */
 
-import type { CommandLine } from '../../../core/java/index.ts';
-import { parseJavaInt } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
+import { parseJavaInt } from '../../../core/stdlib/java/index.ts';
 import { type CreateOptions, is, KeeperException, OPEN_ACL } from '../platform.ts';
 import { parseAcl } from './acl-text.ts';
 import { CliError } from './cli-error.ts';

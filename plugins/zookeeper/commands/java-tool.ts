@@ -1,7 +1,7 @@
 /** Common parts of ZooKeeper's tools: paths like `java.io.File`, and uncaught exceptions. */
 
-import { JavaException } from '../../../core/java/index.ts';
 import type { ReplDefinition } from '../../../core/plugin/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { resolvePath } from '../../linux/api.ts';
 import {
   ERRNO_TEXT,

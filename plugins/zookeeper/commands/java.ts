@@ -1,7 +1,7 @@
 /** The command `java`. It prints its version, and starts the main classes of ZooKeeper, as ZooKeeper's guides do. */
 
-import { JAVA_VERSION } from '../../../core/java/index.ts';
 import { refuse } from '../../../core/plugin/internal.ts';
+import { JAVA_VERSION } from '../../../core/stdlib/java/index.ts';
 import { resolvePath } from '../../linux/api.ts';
 import type { System } from '../platform.ts';
 import { type Command, fileName } from './java-tool.ts';

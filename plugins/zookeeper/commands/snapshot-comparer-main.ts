@@ -4,7 +4,7 @@
  * in the order that the user chooses. Reading takes no virtual time.
  */
 
-import type { CommandLine } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
 import {
   isParseException,
   JavaException,
@@ -12,7 +12,7 @@ import {
   optionHelp,
   parseCommandLine,
   parseJavaInt,
-} from '../../../core/java/index.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { JuteReader, readUnsealed, type System } from '../platform.ts';
 import {
   EXIT_INVALID_INVOCATION,

@@ -1,6 +1,6 @@
 /** Reads a transaction log for the tools: all records, including damaged ones, up to the first fatal error. */
 
-import { JavaException } from '../../../core/java/index.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import {
   fieldLimit,
   isSound,

@@ -6,13 +6,13 @@
  *   if that record is undamaged and the zxid was in the log. A failure is printed; the exit code is 0.
  */
 
-import type { CommandLine } from '../../../core/java/index.ts';
+import type { CommandLine } from '../../../core/stdlib/java/index.ts';
 import {
   isParseException,
   JavaException,
   optionHelp,
   parseCommandLine,
-} from '../../../core/java/index.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { resolvePath } from '../../linux/api.ts';
 import {
   adler32,

@@ -1,12 +1,12 @@
 /** `zkCli.sh`: the command-line client. Only `quit` closes the session; otherwise it expires. */
 
+import { propertyInt } from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   javaStartError,
   parseJavaInt,
   parseJavaLong,
-} from '../../../core/java/index.ts';
-import { propertyInt } from '../../../core/plugin/internal.ts';
+} from '../../../core/stdlib/java/index.ts';
 import { dirname, resolvePath } from '../../linux/api.ts';
 import { CLI_COMMANDS, SESSION_COMMANDS } from '../cli/commands.ts';
 import { CliSession } from '../cli/session.ts';

@@ -15,7 +15,7 @@ function project(files: Record<string, string>) {
     writeFileSync(join(cwd, path), text);
   }
   const quorate = (line = 'run s.yaml --executor inline', env = {}) => {
-    const words = [resolve('dist/core/cli/main.js'), ...line.split(' ')];
+    const words = [resolve('dist/cli/main.js'), ...line.split(' ')];
     const ran = spawnSync(process.execPath, words, { cwd, env: { ...process.env, ...env } });
     return { code: ran.status, text: `${ran.stdout}${ran.stderr}`.replace(/\s+/g, ' ') };
   };

@@ -1,7 +1,6 @@
 /** Other plugins can build on the built-in Hadoop ones: on HDFS files, and on the elector. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import {
   type CommandDefinition,
   definePlugin,
@@ -9,6 +8,7 @@ import {
   type System,
 } from '../../../core/plugin/index.ts';
 import { connect } from '../../../core/plugin/zookeeper.ts';
+import { play } from '../../../features/test-api/index.ts';
 import {
   ActiveStandbyElector,
   Configuration,

@@ -1,8 +1,8 @@
 /** `t.hostMatcher` accepts every bound name that `host` accepts. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { definePlugin, t } from '../../../core/plugin/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const bell = definePlugin({
   name: 'bell',

@@ -1,16 +1,15 @@
 /** The edges of matchers: what almost matches must not, and a wrong matcher is refused. */
 
 import { expect, test } from 'vitest';
-import { english } from '../../../core/errors/message.ts';
-import type { TraceValue } from '../../../core/machine/system.ts';
+import { english } from '../../../core/base/errors/message.ts';
 import {
   describeMatcher,
   matchValue,
   testMatcher,
   textOf,
-} from '../../../core/plugin/checks/match.ts';
-import type { Matcher } from '../../../core/plugin/checks/matcher.ts';
-import { unknownWildcards } from '../../../core/plugin/checks/pattern.ts';
+} from '../../../core/plugin/matchers/match.ts';
+import type { Matcher } from '../../../core/plugin/matchers/matcher.ts';
+import { unknownWildcards } from '../../../core/plugin/matchers/pattern.ts';
 import {
   parseBandwidth,
   parseBytes,
@@ -20,7 +19,8 @@ import {
 } from '../../../core/plugin/values/quantity.ts';
 import type { SourceNode } from '../../../core/plugin/values/source.ts';
 import { t } from '../../../core/plugin/values/types.ts';
-import { contextOf, nodeOf } from '../scenario/check/context.ts';
+import type { TraceValue } from '../../../core/simulator/host/system.ts';
+import { contextOf, nodeOf } from '../scenario/validate/context.ts';
 
 const NAME = `\${{ name }}`;
 /** A message in which no fact is missing or empty. */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { describeMatcher, matchValue, testMatcher } from '../../../core/plugin/checks/match.ts';
-import type { Matcher } from '../../../core/plugin/checks/matcher.ts';
+import { describeMatcher, matchValue, testMatcher } from '../../../core/plugin/matchers/match.ts';
+import type { Matcher } from '../../../core/plugin/matchers/matcher.ts';
 import { t } from '../../../core/plugin/values/types.ts';
-import { contextOf, nodeOf } from '../scenario/check/context.ts';
+import { contextOf, nodeOf } from '../scenario/validate/context.ts';
 
 function matcher(value: unknown, type = t.matcher()): Matcher {
   const context = contextOf({ lock: 'text', old: 'selector' });

@@ -1,8 +1,8 @@
 /** A user's command wins over a built-in one, so that a new built-in command breaks no plugin. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { definePlugin, type System } from '../../../core/plugin/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const mine = { summary: 'Prints a word', usage: 'mine', main: (sys: System) => sys.print('mine') };
 const pluginNamed = (name: string) =>

@@ -33,7 +33,7 @@ test.each(['inline', 'threads'])('%s, processes are separate, or the run says no
   const twice = { ...STUCK, timeline: [...STUCK.timeline, ...STUCK.timeline] };
   const scenarios = { 'a.yaml': JSON.stringify(SEPARATE), 'b.yaml': JSON.stringify(twice) };
   const line = `run a.yaml b.yaml --strict --jobs 1 --reporter json --executor ${executor}`;
-  const { text } = project({ ...FILES, ...scenarios }).node('dist/core/cli/main.js', line);
+  const { text } = project({ ...FILES, ...scenarios }).node('dist/cli/main.js', line);
   const runs: { failure?: { by: string } }[] = JSON.parse(text).scenarios;
   expect(runs.map(({ failure }) => failure?.by)).toEqual([undefined, 'check/shared-memory']);
 });
@@ -74,7 +74,7 @@ test('Vitest marks the lines that no process has run, while hosts share nothing'
   const { cwd, node } = project(SOURCES);
   const modules = join(cwd, 'node_modules');
   // A copy, since Vitest would translate a linked package.
-  for (const part of ['dist/core', 'dist/plugins', 'package.json'])
+  for (const part of ['dist/core', 'dist/features', 'dist/cli', 'dist/plugins', 'package.json'])
     cpSync(part, join(modules, 'quorate', part), { recursive: true });
   symlinkSync(resolve('node_modules'), join(modules, 'quorate/node_modules'));
   for (const name of ['vitest', '@vitest'])

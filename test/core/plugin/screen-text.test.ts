@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { matchText } from '../../../core/plugin/checks/pattern.ts';
-import { firstDifference, updateExpectedScreen } from '../../../core/plugin/checks/screen-text.ts';
+import { matchText } from '../../../core/plugin/matchers/pattern.ts';
+import {
+  firstDifference,
+  updateExpectedScreen,
+} from '../../../core/plugin/matchers/screen-text.ts';
 
 const value = (name: string) => (name === 'lock' ? '/lock' : '');
 const LOCK = `\${{ lock }}`;

@@ -3,8 +3,8 @@ import {
   describeSelector,
   looksLikeSelector,
   readSelector,
-} from '../../../core/plugin/checks/selector.ts';
-import { contextOf, nodeOf } from '../scenario/check/context.ts';
+} from '../../../core/plugin/matchers/selector.ts';
+import { contextOf, nodeOf } from '../scenario/validate/context.ts';
 
 const NAMES = { old: 'selector', lock: 'text', cut: 'fault' } as const;
 

@@ -1,13 +1,13 @@
 /** The types that `t.*` infers. The compiler checks them, with `@ts-expect-error` for invalid lines. */
 
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import type { Matcher } from '../../../core/plugin/checks/matcher.ts';
-import type { Selector } from '../../../core/plugin/checks/selector.ts';
+import type { Matcher } from '../../../core/plugin/matchers/matcher.ts';
+import type { Selector } from '../../../core/plugin/matchers/selector.ts';
 import { TEXT_SCHEMA } from '../../../core/plugin/values/json-schema.ts';
 import { readOptions } from '../../../core/plugin/values/options.ts';
 import { t, type Values } from '../../../core/plugin/values/types.ts';
 import { syntheticSpan } from '../../../core/scenario/load/plain.ts';
-import { contextOf, nodeOf } from '../scenario/check/context.ts';
+import { contextOf, nodeOf } from '../scenario/validate/context.ts';
 
 const options = {
   host: t.selector({ about: 'where', default: 'all' }),

@@ -1,7 +1,7 @@
 /** Runs the features of a third-party plugin: configuration, roles, checks and faults. */
 
 import { describe, expect, test } from 'vitest';
-import { type PlayedRun, play } from '../../../core/play/index.ts';
+import { type PlayedRun, play } from '../../../features/test-api/index.ts';
 import { workshop } from './workshop.ts';
 
 interface Given {

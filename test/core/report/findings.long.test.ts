@@ -6,18 +6,18 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { ProgressBoard } from '../../../core/executor/watch.ts';
-import { ClusterKeys } from '../../../core/experiment/cluster-keys.ts';
-import { FailedCheck } from '../../../core/experiment/failed-check.ts';
-import { withoutSteps } from '../../../core/experiment/steps.ts';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import { failureReasons } from '../../../core/report/failure.ts';
+import { runScenario } from '../../../core/runner/run.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
-import { runScenario } from '../../../core/scenario/run/run.ts';
+import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { ClusterKeys } from '../../../features/why/cluster-keys.ts';
+import { FailedCheck } from '../../../features/why/failed-check.ts';
+import { withoutSteps } from '../../../features/why/steps.ts';
 import { flawsOf, labelsOf } from './findings.ts';
 
 const FOLDER = 'test/fixtures/findings';

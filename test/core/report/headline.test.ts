@@ -1,7 +1,7 @@
 /** The headline of a page follows the exit code. */
 
 import { expect, test } from 'vitest';
-import { english } from '../../../core/errors/message.ts';
+import { english } from '../../../core/base/errors/message.ts';
 import type { RunSummary } from '../../../core/report/reporter.ts';
 import { headline } from '../../../core/report/web/still.ts';
 

@@ -1,12 +1,12 @@
 /** The table of a matrix. */
 
 import { expect, test } from 'vitest';
+import { mapValues } from '../../../core/base/util/records.ts';
 import { matrixTables } from '../../../core/report/matrix.ts';
 import { formatMatrixTable } from '../../../core/report/matrix-table.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { distributions } from '../../../core/scenario/over-seeds.ts';
 import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
-import { mapValues } from '../../../core/util/records.ts';
 import { step } from '../../support/results.ts';
 
 function run(limit: string, counts: Record<string, number>, more: Partial<ScenarioResult> = {}) {

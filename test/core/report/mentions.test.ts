@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Change } from '../../../core/scenario/run/failure/changes.ts';
-import { lastError, placeInStack } from '../../../core/scenario/run/failure/error-text.ts';
-import { MENTION, mentionOf } from '../../../core/scenario/run/failure/mentions.ts';
+import type { Change } from '../../../core/diagnosis/changes.ts';
+import { lastError, placeInStack } from '../../../core/diagnosis/error-text.ts';
+import { MENTION, mentionOf } from '../../../core/diagnosis/mentions.ts';
 
 const CHANGE: Change = { lane: 1, time: 0, path: '/etc/a.cfg', action: 'written' };
 

@@ -5,13 +5,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ProgressBoard } from '../../../core/executor/watch.ts';
 import { drawFailure } from '../../../core/report/failure.ts';
 import { fitLines } from '../../../core/report/fit.ts';
 import { drawShortEnd, drawShortFailure } from '../../../core/report/short-failure.ts';
 import { styleFor } from '../../../core/report/style.ts';
+import { runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { runScenario } from '../../../core/scenario/run/run.ts';
+import { ProgressBoard } from '../../../core/workers/progress-board.ts';
 
 const FOLDER = 'test/fixtures/failures';
 const files = readdirSync(FOLDER).filter(

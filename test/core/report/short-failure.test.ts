@@ -1,14 +1,14 @@
 /** The default report of a failure: what it keeps, what it leaves out, and that it fits a screen. */
 
 import { expect, test } from 'vitest';
-import { concat, createMessage, render } from '../../../core/errors/message.ts';
-import { play } from '../../../core/play/index.ts';
-import { SecretMask } from '../../../core/reduce/secret-mask.ts';
+import { concat, createMessage, render } from '../../../core/base/errors/message.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { forDisplay } from '../../../core/report/display.ts';
 import { formatExcerpt } from '../../../core/report/excerpt.ts';
 import { prettyReporter } from '../../../core/report/pretty.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import type { CauseLink, Failure } from '../../../core/scenario/result.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { command, failure, reporterOutput, scenario, step } from '../../support/results.ts';
 
 const AT = { file: 's.yaml', line: 1, column: 3, length: 6 };

@@ -1,10 +1,10 @@
 /** What a failure says where there is room for one line. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { summarizeFailure } from '../../../core/report/outcome.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { transcript } from '../../../core/report/transcript.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const REPORT = 'seq 60; echo "Live datanodes (2):"; echo "Dead datanodes (1):"; seq 58';
 

@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { ProgressBoard } from '../../../core/executor/watch.ts';
+import { runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
-import { runScenario } from '../../../core/scenario/run/run.ts';
+import { ProgressBoard } from '../../../core/workers/progress-board.ts';
 import { ROWS, type Row } from './usual-failures.ts';
 
 /** `m1 NameNode is active`, with the key behind it. */

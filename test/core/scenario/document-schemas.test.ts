@@ -1,8 +1,8 @@
 /** The JSON Schema of a plugin's file is read by the draft that it names. */
 
 import { expect, test } from 'vitest';
+import { folderWith } from '../../features/import/support.ts';
 import { quorate } from '../../support/cli.ts';
-import { folderWith } from '../import/support.ts';
 
 test.each([
   ['http://json-schema.org/draft-07/schema#', 'dependencies'],

@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import { assert, jsonValue, property } from 'fast-check';
 import { expect, test } from 'vitest';
+import { isSameJson, mapValues } from '../../../core/base/util/records.ts';
 import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { isSameJson, mapValues } from '../../../core/util/records.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
 const CODE = {

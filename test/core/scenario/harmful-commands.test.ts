@@ -1,9 +1,9 @@
 /** Harmful commands that are not modelled: their refusal, the warning before a run, and the note that fails `--strict`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { harmfulCommandsIn } from '../../../core/scenario/harmful-steps.ts';
 import { applyStrict } from '../../../core/scenario/strict.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const CODE = 'check/harm-refused';
 const cluster = { hosts: ['m1', 'm2'] };

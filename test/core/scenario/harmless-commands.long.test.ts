@@ -1,7 +1,7 @@
 /** Of the commands that are not modelled, only the forms that certainly do harm fail `--strict`. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { verdictsByLevel } from '../../support/strict.ts';
 
 // biome-ignore format: a table

@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { CHECK_NOTE_CODES } from '../../../core/errors/warnings.ts';
-import { play } from '../../../core/play/index.ts';
-import { SURPRISES } from '../../../core/scenario/check/surprises.ts';
+import { CHECK_NOTE_CODES } from '../../../core/base/errors/warnings.ts';
 import { LATEST_STRICT_LEVEL, STRICT_RULES } from '../../../core/scenario/strict-levels.ts';
+import { SURPRISES } from '../../../core/scenario/validate/surprises.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
 
 // Do not extend this list: a new rule belongs to a level that has not been released.

@@ -1,9 +1,9 @@
 /** `uptime`: which value a seed gets, where it can be set, and what it leaves unchanged. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const MINUTE_US = 60_000_000;
 const cluster = { hosts: ['m1'] };

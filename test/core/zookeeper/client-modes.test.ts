@@ -4,7 +4,7 @@
  * here are scripts that record what they get.
  */
 import { describe, expect, it } from 'vitest';
-import type { Connection, Program, System } from '../../../core/machine/system.ts';
+import type { Connection, Program, System } from '../../../core/simulator/host/system.ts';
 import {
   Client,
   type ClientOptions,

@@ -2,9 +2,9 @@
  * A stage for tests of the client: three real servers m1 to m3, and client programs that each run on
  * a host of their own, c1, c2 and so on.
  */
-import type { FileTree } from '../../../core/machine/image.ts';
-import { EVENT_KIND } from '../../../core/machine/kinds.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
 import { type Client, connect, eventText } from '../../../core/zookeeper/client/index.ts';
 import { quorumPeerMain } from '../../../plugins/zookeeper/quorum-peer-main.ts';
 import { type Stage, simulate } from '../../support/simulate.ts';

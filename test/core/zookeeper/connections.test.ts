@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Connection, System } from '../../../core/machine/system.ts';
+import type { Connection, System } from '../../../core/simulator/host/system.ts';
 import { JuteWriter } from '../../../core/zookeeper/protocol/jute.ts';
 import { type Ensemble, ensemble } from './ensemble.ts';
 

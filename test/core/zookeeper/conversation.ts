@@ -6,7 +6,7 @@
  * passwords are put into terms of the recording.
  */
 
-import type { Connection, System } from '../../../core/machine/system.ts';
+import type { Connection, System } from '../../../core/simulator/host/system.ts';
 import { sessionPassword } from '../../../core/zookeeper/server/session-id.ts';
 
 export interface Difference {

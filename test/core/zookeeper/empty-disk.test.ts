@@ -3,7 +3,7 @@
  * no part in an election, and lead nobody, until they are told that they are empty on purpose.
  */
 import { describe, expect, it } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { type Ensemble, type EnsembleOptions, ensemble } from './ensemble.ts';
 
 const CFG = 'db.autocreate=false';

@@ -3,11 +3,11 @@
  * clients run, and the invariants of the plugin over everything that happens.
  */
 
-import type { TraceRecord } from '../../../core/kernel/trace.ts';
-import { EVENT_KIND } from '../../../core/machine/kinds.ts';
-import type { LinkRule } from '../../../core/machine/network/links.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
 import type { InvariantDefinition, TraceEvent } from '../../../core/plugin/index.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { type Client, connect } from '../../../core/zookeeper/client/index.ts';
 import { CONTENTS_HOOK } from '../../../core/zookeeper/server/contents.ts';
 import { invariants } from '../../../plugins/zookeeper/invariants/index.ts';

@@ -1,8 +1,8 @@
 /** Requests and files that the real ZooKeeper does not survive: ours does, and the run says so. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
-import { play } from '../../../core/play/index.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { ensemble } from './ensemble.ts';
 
 const int = (value: number) => (value >>> 0).toString(16).padStart(8, '0');

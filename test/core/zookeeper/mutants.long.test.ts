@@ -5,9 +5,9 @@
  */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { TraceRecord } from '../../../core/kernel/trace.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { MUTANTS, type Mutant } from '../../../core/zookeeper/mutants.ts';
 import { invariants } from '../../../plugins/zookeeper/invariants/index.ts';
 import { processes } from '../../support/fault-dice.ts';

@@ -5,9 +5,9 @@
  * acknowledged.
  */
 
-import type { TraceRecord } from '../../../core/kernel/trace.ts';
-import type { DiskFault } from '../../../core/machine/disk/device.ts';
-import type { System } from '../../../core/machine/system.ts';
+import type { DiskFault } from '../../../core/simulator/host/disk/device.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { RandomSession } from '../../../plugins/zookeeper/workloads/sessions.ts';
 import { withTracedConnections } from '../../../plugins/zookeeper/workloads/wire/tap.ts';
 import type { Ensemble } from './ensemble.ts';

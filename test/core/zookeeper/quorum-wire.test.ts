@@ -6,7 +6,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Connection, Network, System } from '../../../core/machine/system.ts';
+import type { Connection, Network, System } from '../../../core/simulator/host/system.ts';
 import {
   Deframer,
   decodeHandshake,

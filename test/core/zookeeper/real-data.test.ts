@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { connect } from '../../../core/zookeeper/client/index.ts';
 import { JuteWriter } from '../../../core/zookeeper/protocol/jute.ts';
 import { acls as aclsCodec, Stat } from '../../../core/zookeeper/protocol/records.ts';

@@ -5,8 +5,8 @@
  * looks after members that cannot start since their own files do not name them.
  */
 
-import type { TraceRecord } from '../../../core/kernel/trace.ts';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import {
   type Client,
   KeeperException,

@@ -1,7 +1,7 @@
 /** Rules of the engine that whole runs meet too seldom to pin them. */
 
 import { expect, test } from 'vitest';
-import type { Random } from '../../../core/machine/system.ts';
+import type { Random } from '../../../core/simulator/host/system.ts';
 import { HostList } from '../../../core/zookeeper/client/host-list.ts';
 import { nextLeader } from '../../../core/zookeeper/quorum/ack-set.ts';
 import { verifierFromText } from '../../../core/zookeeper/quorum-verifier.ts';

@@ -1,12 +1,12 @@
 /** No setting of ZooKeeper is ignored in silence, and the client says why it lost a connection. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { matchesNamePattern } from '../../../core/plugin/keys/configuration-keys.ts';
 import {
   HARMLESS_PROPERTIES,
   isNotedProperty,
 } from '../../../core/zookeeper/unmodelled-properties.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { zooCfg } from '../../../plugins/zookeeper/zoo-cfg.ts';
 import { REAL_PROPERTIES } from './real-properties.ts';
 

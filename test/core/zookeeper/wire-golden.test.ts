@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Connection, Program, System } from '../../../core/machine/system.ts';
+import type { Connection, Program, System } from '../../../core/simulator/host/system.ts';
 import { JuteWriter } from '../../../core/zookeeper/protocol/jute.ts';
 import { sessionPassword } from '../../../core/zookeeper/server/session-id.ts';
 import { quorumPeerMain } from '../../../plugins/zookeeper/quorum-peer-main.ts';

@@ -1,8 +1,8 @@
 /** Makes command lines with bad values from the synopses of commands, and finds those that end a run. */
 
-import { RandomStream } from '../../../core/kernel/random.ts';
-import { play } from '../../../core/play/index.ts';
 import type { CommandResult } from '../../../core/scenario/result.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const BAD_VALUES = [
   'x',

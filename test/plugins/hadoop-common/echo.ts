@@ -1,7 +1,7 @@
 /** An RPC server on m1 and a client on m2, for tests of what happens between them. */
 
-import { JavaException } from '../../../core/java/index.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
+import { JavaException } from '../../../core/stdlib/java/index.ts';
 import { Configuration } from '../../../plugins/hadoop-common/conf/configuration.ts';
 import { RpcClient } from '../../../plugins/hadoop-common/ipc/rpc-client.ts';
 import { RpcServer } from '../../../plugins/hadoop-common/ipc/rpc-server.ts';

@@ -3,9 +3,9 @@
  * on two of them a small service in the place of a NameNode, whose health a test decides.
  */
 
-import type { FileTree } from '../../../core/machine/image.ts';
-import { EVENT_KIND } from '../../../core/machine/kinds.ts';
-import type { Program } from '../../../core/machine/system.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { Program } from '../../../core/simulator/host/system.ts';
 import { connect } from '../../../core/zookeeper/client/index.ts';
 import {
   HA_SERVICE_PROTOCOL,

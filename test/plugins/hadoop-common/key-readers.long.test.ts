@@ -1,12 +1,12 @@
 /** Holds what the keys declare against what programs read in runs: "simulated" is measured here. */
 
 import { expect, test } from 'vitest';
-import { play, playAll } from '../../../core/play/play.ts';
+import { memoize } from '../../../core/base/util/maps.ts';
 import { keyCatalogue } from '../../../core/plugin/keys/key-catalogue.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
-import { memoize } from '../../../core/util/maps.ts';
+import { play, playAll } from '../../../features/test-api/play.ts';
 import type { HadoopKey } from '../../../plugins/hadoop-common/api.ts';
-import { changesOf, ROLES, registry, verdictOf } from '../../core/rehearse/known-keys.ts';
+import { changesOf, ROLES, registry, verdictOf } from '../../features/rehearse/known-keys.ts';
 import { observeReads, programsReading } from '../keys/observe-reads.ts';
 import { DECLARED, GENERATED } from '../keys/scenarios.ts';
 import { covers, NOT_USED, READ_LATER } from '../keys/unread.ts';

@@ -1,7 +1,7 @@
 /** Every key of Apache's releases is modelled, declared harmless, or noted in the result. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { CORE_SITE } from '../../../plugins/hadoop-common/conf/hadoop-site.ts';
 import {
   affectsRecovery,

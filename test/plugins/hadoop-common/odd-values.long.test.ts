@@ -6,7 +6,7 @@
 import { resolve } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type PlayedRun, play, WrongScenario } from '../../../core/play/index.ts';
+import { type PlayedRun, play, WrongScenario } from '../../../features/test-api/index.ts';
 
 const CLUSTER = resolve('clusters/ha-hdfs/cluster.yaml');
 

@@ -1,8 +1,8 @@
 /** Hosts with Hadoop's scripts, and small daemons in place of the real ones, for tests of scripts. */
 
-import type { FileTree } from '../../../core/machine/image.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
 import type { CommandDefinition } from '../../../core/plugin/declarations/define.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
 import { underHadoopHome } from '../../../plugins/hadoop-common/archive.ts';
 import { DaemonProcess } from '../../../plugins/hadoop-common/daemon/daemon-process.ts';
 import { bareImage } from '../../../plugins/hadoop-common/install.ts';

@@ -1,7 +1,7 @@
 /** XML that would exhaust the stack or the memory is invalid input, with a place and a reason. */
 
 import { expect, test } from 'vitest';
-import { type IncludeReader, readHadoopXml } from '../../../core/formats/hadoop-xml.ts';
+import { type IncludeReader, readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
 
 const site = (inside: string) => `<configuration>\n${inside}</configuration>`;
 const include = (name: string) => `<xi:include href="${name}"/>`;

@@ -1,7 +1,7 @@
 /** Concurrent calls of one client to the master. */
 
 import { expect, test, vi } from 'vitest';
-import { ioError } from '../../../core/java/index.ts';
+import { ioError } from '../../../core/stdlib/java/index.ts';
 import { MasterCalls } from '../../../plugins/hbase/client/master-calls.ts';
 
 test('a call keeps the master that answered it, after a concurrent call has failed', async () => {

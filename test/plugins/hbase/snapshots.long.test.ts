@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const CLUSTER = fileURLToPath(new URL('../../../clusters/hbase/cluster.yaml', import.meta.url));
 

@@ -5,8 +5,8 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { FileTree } from '../../../core/machine/image.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
 import {
   Configuration,
   JAVA,

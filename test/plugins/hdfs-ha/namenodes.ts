@@ -3,8 +3,8 @@
  * hosts, and an administrator who calls `HAServiceProtocol` without a failover controller.
  */
 
-import type { FileTree } from '../../../core/machine/image.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
 import {
   Configuration,
   HA_SERVICE_PROTOCOL,

@@ -4,7 +4,7 @@
  */
 
 import { expect } from 'vitest';
-import type { Program, System } from '../../../core/machine/system.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
 import {
   Configuration,
   type HAServiceState,

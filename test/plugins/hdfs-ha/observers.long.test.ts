@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
-import type { FailoverResult } from '../../../core/rehearse/rehearsal.ts';
+import type { FailoverResult } from '../../../features/rehearse/rehearsal.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';
 
 type Step = Readonly<Record<string, unknown>>;

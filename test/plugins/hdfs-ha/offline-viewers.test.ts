@@ -5,8 +5,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import type { CommandResult } from '../../../core/scenario/result.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const SESSION = `
 echo hello > a.txt

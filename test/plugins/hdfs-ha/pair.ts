@@ -4,7 +4,7 @@
  */
 
 import { defineFault, definePlugin, t } from 'quorate/plugin';
-import { type PlayedRun, play } from '../../../core/play/index.ts';
+import { type PlayedRun, play } from '../../../features/test-api/index.ts';
 
 type Keys = Readonly<Record<string, string | number>>;
 

@@ -1,8 +1,8 @@
 /** The active NameNode empties the trash of all users. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const trash = (keys: object) => ({ 'core-site.xml': keys });
 const shows = (matcher: object) => ({ host: 'c1', run: 'hdfs dfs -ls -R /user', expect: matcher });

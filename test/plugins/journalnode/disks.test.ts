@@ -1,8 +1,8 @@
 /** What becomes of a JournalNode's promises and edits when its disk, its power or its process fails. */
 
 import { expect, test } from 'vitest';
-import { EVENT_KIND } from '../../../core/machine/kinds.ts';
-import type { System } from '../../../core/machine/system.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { journals, NS_INFO, Writer } from './journals.ts';
 
 async function formatted(sys: System): Promise<Writer> {

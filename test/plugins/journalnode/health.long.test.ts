@@ -1,7 +1,7 @@
 /** When a JournalNode counts for `cluster: whole` and toward the write quorum. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const cluster = 'quorate/hdfs-ha';
 const rollEdits = { host: 'c1', run: 'hdfs dfsadmin -rollEdits' };

@@ -3,10 +3,10 @@
  * and the invariants of the plugin over everything that happens.
  */
 
-import type { TraceRecord } from '../../../core/kernel/trace.ts';
-import { EVENT_KIND } from '../../../core/machine/kinds.ts';
-import type { Program, System } from '../../../core/machine/system.ts';
 import type { DiskFault, InvariantDefinition, TraceEvent } from '../../../core/plugin/index.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { Program, System } from '../../../core/simulator/host/system.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import {
   Configuration,
   JavaException,

@@ -4,7 +4,7 @@
  * end everything is healed, and a last writer reads what there is.
  */
 
-import { RandomStream } from '../../../core/kernel/random.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { JavaException } from '../../../plugins/hadoop-common/api.ts';
 import type { EditRecord } from '../../../plugins/journalnode/api.ts';
 import type { Mutant } from '../../../plugins/journalnode/mutants.ts';

@@ -1,7 +1,7 @@
 /** What a standby can read of a quorum of journals, and how a JournalNode catches up with the others. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { type Journals, journals, NS_INFO, readFrom, refusal, Writer } from './journals.ts';
 
 const TAILING = { 'dfs.ha.tail-edits.in-progress': 'true' };

@@ -1,7 +1,7 @@
 /** The rules of a JournalNode, one refusal after another, over the real RPC. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { Configuration, type Remote, RpcClient } from '../../../plugins/hadoop-common/api.ts';
 import {
   type EditRecord,

@@ -1,7 +1,7 @@
 /** Writers on a quorum of JournalNodes: what is durable, who is refused, and what the log says. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import { journals, NS_INFO, refusal, Writer } from './journals.ts';
 
 async function formatted(sys: System): Promise<Writer> {

@@ -1,8 +1,8 @@
 /** The tools of MIT with a KDC, against recordings of the real ones, and logins of daemons. */
 
 import { expect, it } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { parseLifetimeMs } from '../../../core/plugin/kerberos.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { AuthToLocal } from '../../../plugins/hadoop-common/security/auth-to-local.ts';
 
 const HOSTS = { kdc: { roles: ['KDC'] }, c1: {} };

@@ -1,7 +1,7 @@
 /** With Kerberos, each side checks the principal of the other against its own files. */
 
 import { test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const login = (principalKey: string, keytabKey: string, name: string) => ({
   [principalKey]: `${name}/_HOST@LAB`,

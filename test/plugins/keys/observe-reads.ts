@@ -3,7 +3,7 @@
 import { ConfigKeys } from '../../../core/zookeeper/zoo-cfg/key-reader.ts';
 import { readSystemProperties } from '../../../core/zookeeper/zoo-cfg/tunables.ts';
 import { Configuration } from '../../../plugins/hadoop-common/conf/configuration.ts';
-import type { Key } from '../../core/rehearse/known-keys.ts';
+import type { Key } from '../../features/rehearse/known-keys.ts';
 
 /** Key -> the programs that read it. */
 export type Reads = ReadonlyMap<string, ReadonlySet<string>>;
@@ -13,7 +13,7 @@ const PROPERTY = 'zookeeper.';
 /** These look at values without an effect on the run. */
 const ONLY_CHECKS = /check-numbers|check-values|noteUnenforced|Configuration\.entries/;
 
-/** @param run plays inline, with `core/play/play.ts`: its `index.ts` would run `dist`, whose classes are not these */
+/** @param run plays inline, with `features/test-api/play.ts`: its `index.ts` would run `dist`, whose classes are not these */
 export async function observeReads(run: () => Promise<void>): Promise<Reads> {
   const reads = new Map<string, Set<string>>();
   const note = (key: string, program: string) =>

@@ -1,14 +1,14 @@
 /** One view of the keys for each role: what is planned is what the running daemon and its clients read. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/play.ts';
+import { play } from '../../../features/test-api/play.ts';
 import { Configuration, plannedKeys, type RoleFiles } from '../../../plugins/hadoop-common/api.ts';
 import { HBASE_FILES } from '../../../plugins/hbase/conf/places.ts';
 import { HDFS_FILES } from '../../../plugins/hdfs-ha/api.ts';
 import { JOURNALNODE_FILES } from '../../../plugins/journalnode/keys.ts';
 import { HISTORY_SERVER_FILES } from '../../../plugins/mapreduce/keys.ts';
 import { RESOURCEMANAGER_FILES, YARN_FILES } from '../../../plugins/yarn-ha/keys/index.ts';
-import { load } from '../../core/scenario/check/by-roles.ts';
+import { load } from '../../core/scenario/validate/by-roles.ts';
 
 const ROLES: Record<string, RoleFiles> = {
   NameNode: HDFS_FILES,

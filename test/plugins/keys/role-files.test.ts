@@ -12,7 +12,7 @@ import { HDFS_FILES } from '../../../plugins/hdfs-ha/api.ts';
 import { hdfsKeys } from '../../../plugins/hdfs-ha/keys/index.ts';
 import { JOURNALNODE_FILES } from '../../../plugins/journalnode/keys.ts';
 import { RESOURCEMANAGER_FILES } from '../../../plugins/yarn-ha/keys/index.ts';
-import { load } from '../../core/scenario/check/by-roles.ts';
+import { load } from '../../core/scenario/validate/by-roles.ts';
 
 test.each([
   ['a later file', HDFS_FILES, 'a', { 'hdfs-site.xml': { a: 2 } }, '2'],

@@ -1,8 +1,8 @@
 /** A daemon checks its settings when the real one does. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const MANAGER = 'org.apache.hadoop.yarn.server.resourcemanager';
 const STORE = 'yarn.resourcemanager.store.class';

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { File } from '../../../core/machine/disk/file.ts';
-import { contentOf, FileMark, withGrowth } from '../../../core/machine/file-answers.ts';
-import { play } from '../../../core/play/index.ts';
-import { matchValue, textOf } from '../../../core/plugin/checks/match.ts';
 import type { Matcher } from '../../../core/plugin/index.ts';
+import { matchValue, textOf } from '../../../core/plugin/matchers/match.ts';
+import { File } from '../../../core/simulator/host/disk/file.ts';
+import { contentOf, FileMark, withGrowth } from '../../../core/simulator/host/file-answers.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { TextScan } from '../../../plugins/linux/expectations/text-scan.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);

@@ -1,7 +1,7 @@
 /** A removed command is gone, and a killed script takes along the program that it has `exec`ed. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { verdictsByLevel } from '../../support/strict.ts';
 
 async function passes(roles: string[], ...steps: object[]) {

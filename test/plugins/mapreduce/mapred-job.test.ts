@@ -6,7 +6,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { apartFromHelp } from '../../support/help.ts';
 
 const RECORDED = readFileSync(new URL('./golden/mapred-job.txt', import.meta.url), 'utf8');

@@ -1,13 +1,13 @@
 /** Injects random faults, and asks each question both ways: with a check, and with the command that it declares. */
 
 import fc from 'fast-check';
-import { play } from '../../../core/play/index.ts';
 import {
   definePlugin,
   type ExpectationDefinition,
   type Truth,
   t,
 } from '../../../core/plugin/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { builtInRegistry } from '../../support/built-in.ts';
 
 /** A check, with its subject first. */

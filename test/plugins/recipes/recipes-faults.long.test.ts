@@ -5,7 +5,7 @@
  * nobody is left behind in a line. QUORATE_RECIPE_SEEDS asks for more seeds than CI plays.
  */
 import { describe, expect, it } from 'vitest';
-import type { System } from '../../../core/machine/system.ts';
+import type { System } from '../../../core/simulator/host/system.ts';
 import {
   type Client,
   Counter,

@@ -1,8 +1,8 @@
 /** The check `application`: states, and the final status of a job that has failed. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import { play } from '../../../features/test-api/index.ts';
 
 const CLUSTER =
   'cluster: { hosts: { m1: { roles: [NameNode, DataNode, ResourceManager, NodeManager] } } }';

@@ -1,7 +1,7 @@
 /** A session time-out that ZooKeeper does not grant is reported: from the files, and by each client of a run. */
 
 import { expect, test } from 'vitest';
-import { project } from '../../core/assess/project.ts';
+import { project } from '../../features/assess/project.ts';
 
 async function warningsOf(conf: string): Promise<string[]> {
   const here = project({ 'cluster.yaml': `extends: quorate/full-stack\nconf: { ${conf} }` });

@@ -6,7 +6,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Program } from '../../../core/machine/system.ts';
+import type { Program } from '../../../core/simulator/host/system.ts';
 import { archiveTree } from '../../../plugins/zookeeper/archive.ts';
 import { ZOOKEEPER_COMMANDS } from '../../../plugins/zookeeper/programs.ts';
 import type { DataToolCase, DataToolCases } from '../../core/zookeeper/data-tools.ts';

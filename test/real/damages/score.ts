@@ -3,8 +3,8 @@
  * `no` and do not fail. The first answer says whether the cluster was sound before the damage.
  */
 
-import type { Outcome } from '../../../core/real/compare/outcome.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { Outcome } from '../../../features/real/compare/outcome.ts';
 
 export interface Score {
   readonly damage: string;

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import { drawCombination } from '../../../tools/combinations/draw/combination.ts';
 import { drawHealthCases, GATE } from '../../../tools/combinations/health/draw.ts';
 import { tryHealthCase } from '../../../tools/combinations/health/try-case.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { play } from '../../../core/play/index.ts';
+import { play } from '../../../features/test-api/index.ts';
 import {
   type Combination,
   drawCombination,

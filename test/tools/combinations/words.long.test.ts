@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { loadPlugins } from '../../../core/plugin/loading/loader.ts';
 import { makeRegistry } from '../../../core/plugin/loading/registry.ts';
+import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../../core/scenario/grammar/index.ts';
 import {
   DISK_OPTIONS,
   NETWORK_OPTIONS,
   SYSTEMD_OPTIONS,
-} from '../../../core/scenario/check/sections.ts';
-import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../../core/scenario/grammar/index.ts';
+} from '../../../core/scenario/validate/sections.ts';
 import { MODIFIERS, VERB_NAMES } from '../../../core/scenario/verbs/index.ts';
 import { drawTwin } from '../../../tools/combinations/draw/combination.ts';
 

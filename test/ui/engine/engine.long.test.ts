@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { globSync } from 'tinyglobby';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { english } from '../../../core/errors/message.ts';
+import { english } from '../../../core/base/errors/message.ts';
 import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { Engine, LabEvent } from '../../../ui/engine/protocol.ts';

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { project } from '../../core/assess/project.ts';
+import { project } from '../../features/assess/project.ts';
 import { type Browser, NO_BROWSER, startBrowser } from '../browser.ts';
 import { overlappingLabels, paintedTexts, recordCanvasTexts } from '../overlaps.ts';
 

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { project, zooCfg } from '../../core/assess/project.ts';
+import { project, zooCfg } from '../../features/assess/project.ts';
 import { quorate } from '../../support/cli.ts';
 import { NO_BROWSER, startBrowser } from '../browser.ts';
 

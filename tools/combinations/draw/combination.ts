@@ -1,6 +1,6 @@
 /** Draws a scenario that combines the words of the language, and for some a twin: the same, said in another way. */
 
-import { mapValues } from '../../../core/util/records.ts';
+import { mapValues } from '../../../core/base/util/records.ts';
 import { drawMaintenance, drawRollingChange } from './changes.ts';
 import { drawCheck, drawRecordingRules, drawWatches } from './checks.ts';
 import { drawCluster, drawClusterSection } from './cluster.ts';

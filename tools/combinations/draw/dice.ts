@@ -1,6 +1,6 @@
 /** Random choices. Each part of a scenario has dice of its own, so a change to one part leaves the others as they are. */
 
-import { RandomStream } from '../../../core/kernel/random.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 
 export class Dice {
   private readonly random: RandomStream;

@@ -1,6 +1,6 @@
 /** Puts the daemons on hosts, and the hosts into racks and sites. */
 
-import { groupBy } from '../../../core/util/lists.ts';
+import { groupBy } from '../../../core/base/util/lists.ts';
 import { type Dice, when } from './dice.ts';
 import type { Host, Layout, Naming, Role, Shape, YamlMap } from './model.ts';
 

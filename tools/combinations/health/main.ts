@@ -13,7 +13,7 @@ if (![seed, count, first].every((number) => Number.isInteger(number) && number >
   process.exit(2);
 }
 
-const built = new URL('../../../dist/core/play/index.js', import.meta.url);
+const built = new URL('../../../dist/features/test-api/index.js', import.meta.url);
 const { play } = (await import(built.href)) as { play: Play };
 
 const totals = {

@@ -1,9 +1,9 @@
 /** Reads znodes, HDFS, files and logs from the hosts of a paused run. No virtual time passes. */
 
-import { msg, TranslatableError } from '../../../core/errors/message.ts';
-import type { ProbeHost } from '../../../core/interactive/shell/typed-completion.ts';
-import type { PlainValue } from '../../../core/kernel/codec.ts';
+import { msg, TranslatableError } from '../../../core/base/errors/message.ts';
 import type { HostPlan } from '../../../core/plugin/declarations/define.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { ProbeHost } from '../../../features/interactive/shell/typed-completion.ts';
 import type { InspectRequest, InspectResult } from '../protocol.ts';
 
 type Answer = { readonly [key: string]: PlainValue };

@@ -3,17 +3,17 @@
  * cluster, and stay completed. Check marks on lines only show progress: any commands that reach the state count.
  */
 
+import type { LessonSection } from '../../../core/scenario/lesson.ts';
+import type { Step } from '../../../core/scenario/model.ts';
+import type { Check } from '../../../core/scenario/step-parts.ts';
 import {
   collectBindings,
   plainStepToLine,
   type ShellLine,
   type StepLineContext,
   stepToLines,
-} from '../../../core/interactive/lesson/lines.ts';
-import type { PlainStep } from '../../../core/interactive/shell/plain-step.ts';
-import type { LessonSection } from '../../../core/scenario/lesson.ts';
-import type { Step } from '../../../core/scenario/model.ts';
-import type { Check } from '../../../core/scenario/step-parts.ts';
+} from '../../../features/interactive/lesson/lines.ts';
+import type { PlainStep } from '../../../features/interactive/shell/plain-step.ts';
 import type { SectionState, Task } from '../protocol.ts';
 import type { TaskEvaluation } from './task-evaluator.ts';
 

@@ -1,23 +1,26 @@
 /** The engine's side of a lab (the page's interactive session): `quorate shell` with a terminal for each host. */
 
-import { english, msg, TranslatableError } from '../../../core/errors/message.ts';
-import { QuorateError } from '../../../core/errors/quorate-error.ts';
-import { collectSolutions, type Solutions } from '../../../core/interactive/exercise/solutions.ts';
-import { languageForLocale } from '../../../core/interactive/exercise/texts.ts';
-import { Tutor } from '../../../core/interactive/exercise/tutor.ts';
-import type { StepLineContext } from '../../../core/interactive/lesson/lines.ts';
-import { formatStepFailure } from '../../../core/interactive/shell/format.ts';
-import { LiveSession } from '../../../core/interactive/shell/live-session.ts';
-import { LoginStack } from '../../../core/interactive/shell/login-stack.ts';
-import type { PlainStep } from '../../../core/interactive/shell/plain-step.ts';
-import { TroubleHints } from '../../../core/interactive/shell/trouble-hints.ts';
-import { drainMicrotasks } from '../../../core/kernel/microtasks.ts';
-import type { EventRef } from '../../../core/kernel/trace.ts';
+import { english, msg, TranslatableError } from '../../../core/base/errors/message.ts';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { TraceReader } from '../../../core/diagnosis/trace/trace-reader.ts';
 import { styleFor } from '../../../core/report/style.ts';
 import { prepareWidths } from '../../../core/report/width.ts';
 import type { ChainLink, RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
-import type { TraceReader } from '../../../core/scenario/run/trace-reader.ts';
+import { drainMicrotasks } from '../../../core/simulator/kernel/microtasks.ts';
+import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
+import {
+  collectSolutions,
+  type Solutions,
+} from '../../../features/interactive/exercise/solutions.ts';
+import { languageForLocale } from '../../../features/interactive/exercise/texts.ts';
+import { Tutor } from '../../../features/interactive/exercise/tutor.ts';
+import type { StepLineContext } from '../../../features/interactive/lesson/lines.ts';
+import { formatStepFailure } from '../../../features/interactive/shell/format.ts';
+import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
+import type { PlainStep } from '../../../features/interactive/shell/plain-step.ts';
+import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
 import { createGradingRunner } from '../grade.ts';
 import type { InspectRequest, InspectResult, Lab, LabEvent, LabRequest } from '../protocol.ts';
 import { runInline } from '../run-inline.ts';

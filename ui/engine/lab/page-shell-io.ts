@@ -1,15 +1,15 @@
 /** The shell's input and output in the page. Each host has a terminal, and one terminal sends input at a time. */
 
-import type { Text } from '../../../core/errors/message.ts';
-import { currentLocation, currentPrompt } from '../../../core/interactive/shell/location.ts';
-import type { LoginStack } from '../../../core/interactive/shell/login-stack.ts';
+import type { Text } from '../../../core/base/errors/message.ts';
+import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
+import { currentLocation, currentPrompt } from '../../../features/interactive/shell/location.ts';
+import type { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import {
   joinPrompt,
   LineBuffer,
   type ShellInput,
   ShellIO,
-} from '../../../core/interactive/shell/shell-io.ts';
-import type { PauseState } from '../../../core/scenario/run/live/interactive-client.ts';
+} from '../../../features/interactive/shell/shell-io.ts';
 import type { EditedFile, TerminalsState } from '../protocol.ts';
 
 interface QueuedInput {

@@ -1,21 +1,21 @@
 /** Prepares a lab (an interactive session): its scenario, pauses, tasks, and how it is saved. */
 
 import { isSeq, parseDocument } from 'yaml';
-import { exerciseBreakpoints as learnerStops } from '../../../core/interactive/exercise/rules.ts';
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { Breakpoints } from '../../../core/runner/modes/interactive-client.ts';
+import { type LessonSection, lessonSections } from '../../../core/scenario/lesson.ts';
+import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
+import type { Check } from '../../../core/scenario/step-parts.ts';
+import { exerciseBreakpoints as learnerStops } from '../../../features/interactive/exercise/rules.ts';
 import {
   createStepLineContext,
   type StepLineContext,
-} from '../../../core/interactive/lesson/lines.ts';
-import { formatBaseScenario } from '../../../core/interactive/shell/base.ts';
-import { AFTER_LAST_STEP, FileSteps } from '../../../core/interactive/shell/file-steps.ts';
-import type { TypedStep } from '../../../core/interactive/shell/plain-step.ts';
-import { formatSession } from '../../../core/interactive/shell/session-text.ts';
-import type { Registry } from '../../../core/plugin/loading/registry.ts';
-import { type LessonSection, lessonSections } from '../../../core/scenario/lesson.ts';
-import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import type { Breakpoints } from '../../../core/scenario/run/live/interactive-client.ts';
-import type { Check } from '../../../core/scenario/step-parts.ts';
-import { uniqueBy } from '../../../core/util/lists.ts';
+} from '../../../features/interactive/lesson/lines.ts';
+import { formatBaseScenario } from '../../../features/interactive/shell/base.ts';
+import { AFTER_LAST_STEP, FileSteps } from '../../../features/interactive/shell/file-steps.ts';
+import type { TypedStep } from '../../../features/interactive/shell/plain-step.ts';
+import { formatSession } from '../../../features/interactive/shell/session-text.ts';
 import { isScenario, type LoadedModel, loadExtraFile, type OpenFiles } from '../open-files.ts';
 import type { LabRequest } from '../protocol.ts';
 

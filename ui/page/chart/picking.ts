@@ -1,9 +1,9 @@
 /** Hit testing for the chart: the event or state at a position, and the neighbouring events. */
 
-import { messageAt, msg } from '../../../core/errors/message.ts';
-import type { EventRef } from '../../../core/kernel/trace.ts';
+import { messageAt, msg } from '../../../core/base/errors/message.ts';
 import { formatTimestamp, humanDuration } from '../../../core/report/units.ts';
 import type { ChartEvent, OutageBar, Period } from '../../../core/scenario/chart.ts';
+import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
 import { periodAt } from './periods.ts';

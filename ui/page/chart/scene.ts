@@ -1,9 +1,9 @@
 /** The data for one frame of the chart, and its layout constants. */
 
-import type { Text } from '../../../core/errors/message.ts';
+import type { Text } from '../../../core/base/errors/message.ts';
+import type { HostNames } from '../../../core/base/util/host-names.ts';
 import type { ChartEvent, FaultBar, Period, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
-import type { HostNames } from '../../../core/util/host-names.ts';
 import type { Row } from './rows.ts';
 import type { TimeScale } from './time-scale.ts';
 

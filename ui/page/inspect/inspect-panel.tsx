@@ -1,7 +1,7 @@
 /** A browser for the znodes, HDFS, and the files and logs of each host. */
 
 import { useState } from 'preact/hooks';
-import { english, term } from '../../../core/errors/message.ts';
+import { english, term } from '../../../core/base/errors/message.ts';
 import type { InspectRequest, Lab } from '../../engine/protocol.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';

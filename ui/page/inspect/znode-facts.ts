@@ -1,6 +1,6 @@
 /** The Stat of a znode with the names and values that `stat` of zkCli.sh prints. */
 
-import { english, type Text } from '../../../core/errors/message.ts';
+import { english, type Text } from '../../../core/base/errors/message.ts';
 
 type Facts = Readonly<Record<string, Text>>;
 

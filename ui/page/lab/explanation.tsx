@@ -1,7 +1,7 @@
 /** Explains a solved exercise: the cause, and the student's fix next to the intended fix. */
 
 import { useEffect, useState } from 'preact/hooks';
-import { EXERCISE_MESSAGES } from '../../../core/interactive/exercise/texts.ts';
+import { EXERCISE_MESSAGES } from '../../../features/interactive/exercise/texts.ts';
 import type { LessonTexts, ShellLine, Solutions } from '../../engine/protocol.ts';
 import { language } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';

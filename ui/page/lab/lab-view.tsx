@@ -1,10 +1,10 @@
 /** The layout of an interactive session: tasks, cluster and terminals. A narrow page shows them as tabs. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { hostNames } from '../../../core/base/util/host-names.ts';
 import { setupEndOf } from '../../../core/report/chart-bars.ts';
 import type { Period, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
-import { hostNames } from '../../../core/util/host-names.ts';
 import type { EditedFile, SectionState, ShellLine } from '../../engine/protocol.ts';
 import { stepBars } from '../chart/steps.ts';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';

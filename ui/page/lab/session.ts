@@ -1,10 +1,10 @@
 /** The page's side of a lab, which is an interactive session: its terminals, steps, tasks and chart. */
 
-import { messageAt, type Text } from '../../../core/errors/message.ts';
-import { originalTerminal } from '../../../core/machine/control.ts';
+import { messageAt, type Text } from '../../../core/base/errors/message.ts';
 import type { ScenarioLocation } from '../../../core/report/web/embedded.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import { originalTerminal } from '../../../core/simulator/host/control.ts';
 import type {
   EditedFile,
   Lab,

@@ -1,6 +1,12 @@
 /** The language of the page, and the translation of UI texts and simulator messages. */
 
-import { CONCAT, english, type Fact, type Facts, messageAt } from '../../../core/errors/message.ts';
+import {
+  CONCAT,
+  english,
+  type Fact,
+  type Facts,
+  messageAt,
+} from '../../../core/base/errors/message.ts';
 import type { Language } from '../../engine/protocol.ts';
 import { Store } from '../store.ts';
 import { ERRORS } from './zh/errors.ts';

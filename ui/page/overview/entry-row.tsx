@@ -1,7 +1,7 @@
 /** One scenario of the overview: its result, its name, and why it failed. */
 
 import { humanDuration } from '../../../core/report/units.ts';
-import { isWatchWord } from '../../../core/scenario/watches.ts';
+import { isWatchWord } from '../../../core/scenario/monitors.ts';
 import { toFragment } from '../address.ts';
 import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t, translateField } from '../language/language.ts';

@@ -2,9 +2,9 @@
 
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { type HostNames, hostNames } from '../../../core/base/util/host-names.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import { formatRanges, type HostGroup } from '../../../core/report/host-groups.ts';
-import { type HostNames, hostNames } from '../../../core/util/host-names.ts';
-import { compact } from '../../../core/util/lists.ts';
 import { t } from '../language/language.ts';
 
 export const HostNamesContext = createContext(hostNames([]));

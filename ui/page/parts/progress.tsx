@@ -1,7 +1,7 @@
 /** The progress bar of the current run, with a stop button. */
 
 import type { ComponentChildren } from 'preact';
-import type { Text } from '../../../core/errors/message.ts';
+import type { Text } from '../../../core/base/errors/message.ts';
 import { formatTimestamp } from '../../../core/report/units.ts';
 import { t, translate } from '../language/language.ts';
 import type { Workspace } from '../workspace.ts';

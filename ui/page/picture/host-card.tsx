@@ -1,7 +1,7 @@
 /** The card of a host with its roles, or of several hosts that are in the same state. */
 
 import { useState } from 'preact/hooks';
-import { english } from '../../../core/errors/message.ts';
+import { english } from '../../../core/base/errors/message.ts';
 import type { ChartProps } from '../chart/chart.tsx';
 import { t, translate } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';

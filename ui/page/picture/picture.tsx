@@ -4,6 +4,7 @@
  */
 
 import { useRef } from 'preact/hooks';
+import { runsOf } from '../../../core/base/util/lists.ts';
 import {
   groupHosts,
   type HostGroup,
@@ -11,7 +12,6 @@ import {
 } from '../../../core/report/host-groups.ts';
 import { formatTimestamp } from '../../../core/report/units.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
-import { runsOf } from '../../../core/util/lists.ts';
 import { periodContains } from '../chart/periods.ts';
 import { outageLabel } from '../chart/picking.ts';
 import { t } from '../language/language.ts';

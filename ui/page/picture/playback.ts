@@ -3,7 +3,7 @@
  * and a time-out takes many seconds, so no constant speed can show both.
  */
 
-import { messageAt } from '../../../core/errors/message.ts';
+import { messageAt } from '../../../core/base/errors/message.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { TimeFolding } from '../chart/folding.ts';
 import { t, translateField, translateTerm } from '../language/language.ts';

@@ -1,6 +1,7 @@
 /** Computes what the cluster diagram shows at a given time: roles, locks, broken links and messages. */
 
-import { english, messageAt, type Text } from '../../../core/errors/message.ts';
+import { english, messageAt, type Text } from '../../../core/base/errors/message.ts';
+import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Located } from '../../../core/report/host-groups.ts';
 import type {
   Flight,
@@ -9,7 +10,6 @@ import type {
   RunChart,
   StateSpan,
 } from '../../../core/scenario/chart.ts';
-import { uniqueBy } from '../../../core/util/lists.ts';
 import { periodAt, periodContains } from '../chart/periods.ts';
 import { binarySearch } from '../chart/search.ts';
 

@@ -1,13 +1,13 @@
 /** The layout of a finished run. Holds the selected time and event for the chart and its panels. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { hostNames } from '../../../core/base/util/host-names.ts';
 import { setupEndOf } from '../../../core/report/chart-bars.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../core/report/host-groups.ts';
 import { runningTimeOuts } from '../../../core/report/later.ts';
 import { humanDuration } from '../../../core/report/units.ts';
 import type { EventQuery, Period } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
-import { hostNames } from '../../../core/util/host-names.ts';
 import { toFragment } from '../address.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
 import type { TimeMarker } from '../chart/scene.ts';

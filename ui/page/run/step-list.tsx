@@ -1,11 +1,11 @@
 /** Lists the steps of a run and marks the failed one. Clicking a step selects its end time. */
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { HostNames } from '../../../core/base/util/host-names.ts';
+import { runsOf } from '../../../core/base/util/lists.ts';
 import { humanDuration } from '../../../core/report/units.ts';
 import type { StepResult } from '../../../core/scenario/result.ts';
 import { translatableTitle } from '../../../core/scenario/step-parts.ts';
-import type { HostNames } from '../../../core/util/host-names.ts';
-import { runsOf } from '../../../core/util/lists.ts';
 import type { ShellLine } from '../../engine/protocol.ts';
 import { LineText } from '../lab/line-text.tsx';
 import { t, translate } from '../language/language.ts';

@@ -2,7 +2,7 @@
  * Creates sequential znodes safely when replies are lost. A unique id in the name identifies the
  * znode (Curator's `withProtection`). Otherwise a client could wait behind its own znode.
  */
-import { hexOf } from '../../../java/index.ts';
+import { hexOf } from '../../../stdlib/java/index.ts';
 import type { Client } from '../client.ts';
 import { is } from '../keeper-exception.ts';
 import { isOutcomeUnknown, retrying } from '../loss.ts';

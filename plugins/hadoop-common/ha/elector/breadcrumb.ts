@@ -3,8 +3,8 @@
  * before it writes its own name. An active that leaves cleanly deletes the breadcrumb.
  */
 
-import { illegalState, type JavaException } from '../../../../core/java/index.ts';
 import { type Acl, is } from '../../../../core/plugin/zookeeper.ts';
+import { illegalState, type JavaException } from '../../../../core/stdlib/java/index.ts';
 import { hex } from '../../bytes-text.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';

@@ -1,7 +1,7 @@
 /** ZooKeeper errors under their Java names, and which of them are retried. */
 
-import { JavaException } from '../../../../core/java/index.ts';
 import { Code, KeeperException } from '../../../../core/plugin/zookeeper.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 
 const NAMES: ReadonlyMap<number, string> = new Map(
   Object.entries(Code).map(([name, code]) => [code, name]),

@@ -1,7 +1,7 @@
 /** The znode below which an election takes place. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
 

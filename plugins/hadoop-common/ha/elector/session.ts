@@ -1,6 +1,5 @@
 /** An elector's ZooKeeper session. Its events and replies are handled one at a time, in order. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
 import {
   type Acl,
   Code,
@@ -9,6 +8,7 @@ import {
   type WatchedEvent,
   ZooKeeper,
 } from '../../../../core/plugin/zookeeper.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { zooKeeperLoggerOf } from '../../log/logger.ts';
 import type { HAContext } from '../ha-context.ts';
 import { isUncertain } from './keeper-errors.ts';

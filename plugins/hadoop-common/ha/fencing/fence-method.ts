@@ -1,6 +1,6 @@
 /** A fencing method: one line of `dfs.ha.fencing.methods`. */
 
-import { JavaException } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 

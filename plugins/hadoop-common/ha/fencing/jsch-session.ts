@@ -1,8 +1,8 @@
 /** `com.jcraft.jsch.Session`: the ssh client library of Hadoop, with its own error messages. */
 
-import { JavaException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { ERRNO_TEXT, SystemError } from '../../../../core/plugin/index.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import {
   decodeJson,
   type ExecRequest,

@@ -4,8 +4,8 @@
  * the old active.
  */
 
-import { JavaException } from '../../../../core/java/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import { resultOrException } from '../../async-helpers.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { Fencer } from '../ha-service-target.ts';

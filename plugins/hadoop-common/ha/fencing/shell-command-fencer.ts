@@ -4,8 +4,8 @@
  * the new active and `b` for the old active.
  */
 
-import { illegalArgument, ioError } from '../../../../core/java/index.ts';
 import { SystemError } from '../../../../core/plugin/index.ts';
+import { illegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import { LinePump } from '../../log/line-pump.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
 

@@ -3,7 +3,7 @@
  * `fuser`. If `fuser` finds no process, the target counts as fenced when `nc` cannot connect.
  */
 
-import { JavaException } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import { resultOrException } from '../../async-helpers.ts';
 import { userOf } from '../../ipc/rpc-client.ts';
 import type { NetAddress } from '../../ipc/types.ts';

@@ -6,10 +6,10 @@
  * breadcrumb is kept when the service leaves, unless the service is known to be standby.
  */
 
-import { ioError, JAVA, JavaException } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
+import { ioError, JAVA, JavaException } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, withLock } from '../../async-helpers.ts';
 import type { RpcCall } from '../../ipc/types.ts';
 import { haCallTimeout } from '../call-limits.ts';

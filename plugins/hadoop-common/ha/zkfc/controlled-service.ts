@@ -1,6 +1,6 @@
 /** The interface between a failover controller and the service that it controls. */
 
-import { JavaException } from '../../../../core/java/index.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import type { NetAddress, RpcCall } from '../../ipc/types.ts';
 import type { HAServiceTarget } from '../ha-service-target.ts';
 import type { Health } from '../health-monitor.ts';

@@ -4,7 +4,7 @@
  * to take over.
  */
 
-import { JAVA, JavaException } from '../../../../core/java/index.ts';
+import { JAVA, JavaException } from '../../../../core/stdlib/java/index.ts';
 import { haCallTimeout } from '../call-limits.ts';
 import type { HAContext } from '../ha-context.ts';
 import { sameAddress } from '../ha-service-target.ts';

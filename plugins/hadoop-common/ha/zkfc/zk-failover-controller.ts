@@ -3,10 +3,10 @@
  * `-formatZK`, it only creates the election's znode; otherwise it runs until the elector fails fatally.
  */
 
-import { hadoopIllegalArgument, type JavaException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
+import { hadoopIllegalArgument, type JavaException } from '../../../../core/stdlib/java/index.ts';
 import { zooKeeperPeers } from '../../../zookeeper/api.ts';
 import { exceptionOf } from '../../async-helpers.ts';
 import { releaseName } from '../../daemon/version.ts';

@@ -1,7 +1,7 @@
 /** Converts the `ha.zookeeper.*` keys of a failover controller to elector settings. */
 
-import { illegalArgument, JavaException } from '../../../../core/java/index.ts';
 import type { Acl } from '../../../../core/plugin/zookeeper.ts';
+import { illegalArgument, JavaException } from '../../../../core/stdlib/java/index.ts';
 import type { HadoopKey } from '../../conf/hadoop-key.ts';
 import { commonKeys } from '../../keys.ts';
 import type { ElectorSettings, ZkAuth } from '../elector/session.ts';

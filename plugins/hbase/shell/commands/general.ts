@@ -1,7 +1,7 @@
 /** `status`, `version`, `whoami`, and the help for filters and table objects. */
 
-import { doubleText } from '../../../../core/java/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
+import { doubleText } from '../../../../core/stdlib/java/index.ts';
 import { userOf } from '../../../hadoop-common/api.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
 import type { ClusterStatus, RegionLoad, ServerLoad } from '../../protocols/cluster-status.ts';

@@ -1,6 +1,6 @@
 /** `list_regions`: the regions of a table with their servers and loads. */
 
-import { doubleText } from '../../../../core/java/index.ts';
+import { doubleText } from '../../../../core/stdlib/java/index.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
 import { argumentError, tableName } from '../arguments.ts';
 import type { ShellCommand } from '../command.ts';

@@ -1,6 +1,6 @@
 /** Commands for snapshots. */
 
-import { isJava, JavaException } from '../../../../core/java/index.ts';
+import { isJava, JavaException } from '../../../../core/stdlib/java/index.ts';
 import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import type { SnapshotDescription } from '../../protocols/snapshots.ts';
 import { argumentError, integer, isTrue, tableName } from '../arguments.ts';

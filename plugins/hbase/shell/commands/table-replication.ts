@@ -1,6 +1,6 @@
 /** Commands that choose the tables which are replicated, by the attribute `REPLICATION_SCOPE`. */
 
-import { isJava } from '../../../../core/java/index.ts';
+import { isJava } from '../../../../core/stdlib/java/index.ts';
 import { connectionTo } from '../../client/connection.ts';
 import { HBASE_EXCEPTION } from '../../protocols/exceptions.ts';
 import { isForPeer, type ReplicationPeer } from '../../protocols/replication.ts';

@@ -1,7 +1,7 @@
 /** `BlockReaderRemote`: reads a range of one block from one DataNode. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import { isZeros } from '../../../../core/plugin/internal.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type {

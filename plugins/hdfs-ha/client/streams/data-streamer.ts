@@ -7,7 +7,7 @@
  * An error that cannot be attributed to a DataNode fails the stream.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { datanodeName, extendedName } from '../../protocols/block-names.ts';

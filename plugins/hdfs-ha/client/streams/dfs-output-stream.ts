@@ -3,8 +3,8 @@
  * pipeline have acknowledged them. Closing completes the file at the NameNode.
  */
 
-import { ioError, JAVA } from '../../../../core/java/index.ts';
 import { immutableCopy } from '../../../../core/plugin/internal.ts';
+import { ioError, JAVA } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { hdfsKeys } from '../../keys/index.ts';

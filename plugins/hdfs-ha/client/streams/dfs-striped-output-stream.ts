@@ -3,7 +3,7 @@
  * block group. It continues after failures as long as the lost cells can be reconstructed.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, joinBytes } from '../../../hadoop-common/api.ts';
 import { restoreUnits } from '../../erasure/codec.ts';
 import type { ErasureCodingPolicy } from '../../erasure/policies.ts';

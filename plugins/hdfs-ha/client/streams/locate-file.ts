@@ -1,6 +1,6 @@
 /** Finds the blocks and length of a file for reading. Asks DataNodes for the length of a block being written. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';

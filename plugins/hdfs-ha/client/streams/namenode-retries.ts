@@ -1,6 +1,6 @@
 /** Retries `addBlock` and `complete`, which a NameNode refuses until DataNodes have reported the last block. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { HDFS_EXCEPTION } from '../../namenode/namesystem/exceptions.ts';

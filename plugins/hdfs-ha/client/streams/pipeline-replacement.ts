@@ -6,7 +6,7 @@
  * replacements are tried. If all fail, so does the write, unless the client is set to accept fewer replicas.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { datanodeName, datanodeNames } from '../../protocols/block-names.ts';

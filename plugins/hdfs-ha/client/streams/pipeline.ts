@@ -6,7 +6,7 @@
  * pipeline continues with a new generation stamp.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, type JavaException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import {

@@ -1,6 +1,6 @@
 /** `DFSStripedInputStream`: reads a block group, and restores missing cells from the parity. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { isJava, JavaException } from '../../../hadoop-common/api.ts';
 import { type ErasureCodingPolicy, ecPolicyById } from '../../erasure/policies.ts';
 import { cellRange, restoreRange, type UnitRange } from '../../erasure/stripes.ts';

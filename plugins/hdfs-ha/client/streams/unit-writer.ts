@@ -1,6 +1,6 @@
 /** `StripedDataStreamer`: writes one internal block of a group to one DataNode. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import {
   type BlockOpResponse,

@@ -1,6 +1,6 @@
 /** `PendingMove.dispatch`: asks the target DataNode to copy a block, and waits for the copy to finish. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';

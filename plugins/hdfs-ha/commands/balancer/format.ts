@@ -1,7 +1,7 @@
 /** How the balancer writes numbers and times. */
 
-import { doubleText } from '../../../../core/java/index.ts';
 import { formatTime } from '../../../../core/plugin/index.ts';
+import { doubleText } from '../../../../core/stdlib/java/index.ts';
 import { binaryPrefix } from '../fs/format.ts';
 
 export const BALANCER_LOG = 'balancer.Balancer';

@@ -3,8 +3,8 @@
  * keeps `/system/balancer.id` or `/system/mover.id` open, which locks out a second instance.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   exceptionOf,

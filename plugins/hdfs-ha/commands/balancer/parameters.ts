@@ -1,7 +1,11 @@
 /** `BalancerParameters` and `Balancer.Cli.parse`: the options of `hdfs balancer`. */
 
-import { doubleText, illegalArgument, numberFormatException } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import {
+  doubleText,
+  illegalArgument,
+  numberFormatException,
+} from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type Logger, readHostList } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
 import { BALANCER_LOG } from './format.ts';

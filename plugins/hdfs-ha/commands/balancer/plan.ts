@@ -4,7 +4,7 @@
  * DataNode. Pairs within a rack come first, and among those, pairs in which both are beyond the threshold.
  */
 
-import { doubleText } from '../../../../core/java/index.ts';
+import { doubleText } from '../../../../core/stdlib/java/index.ts';
 import type { Configuration, Logger } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { xferAddress } from '../../protocols/block-names.ts';

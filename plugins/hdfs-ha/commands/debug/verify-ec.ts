@@ -1,6 +1,6 @@
 /** `hdfs debug verifyEC`: checks that the parity of an erasure-coded file matches its data. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf } from '../../../hadoop-common/api.ts';
 import type { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';

@@ -1,6 +1,6 @@
 /** The subcommands of `hdfs dfsadmin` that act on DataNodes. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   describeException,
   exceptionOf,

@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -fetchImage`: saves the newest image of the active NameNode in a local directory. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   exceptionOf,
   HA_SERVICE_PROTOCOL,

@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -setQuota`, `-clrQuota`, `-setSpaceQuota` and `-clrSpaceQuota`. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { isJava, JAVA, JavaException, readSize } from '../../../hadoop-common/api.ts';
 import { parseOptions } from '../fs/command-format.ts';
 import { PathData } from '../fs/path-data.ts';

@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -reconfig`: makes running daemons reload their configuration files. */
 
-import { javaDate } from '../../../../core/java/index.ts';
+import { javaDate } from '../../../../core/stdlib/java/index.ts';
 import {
   describeException,
   FAILED,

@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -report`: capacity, blocks and one paragraph per DataNode. */
 
-import { javaDate } from '../../../../core/java/index.ts';
+import { javaDate } from '../../../../core/stdlib/java/index.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type { DatanodeReportType, FsStats } from '../../protocols/client-protocol.ts';
 import { binaryPrefix, percent } from '../fs/format.ts';

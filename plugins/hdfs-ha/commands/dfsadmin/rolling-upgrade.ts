@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -rollingUpgrade`: prepares, queries and finalizes a rolling upgrade. */
 
-import { illegalArgument, javaDate } from '../../../../core/java/index.ts';
+import { illegalArgument, javaDate } from '../../../../core/stdlib/java/index.ts';
 import {
   ROLLING_UPGRADE_ACTIONS,
   type RollingUpgradeInfo,

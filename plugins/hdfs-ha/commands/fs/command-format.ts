@@ -1,6 +1,6 @@
 /** `CommandFormat`: parses leading options and checks the number of remaining arguments. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 
 export interface ParsedFsArguments {
   readonly options: ReadonlySet<string>;

@@ -1,6 +1,6 @@
 /** The modelled shell commands by name. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import type { FsCommand } from './command.ts';
 import { getfacl, setfacl } from './commands/acls.ts';
 import { getfattr, setfattr } from './commands/attributes.ts';

@@ -1,8 +1,8 @@
 /** `FileSystem.get`: the file system of a path, one instance per scheme and authority. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import { refuseViewFs } from '../../client/view-fs.ts';
 import type { FileSystem } from './file-system.ts';

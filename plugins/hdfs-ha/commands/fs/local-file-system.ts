@@ -1,7 +1,7 @@
 /** `LocalFileSystem`: the disk of the host, for `-put`, `-get` and `file:` paths. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import type { ContentSummary, FileStatus } from '../../protocols/client-protocol.ts';
 import type { CreateOptions, FileReader, FileSystem, FileWriter, FsUsage } from './file-system.ts';

@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.fs.Path`: parses a path into scheme, authority and normalized path. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import type { JavaException } from '../../../hadoop-common/api.ts';
 
 export interface Path {

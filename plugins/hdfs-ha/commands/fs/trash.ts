@@ -1,6 +1,6 @@
 /** With `fs.trash.interval`, `-rm` moves files to `.Trash/Current`, and `-expunge` empties it. */
 
-import { illegalArgument, ioError } from '../../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import { ioException } from '../../../hadoop-common/api.ts';
 import type { FsCommand, ShellContext } from './command.ts';
 import type { FileSystem } from './file-system.ts';

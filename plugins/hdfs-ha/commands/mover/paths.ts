@@ -1,7 +1,7 @@
 /** Parses `-p` and `-f` of `hdfs mover`: the files and directories to migrate, by nameservice. */
 
-import { illegalArgument, parseCommandLine } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { illegalArgument, parseCommandLine } from '../../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
 import { isAbsolute, parsePath } from '../fs/path.ts';

@@ -1,6 +1,6 @@
 /** `OfflineEditsViewer` (`hdfs oev`): shows the operations of an edit log file. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   decodeHeader,
   decodeRecords,

@@ -1,6 +1,6 @@
 /** `OfflineImageViewerPB` (`hdfs oiv`): shows the namespace of an image. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { decodeImage, type ImageContent } from '../../namenode/namesystem/image-content.ts';
 import { dateTime, permissionText } from '../fs/format.ts';
 import { imageXml, quotaOf, type ShownInode, shownInodes } from './image-elements.ts';

@@ -1,13 +1,13 @@
 /** What `hdfs oev` and `hdfs oiv` have in common: their options, their errors and their output. */
 
+import type { CommandDefinition, Disk, System } from '../../../../core/plugin/index.ts';
+import { msg } from '../../../../core/plugin/internal.ts';
 import {
   type CommandLine,
   type OptionTable,
   optionHelp,
   tryCommandLine,
-} from '../../../../core/java/index.ts';
-import type { CommandDefinition, Disk, System } from '../../../../core/plugin/index.ts';
-import { msg } from '../../../../core/plugin/internal.ts';
+} from '../../../../core/stdlib/java/index.ts';
 import { COMMAND_STARTUP, FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
 

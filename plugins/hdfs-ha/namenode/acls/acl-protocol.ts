@@ -1,6 +1,6 @@
 /** `FSDirAclOp`: the ACL methods of `ClientProtocol`. */
 
-import { isJava } from '../../../../core/java/index.ts';
+import { isJava } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { type AclEntry, fullAclEntries, toModeAndAcl } from '../../protocols/acl.ts';
 import type { INode } from '../blocks/block-info.ts';

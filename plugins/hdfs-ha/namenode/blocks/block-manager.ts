@@ -1,6 +1,6 @@
 /** `BlockManager`: all blocks and replicas. See `block-reports.ts`, `redundancy-monitor.ts`. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block, StorageReport } from '../../protocols/blocks.ts';
 import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';

@@ -1,6 +1,6 @@
 /** `BlockManager.getBlocksWithLocations`: blocks that the balancer can move away from a DataNode. */
 
-import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { hadoopIllegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { xferAddress } from '../../protocols/block-names.ts';
 import type { BlockWithLocations, NamenodeProtocol } from '../../protocols/namenode-protocol.ts';
 import { isComplete, plainBlock } from './block-info.ts';

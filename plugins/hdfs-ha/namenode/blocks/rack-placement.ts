@@ -3,8 +3,8 @@
  * second in another rack, and the third in the same rack as the second.
  */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
 import type { Random } from '../../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';

@@ -1,7 +1,7 @@
 /** `FileJournalManager`: the edit log in one of the NameNode's local directories. */
 
-import { illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { illegalState } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   type EditLogFile,

@@ -4,8 +4,8 @@
  * transaction. A NameNode that cannot sync exits.
  */
 
-import { illegalState, ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { illegalState, ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, type JavaException, type Logger } from '../../../hadoop-common/api.ts';
 import {
   type EditLogInputStream,

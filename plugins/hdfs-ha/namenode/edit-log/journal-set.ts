@@ -4,7 +4,7 @@
  * as long as `dfs.namenode.edits.dir.minimum` journals remain.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, type Logger, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   chainStreams,

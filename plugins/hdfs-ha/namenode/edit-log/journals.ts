@@ -1,7 +1,7 @@
 /** Builds a NameNode's journal sets: all journals for writing (shared first), and the shared one for a standby. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { ioException, type Logger, type RpcClient } from '../../../hadoop-common/api.ts';
 import { type NamespaceInfo, QuorumJournalManager } from '../../../journalnode/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';

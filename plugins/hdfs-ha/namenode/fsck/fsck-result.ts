@@ -1,6 +1,6 @@
 /** `NamenodeFsck.Result`: the counters and report of `fsck`, for either replicated or erasure-coded blocks. */
 
-import { floatText } from '../../../../core/java/index.ts';
+import { floatText } from '../../../../core/stdlib/java/index.ts';
 
 const STARS = `  ${'*'.repeat(32)}`;
 

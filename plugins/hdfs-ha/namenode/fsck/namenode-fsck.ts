@@ -1,7 +1,7 @@
 /** `NamenodeFsck`, served at `/fsck`: finds missing, corrupt and wrongly replicated blocks. */
 
-import { javaDate } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { javaDate } from '../../../../core/stdlib/java/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,

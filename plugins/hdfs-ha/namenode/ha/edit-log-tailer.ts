@@ -4,9 +4,9 @@
  * roll its edit log, at most once for each txid that it has reached.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   DaemonLoop,
   exceptionOf,

@@ -4,8 +4,8 @@
  * accepted upload. A failover cancels the checkpoint at its next step.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { Lock } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   DaemonLoop,
   exceptionOf,

@@ -1,7 +1,7 @@
 /** `FSImage.loadEdits` and `FSEditLogLoader`: apply transactions to a namesystem in order. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type Logger } from '../../../hadoop-common/api.ts';
 import {
   digestOf,

@@ -1,7 +1,7 @@
 /** `FSImage`: loads and saves the namespace, and accepts images from checkpointers. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   JAVA,

@@ -3,8 +3,8 @@
  * this NameNode is active or an observer and its own image is old enough.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   type HAServiceState,

@@ -1,7 +1,7 @@
 /** `TransferFsImage`: transfers images between NameNodes over HTTP. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   httpGet,

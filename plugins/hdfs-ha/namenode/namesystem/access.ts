@@ -1,6 +1,6 @@
 /** Checks shared by several operations: leases, paths and inode ids. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { blockName, extendedName } from '../../protocols/block-names.ts';
 import type { Block, ExtendedBlock } from '../../protocols/blocks.ts';

@@ -1,7 +1,7 @@
 /** Administration methods of `ClientProtocol`, used by `dfsadmin`. */
 
-import { ioError, JavaException } from '../../../../core/java/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
+import { ioError, JavaException } from '../../../../core/stdlib/java/index.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';
 

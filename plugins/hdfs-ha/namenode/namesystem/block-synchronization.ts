@@ -1,6 +1,6 @@
 /** `FSNamesystem.commitBlockSynchronization`: the result of a block recovery by DataNodes. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { DatanodeProtocol } from '../../protocols/datanode-protocol.ts';
 import { isComplete } from '../blocks/block-info.ts';

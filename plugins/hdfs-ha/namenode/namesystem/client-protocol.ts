@@ -1,6 +1,6 @@
 /** The methods of `NameNodeRpcServer` for clients and administrators. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { RpcImplementation } from '../../../hadoop-common/api.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { serveAcls } from '../acls/acl-protocol.ts';

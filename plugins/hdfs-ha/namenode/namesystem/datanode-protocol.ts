@@ -1,6 +1,6 @@
 /** The methods of `NameNodeRpcServer` for DataNodes, the same on active and standby. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   DEFAULT_RACK,
   JavaException,

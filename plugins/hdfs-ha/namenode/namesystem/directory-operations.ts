@@ -1,7 +1,7 @@
 /** `FSDirMkdirOp`, `FSDirDeleteOp`, `FSDirRenameOp`, `FSDirAttrOp`. Callers hold the lock. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import { encodeUtf8 } from '../../../../core/plugin/internal.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { defaultEntries } from '../../protocols/acl.ts';
 import { type CreateModes, unmaskedMode } from '../../protocols/create-modes.ts';

@@ -1,6 +1,6 @@
 /** `FSDirErasureCodingOp`: the erasure coding methods of `ClientProtocol`. */
 
-import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
   DEFAULT_EC_POLICY,

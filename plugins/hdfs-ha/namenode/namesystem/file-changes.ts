@@ -1,6 +1,6 @@
 /** File changes shared by operations on the active NameNode and replayed edits on a standby. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
 import type { INode, INodeFile } from '../blocks/block-info.ts';

@@ -1,7 +1,7 @@
 /** Opens files for writing: `FSDirWriteFileOp.startFile`, `FSDirAppendOp`, `FSDirTruncateOp`. */
 
-import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import { JAVA, JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { ClientProtocol, FileStatus } from '../../protocols/client-protocol.ts';

@@ -1,6 +1,6 @@
 /** The calls of a client that writes a file: `addBlock`, `complete`, `fsync`, and pipeline updates. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';

@@ -1,6 +1,6 @@
 /** A compact stand-in for `FSImageFormat`. Equal namespaces encode to equal bytes. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { DataInput, type DataOutput } from '../ops/data-stream.ts';
 import { blockField, permissionStatus, tokenFields, xattrList } from '../ops/edit-op.ts';

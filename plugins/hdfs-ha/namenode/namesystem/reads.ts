@@ -1,7 +1,7 @@
 /** Read operations of clients: `FSDirStatAndListingOp`, statistics and reports. */
 
-import { ioError, isJava, JAVA } from '../../../../core/java/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { ioError, isJava, JAVA } from '../../../../core/stdlib/java/index.ts';
 import {
   JavaException,
   OBSERVER_RETRY_ON_ACTIVE,

@@ -1,6 +1,6 @@
 /** Applies an edit to the namespace, at startup and on a standby. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { ClientProtocol, FileStatus } from '../../protocols/client-protocol.ts';
 import { setAcl } from '../acls/acl-protocol.ts';

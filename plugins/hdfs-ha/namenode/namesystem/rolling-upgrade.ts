@@ -1,6 +1,6 @@
 /** `dfsadmin -rollingUpgrade`: its start and its end are edits, and between them the NameNodes keep an image for a rollback. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { RollingUpgradeInfo } from '../../protocols/client-protocol.ts';
 import type { ClientMethods, Namesystem } from './namesystem.ts';
 import { checkSuperuser } from './permission-checker.ts';

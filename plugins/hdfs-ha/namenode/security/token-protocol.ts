@@ -1,6 +1,6 @@
 /** The methods of `ClientProtocol` for delegation tokens. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   formatTokenIdentifier,
   JAVA,

@@ -1,6 +1,6 @@
 /** Creates the parts of a NameNode process. Nothing is loaded or served yet. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { type DaemonProcess, RackMapping } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';

@@ -1,6 +1,6 @@
 /** The active NameNode makes checkpoints of every user's trash, and deletes the old ones. It does so as its own client. */
 
-import { ioError } from '../../../../core/java/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { commonKeys, type DaemonLoop, ioException } from '../../../hadoop-common/api.ts';
 import { DFSClient } from '../../client/dfs-client.ts';
 import { DistributedFileSystem } from '../../client/distributed-file-system.ts';

@@ -1,6 +1,6 @@
 /** Snapshot mutations, shared by the active NameNode and by edit replay on a standby. */
 
-import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { hadoopIllegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INode } from '../blocks/block-info.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';

@@ -1,7 +1,7 @@
 /** `FSDirSnapshotOp`: the snapshot methods of `ClientProtocol`. */
 
-import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
 import { formatTime } from '../../../../core/plugin/index.ts';
+import { hadoopIllegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';

@@ -4,8 +4,8 @@
  * its image. Each kind of failure has its own exit code.
  */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   addressOf,
   type DaemonProcess,

@@ -1,6 +1,6 @@
 /** Validates the configuration values of a NameNode before it starts or formats, with Hadoop's messages. */
 
-import { illegalArgument, ioError } from '../../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   checkNumbers,
   HANDLER_COUNT,

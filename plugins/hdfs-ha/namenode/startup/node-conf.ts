@@ -1,7 +1,7 @@
 /** `NameNode.initializeGenericKeys`, `FSNamesystem.getNamespaceDirs`: settings of this NameNode and its peers. */
 
-import { illegalArgument, illegalState } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { illegalArgument, illegalState } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
   commonKeys,

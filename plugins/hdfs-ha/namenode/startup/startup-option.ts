@@ -1,6 +1,6 @@
 /** `NameNode.parseArguments`: the startup options of a NameNode. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import type { Logger } from '../../../hadoop-common/api.ts';
 
 export interface FormatPrompt {

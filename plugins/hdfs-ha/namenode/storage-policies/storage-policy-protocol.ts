@@ -1,6 +1,6 @@
 /** `FSDirAttrOp.setStoragePolicy` and related methods of `ClientProtocol`. */
 
-import { hadoopIllegalArgument } from '../../../../core/java/index.ts';
+import { hadoopIllegalArgument } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import {
   describeStoragePolicy,

@@ -3,9 +3,9 @@
  * and `in_use.lock` while in use.
  */
 
-import { illegalState, ioError } from '../../../../core/java/index.ts';
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { illegalState, ioError } from '../../../../core/stdlib/java/index.ts';
 import { type Logger, tryMakeFolder, withJavaIo } from '../../../hadoop-common/api.ts';
 import {
   describeDirectory,

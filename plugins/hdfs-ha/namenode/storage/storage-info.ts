@@ -1,7 +1,7 @@
 /** The identity of a storage: ids that must be the same in all its directories. */
 
-import { ioError } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, randomUuid } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION, type NamespaceInfo, type Properties } from '../../../journalnode/api.ts';
 

@@ -1,6 +1,6 @@
 /** The lists of DataNodes and the `NodeUsage` of `NameNodeInfo`, each a string of JSON. */
 
-import { json } from '../../../../core/java/index.ts';
+import { json } from '../../../../core/stdlib/java/index.ts';
 import { ADMIN_STATES } from '../../protocols/blocks.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import type { NameNodeParts } from '../server/parts.ts';

@@ -1,6 +1,6 @@
 /** `dfshealth.html`: the state of a NameNode and of its DataNodes, with the same labels as Hadoop's page. */
 
-import { javaDate } from '../../../../core/java/index.ts';
+import { javaDate } from '../../../../core/stdlib/java/index.ts';
 import { htmlTable, tableRows } from '../../../hadoop-common/api.ts';
 import { binaryPrefix } from '../../commands/fs/format.ts';
 import { statistics } from '../namesystem/reads.ts';

@@ -1,6 +1,6 @@
 /** The bean `NameNodeInfo`: the figures of the NameNode's web page. Some values are strings of JSON. */
 
-import { json } from '../../../../core/java/index.ts';
+import { json } from '../../../../core/stdlib/java/index.ts';
 import { COMPILED_AT, COMPILED_BY, REVISION, VERSION } from '../../../hadoop-common/api.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
 import type { Journal } from '../edit-log/journal-set.ts';

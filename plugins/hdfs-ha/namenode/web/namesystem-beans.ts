@@ -3,7 +3,7 @@
  * the same as in `dfsadmin -report`.
  */
 
-import { javaFloat, json } from '../../../../core/java/index.ts';
+import { javaFloat, json } from '../../../../core/stdlib/java/index.ts';
 import { ecPolicyNames } from '../../erasure/policies.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
 import { groupStats } from '../blocks/striped-blocks.ts';

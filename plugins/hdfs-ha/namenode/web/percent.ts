@@ -1,6 +1,6 @@
 /** `DFSUtilClient.getPercentUsed` and `getPercentRemaining`: single-precision percentages. */
 
-import { javaFloat } from '../../../../core/java/index.ts';
+import { javaFloat } from '../../../../core/stdlib/java/index.ts';
 
 /** @param otherwise the value to return if `capacity` is not positive */
 export function percentOf(part: number, capacity: number, otherwise: number): unknown {

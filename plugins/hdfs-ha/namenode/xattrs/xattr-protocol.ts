@@ -1,6 +1,6 @@
 /** `FSDirXAttrOp`: the methods of `ClientProtocol` for extended attributes. */
 
-import { hadoopIllegalArgument, ioError } from '../../../../core/java/index.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../core/stdlib/java/index.ts';
 import type { RpcCall } from '../../../hadoop-common/api.ts';
 import type { XAttr, XAttrSetFlag } from '../../protocols/xattr.ts';
 import type { INode } from '../blocks/block-info.ts';

@@ -1,7 +1,7 @@
 /** The actions of `mapred job` on a single job, through its ApplicationMaster or the JobHistoryServer. */
 
-import { floatText } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { floatText } from '../../../../core/stdlib/java/index.ts';
 import { FAILED, JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { YarnClient } from '../../../yarn-ha/api.ts';
 import type { JobClient } from '../../client/job-client.ts';

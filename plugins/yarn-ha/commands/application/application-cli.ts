@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.yarn.client.cli.ApplicationCLI`: `yarn application`, `applicationattempt`, `container`. */
 
-import type { OptionTable } from '../../../../core/java/index.ts';
+import type { OptionTable } from '../../../../core/stdlib/java/index.ts';
 import { FAILED } from '../../../hadoop-common/api.ts';
 import {
   APPLICATION_OPTIONS,

@@ -1,7 +1,7 @@
 /** The actions of `yarn application`. */
 
-import type { CommandLine } from '../../../../core/java/index.ts';
-import { parseJavaInt } from '../../../../core/java/index.ts';
+import type { CommandLine } from '../../../../core/stdlib/java/index.ts';
+import { parseJavaInt } from '../../../../core/stdlib/java/index.ts';
 import { FAILED, JavaException } from '../../../hadoop-common/api.ts';
 import { findApplication, killApplication } from '../../client/applications.ts';
 import { clientProxy } from '../../client/proxies.ts';

@@ -1,5 +1,7 @@
 /** Shared by all tools of YARN: configuration, parsing of options, usage texts and tables. */
 
+import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
+import { refuse } from '../../../../core/plugin/internal.ts';
 import {
   type CommandLine,
   isJava,
@@ -7,9 +9,7 @@ import {
   type OptionTable,
   optionHelp,
   parseCommandLine,
-} from '../../../../core/java/index.ts';
-import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import { refuse } from '../../../../core/plugin/internal.ts';
+} from '../../../../core/stdlib/java/index.ts';
 import {
   COMMAND_STARTUP,
   configureTool,

@@ -1,7 +1,7 @@
 /** `yarn rmadmin -refreshNodes -g`: decommissions nodes gracefully, and optionally waits for them. */
 
-import { javaInt, parseCommandLine } from '../../../../core/java/index.ts';
 import type { System } from '../../../../core/plugin/index.ts';
+import { javaInt, parseCommandLine } from '../../../../core/stdlib/java/index.ts';
 import type { Remote } from '../../../hadoop-common/api.ts';
 import type { ResourceManagerAdministrationProtocol } from '../../protocols/resource-manager-administration-protocol.ts';
 

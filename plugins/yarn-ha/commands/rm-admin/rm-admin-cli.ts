@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.yarn.client.cli.RMAdminCLI`: `yarn rmadmin`. */
 
-import { illegalArgument } from '../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../core/stdlib/java/index.ts';
 import {
   FAILED,
   HAAdmin,

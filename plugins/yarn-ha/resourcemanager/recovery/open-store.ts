@@ -1,7 +1,7 @@
 /** `RMStateStoreFactory`: the state store that the configuration asks for. */
 
-import { JAVA } from '../../../../core/java/index.ts';
 import { recordRefusal } from '../../../../core/plugin/internal.ts';
+import { JAVA } from '../../../../core/stdlib/java/index.ts';
 import { type HadoopProcess, JavaException } from '../../../hadoop-common/api.ts';
 import { yarnKeys } from '../../keys/index.ts';
 import { FileSystemBackend } from './file-system-backend.ts';

@@ -1,6 +1,10 @@
 /** The queues of `capacity-scheduler.xml`. They take jobs; their capacities are not enforced. */
 
-import { floatText, illegalArgument, numberFormatException } from '../../../../core/java/index.ts';
+import {
+  floatText,
+  illegalArgument,
+  numberFormatException,
+} from '../../../../core/stdlib/java/index.ts';
 import { type Configuration, JAVA, JavaException, readList } from '../../../hadoop-common/api.ts';
 
 export interface Queue {

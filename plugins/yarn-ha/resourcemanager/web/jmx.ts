@@ -1,6 +1,6 @@
 /** The JMX beans of a ResourceManager. A standby exposes them too, with all metrics at 0. */
 
-import { json } from '../../../../core/java/index.ts';
+import { json } from '../../../../core/stdlib/java/index.ts';
 import {
   type Bean,
   type DaemonProcess,

@@ -1,6 +1,6 @@
 /** The pages of `/ws/v1/cluster` that an active ResourceManager has (`RMWebServices`). */
 
-import { illegalArgument, javaFloat } from '../../../../core/java/index.ts';
+import { illegalArgument, javaFloat } from '../../../../core/stdlib/java/index.ts';
 import type { NodeState } from '../../records/node.ts';
 import { sumResources } from '../../records/resource.ts';
 import { notFound } from '../../web/responses.ts';

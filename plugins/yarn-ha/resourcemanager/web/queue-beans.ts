@@ -1,6 +1,6 @@
 /** One `QueueMetrics` JMX bean per queue. A queue's metrics include its descendants. */
 
-import { javaFloat } from '../../../../core/java/index.ts';
+import { javaFloat } from '../../../../core/stdlib/java/index.ts';
 import { type Bean, metricsBean } from '../../../hadoop-common/api.ts';
 import { NO_RESOURCES } from '../../records/resource.ts';
 import { queueUsage } from '../scheduler/queue-use.ts';

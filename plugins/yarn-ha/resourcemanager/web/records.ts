@@ -1,6 +1,6 @@
 /** Applications, attempts, nodes and resources as the web pages show them (`AppInfo`, `NodeInfo`). */
 
-import { JAVA_LONG_MAX, javaFloat, repeatedMember } from '../../../../core/java/index.ts';
+import { JAVA_LONG_MAX, javaFloat, repeatedMember } from '../../../../core/stdlib/java/index.ts';
 import { DEFAULT_RACK, VERSION } from '../../../hadoop-common/api.ts';
 import type { ApplicationReport, AttemptReport } from '../../records/application.ts';
 import { parseApplicationId, parseAttemptId } from '../../records/ids.ts';

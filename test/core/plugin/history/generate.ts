@@ -1,8 +1,8 @@
 /** Generates histories by running clients against a plain object, and checks small ones by brute force. */
 
-import { RandomStream } from '../../../../core/kernel/random.ts';
 import type { ModelName } from '../../../../core/plugin/history/models.ts';
 import type { HistoryOperation, Model } from '../../../../core/plugin/history.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 
 export interface Shape {
   readonly operations: number;

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { project } from '../../../plugins/node/support.ts';
 
 /** Each host keeps its values in memory, and tells no other. */

@@ -3,9 +3,9 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { importCluster } from '../../../../core/import/index.ts';
+import { importCluster } from '../../../../features/import/index.ts';
+import { folderWith, imported, site, type Texts } from '../../../features/import/support.ts';
 import { NO_LINKS } from '../../../support/system.ts';
-import { folderWith, imported, site, type Texts } from '../../import/support.ts';
 
 const CORE = site({ 'fs.defaultFS': 'hdfs://ash:9000' });
 const withData = (folder: string) => ({

@@ -1,8 +1,8 @@
 /** Keys and defaults are those of the cluster's release. */
 
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { CORE_SITE, hadoopSite } from '../../../../plugins/hadoop-common/conf/hadoop-site.ts';
 import { keysInRelease } from '../../../../plugins/hadoop-common/conf/release-keys.ts';
 import { HADOOP } from '../../../../plugins/hadoop-common/releases.ts';

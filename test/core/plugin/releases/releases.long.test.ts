@@ -1,19 +1,19 @@
 /** `software:` and `--software`: what programs see of a release, and what is refused. */
 
 import { describe, expect, test } from 'vitest';
-import { PluginCatalog } from '../../../../core/import/systems.ts';
-import { play } from '../../../../core/play/index.ts';
 import {
   releaseAssumptions,
   releaseDifferencesFor,
   simulatedVersion,
 } from '../../../../core/plugin/declarations/releases.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { listFailureModes } from '../../../../core/trials/failure-modes.ts';
+import { PluginCatalog } from '../../../../features/import/systems.ts';
+import { play } from '../../../../features/test-api/index.ts';
+import { listFailureModes } from '../../../../features/trials/failure-modes.ts';
 import { HADOOP } from '../../../../plugins/hadoop-common/releases.ts';
 import { openEngine } from '../../../../ui/engine/engine.ts';
+import { project } from '../../../features/assess/project.ts';
 import { embeddedIn } from '../../../support/web-page.ts';
-import { project } from '../../assess/project.ts';
 
 const CALL_LIMIT = 'ipc.client.rpc-timeout.ms';
 const SESSION = 'ha.zookeeper.session-timeout.ms';

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { quorate } from '../../../support/cli.ts';
-import { folderOf, run, validate } from './folder.ts';
+import { folderOf, run, validate } from './directory.ts';
 
 const site = (keys: Readonly<Record<string, string>>): string => {
   const properties = Object.entries(keys).map(

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { validate } from './folder.ts';
+import { validate } from './directory.ts';
 
 const example = (name: string): string => readFileSync(`clusters/custom-role/${name}`, 'utf8');
 const FILES = {

@@ -1,7 +1,7 @@
 /** Environment files of real clusters are shell scripts, and name the folders of those clusters. */
 
 import { describe, expect, it } from 'vitest';
-import { run } from './folder.ts';
+import { run } from './directory.ts';
 
 const HADOOP_ENV = `
 # As Hadoop 2 shipped it, with what people add.

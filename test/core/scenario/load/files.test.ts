@@ -1,7 +1,7 @@
 /** Configuration files as people save them: encodings, entities, includes, blanks and line ends. */
 
 import { describe, expect, it } from 'vitest';
-import { type Files, run, validate } from './folder.ts';
+import { type Files, run, validate } from './directory.ts';
 
 const latin = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 const utf16 = (text: string): Uint8Array => {

@@ -1,7 +1,7 @@
 /** The lines of logs that people search for, in the logs and in the report of a failure. */
 
 import { describe, expect, it } from 'vitest';
-import { run } from './folder.ts';
+import { run } from './directory.ts';
 
 const ALONE = `
 name: nobody else is there

@@ -1,7 +1,7 @@
 /** Names of hosts as on Linux: `/etc/hosts` of each host decides, right or wrong. */
 
 import { describe, expect, it } from 'vitest';
-import { run, validate } from './folder.ts';
+import { run, validate } from './directory.ts';
 
 const NAMES = `
 name: names of hosts

@@ -1,7 +1,7 @@
 /** Service users beside root: daemons, files and commands belong to them. */
 
 import { describe, expect, it } from 'vitest';
-import { run } from './folder.ts';
+import { run } from './directory.ts';
 
 const SERVICE_USERS = `
 name: service users

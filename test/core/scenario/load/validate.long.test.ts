@@ -1,7 +1,7 @@
 /** `validate` says what the software would say in its first seconds, and nothing that is false. */
 
 import { describe, expect, it } from 'vitest';
-import { type Files, validate } from './folder.ts';
+import { type Files, validate } from './directory.ts';
 
 const zookeeper = (cfg: string, hosts = '[m1, m2, m3]'): Files => ({
   'cluster.yaml': `plugins: [zookeeper]\nhosts: ${hosts}\nconf: { zoo.cfg: ./zoo.cfg }\n`,

@@ -7,7 +7,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { loadProject } from '../../../../core/import/load-project.ts';
 import { BUILT_IN_PLUGINS } from '../../../../core/plugin/loading/registry.ts';
 import {
   CLUSTER_KEYWORDS,
@@ -29,6 +28,7 @@ import {
   type Verb,
   verbModifiers,
 } from '../../../../core/scenario/verbs/index.ts';
+import { loadProject } from '../../../../features/import/load-project.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 import { kindOf, said, validators, yamlOf } from './validator.ts';
 

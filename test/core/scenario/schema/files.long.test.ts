@@ -7,12 +7,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
+import { toPosixPath } from '../../../../core/base/util/paths.ts';
 import { makeRegistry } from '../../../../core/plugin/loading/registry.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { buildSchema, SCHEMA_KINDS } from '../../../../core/scenario/schema/index.ts';
-import { toPosixPath } from '../../../../core/util/paths.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
-import { linux, scheduler, zookeeper } from '../check/plugins.ts';
+import { linux, scheduler, zookeeper } from '../validate/plugins.ts';
 import {
   kindOf,
   packagedValidator,
@@ -110,7 +110,7 @@ describe('valid files are accepted', () => {
     const validate = packagedValidator(`${kindOf(value)}.json`);
     expect(validate(value), said(validate.errors).join('\n')).toBe(true);
   });
-  test.each(globSync('test/core/scenario/check/good/*.yaml').sort())('%s', (file) => {
+  test.each(globSync('test/core/scenario/validate/good/*.yaml').sort())('%s', (file) => {
     const value = readValue(file);
     const validate = small[kindOf(value)];
     expect(validate(value), said(validate.errors).join('\n')).toBe(true);

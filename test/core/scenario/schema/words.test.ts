@@ -3,11 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Type } from '../../../../core/plugin/values/types.ts';
 import {
-  DISK_OPTIONS,
-  LIMITS_OPTIONS,
-  NETWORK_OPTIONS,
-} from '../../../../core/scenario/check/sections.ts';
-import {
   CLUSTER_KEYWORDS,
   HOST_KEYWORDS,
 } from '../../../../core/scenario/grammar/cluster-words.ts';
@@ -20,6 +15,11 @@ import {
 } from '../../../../core/scenario/grammar/value-words.ts';
 import type { Keyword, Keywords } from '../../../../core/scenario/grammar/word.ts';
 import { shapesWithoutDefinition } from '../../../../core/scenario/schema/index.ts';
+import {
+  DISK_OPTIONS,
+  LIMITS_OPTIONS,
+  NETWORK_OPTIONS,
+} from '../../../../core/scenario/validate/sections.ts';
 import { VERB_NAMES, VERBS, verbModifiers } from '../../../../core/scenario/verbs/index.ts';
 import { TRIGGER_KEYWORDS } from '../../../../core/scenario/verbs/trigger.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';

@@ -1,9 +1,9 @@
 /** A run names the options that the ZooKeeper client ignores, and `strict` fails for those that were meant to act. */
 
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import { definePlugin, type System } from '../../../../core/plugin/index.ts';
 import { type Client, connect, ZooKeeper } from '../../../../core/plugin/zookeeper.ts';
+import { play } from '../../../../features/test-api/index.ts';
 
 /** What a plugin without type checks can write. */
 const any = (value: unknown) => value as never;

@@ -3,7 +3,7 @@
  * meet all the time. The same seed makes the same cases.
  */
 
-import { RandomStream } from '../../../../core/kernel/random.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 
 const CLIENTS = ['a', 'b', 'c', 'd'];
 const PATHS = ['~', '~/p', '~/q', '~/p/x', '~/p/y', '~/q/x', '~/p/x/z'];

@@ -1,7 +1,7 @@
 /** The engine as a server for cases: a simulated host, on which the player is a program. */
 
-import type { Child, Program, System } from '../../../../core/machine/system.ts';
 import { releaseDifferencesFor } from '../../../../core/plugin/declarations/releases.ts';
+import type { Child, Program, System } from '../../../../core/simulator/host/system.ts';
 import { quorumPeerMain } from '../../../../plugins/zookeeper/quorum-peer-main.ts';
 import { releases } from '../../../../plugins/zookeeper/releases.ts';
 import { simulate } from '../../../support/simulate.ts';

@@ -4,7 +4,7 @@
  * does nothing but elect.
  */
 import { describe, expect, it } from 'vitest';
-import type { Program, System } from '../../../../core/machine/system.ts';
+import type { Program, System } from '../../../../core/simulator/host/system.ts';
 import { Election } from '../../../../core/zookeeper/election/election.ts';
 import type { PeerState, Vote } from '../../../../core/zookeeper/election/vote.ts';
 import { Membership } from '../../../../core/zookeeper/quorum/membership.ts';

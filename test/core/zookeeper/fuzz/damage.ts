@@ -3,7 +3,7 @@
  * files that are gone, empty, or another's. Some of it lies under a right checksum.
  */
 
-import type { RandomStream } from '../../../../core/kernel/random.ts';
+import type { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { adler32 } from '../../../../core/zookeeper/tree/checksum.ts';
 import type { DiskImage } from './disks.ts';
 import { joined, mutate } from './mutations.ts';

@@ -4,7 +4,7 @@
  * in `/count`, so that a part of a history can be told from something else.
  */
 
-import type { Disk, System } from '../../../../core/machine/system.ts';
+import type { Disk, System } from '../../../../core/simulator/host/system.ts';
 import { type Client, connect } from '../../../../core/zookeeper/client/index.ts';
 import { type Ensemble, ensemble } from '../ensemble.ts';
 

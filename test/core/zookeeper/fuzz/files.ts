@@ -3,9 +3,9 @@
  * exit code and the words of the real one; and what has started once starts again.
  */
 
-import { RandomStream } from '../../../../core/kernel/random.ts';
-import { EVENT_KIND } from '../../../../core/machine/kinds.ts';
-import type { Program, System } from '../../../../core/machine/system.ts';
+import { EVENT_KIND } from '../../../../core/simulator/host/kinds.ts';
+import type { Program, System } from '../../../../core/simulator/host/system.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { quorumPeerMain } from '../../../../plugins/zookeeper/quorum-peer-main.ts';
 import { simulate } from '../../../support/simulate.ts';
 import { ensemble } from '../ensemble.ts';

@@ -3,7 +3,7 @@
  * of other packets put in, packets twice or in another order. All drawn from one stream.
  */
 
-import type { RandomStream } from '../../../../core/kernel/random.ts';
+import type { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 
 /** Lengths that code trips over. */
 const LENGTHS = [-1, 0, 1, 0x7fffffff, -0x80000000, 0xfffff, 0x100000, 0xffffff, 65_536] as const;

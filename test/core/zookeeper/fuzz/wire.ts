@@ -4,8 +4,8 @@
  * afterwards nothing may be left of all this.
  */
 
-import { RandomStream } from '../../../../core/kernel/random.ts';
-import type { Connection, System } from '../../../../core/machine/system.ts';
+import type { Connection, System } from '../../../../core/simulator/host/system.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { type Ensemble, ensemble } from '../ensemble.ts';
 import { DOORS, type Door } from './corpus.ts';
 import { joined, mutate, shuffleSome, withLength } from './mutations.ts';

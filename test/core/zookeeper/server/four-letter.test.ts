@@ -4,7 +4,7 @@
  * word to a real server: `printf dump | nc 127.0.0.1 2181`.
  */
 import { describe, expect, it } from 'vitest';
-import type { System } from '../../../../core/machine/system.ts';
+import type { System } from '../../../../core/simulator/host/system.ts';
 import { type Ensemble, ensemble } from '../ensemble.ts';
 
 const ALL = '4lw.commands.whitelist=*';

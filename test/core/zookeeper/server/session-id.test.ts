@@ -1,6 +1,6 @@
 /** Session ids and passwords, against those that a real server gave. */
 import { describe, expect, it } from 'vitest';
-import { hexId } from '../../../../core/java/index.ts';
+import { hexId } from '../../../../core/stdlib/java/index.ts';
 import {
   firstSessionId,
   isSessionPassword,

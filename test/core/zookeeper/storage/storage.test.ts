@@ -1,6 +1,6 @@
 /** Log, snapshots and epochs on a simulated disk: what a start finds after crashes and damage. */
 import { describe, expect, it } from 'vitest';
-import type { Program, System } from '../../../../core/machine/system.ts';
+import type { Program, System } from '../../../../core/simulator/host/system.ts';
 import { JuteWriter } from '../../../../core/zookeeper/protocol/jute.ts';
 import { Op } from '../../../../core/zookeeper/protocol/opcodes.ts';
 import { OPEN_ACL } from '../../../../core/zookeeper/protocol/records.ts';

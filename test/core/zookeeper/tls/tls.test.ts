@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import {
   type Certificate,
   type CertificateDraft,
@@ -26,6 +25,7 @@ import {
   simulatedKeys,
 } from '../../../../core/zookeeper/tls/simulated-keys.ts';
 import { refusalOf, verifyHostName } from '../../../../core/zookeeper/tls/trust.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { formatCertificate } from '../../../../plugins/zookeeper/commands/openssl-text.ts';
 
 const [YEAR_2020, YEAR_2025, YEAR_2030] = [2020, 2025, 2030].map((year) => Date.UTC(year, 0)) as [

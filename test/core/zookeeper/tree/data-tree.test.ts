@@ -1,6 +1,6 @@
 /** The tree on its own: order of names, counters, watches, paths and access lists. */
 import { describe, expect, it } from 'vitest';
-import { JavaStringSet } from '../../../../core/java/index.ts';
+import { JavaStringSet } from '../../../../core/stdlib/java/index.ts';
 import { EventType, Op } from '../../../../core/zookeeper/protocol/opcodes.ts';
 import { OPEN_ACL } from '../../../../core/zookeeper/protocol/records.ts';
 import type { Txn } from '../../../../core/zookeeper/protocol/txn.ts';

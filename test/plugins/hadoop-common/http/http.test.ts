@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { JavaException } from '../../../../core/java/index.ts';
-import type { System } from '../../../../core/machine/system.ts';
+import type { System } from '../../../../core/simulator/host/system.ts';
+import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import { httpGet, httpPut } from '../../../../plugins/hadoop-common/http/http-client.ts';
 import { HttpServer } from '../../../../plugins/hadoop-common/http/http-server.ts';
 import {

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../../core/kernel/random.ts';
-import { play } from '../../../../core/play/index.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { DatanodeDescriptor } from '../../../../plugins/hdfs-ha/namenode/blocks/block-info.ts';
 import {
   chooseReplicaToDelete,

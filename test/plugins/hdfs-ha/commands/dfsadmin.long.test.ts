@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';
 
 test.each([

@@ -4,18 +4,18 @@
  */
 
 import { resolve } from 'node:path';
-import { prepareScenarioUnderTest } from '../../../../core/explore/open-subject.ts';
-import { stormToScenario } from '../../../../core/explore/storm/scenario.ts';
-import { StormGenerator } from '../../../../core/explore/storm/storm-generator.ts';
-import type { ScenarioUnderTest } from '../../../../core/explore/subject.ts';
-import { buildStormCluster } from '../../../../core/explore/trial.ts';
-import { RandomStream } from '../../../../core/kernel/random.ts';
 import { IMPORT_SOURCE } from '../../../../core/plugin/loading/loader.ts';
-import type { RunPool, RunRequest } from '../../../../core/pool/run-pool.ts';
+import type { RunPool, RunRequest } from '../../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
-import { requireFirstScenario, TrialRunner } from '../../../../core/trials/runner.ts';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
+import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
+import { stormToScenario } from '../../../../features/explore/storm/scenario.ts';
+import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
+import type { ScenarioUnderTest } from '../../../../features/explore/subject.ts';
+import { buildStormCluster } from '../../../../features/explore/trial.ts';
+import { requireFirstScenario, TrialRunner } from '../../../../features/trials/runner.ts';
 import { INLINE, play } from '../../../support/ways.ts';
 
 const AUDITS = [

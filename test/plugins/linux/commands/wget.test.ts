@@ -1,8 +1,8 @@
 /** wget: archives from outside, and files from servers of the cluster; and tar, which unpacks them. */
 
 import { describe, expect, it } from 'vitest';
-import { encodeMessage } from '../../../../core/http/message.ts';
-import type { System } from '../../../../core/machine/system.ts';
+import type { System } from '../../../../core/simulator/host/system.ts';
+import { encodeMessage } from '../../../../core/stdlib/http/message.ts';
 import type { Typed } from '../../../support/simulate.ts';
 import { LINUX, onLinux } from '../stage.ts';
 

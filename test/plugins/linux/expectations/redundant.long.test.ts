@@ -1,8 +1,8 @@
 /** `cluster: redundant` waits for what `cluster: whole` does not. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import { definePlugin } from '../../../../core/plugin/index.ts';
+import { play } from '../../../../features/test-api/index.ts';
 
 const redundant = { cluster: 'redundant' };
 const gate = { expect: redundant, within: '5m' };

@@ -1,8 +1,8 @@
 /** `cluster: serving` agrees with clients that really write, wherever the check stands. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import { definePlugin, type WritesDefinition } from '../../../../core/plugin/index.ts';
+import { play } from '../../../../features/test-api/index.ts';
 
 const serving = { cluster: 'serving' };
 const notServing = { not: serving };

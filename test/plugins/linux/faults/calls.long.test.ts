@@ -1,10 +1,10 @@
 /** Faults at one call or event, against a role that writes three times to ZooKeeper, its disk and a server of its own. */
 
 import { expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
 import { definePlugin, type System, t } from '../../../../core/plugin/index.ts';
 import { connectRpc, type RpcError, serveRpc } from '../../../../core/plugin/rpc.ts';
 import { connect } from '../../../../core/plugin/zookeeper.ts';
+import { play } from '../../../../features/test-api/index.ts';
 
 interface Store {
   put(key: string): void;

@@ -2,13 +2,13 @@
 
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { play } from '../../../../core/play/index.ts';
+import { play } from '../../../../features/test-api/index.ts';
 import {
   describeExpiry,
   failedByExpiry,
   readSessions,
   worstSessions,
-} from '../../../../core/trials/sessions.ts';
+} from '../../../../features/trials/sessions.ts';
 
 async function cutOffFor(time: string, ending: readonly object[] = [{ wait: 'cut' }]) {
   const { result } = await play({

@@ -1,7 +1,7 @@
 /** The picture and the web pages of a failover of HDFS. */
 
 import { expect, test } from 'vitest';
-import { PageFolder } from '../../../../core/cli/commands/ui/page-files.ts';
+import { PageFolder } from '../../../../cli/commands/ui/page-files.ts';
 import { openEngine } from '../../../../ui/engine/engine.ts';
 import { hostsAt, messagesAt } from '../../../../ui/page/picture/scene.ts';
 

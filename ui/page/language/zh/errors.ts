@@ -1,7 +1,7 @@
 /** The errors that the page can show in Chinese, by code: the message and the hint. */
 
-import type { ErrorCode } from '../../../../core/errors/table.ts';
-import type { WarningCode } from '../../../../core/errors/warnings.ts';
+import type { ErrorCode } from '../../../../core/base/errors/table.ts';
+import type { WarningCode } from '../../../../core/base/errors/warnings.ts';
 
 /** Error codes that only the command line raises, and that therefore need no translation here. */
 type CommandLineOnly =

@@ -1,6 +1,6 @@
 /** Chinese templates for the trace events of the built-in plugins, by type. Placeholders name event fields. */
 
-import type { Facts } from '../../../../core/errors/message.ts';
+import type { Facts } from '../../../../core/base/errors/message.ts';
 
 /** Builds the template for a fault's title from the fault's name and options, as written in the step. */
 function faultTitle({ fault: _, process, host, ...others }: Facts): string {

@@ -1,6 +1,6 @@
 /** `-getfacl` and `-setfacl` */
 
-import { illegalArgument } from '../../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import {
   type AclEntry,
   formatAclEntry,

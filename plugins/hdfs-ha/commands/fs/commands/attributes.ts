@@ -5,7 +5,7 @@ import {
   illegalArgument,
   inHashOrder,
   javaHash,
-} from '../../../../../core/java/index.ts';
+} from '../../../../../core/stdlib/java/index.ts';
 import {
   checkXAttrName,
   decodeXAttrValue,

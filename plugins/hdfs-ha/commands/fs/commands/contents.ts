@@ -1,7 +1,7 @@
 /** Commands that read files, truncate them or change their replication. */
 
-import { illegalArgument } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
+import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import { fileChecksum } from '../../../client/file-checksum.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
 import { type FileReader, streamFile } from '../file-system.ts';

@@ -6,8 +6,8 @@
  * only with `-f`.
  */
 
-import { hadoopIllegalArgument, ioError } from '../../../../../core/java/index.ts';
 import { msg } from '../../../../../core/plugin/internal.ts';
+import { hadoopIllegalArgument, ioError } from '../../../../../core/stdlib/java/index.ts';
 import { exceptionOf, JavaException } from '../../../../hadoop-common/api.ts';
 import { fullAclEntries } from '../../../protocols/acl.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';

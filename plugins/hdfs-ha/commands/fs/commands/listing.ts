@@ -1,6 +1,6 @@
 /** Commands that show or test what is at a path. */
 
-import { illegalArgument } from '../../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import { globPattern } from '../../../../hadoop-common/api.ts';
 import { ecPolicyName } from '../../../erasure/policies.ts';
 import type { FileStatus } from '../../../protocols/client-protocol.ts';

@@ -1,6 +1,6 @@
 /** Commands that make and remove files, directories and snapshots. */
 
-import { illegalArgument } from '../../../../../core/java/index.ts';
+import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import { confirmPrompt } from '../../../../hadoop-common/api.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
 import { parseTimestamp } from '../format.ts';

@@ -1,6 +1,6 @@
 /** `-chmod`, `-chown` and `-chgrp`, each with `-R`. */
 
-import { illegalArgument, ioError } from '../../../../../core/java/index.ts';
+import { illegalArgument, ioError } from '../../../../../core/stdlib/java/index.ts';
 import { exceptionOf } from '../../../../hadoop-common/api.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
 import { changedMode, parseMode } from '../permission.ts';

@@ -1,7 +1,7 @@
 /** Blocks and DataNodes as a NameNode sees them: safe mode, redundancy, recovery, failover. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../../../core/machine/system.ts';
+import type { System } from '../../../../../core/simulator/host/system.ts';
 import type { Block } from '../../../../../plugins/hdfs-ha/protocols/blocks.ts';
 import { Client, Datanode, inNameNode, Node, refusal, withMutant } from '../../namesystem-stage.ts';
 

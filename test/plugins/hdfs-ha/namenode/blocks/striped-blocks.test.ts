@@ -1,7 +1,7 @@
 /** Block groups of erasure-coded files, as a NameNode keeps them. */
 
 import { expect, test } from 'vitest';
-import type { System } from '../../../../../core/machine/system.ts';
+import type { System } from '../../../../../core/simulator/host/system.ts';
 import { Client, Datanode, inNameNode, Node, refusal } from '../../namesystem-stage.ts';
 
 const CELL_BYTES = 1024 ** 2;

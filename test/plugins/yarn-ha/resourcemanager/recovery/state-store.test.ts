@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { play } from '../../../../../core/play/index.ts';
+import { play } from '../../../../../features/test-api/index.ts';
 
 test.each([
   ['has a note', '1s', ['yarn.dispatcher.drain-events.timeout']],

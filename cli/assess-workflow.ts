@@ -1,0 +1,51 @@
+/** The workflows of `init --conf`. That of `assess` runs when the source or the corrections change. */
+
+import { readFileSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, posix, relative, resolve } from 'node:path';
+import { toPosixPath } from '../core/base/util/paths.ts';
+import { quoted } from '../core/plugin/values/shell-words.ts';
+import { CLUSTER_FILE, type ImportedCluster, isUrl } from '../features/import/index.ts';
+import { packageRoot } from './scaffold.ts';
+
+export const WORKFLOW_FILE = '.github/workflows/assess.yml';
+/** A change of these can change the verdict, too. */
+const PROJECT_FILES = [CLUSTER_FILE, 'quorate.config.*', 'package*.json', WORKFLOW_FILE];
+
+/** Returns undefined if the source is not inside the project, so that no pull request can change it. */
+export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): string | undefined {
+  const fromProject = (file: string) => toPosixPath(relative(into, file)) || '.';
+  const source = fromProject(resolve(path));
+  if (isUrl(path) || isOutside(source)) return undefined;
+  const isFolder = statSync(path).isDirectory();
+  const read = [...sourceTexts().keys()].map((file) =>
+    fromProject(resolve(isFolder ? path : dirname(path), file)),
+  );
+  const others = read.filter((file) => !isFolder || isOutside(posix.relative(source, file)));
+  const patterns = new Set([
+    posix.join(escapeGlob(source), isFolder ? '**' : ''),
+    ...others.filter((file) => !isOutside(file)).map(escapeGlob),
+    ...PROJECT_FILES,
+  ]);
+  // The import searches all of a folder, so the base must not lie inside the source.
+  const base = source === '.' ? '../base' : 'base';
+  return readFileSync(join(packageRoot(), 'templates/assess/github-actions.yml'), 'utf8')
+    .replace(/^( +- )own-paths\n/gm, (_, item) =>
+      [...patterns].map((pattern) => `${item}${JSON.stringify(pattern)}\n`).join(''),
+    )
+    .replace(/^.*\n +run: mv base \.\.\n/m, (step) => (source === '.' ? step : ''))
+    .replace(/own-old-files/g, () => quoted(posix.join(base, source)))
+    .replace(/own-base/g, base);
+}
+
+/** Replaces the workflow that runs all scenarios, since an imported cluster may fail its first one. */
+export function validatingWorkflow(): string {
+  return readFileSync(join(packageRoot(), 'templates/assess/validate.yml'), 'utf8');
+}
+
+function isOutside(path: string): boolean {
+  return path.split('/')[0] === '..' || isAbsolute(path);
+}
+
+function escapeGlob(path: string): string {
+  return path.replace(/[*?+[\]!]/g, '\\$&');
+}

@@ -1,0 +1,211 @@
+/** Asks the judge of changes, and the planner of `rehearse`, about the two sides of `assess --against`. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { Assessment } from '../../../features/assess/assessment.ts';
+import { type JudgedChange, keyDifferences } from '../../../features/assess/comparison/against.ts';
+import { reasonFor } from '../../../features/changes/account.ts';
+import { listRolloutChanges } from '../../../features/changes/changes.ts';
+import {
+  isClearOfAssumptions,
+  isUnheld,
+  listObjections,
+  listObjectionsToReport,
+  listUntouched,
+  needsRollout,
+  notHeld,
+  type Objection,
+  objectionOf,
+  type ReportedCluster,
+} from '../../../features/changes/gate.ts';
+import { listRefusals } from '../../../features/changes/refusals.ts';
+import { listSoftwareChanges } from '../../../features/changes/software.ts';
+import type { SourceRecord } from '../../../features/changes/source-record.ts';
+import { isScript } from '../../../features/changes/source-values.ts';
+import { loadRolloutClusters } from '../../../features/changes/subject.ts';
+import { RoleCatalog } from '../../../features/rehearse/plan/roles.ts';
+import { measurePlan } from '../../../features/rehearse/rehearse.ts';
+import { findFreshProblem } from '../../../features/rehearse/runs/excuses.ts';
+import type { RehearsalContext } from '../../../features/rehearse/runs/trial.ts';
+import type { StartTimes } from '../../../features/trials/start-times.ts';
+import type { UserCluster } from '../../../features/trials/target.ts';
+import { Interrupted, type VariantContext } from '../../../features/trials/variant.ts';
+import type { OldReport } from './old-report.ts';
+
+/** What a change outside the scope gives. */
+export type OutOfScope = 'unknown' | 'note';
+
+interface GateContext extends VariantContext {
+  readonly startTimes: StartTimes;
+  readonly accepted: Readonly<Record<string, string>>;
+  readonly outOfScope: OutOfScope | undefined;
+}
+
+interface Side {
+  readonly files: UserCluster;
+  readonly assessment: Assessment;
+}
+
+const ROLLOUT = { name: 'rollout', isGeneral: true };
+const UNTRIED_ROLLOUT: Objection = {
+  ...ROLLOUT,
+  weight: 'risk',
+  why: '`rehearse` cannot plan this rollout, so old and new daemons were not run together',
+};
+
+export async function findObjectionsToFiles(
+  old: Side,
+  next: Side,
+  context: GateContext,
+): Promise<JudgedChange> {
+  const rehearsal = await rehearsalOf(old.files, next.files, next.assessment, context).catch(
+    (error: unknown) => {
+      if (error instanceof QuorateError) return error;
+      throw error;
+    },
+  );
+  // Two valid clusters may be too unlike to be joined into one. Their rows are still worth a report.
+  if (rehearsal instanceof QuorateError) {
+    const why = `the files cannot be compared (${rehearsal.message})`;
+    return { objections: [{ name: 'files', weight: 'risk', isGeneral: true, why }] };
+  }
+  const { subject, roles } = rehearsal;
+  const changes = listRolloutChanges(subject, roles, {});
+  const refusals = [
+    ...listSoftwareChanges(old.files.cluster, next.files.cluster),
+    ...listRefusals(subject, roles),
+  ];
+  const unmodelledKeys = [old, next].flatMap(
+    ({ assessment }) => reportedCluster(assessment).unmodelledKeys,
+  );
+  const objections = [
+    ...refusals.map(objectionOf),
+    ...listObjections(changes, subject, unmodelledKeys).map((one) => asConfigured(one, context)),
+  ];
+  const isDecided = objections.some(
+    (one) => one.weight !== 'note' && reasonFor(one, context.accepted) === undefined,
+  );
+  const moved = [...changes.added, ...changes.removed];
+  const isPlannable = refusals.length === 0 && moved.every(({ role }) => roles.procedureOf(role));
+  const isSimulated =
+    moved.length > 0 ||
+    changes.settings.some(({ notSimulated }) => !notSimulated) ||
+    changes.others.some(({ account }) => account.is === 'simulated');
+  const untouched = listUntouched(changes, roles.registry);
+  if (isDecided) return { objections, untouched };
+  const restart = () => rehearsalOf(old.files, undefined, next.assessment, context);
+  if (isPlannable && isSimulated)
+    objections.push(...(await objectionsToRollout(rehearsal, restart)));
+  if (!isPlannable && needsRollout(changes, context.accepted)) objections.push(UNTRIED_ROLLOUT);
+  const assumed = [...old.files.assumed, ...next.files.assumed];
+  return {
+    objections,
+    untouched,
+    isClearOfAssumptions: isPlannable && isClearOfAssumptions(changes, assumed, roles.order),
+  };
+}
+
+export async function findObjectionsToReport(
+  old: OldReport,
+  { files, assessment }: Side,
+  sources: SourceRecord,
+  context: GateContext,
+): Promise<JudgedChange> {
+  const { subject, roles } = await rehearsalOf(files, undefined, assessment, context);
+  const changes = keyDifferences(old, assessment)?.map(({ setting, before, after }) => {
+    const [file = '', key] = setting.split(' ');
+    return { file, key, before, after };
+  });
+  // If NEW does not start, it has no settings, and its rows decide.
+  const all = assessment.settings ? changes : [];
+  const unheld = all?.filter((change) => isUnheld(change, old.quorate, files.pods.size > 0)) ?? [];
+  const known = all?.filter((change) => !unheld.includes(change));
+  const objections = listObjectionsToReport(
+    reportedCluster(old),
+    { ...reportedCluster(assessment), sources },
+    known,
+    subject,
+    roles,
+  ).map((one) => asConfigured(one, context));
+  if (unheld.length > 0) objections.push(notHeld(unheld));
+  const isSame = (known ?? []).every(({ file }) => isScript(file));
+  if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
+  const services = assessment.broken.map(({ service }) => service);
+  return { objections, untouched: { failures: true, services }, isClearOfAssumptions: true };
+}
+
+function asConfigured(objection: Objection, { outOfScope }: GateContext): Objection {
+  return objection.isOutOfScope && outOfScope === 'note'
+    ? { ...objection, weight: 'note' }
+    : objection;
+}
+
+/** Each side may work by itself, while old and new daemons do not work together. */
+async function objectionsToRollout(
+  rehearsal: RehearsalContext,
+  restart: () => Promise<RehearsalContext>,
+): Promise<Objection[]> {
+  try {
+    const rollout = await measurePlan(rehearsal);
+    const [first] = rollout.problems;
+    if (!first) return [];
+    const fresh = findFreshProblem(rollout, await measurePlan(await restart()), rehearsal.limitMs);
+    return fresh
+      ? [{ ...ROLLOUT, weight: 'risk', why: `the rollout fails in \`rehearse\`: ${fresh.reason}` }]
+      : [
+          {
+            ...ROLLOUT,
+            weight: 'note',
+            why: `the rollout fails in \`rehearse\`, but so does a mere restart of the old cluster: ${first.reason}`,
+          },
+        ];
+  } catch (error) {
+    if (error instanceof Interrupted)
+      return [{ ...ROLLOUT, weight: 'risk', why: 'the rollout was interrupted' }];
+    if (!(error instanceof QuorateError)) throw error;
+    return error.code === 'rehearse/no-change'
+      ? []
+      : [{ ...ROLLOUT, weight: 'risk', why: error.message }];
+  }
+}
+
+async function rehearsalOf(
+  old: UserCluster,
+  next: UserCluster | undefined,
+  { seed, limitMs, serviceLimitsMs = {} }: Assessment,
+  context: GateContext,
+): Promise<RehearsalContext> {
+  const options = {
+    startTimes: context.startTimes,
+    allHosts: false,
+    isPlanned: true,
+    allowsOtherSoftware: true,
+  };
+  const subject = await loadRolloutClusters(old, next, context, options);
+  return {
+    subject,
+    roles: new RoleCatalog(subject),
+    seed,
+    limitMs: Math.max(limitMs, ...Object.values(serviceLimitsMs)),
+  };
+}
+
+function reportedCluster({
+  hosts,
+  releases,
+  sources,
+  ignoredKeys,
+  withoutFault,
+}: Assessment): ReportedCluster {
+  const named = releases
+    ?.filter(({ isAssumed }) => !isAssumed)
+    .map(({ product, version }) => [product, version]);
+  return {
+    hosts,
+    software: named && Object.fromEntries(named),
+    sources,
+    unmodelledKeys: [
+      ...ignoredKeys.ofRecovery.map(({ key }) => key),
+      ...(withoutFault?.notModelled ?? []),
+    ],
+  };
+}

@@ -1,0 +1,85 @@
+/** Reads the JSON report that `assess --against` may get in place of the old files. */
+
+import { statSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { readText } from '../../../core/base/input/text.ts';
+import { compact } from '../../../core/base/util/lists.ts';
+import { type DurationRange, formatDuration } from '../../../core/plugin/values/duration.ts';
+import { describeDamage } from '../../../core/scenario/schema/published.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import type { AssessOptions } from '../../../features/assess/assess.ts';
+import { ASSESSMENT_SCHEMA, type Assessment } from '../../../features/assess/assessment.ts';
+import type { Comparison } from '../../../features/assess/comparison/against.ts';
+import { waitBeyond } from '../../../features/assess/comparison/policy.ts';
+import { limitOf } from '../../../features/trials/limits.ts';
+
+export interface OldReport extends Assessment {
+  /** The version that wrote it. */
+  readonly quorate: string;
+  /** Set by `--against`. */
+  readonly against?: Comparison;
+}
+
+/** Returns undefined if the path is no report of Quorate, such as a blueprint. @throws QuorateError assess/bad-old-report */
+export function readOldReport(path: string): OldReport | undefined {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return undefined;
+  const text = readText(path);
+  const refusal = (why: string) => new QuorateError('assess/bad-old-report', { path, why });
+  // A tool may have sorted the keys, or cut the file off.
+  const isOurs = /^\s*\{/.test(text) && /"(schema":\s*"quorate-|withoutFault":)/.test(text);
+  if (!isOurs) return undefined;
+  let stored: { readonly schema?: string };
+  try {
+    stored = JSON.parse(text);
+  } catch {
+    throw refusal('it is not valid JSON');
+  }
+  const { schema = ASSESSMENT_SCHEMA } = stored;
+  if (schema !== ASSESSMENT_SCHEMA) throw refusal('it is no report of `assess`');
+  const damage = describeDamage('assessment', stored);
+  if (damage) throw refusal(`it is damaged: ${damage}`);
+  const report: OldReport = JSON.parse(text, (_, value) => value ?? undefined);
+  if (report.interrupted) throw refusal('its run was interrupted');
+  return report;
+}
+
+/** New runs use the old report's uptimes, or rows would differ without a change. */
+export function uptimeOfReport({ uptime }: OldReport): DurationRange | undefined {
+  return uptime && { min: Math.round(uptime.minMs * 1_000), max: Math.round(uptime.maxMs * 1_000) };
+}
+
+/** Returns notes on why the comparison may mislead. @throws QuorateError assess/bad-old-report */
+export function checkComparable(
+  path: string,
+  old: OldReport,
+  now: Omit<AssessOptions, 'acceptedRisks'>,
+): string[] {
+  const services = Object.keys({ ...old.serviceLimitsMs, ...now.serviceLimitsMs });
+  const oldSessionsMs = old.withoutFault?.sessions?.map(({ requestedMs }) => requestedMs) ?? [];
+  const isOtherSessions = !isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs));
+  const others = compact([
+    old.seed !== now.seed && `--seed ${old.seed}`,
+    old.limitMs !== now.limitMs && `--limit ${formatDuration(old.limitMs * 1_000)}`,
+    ...services.map(
+      (service) =>
+        limitOf(old, service) !== limitOf(now, service) &&
+        `--limit ${service}=${formatDuration(limitOf(old, service) * 1_000)}`,
+    ),
+    waitBeyond(old, old.waitMs) !== now.waitMs && `--wait ${formatDuration(old.waitMs * 1_000)}`,
+    isOtherSessions &&
+      (oldSessionsMs.map((ms) => `--session ${formatDuration(ms * 1_000)}`).join(' ') ||
+        'no --session'),
+    old.only && old.only.text !== now.only?.text && `--only ${old.only.text}`,
+  ]);
+  if (others.length > 0) {
+    const why = `it was made with \`${others.join('` and `')}\``;
+    throw new QuorateError('assess/bad-old-report', { path, why });
+  }
+  return compact([
+    !old.uptime &&
+      'The old report did not vary the uptime, so these runs do not either. Write a new one without `--against`.',
+    old.quorate !== packageVersion() &&
+      `Quorate ${old.quorate} wrote the old report, so a row can differ without a change of yours.`,
+  ]);
+}

@@ -1,0 +1,39 @@
+/** The progress of an assessment on stderr: the account, its phases, a line for each row, and the table before the advice. */
+
+import { STATUS_MARKS } from '../../../core/report/document/document.ts';
+import { renderSections } from '../../../core/report/document/terminal.ts';
+import { wantsColour } from '../../../core/report/style.ts';
+import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+import type { AssessProgress } from '../../../features/assess/assess.ts';
+import { accountSection } from '../../../features/assess/report/account.ts';
+import { earlySections } from '../../../features/assess/report/document.ts';
+import { formatCellOutage, outcomeStatus } from '../../../features/assess/report/grid.ts';
+import type { ProgressBar } from '../../output/progress-bar.ts';
+
+export function showProgress(
+  bar: ProgressBar,
+  cluster: LoadedCluster,
+  color: boolean | undefined,
+): AssessProgress {
+  const { isTTY, columns } = process.stderr;
+  const display = { colour: wantsColour(color, process.env, isTTY), columns: columns || undefined };
+  return {
+    async onClusterDetected(detected) {
+      bar.write(await renderSections(accountSection(detected), display));
+      bar.print('');
+    },
+    onPhase: (name, expectedRuns) => bar.begin(name, expectedRuns),
+    onRow(row, number, total) {
+      const failed = row.cells.flatMap((cell) =>
+        cell.holds ? [] : `${cell.service} ${formatCellOutage(cell)}`,
+      );
+      const place = `${number}/${total}`.padStart(8);
+      bar.print(`${place} ${STATUS_MARKS[outcomeStatus(row)]} ${row.name}   ${failed.join(', ')}`);
+    },
+    async onTable(table) {
+      bar.write(await renderSections(earlySections(table, cluster), display));
+      bar.print('');
+      bar.print(' Next come the changes that may help. Ctrl-C stops, and reports what is known.');
+    },
+  };
+}

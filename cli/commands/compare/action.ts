@@ -1,0 +1,105 @@
+/** Implements `quorate compare`: compares the selected scenarios one at a time, and prints totals. */
+
+import type { Command } from 'commander';
+import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
+import { SIGNAL_EXIT, USAGE_EXIT } from '../../../core/report/exit-code.ts';
+import { prepareWidths } from '../../../core/report/width.ts';
+import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { loadProject } from '../../../features/import/load-project.ts';
+import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
+import { throwConflict } from '../../flags/conflict.ts';
+import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { uptimeSetting } from '../../flags/uptime-flag.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { selectRuns } from '../../selection/selection.ts';
+import { readTargets } from '../../selection/targets.ts';
+import { SignalHandler } from '../../signal-handler.ts';
+import { agrees, type Comparison, type ComparisonPlan, compareScenario } from './comparison.ts';
+import { formatComparison, formatComparisonTotals } from './format.ts';
+import { isPlan, planComparison } from './plan.ts';
+import { describeEstimates } from './progress.ts';
+
+export interface CompareFlags
+  extends RealFlags,
+    Pick<RunFlags, 'color' | 'name' | 'tag' | 'param' | 'verbose'> {
+  readonly save?: boolean;
+  readonly saved?: boolean;
+  readonly json?: boolean;
+}
+
+/** Returns the exit code. @throws QuorateError real/missing, real/bad-outcome, command-line/together */
+export async function compareCommand(
+  words: readonly string[],
+  flags: CompareFlags,
+  command: Command,
+): Promise<number> {
+  if (flags.save && flags.saved)
+    throwConflict('--save', '--saved', 'saving needs the real software');
+  if (flags.keepLogs !== undefined && flags.saved)
+    throwConflict('--keep-logs', '--saved', 'a saved outcome has no logs');
+  const page = new CommandOutput(flags.color);
+  const targets = readTargets(words);
+  const { param: params, software } = flags;
+  const loaded = await loadProject(targets.paths, {
+    params,
+    software,
+    uptime: uptimeSetting(command),
+  });
+  const { runs, problems, errors } = selectRuns(loaded, { ...flags, targets });
+  await page.problems({ ...loaded, problems });
+  page.errors(errors);
+  if (problems.length + errors.length > 0) return USAGE_EXIT;
+  const scenarios = runs.map(({ scenario }) => scenario);
+  const pool = new RunPool(1, 'inline');
+  const mask = maskOfFiles(loaded);
+  const options = realOptionsFromFlags(flags);
+  const onProgress = (line: string) => options.onProgress(mask.inData(line));
+  const comparisons: Comparison[] = [];
+  try {
+    const ahead = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
+    const interruption = new SignalHandler(() => pool.stopAll());
+    const context = { pool, real: ahead?.real, save: flags.save ?? false, onProgress };
+    for (const [at, scenario] of scenarios.entries()) {
+      const planned = ahead?.planned[at] ?? (await planComparison(scenario, 'saved', pool));
+      const comparison = mask.inData(
+        isPlan(planned) ? await compareScenario(planned, context) : planned,
+      );
+      if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
+      comparisons.push(comparison);
+      if (flags.json) continue;
+      await prepareWidths(JSON.stringify(comparison));
+      const steps = flags.verbose ? 'all' : scenarios.length === 1 || !agrees(comparison);
+      page.print(formatComparison(comparison, steps, page.style));
+    }
+  } finally {
+    await pool.close();
+  }
+  if (flags.json) page.json(comparisons);
+  else page.print(formatComparisonTotals(comparisons));
+  return exitCodeOf(comparisons);
+}
+
+/** Simulates all scenarios first, to estimate the total and to install software only for those that can run. */
+async function planRealRuns(
+  scenarios: readonly ScenarioModel[],
+  pool: RunPool,
+  options: PrepareOptions,
+) {
+  if (scenarios.length > 1) options.onProgress(`simulating ${scenarios.length} scenarios`);
+  const planned: (ComparisonPlan | Comparison)[] = [];
+  for (const scenario of scenarios) planned.push(await planComparison(scenario, 'real', pool));
+  const plans = planned.filter(isPlan);
+  if (plans.length === 0) return { planned, real: undefined };
+  options.onProgress(describeEstimates(plans.map(({ estimateMs }) => estimateMs)));
+  const runnable = plans.map(({ scenario }) => scenario);
+  return { planned, real: await prepareRealRuns(runnable, options) };
+}
+
+/** Returns 3 if a run crashed or hit a limit, 1 if outcomes differ, 2 if nothing could be compared, or else 0. */
+function exitCodeOf(comparisons: readonly Comparison[]): number {
+  if (comparisons.some(({ isBroken }) => isBroken)) return 3;
+  if (comparisons.some(({ verdict }) => verdict === 'differs')) return 1;
+  return comparisons.some(agrees) ? 0 : 2;
+}

@@ -1,0 +1,302 @@
+/** Runs a simulated scenario on the real software (or takes its saved outcome), and compares the two. */
+
+import { availableParallelism, loadavg } from 'node:os';
+import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
+import { loadClusterRegistry } from '../../../core/runner/machines.ts';
+import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { allSteps, type ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
+import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
+import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
+import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
+import type { Difference, MeasureRange } from '../../../features/real/compare/outcome.ts';
+import {
+  haveSameResult,
+  type Outcome,
+  outcomeOf,
+  STAGE_PATH,
+} from '../../../features/real/compare/outcome.ts';
+import {
+  hasOutcomeOfIdleMachine,
+  type SavedOutcome,
+  saveOutcome,
+  unconfirmedChecks,
+} from '../../../features/real/compare/saved.ts';
+import { findSeedsWithResult, type ResultSeeds } from '../../../features/real/compare/seeds.ts';
+import type { UnconfirmedCheck } from '../../../features/real/compare/unconfirmed.ts';
+import {
+  type OtherUptimes,
+  uptimesAfter,
+  withFixedUptime,
+} from '../../../features/real/compare/uptimes.ts';
+import type { PlayablePart } from '../../../features/real/prepare.ts';
+import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
+import { withSlack } from '../../../features/real/slack.ts';
+import { RealProgress } from './progress.ts';
+
+/** The result of comparing one scenario. `--json` prints an array of these. */
+export interface Comparison {
+  readonly name: string;
+  readonly file: string;
+  /** `partly same`: nothing differs, but the checks in `leftOut` or `unconfirmed` were not compared. */
+  readonly verdict: 'same' | 'partly same' | 'differs' | 'cannot be played';
+  /** Why there is no verdict. The outcomes are still included if both sides ran. */
+  readonly why?: string;
+  /** The checks that real hosts cannot observe. Both sides ran without them. */
+  readonly leftOut?: readonly LeftOutCheck[];
+  /** The checks that may have been added or changed since the outcome was saved. */
+  readonly unconfirmed?: readonly UnconfirmedCheck[];
+  /** True if the simulation or the real run crashed or hit a limit. */
+  readonly isBroken?: boolean;
+  /** The simulation passes only when given the extra time that real runs are allowed. */
+  readonly needsSlack?: boolean;
+  readonly differences?: readonly Difference[];
+  /** The kinds of `differences`, the most serious first. */
+  readonly differsIn?: readonly Aspect[];
+  /** For each duration that was compared, its value in every seed that was simulated. */
+  readonly ranges?: readonly MeasureRange[];
+  /** Set if the first seed had another result than the real software. */
+  readonly resultSeeds?: ResultSeeds;
+  readonly otherUptimes?: OtherUptimes;
+  readonly simulated?: Outcome;
+  readonly real?: RealPart;
+  /** The file that `--save` wrote. */
+  readonly savedAs?: string;
+  /** The folder that `--keep-logs` wrote. */
+  readonly logs?: string;
+}
+
+type RealPart = Omit<SavedOutcome, 'name' | 'fingerprint' | 'expectations'>;
+
+/** A scenario that has been simulated, and that real hosts can play. */
+export interface ComparisonPlan {
+  readonly scenario: ScenarioModel;
+  readonly part: PlayablePart;
+  /** What both sides run: the playable part, at `uptimeMs`. */
+  readonly played: ScenarioModel;
+  readonly uptimeMs: number;
+  /** The simulated run with the scenario's own seed. */
+  readonly first: ScenarioResult;
+  readonly estimateMs: number;
+  /** If set, it stands in for the real software. */
+  readonly saved: SavedOutcome | undefined;
+}
+
+export interface CompareContext {
+  readonly pool: RunPool;
+  /** If undefined, saved outcomes are used instead of the real software. */
+  readonly real: RealOptions | undefined;
+  readonly save: boolean;
+  readonly onProgress: (line: string) => void;
+}
+
+export const SIMULATION = { executor: 'inline', keepStates: true, keepTrace: false } as const;
+const BUSY_LOAD_PER_CORE = 4;
+/** Matches the error that a real host's launcher prints for an unsupported command. */
+const UNSUPPORTED = /quorate: (real hosts have no .*)/;
+
+export function agrees({ verdict }: Comparison): boolean {
+  return verdict === 'same' || verdict === 'partly same';
+}
+
+export function inconclusive({ name, file }: ScenarioModel, why: string): Comparison {
+  return { name, file, verdict: 'cannot be played', why };
+}
+
+export function brokenComparison(scenario: ScenarioModel, { failure }: ScenarioResult): Comparison {
+  return { ...inconclusive(scenario, failure?.message ?? 'it was stopped'), isBroken: true };
+}
+
+export async function compareScenario(
+  plan: ComparisonPlan,
+  context: CompareContext,
+): Promise<Comparison> {
+  const { scenario, part, uptimeMs, first, saved } = plan;
+  if (saved) return compareWith(saved, plan, context);
+  const second = await runOnRealHosts(plan, context);
+  if (isBrokenRun(second)) return brokenComparison(scenario, second);
+  const unsupported = unsupportedIn(second);
+  if (unsupported) return inconclusive(scenario, unsupported);
+  const { versions, slackMs, logs } = second.real!;
+  const real = {
+    versions,
+    slackMs,
+    ...(uptimeMs > 0 && { uptimeMs }),
+    simulationMs: Math.round(first.wallTimeMs),
+    overload: overloadNow(),
+    ...leftOutOf(part),
+    outcome: outcomeOf(second),
+  };
+  return { ...(await compareWith(real, plan, context)), logs };
+}
+
+async function runOnRealHosts(
+  { played, first, estimateMs }: ComparisonPlan,
+  { pool, real, onProgress }: CompareContext,
+): Promise<ScenarioResult> {
+  const progress = new RealProgress(first, estimateMs, onProgress);
+  try {
+    const { result } = await pool.run({
+      scenario: played,
+      options: {
+        ...SIMULATION,
+        seed: played.seed,
+        executor: 'real',
+        runner: real && realRunner(real),
+      },
+      onStep: (step) => progress.finished(step),
+    });
+    return result;
+  } finally {
+    progress.stop();
+  }
+}
+
+async function compareWith(
+  real: RealPart,
+  { scenario, part, played, first, saved }: ComparisonPlan,
+  context: CompareContext,
+): Promise<Comparison> {
+  const atRealUptime = await compareOutcomes(played, first, real, context.pool);
+  const hasStarted = !STAGES_BEFORE_RUNNING.includes(scenario.start) && !failsToStart(real.outcome);
+  const found =
+    atRealUptime.differences.length > 0 && hasStarted
+      ? { ...atRealUptime, ...(await compareAtOtherUptimes(played, real, context.pool)) }
+      : atRealUptime;
+  const { leftOut } = { ...real, ...leftOutOf(part) };
+  const unconfirmed = saved ? unconfirmedChecks(saved, scenario, played) : [];
+  const compared = {
+    name: scenario.name,
+    file: scenario.file,
+    verdict: verdictOf(found.differences, [...(leftOut ?? []), ...unconfirmed]),
+    leftOut,
+    ...(unconfirmed.length > 0 && { unconfirmed }),
+    differsIn: aspectsOf(found.differences),
+    ...found,
+    real,
+  };
+  if (failsToStart(compared.simulated) && failsToStart(real.outcome)) {
+    const why = `both sides failed during start-up, so nothing was compared: ${real.outcome.failure?.said[0]}`;
+    return { ...compared, ...inconclusive(scenario, why) };
+  }
+  const late = lateOnBusyMachine(compared.differences, real);
+  // If the machine was too busy for a conclusive run, keep any outcome that was saved on an idle machine.
+  const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
+  const savedAs = isSaved ? saveOutcome(scenario, real) : undefined;
+  return { ...compared, ...(late && inconclusive(scenario, late)), savedAs };
+}
+
+function verdictOf(
+  differences: readonly Difference[],
+  notCompared: readonly UnconfirmedCheck[],
+): Comparison['verdict'] {
+  if (differences.length > 0) return 'differs';
+  return notCompared.length > 0 ? 'partly same' : 'same';
+}
+
+export function leftOutOf({ leftOut }: PlayablePart): Pick<Comparison, 'leftOut'> {
+  return leftOut.length > 0 ? { leftOut } : {};
+}
+
+function failsToStart({ passed, failure }: Outcome): boolean {
+  return !passed && failure?.step === STAGE_PATH;
+}
+
+function overloadNow(): SavedOutcome['overload'] {
+  const load = Math.round(Math.max(...loadavg().slice(0, 2)));
+  const cores = availableParallelism();
+  return load >= BUSY_LOAD_PER_CORE * cores ? { load, cores } : undefined;
+}
+
+function lateOnBusyMachine(
+  differences: readonly Difference[],
+  { overload }: RealPart,
+): string | undefined {
+  const [first] = differences;
+  if (!first || !overload || !differences.every(isExplainedBySlowMachine)) return undefined;
+  const where = first.measure ? `in ${first.measure}` : `at step ${first.step}`;
+  const machine = `its machine had a load of ${overload.load} on ${overload.cores} cores`;
+  return `the real software was late ${where}, but ${machine}; try again when it is idle`;
+}
+
+/** Compares the real outcome with that of the first seed, or else of the first one that has the real result. */
+async function compareOutcomes(
+  scenario: ScenarioModel,
+  first: ScenarioResult,
+  { outcome: real, slackMs }: RealPart,
+  pool: RunPool,
+) {
+  const simulate = async (seed: number) => {
+    const plain = seed === scenario.seed ? first : await runOnce(scenario, pool, seed);
+    return { seed, ...(await retryWithSlack(scenario, plain, slackMs, pool)) };
+  };
+  const own = await simulate(scenario.seed);
+  const resultSeeds =
+    haveSameResult(own.outcome, real) || choosesSteps(scenario)
+      ? undefined
+      : await findSeedsWithResult(real, own.seed, async (seed) => (await simulate(seed)).outcome);
+  const [agreeing] = resultSeeds?.agreeing ?? [];
+  const { seed, outcome, model, needsSlack } =
+    agreeing === undefined ? own : await simulate(agreeing);
+  const rerun = async (other: number) => outcomeOf(await runOnce(model, pool, other));
+  const sides = { simulated: outcome, real, slackMs, rerun };
+  const { differences, ranges } = await compareRuns({ ...scenario, seed }, sides);
+  return { differences, ranges, resultSeeds, simulated: outcome, needsSlack };
+}
+
+/** Looks for an uptime at which a single run, with the scenario's own seed, agrees in everything. */
+async function compareAtOtherUptimes(
+  scenario: ScenarioModel,
+  { outcome: real, slackMs, uptimeMs: realUptimeMs = 0 }: RealPart,
+  pool: RunPool,
+) {
+  const triedMs: number[] = [];
+  for (const uptimeMs of uptimesAfter(realUptimeMs)) {
+    triedMs.push(uptimeMs);
+    const older = withFixedUptime(scenario, uptimeMs);
+    const plain = await runOnce(older, pool, scenario.seed);
+    if (isBrokenRun(plain)) continue;
+    const { outcome: simulated, needsSlack } = await retryWithSlack(older, plain, slackMs, pool);
+    const found = await compareRuns(older, { simulated, real, slackMs });
+    if (found.differences.length > 0) continue;
+    const otherUptimes = { triedMs, agreeingMs: uptimeMs };
+    return { ...found, simulated, needsSlack, resultSeeds: undefined, otherUptimes };
+  }
+  return { otherUptimes: { triedMs } };
+}
+
+/** A simulation that fails runs again, with the extra time that real runs get. */
+async function retryWithSlack(
+  scenario: ScenarioModel,
+  plain: ScenarioResult,
+  slackMs: number,
+  pool: RunPool,
+) {
+  if (plain.passed) return { outcome: outcomeOf(plain), model: scenario, needsSlack: false };
+  const model = withSlack(scenario, slackMs, await loadClusterRegistry(scenario, IMPORT_SOURCE));
+  const outcome = outcomeOf(await runOnce(model, pool, plain.seed));
+  return { outcome, model, needsSlack: outcome.passed };
+}
+
+export function isBrokenRun({ failure, interrupted }: ScenarioResult): boolean {
+  return interrupted || (failure?.exit ?? 1) > 1;
+}
+
+/** With `choose`, another seed runs other steps than the real software did, so its result says nothing. */
+function choosesSteps({ timeline }: ScenarioModel): boolean {
+  return allSteps(timeline).some((step) => step.verb === 'steps' && step.choose !== undefined);
+}
+
+async function runOnce(
+  scenario: ScenarioModel,
+  pool: RunPool,
+  seed: number,
+): Promise<ScenarioResult> {
+  return (await pool.run({ scenario, options: { ...SIMULATION, seed } })).result;
+}
+
+function unsupportedIn({ steps }: ScenarioResult): string | undefined {
+  const output = steps.flatMap(({ commands }) => commands.flatMap((command) => command.output));
+  return UNSUPPORTED.exec(output.map(({ text }) => text).join(''))?.[1];
+}

@@ -1,0 +1,62 @@
+/** The first half of a comparison, which needs no Java: it simulates the scenario, or says why that is pointless. */
+
+import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
+import { estimateRealMs } from '../../../features/real/compare/estimate.ts';
+import { findSavedOutcome, savedOutcomePath } from '../../../features/real/compare/saved.ts';
+import { withFixedUptime } from '../../../features/real/compare/uptimes.ts';
+import { findLackingCommands } from '../../../features/real/lacking-commands.ts';
+import { findPlayablePart } from '../../../features/real/prepare.ts';
+import type { UnsupportedFeature } from '../../../features/real/unsupported.ts';
+import {
+  brokenComparison,
+  type Comparison,
+  type ComparisonPlan,
+  inconclusive,
+  isBrokenRun,
+  leftOutOf,
+  SIMULATION,
+} from './comparison.ts';
+
+export function isPlan(planned: ComparisonPlan | Comparison): planned is ComparisonPlan {
+  return !('verdict' in planned);
+}
+
+/** Returns the finished comparison if the real side is not needed for it. @throws QuorateError real/bad-outcome */
+export async function planComparison(
+  scenario: ScenarioModel,
+  against: 'real' | 'saved',
+  pool: RunPool,
+): Promise<ComparisonPlan | Comparison> {
+  const { name, file, skip, seed } = scenario;
+  if (skip !== undefined) return inconclusive(scenario, `it is skipped: ${skip}`);
+  const playable = await findPlayablePart(scenario);
+  if (playable.refusals.length > 0)
+    return unsupported(scenario, playable.refusals.map(describeRefusal));
+  const saved = against === 'saved' ? findSavedOutcome(scenario) : undefined;
+  if (saved === 'none')
+    return { ...inconclusive(scenario, 'it has no saved outcome'), ...leftOutOf(playable) };
+  if (saved === 'out of date') {
+    const why = `${savedOutcomePath(scenario)} has the outcome of other steps or settings; save it again`;
+    return { name, file, verdict: 'differs', why };
+  }
+  const part = saved?.leftOut ? await findPlayablePart(scenario, saved.leftOut) : playable;
+  const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
+  const played = withFixedUptime(part.scenario, uptimeMs);
+  const options = { ...SIMULATION, seed, keepProcesses: !saved };
+  const { result: first, processes = [] } = await pool.run({ scenario: played, options });
+  if (isBrokenRun(first)) return brokenComparison(scenario, first);
+  const lacking = saved ? [] : await findLackingCommands(played, processes);
+  if (lacking.length > 0) return unsupported(scenario, lacking);
+  const estimateMs = estimateRealMs(first.virtualTimeMs, processes);
+  return { scenario, part, played, uptimeMs, first, estimateMs, saved };
+}
+
+function unsupported(scenario: ScenarioModel, features: readonly string[]): Comparison {
+  return inconclusive(scenario, `real hosts do not support ${features.join(', ')}`);
+}
+
+function describeRefusal({ what, isCheck }: UnsupportedFeature): string {
+  return isCheck ? `${what} on which the rest depends` : what;
+}

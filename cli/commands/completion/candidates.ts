@@ -1,0 +1,142 @@
+/** Finds completion candidates for any shell. Called by the scripts in `scripts.ts`. */
+
+import type { Command, Option } from 'commander';
+import { REPORTER_NAMES } from '../../../core/report/registry.ts';
+import { readRunExecutor } from '../../flags/values.ts';
+import { completeFiles } from './files.ts';
+import { type Candidate, NameCompleter } from './names.ts';
+
+/** Returns the completions of the last of `words`, which may be empty. `words` are the arguments after `quorate`. */
+export async function completionCandidates(
+  program: Command,
+  words: readonly string[],
+): Promise<Candidate[]> {
+  const typed = words.slice(0, -1);
+  const current = words.at(-1) ?? '';
+  const command = program.commands.find((candidate) => candidate.name() === typed[0]);
+  if (!command) {
+    if (typed.length > 0) return [];
+    return withPrefix(current, [...subcommands(program), ...flagsOf(program)]);
+  }
+  const line = readLine(command, typed.slice(1));
+  const sources = new NameCompleter(line.values);
+  if (line.open) return withPrefix(current, await valuesOf(line.open, current, sources));
+  const [, flag, rest = ''] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
+  if (flag !== undefined) {
+    const option = optionOf(command, flag);
+    return option ? withPrefix(current, assigned(flag, await valuesOf(option, rest, sources))) : [];
+  }
+  if (current.startsWith('-')) return withPrefix(current, flagsOf(command, typed));
+  return withPrefix(current, await argumentsOf(command, line.values.length, current, sources));
+}
+
+function withPrefix(current: string, all: readonly Candidate[]): Candidate[] {
+  return all.filter(({ value }) => value.startsWith(current));
+}
+
+/** Turns each value into `name=value`. */
+function assigned(name: string, values: readonly Candidate[]): Candidate[] {
+  return values.map(({ value, about }) => ({ value: `${name}=${value}`, about }));
+}
+
+function subcommands(program: Command): Candidate[] {
+  const shown = program.commands.filter((command) => !isHidden(command));
+  return shown.map((command) => ({ value: command.name(), about: command.description() }));
+}
+
+/** Whether the command is hidden. Reads a private field, since Commander has no public accessor. */
+export function isHidden(command: Command): boolean {
+  return (command as unknown as { readonly _hidden?: boolean })._hidden === true;
+}
+
+/** Returns the flags to offer: those not typed yet, plus repeatable ones. */
+function flagsOf({ options }: Command, typed: readonly string[] = []): Candidate[] {
+  const available = options.filter(({ long, short, hidden, parseArg }) => {
+    // A parser with a second parameter collects values, so the flag is repeatable.
+    const isRepeatable = (parseArg?.length ?? 0) > 1;
+    const given = typed.some((word) => word === short || word.split('=')[0] === long);
+    return !hidden && (isRepeatable || !given);
+  });
+  const flags = available.map(({ long, description }) => ({ value: long!, about: description }));
+  return [...flags, { value: '--help', about: 'display help for command' }];
+}
+
+interface TypedLine {
+  /** Positional arguments. */
+  readonly values: readonly string[];
+  /** The flag that expects a value next. */
+  readonly open: Option | undefined;
+}
+
+function readLine(command: Command, typed: readonly string[]): TypedLine {
+  const values: string[] = [];
+  let open: Option | undefined;
+  for (const word of typed) {
+    if (open) open = undefined;
+    else if (!word.startsWith('-')) values.push(word);
+    else if (!word.includes('=')) {
+      const option = optionOf(command, word);
+      open = option?.required || option?.optional ? option : undefined;
+    }
+  }
+  return { values, open };
+}
+
+function optionOf({ options }: Command, word: string): Option | undefined {
+  return options.find(({ long, short }) => word === long || word === short);
+}
+
+/** Candidates for the value of a flag. Falls back to the flag's placeholder. */
+async function valuesOf(
+  option: Option,
+  current: string,
+  names: NameCompleter,
+): Promise<Candidate[]> {
+  if (option.argChoices) return option.argChoices.map(plain);
+  switch (option.attributeName()) {
+    case 'name':
+      return names.scenarios();
+    case 'tag':
+      return names.tags(current.startsWith('!'));
+    case 'param':
+      return names.params(current);
+    case 'executor':
+      return ['threads', 'inline', ...(option.parseArg === readRunExecutor ? ['real'] : [])].map(
+        plain,
+      );
+    case 'reporter':
+      return reporters(current);
+    case 'start':
+      return ['bare', 'configured', 'formatted', 'running'].map(plain);
+  }
+  const [, placeholder = ''] = /<(.*)>/.exec(option.flags) ?? [];
+  if (placeholder === 'host') return names.hosts();
+  if (placeholder === 'directory') return completeFiles(current, /(?!)/);
+  return placeholder === 'file' ? completeFiles(current, /./) : [];
+}
+
+function reporters(current: string): Candidate[] {
+  const [, name, file = ''] = /^([\w-]+)=(.*)$/s.exec(current) ?? [];
+  return name === undefined ? REPORTER_NAMES.map(plain) : assigned(name, completeFiles(file, /./));
+}
+
+async function argumentsOf(
+  { registeredArguments }: Command,
+  count: number,
+  current: string,
+  names: NameCompleter,
+): Promise<Candidate[]> {
+  const last = registeredArguments.at(-1);
+  const argument = registeredArguments[count] ?? (last?.variadic ? last : undefined);
+  if (!argument) return [];
+  if (argument.argChoices) return argument.argChoices.map(plain);
+  if (argument.name() === 'directory') return completeFiles(current, /(?!)/);
+  const [, file] = /^(.+\.ya?ml):\d*$/i.exec(current) ?? [];
+  if (file !== undefined) return names.lines(file);
+  const files = completeFiles(current, /\.ya?ml$/i);
+  return argument.name().includes('names') ? [...(await names.plugins()), ...files] : files;
+}
+
+function plain(value: string): Candidate {
+  return { value, about: '' };
+}

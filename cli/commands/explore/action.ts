@@ -1,0 +1,161 @@
+/** Implements `quorate explore`: reads the file, explores it, and writes findings and reports. */
+
+import { statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import type { Command } from 'commander';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { displayPath } from '../../../core/base/util/paths.ts';
+import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
+import { reduceSources } from '../../../core/redaction/sources.ts';
+import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
+import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
+import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
+import { portablePath } from '../../../features/explore/copy-scenario.ts';
+import type { Finding } from '../../../features/explore/exploration.ts';
+import type { ExploreResult } from '../../../features/explore/explore.ts';
+import { explore, MAX_STORMS_IN_FLIGHT } from '../../../features/explore/explore.ts';
+import { explorationDocument } from '../../../features/explore/report/document.ts';
+import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
+import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import type { Harm } from '../../../features/trials/harm.ts';
+import { requireNoProblems, TrialRunner } from '../../../features/trials/runner.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { type DocumentFlags, openDocument } from '../../output/documents.ts';
+import { SignalHandler } from '../../signal-handler.ts';
+import { saveFinding } from './output.ts';
+import { Progress } from './progress.ts';
+
+interface ExploreFlags
+  extends DocumentFlags,
+    Pick<RunFlags, 'software' | 'param' | 'seed' | 'shard' | 'jobs' | 'bail'> {
+  readonly runs?: number;
+  /** Microseconds. */
+  readonly for?: number;
+  readonly out?: string;
+  readonly vary?: boolean;
+  readonly unguided?: boolean;
+  readonly verifyDeterminism?: boolean;
+}
+
+/** The storms of a user's own roles are several times shorter. */
+const DEFAULT_RUNS = { builtIn: 100, own: 500 };
+
+export async function exploreCommand(
+  path: string,
+  flags: ExploreFlags,
+  command: Command,
+): Promise<number> {
+  const begun = performance.now();
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
+    throw new QuorateError('explore/not-one-file', { path });
+  const load = (texts?: ReadonlyMap<string, string>) =>
+    loadProject([path], { params: flags.param, software: flags.software, texts });
+  const loaded = await load();
+  if (loaded.problems.length > 0) return new CommandOutput(flags.color).rejectFiles(loaded);
+  const folder = displayPath(process.cwd(), flags.out ?? 'findings');
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw new QuorateError('command-line/unwritable', { path: folder, why: 'it is not a folder' });
+  const report = openDocument(ignoreConfiguredReporters(command, flags));
+  const {
+    seed = 1,
+    shard,
+    runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
+  } = flags;
+  const jobs = Math.min(MAX_STORMS_IN_FLIGHT, flags.jobs ?? availableParallelism());
+  const pool = new RunPool(jobs, 'inline');
+  const interruption = new SignalHandler(() => pool.stopAll());
+  const options = {
+    runs,
+    seed,
+    shard,
+    jobs,
+    isGuided: !flags.unguided,
+    vary: flags.vary ?? false,
+    isEnough: ({ accepted }: Finding) => flags.bail === true && accepted === undefined,
+    verifiesDeterminism: flags.verifyDeterminism ?? false,
+    isOver: () =>
+      interruption.signal !== undefined ||
+      performance.now() - begun > (flags.for ?? Infinity) / 1_000,
+  };
+  const settings = [seed, runs, options.isGuided, options.vary, flags.param, flags.software];
+  const id = new InputFingerprints().ofShards(loaded, settings);
+  const progress = new Progress(shard || runs === Infinity ? undefined : runs);
+  const runner = new TrialRunner(pool, folder);
+  try {
+    // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
+    const inline = reduceSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
+    const subject = inline.isChanged ? requireNoProblems(await load(inline.files)) : loaded;
+    const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
+      onStorm: (sums, number, trial) => {
+        if (flags.verbose) progress.list(number, trial);
+        progress.onStorm(sums);
+      },
+      onFailure: (number, title) => progress.onFailure(number, title),
+      onFile: saveFinding,
+    }).finally(() => progress.end());
+    const { signal } = interruption;
+    const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
+    const exploration = {
+      path,
+      cluster: (loaded.clusters[0] ?? loaded.scenarios[0]?.cluster)?.name,
+      folder,
+      seed,
+      shard,
+      id,
+      interrupted: Boolean(signal),
+      wallTimeMs: performance.now() - begun,
+      ...explored,
+      passed: explored.passed && !signal,
+      ...redacted(explored, loaded),
+    };
+    await report(explorationDocument(exploration, maskOfFiles(loaded)));
+    if (signal && !hasFound) return SIGNAL_EXIT[signal];
+    return exploration.passed ? 0 : 1;
+  } finally {
+    pool.stopAll();
+    await pool.close();
+  }
+}
+
+function defaultRuns({ registries }: LoadedFiles): number {
+  const roles = [...registries.values()].flatMap((registry) => [...registry.roles.values()]);
+  return DEFAULT_RUNS[roles.some(({ plugin }) => isUsersPlugin(plugin)) ? 'own' : 'builtIn'];
+}
+
+/** Returns the scenarios to explore. A cluster file is treated as a scenario without steps. */
+async function scenariosOf(
+  path: string,
+  loaded: LoadedFiles,
+  runner: TrialRunner,
+): Promise<LoadedScenario[]> {
+  const [cluster] = loaded.clusters;
+  if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
+    throw new QuorateError('explore/not-one-file', { path });
+  const text =
+    cluster && JSON.stringify({ cluster: portablePath(runner.folder, cluster.file), timeline: [] });
+  const all = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
+  return all.loaded.flatMap((item) =>
+    'cluster' in item ? [{ ...item, model: { ...item.model, file: path } }] : [],
+  );
+}
+
+/** Redacts secrets from the findings, since log lines can quote the user's files. */
+function redacted({ findings, otherHarms }: ExploreResult, loaded: LoadedFiles) {
+  if (findings.length === 0 && !otherHarms) return {};
+  const mask = maskOfFiles(loaded);
+  const { redact } = reduceSources(loaded, { mask });
+  const clean = <H extends Harm>(harm: H): H => ({ ...harm, text: redact([harm.text]).join(' ') });
+  return {
+    findings: mask.inData(findings).map((finding, at) => ({
+      ...finding,
+      // It must still reproduce the failure.
+      scenario: findings[at]!.scenario,
+      reasons: redact(finding.reasons),
+      harms: finding.harms?.map(clean),
+    })),
+    otherHarms: mask.inData(otherHarms)?.map(clean),
+  };
+}

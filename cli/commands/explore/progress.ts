@@ -1,0 +1,71 @@
+/** Shows the progress of an exploration on stderr: a live line on a terminal, else a line every 10 s. */
+
+import { sanitizeLine } from '../../../core/report/clean.ts';
+import { humanDuration, pluralize } from '../../../core/report/units.ts';
+import type { ExploreListener } from '../../../features/explore/explore.ts';
+import { formatAction } from '../../../features/explore/storm/storm.ts';
+import type { Trial } from '../../../features/explore/trial.ts';
+
+const WIPE = '\r\u001b[2K';
+const LOGGED_EVERY_MS = 10_000;
+const REDRAWN_EVERY_MS = 1_000;
+
+export class Progress {
+  private readonly begun = performance.now();
+  private readonly timer: NodeJS.Timeout;
+  private state = 'running the cluster without a fault';
+  private shrinking = '';
+
+  /** `runs` is the total number of storms, if known. */
+  constructor(private readonly runs: number | undefined) {
+    // A timer, since one run or the shrinking of one storm can take minutes.
+    const everyMs = process.stderr.isTTY ? REDRAWN_EVERY_MS : LOGGED_EVERY_MS;
+    this.timer = setInterval(() => this.show(), everyMs).unref();
+  }
+
+  onStorm({ storms, failed, coverage }: Parameters<ExploreListener['onStorm']>[0]): void {
+    const done =
+      this.runs === undefined ? pluralize(storms, 'storm') : `${storms} of ${this.runs} storms`;
+    const pairs = pluralize(Object.keys(coverage.pairs).length, 'pair');
+    this.state = `${done}, ${failed} failed, ${pairs} of fault and state`;
+    this.shrinking = '';
+    if (process.stderr.isTTY) this.show();
+  }
+
+  /** Prints a storm and its steps. Skipped steps are marked with `-`. */
+  list(number: number, { storm, result, symptom }: Trial): void {
+    const { actions, lasting } = storm;
+    const isSkipped = (at: number) =>
+      result.steps.some((step) => step.path === `${at + 1}` && step.skipped);
+    const steps = [...actions, ...(lasting ? [lasting] : [])].flatMap((action, at) =>
+      action.isOwn
+        ? []
+        : `${isSkipped(at) ? '-' : ' '} ${formatAction(action)}${action === lasting ? ', lasting' : ''}`,
+    );
+    const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
+    const head = ` ${symptom ? '✗' : '✓'} storm ${number}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
+    this.wipe();
+    process.stderr.write(`${[head, ...steps].map(sanitizeLine).join('\n   ')}\n`);
+  }
+
+  onFailure(number: number, title: string): void {
+    this.shrinking = `; storm ${number} has failed, and is being shrunk`;
+    this.wipe();
+    process.stderr.write(` storm ${number} fails, and is shrunk: ${sanitizeLine(title)}\n`);
+  }
+
+  end(): void {
+    clearInterval(this.timer);
+    this.wipe();
+  }
+
+  private show(): void {
+    const { isTTY, columns } = process.stderr;
+    const line = ` ${this.state}${this.shrinking}, ${humanDuration(performance.now() - this.begun)}`;
+    process.stderr.write(isTTY ? WIPE + line.slice(0, (columns || 80) - 1) : `${line}\n`);
+  }
+
+  private wipe(): void {
+    if (process.stderr.isTTY) process.stderr.write(WIPE);
+  }
+}

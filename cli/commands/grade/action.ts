@@ -1,0 +1,164 @@
+/** Implements `quorate grade`: finds the answers, grades each, and writes the results. */
+
+import { lstatSync, readdirSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, resolve, sep } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { registerInputFile } from '../../../core/base/output/inputs.ts';
+import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
+import { openOutput } from '../../../core/base/output/outputs.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
+import type { Style } from '../../../core/report/style.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import type { GradedAnswer } from '../../../core/report/web/embedded.ts';
+import { OrderedScheduler } from '../../../core/runner/pool/ordered-scheduler.ts';
+import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { exerciseName } from '../../../features/interactive/exercise/answer.ts';
+import { GRADING_CPU_LIMIT_MS } from '../../../features/interactive/exercise/cpu-limit.ts';
+import { type ExerciseModel, gradeSteps } from '../../../features/interactive/exercise/grade.ts';
+import { decodeSubmittedText } from '../../../features/interactive/exercise/submission.ts';
+import { goalNames, sum } from '../../../features/interactive/exercise/tutor.ts';
+import { stripControlChars } from '../../../features/interactive/shell/shell-io.ts';
+import { findExerciseFile } from '../../exercises/find-exercises.ts';
+import {
+  createPoolRunner,
+  type ExerciseSet,
+  openExercises,
+} from '../../exercises/open-exercise.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import type { SharedFlags } from '../command.ts';
+import { type AnswerFile, gradeAnswer } from './grade-answer.ts';
+import { exerciseOfAnswer, gradesCsv, gradesPage, maxPoints, studentTotals } from './grades.ts';
+
+export interface GradeFlags extends SharedFlags {
+  readonly csv?: string;
+  readonly html?: string;
+  readonly jobs?: number;
+  /** In microseconds. */
+  readonly timeout?: number;
+}
+
+/** Matches hidden files, and the metadata files that macOS and Windows add to folders and archives. */
+const JUNK_FILES = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini)$/i;
+const byName = new Intl.Collator('en', { numeric: true });
+
+/** @throws QuorateError */
+export async function gradeCommand(
+  name: string,
+  target: string,
+  flags: GradeFlags,
+): Promise<number> {
+  const page = new CommandOutput(flags.color);
+  const opened = await openExercises(findExerciseFile(name), page);
+  if (!opened) return USAGE_EXIT;
+  const { exercises, course } = opened;
+  // Earlier CSV and HTML results may be in the answers' folder, and must not be graded.
+  const outputs = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
+  const files = answersIn(target, [...outputs, ...exercises[0].loaded.sources.keys()]);
+  for (const { path } of files) registerInputFile(path);
+  const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
+  const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
+  const jobs = Math.min(flags.jobs ?? availableParallelism(), files.length);
+  const timeoutMs = flags.timeout === undefined ? GRADING_CPU_LIMIT_MS : flags.timeout / 1_000;
+  const pool = new RunPool(jobs, 'inline');
+  const graded: GradedAnswer[] = [];
+  const begin = (at: number) => gradeAnswer(files[at]!, { exercises, pool, timeoutMs });
+  const scheduler = new OrderedScheduler({ count: files.length, jobs, begin });
+  try {
+    for (const at of files.keys()) {
+      const { name, steps, ...grade } = await scheduler.take(at)!.report;
+      const mask = new SecretMask(exercises[0].loaded.sources, steps);
+      graded.push({ name, ...mask.inData(grade), steps });
+      page.print([formatGrade(graded[at]!, opened, page.style)]);
+    }
+    for (const exercise of new Set(
+      graded.flatMap((answer) => exerciseOfAnswer(answer, exercises) ?? []),
+    )) {
+      const { registry } = exercises.find(({ scenario }) => scenario === exercise)!;
+      page.print(await unearnedPointsWarnings({ scenario: exercise, registry }, pool, page.style));
+    }
+  } finally {
+    await pool.close();
+  }
+  writeCsv?.(gradesCsv(opened, graded));
+  writePage?.(await gradesPage(opened, graded));
+  const solved = graded.filter((answer) => answer.solved).length;
+  const toReview = graded.filter(({ review }) => review !== '').length;
+  const totals = (course ? studentTotals(opened, graded) : []).map(
+    ({ student, points, possible }) => `  ${points}/${possible}  ${singleLine(student)}`,
+  );
+  page.print([
+    ...(course ? ['', 'Points of each student:', ...totals] : []),
+    '',
+    ...(toReview > 0 ? [`For your review: ${pluralize(toReview, 'answer')}, marked with ?.`] : []),
+    `Solved: ${solved} of ${pluralize(graded.length, 'answer')}.`,
+  ]);
+  return 0;
+}
+
+/** Grades the empty answer, which must get no point. */
+async function unearnedPointsWarnings(exercise: ExerciseModel, pool: RunPool, style: Style) {
+  const { scenario } = exercise;
+  const { points } = await gradeSteps(
+    exercise,
+    [],
+    createPoolRunner(pool, scenario, scenario.seed),
+  );
+  return goalNames(scenario, 'en').flatMap((goal, at) =>
+    points[at]
+      ? `${style.yellow('warning')}  ${scenario.file}: an empty answer gets the points of the goal "${goal}"`
+      : [],
+  );
+}
+
+function isResult(path: string): boolean {
+  const head = readFileHead(path);
+  return /\.(csv|html?)$/i.test(path) || hasOutputMark(head) || head.startsWith('answer,solved,');
+}
+
+/** Lists all answers below a folder, except the `excluded` files. @throws QuorateError */
+function answersIn(target: string, excluded: readonly string[]): AnswerFile[] {
+  const status = statSync(target, { throwIfNoEntry: false });
+  if (!status) throw new QuorateError('input/no-such-file', { path: target });
+  const path = Buffer.from(target);
+  if (!status.isDirectory()) return [{ name: basename(target), path }];
+  const skipped = new Set(excluded.map((file) => resolve(file)));
+  const files = filesBelow(path)
+    .filter(({ name }) => !skipped.has(resolve(target, name)))
+    .sort((a, b) => byName.compare(a.name, b.name));
+  if (files.length === 0) throw new QuorateError('exercise/no-answers', { path: target });
+  return files;
+}
+
+/** Lists files recursively, without following links. Includes empty folders, as some systems create one per student. */
+function filesBelow(folder: Buffer): AnswerFile[] {
+  return readdirSync(folder, { encoding: 'buffer' }).flatMap((bytes) => {
+    const name = decodeSubmittedText(bytes);
+    if (JUNK_FILES.test(name)) return [];
+    const path = Buffer.concat([folder, Buffer.from(sep), bytes]);
+    const below = lstatSync(path).isDirectory() ? filesBelow(path) : [];
+    if (below.length === 0) return { name, path };
+    return below.map((file) => ({ ...file, name: `${name}/${file.name}` }));
+  });
+}
+
+const singleLine = (text: string) => stripControlChars(text).replaceAll('\n', ' ');
+
+function formatGrade(
+  answer: GradedAnswer,
+  { exercises, course }: ExerciseSet,
+  style: Style,
+): string {
+  const { name, solved, points, note, review } = answer;
+  const scenario = exerciseOfAnswer(answer, exercises);
+  const sign = solved ? style.green('✓') : review ? style.yellow('?') : style.red('✗');
+  const columns = [
+    `${sign} ${sum(points)}/${scenario ? maxPoints(scenario) : 0}`,
+    singleLine(name),
+    course && scenario && exerciseName(scenario.file),
+    review && style.yellow(singleLine(review)),
+    note && style.dim(singleLine(note)),
+  ];
+  return columns.filter(Boolean).join('  ');
+}

@@ -1,0 +1,276 @@
+/** Reads and grades one answer. An error is recorded as the answer's note instead of being thrown. */
+
+import { lstatSync, readFileSync } from 'node:fs';
+import { describeFileError } from '../../../core/base/errors/file-reason.ts';
+import { SIZE_LIMITS } from '../../../core/base/errors/limits.ts';
+import {
+  concat,
+  joinTexts,
+  messageAt,
+  msg,
+  render,
+  type Text,
+  TranslatableError,
+} from '../../../core/base/errors/message.ts';
+import { styleFor } from '../../../core/report/style.ts';
+import { humanDuration } from '../../../core/report/units.ts';
+import type { GradedAnswer, ScenarioLocation } from '../../../core/report/web/embedded.ts';
+import type {
+  Breakpoints,
+  InteractiveClient,
+  InteractiveEvent,
+  InteractiveRequest,
+  PauseState,
+} from '../../../core/runner/modes/interactive-client.ts';
+import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { bilingual } from '../../../core/scenario/exercise.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { STOP_ORDER } from '../../../core/scenario/result.ts';
+import { exerciseName, throwBadAnswer } from '../../../features/interactive/exercise/answer.ts';
+import { CpuLimit } from '../../../features/interactive/exercise/cpu-limit.ts';
+import { type ExerciseModel, GoalChecker } from '../../../features/interactive/exercise/grade.ts';
+import { exerciseBreakpoints } from '../../../features/interactive/exercise/rules.ts';
+import { ScriptedIO } from '../../../features/interactive/exercise/scripted-io.ts';
+import {
+  parseSubmission,
+  type Submission,
+} from '../../../features/interactive/exercise/submission.ts';
+import { goalNames } from '../../../features/interactive/exercise/tutor.ts';
+import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import { createPoolRunner, type LoadedExercise } from '../../exercises/open-exercise.ts';
+import { matchExercise } from './assign.ts';
+
+const MAX_QUOTE_LENGTH = 60;
+const NOT_FOUND = /(\S+): command not found$/gm;
+/** The wall-clock limit, as a multiple of the CPU limit, for runs that ignore the request to stop. */
+const WALL_TIMEOUT_FACTOR = 10;
+
+interface GradingContext {
+  readonly exercises: readonly LoadedExercise[];
+  readonly pool: RunPool;
+  /** The CPU time limit for all runs of one answer together. */
+  readonly timeoutMs: number;
+}
+
+export interface AnswerFile {
+  readonly name: string;
+  /** The path as raw bytes, since a file name need not be valid UTF-8. */
+  readonly path: Buffer;
+}
+
+export async function gradeAnswer(
+  { name, path }: AnswerFile,
+  grading: GradingContext,
+): Promise<GradedAnswer> {
+  const limit = new CpuLimit(grading.timeoutMs);
+  let exercise = matchExercise(name, undefined, grading.exercises);
+  try {
+    const registries = grading.exercises.map(({ registry }) => registry);
+    const submission = parseSubmission(readAnswerFile(path), registries);
+    exercise = matchExercise(name, submission.saved?.exercise, grading.exercises);
+    if (!exercise) return ungraded(name, undefined, '');
+    const graded = await runSubmission(submission, { ...grading, ...exercise }, limit);
+    return { name, exercise: exerciseLocation(exercise), ...graded };
+  } catch (error) {
+    // Catch even bugs in Quorate, so that the other answers still get graded.
+    return ungraded(name, exercise, messageAt(error as Error, 'message'));
+  } finally {
+    limit.stop();
+  }
+}
+
+function ungraded(name: string, exercise: LoadedExercise | undefined, note: Text): GradedAnswer {
+  return render({
+    name,
+    exercise: exercise && exerciseLocation(exercise),
+    solved: false,
+    points: exercise?.scenario.eventually.map(() => 0) ?? [],
+    note,
+    review: exercise
+      ? ''
+      : msg`[needs-review-does] needs review (it does not name one exercise of the course)`,
+    seed: exercise?.scenario.seed ?? 0,
+    steps: [],
+  });
+}
+
+export function exerciseLocation({ scenario, loaded }: LoadedExercise): ScenarioLocation {
+  const ofFile = loaded.scenarios.filter(({ file }) => file === scenario.file);
+  return { file: scenario.file, index: ofFile.indexOf(scenario) };
+}
+
+/** @throws QuorateError exercise/bad-answer */
+function readAnswerFile(path: Buffer): Uint8Array {
+  const { most } = SIZE_LIMITS.answerBytes;
+  let why: Text;
+  try {
+    const status = lstatSync(path);
+    if (status.isFile() && status.size <= most) return readFileSync(path);
+    if (status.isFile()) why = msg`[more-than-bytes] it has more than ${most} bytes`;
+    else
+      why = status.isDirectory()
+        ? msg`[folder-empty] the folder is empty`
+        : msg`[link-device] it is a link or a device`;
+  } catch (error) {
+    why = describeFileError(error);
+  }
+  throwBadAnswer(why);
+}
+
+/** Runs the submitted commands as `quorate practise` would, without printing or saving anything. */
+async function runSubmission(
+  { lines, saved }: Submission,
+  grading: GradingContext & ExerciseModel,
+  limit: CpuLimit,
+) {
+  const { scenario, registry, pool, timeoutMs } = grading;
+  const seed = saved?.seed ?? scenario.seed;
+  const silent = () => [];
+  const io = new ScriptedIO(within(limit, lines));
+  const live = new LiveSession({
+    scenario,
+    registry,
+    io,
+    style: styleFor(false),
+    stops: exerciseBreakpoints(scenario),
+    greeting: silent,
+    save: silent,
+    exercise: { task: silent, hint: silent, check: async () => [] },
+  });
+  const run = createPoolRunner(pool, scenario, seed, {
+    timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs,
+  });
+  let client!: GradingClient;
+  const { result } = await live.run(() => {
+    client = new GradingClient(live, new GoalChecker(grading, []));
+    return run(client, AbortSignal.any([client.checker.over.signal, limit.signal]));
+  });
+  if (client.error) throw client.error;
+  const verdict = client.checker.verdict(result);
+  const { solved, hold, points } = verdict;
+  const problem = messageAt(verdict, 'problem');
+  const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
+  const last = client.isTyping ? live.plainSteps.at(-1) : undefined;
+  const where = last ? `${quoted(String(last.run ?? last.type ?? io.history.at(-1)))}: ` : '';
+  const why = isLate
+    ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
+    : problem;
+  const notes = [
+    ...(problem === undefined ? brokenGoalNotes(scenario, hold) : [concat`${where}${why!}`]),
+    ...rejectedLineNotes(live),
+    ...(solved ? [] : unendedProgramNotes(live)),
+    ...(lines.every((line) => /^\s*(#|$)/.test(line))
+      ? [msg`[no-commands] it has no commands`]
+      : []),
+    ...(saved?.exercise && saved.exercise !== exerciseName(scenario.file)
+      ? [msg`[saved] it was saved for ${quoted(saved.exercise)}`]
+      : []),
+    ...(seed === scenario.seed ? [] : [msg`[seed] its seed is ${seed}`]),
+  ];
+  // Drop the step that ended the run, so that the report can open the state before it.
+  const steps = last ? live.plainSteps.slice(0, -1) : live.plainSteps;
+  const unmodelled = solved ? [] : unmodelledFeatures(result, client, live);
+  const review =
+    unmodelled.length === 0
+      ? ''
+      : msg`[needs-review-not] needs review (not modelled: ${unmodelled.map(quoted).join(', ')})`;
+  return render({ solved, points, note: joinTexts(notes, '; '), review, seed, steps });
+}
+
+/** Lists the commands and features used by the answer that Quorate does not model. */
+function unmodelledFeatures(
+  { steps, caveats = [] }: ScenarioResult,
+  { arrivedMs = Number.POSITIVE_INFINITY, notFound }: GradingClient,
+  { rejectedLines }: LiveSession,
+): string[] {
+  const commands = steps.filter(({ byHand }) => byHand).flatMap(({ commands }) => commands);
+  const met = caveats.filter(
+    ({ kind, name, atMs }) => kind === 'not-modelled' && name !== STOP_ORDER && atMs >= arrivedMs,
+  );
+  // Count interactive editors as unmodelled, since a list of commands does not record what was edited.
+  const editors = rejectedLines.filter(({ code }) => code === 'shell/needs-terminal');
+  const names = [
+    ...commands.flatMap(({ notModelled = [] }) => notModelled),
+    ...met.map(({ name }) => name),
+    ...notFound,
+    ...editors.map(({ line = '' }) => line),
+  ];
+  return [...new Set(names)];
+}
+
+/** Yields the lines, checking the CPU limit before each. A timer would not fire, since parsing blocks the thread. */
+function* within(limit: CpuLimit, lines: readonly string[]): Generator<string> {
+  for (const line of lines) {
+    if (limit.isExceeded())
+      throw new TranslatableError(msg`[too-long-read] it is too long to be read in time`);
+    yield line;
+  }
+}
+
+/** Feeds the student's lines to a run, and then hands the same run to the goal checker. */
+class GradingClient implements InteractiveClient {
+  readonly stops: Breakpoints;
+  isTyping = true;
+  error: unknown;
+  arrivedMs: number | undefined;
+  /** Commands that failed with "command not found". They may exist on a real host, which has many more. */
+  readonly notFound: string[] = [];
+
+  constructor(
+    private readonly live: LiveSession,
+    readonly checker: GoalChecker,
+  ) {
+    this.stops = checker.stops;
+  }
+
+  async ask(place: PauseState): Promise<InteractiveRequest> {
+    this.arrivedMs ??= place.timeMs;
+    try {
+      if (this.isTyping) {
+        const request = await this.live.ask(place);
+        if (request.kind !== 'leave') return request;
+        if (this.live.replays) return this.checker.leave();
+        this.isTyping = false;
+      }
+      return await this.checker.ask(place);
+    } catch (error) {
+      this.error = error;
+      return this.checker.leave();
+    }
+  }
+
+  notify(event: InteractiveEvent): void {
+    if (this.isTyping && event.kind === 'output' && this.arrivedMs !== undefined) {
+      for (const [, name] of event.part.text.matchAll(NOT_FOUND)) this.notFound.push(name!);
+    }
+    (this.isTyping ? this.live : this.checker).notify(event);
+  }
+}
+
+function brokenGoalNotes(scenario: ScenarioModel, hold: readonly boolean[]): Text[] {
+  const chinese = goalNames(scenario, 'zh');
+  return goalNames(scenario, 'en')
+    .map((goal, at) => bilingual(goal, chinese[at]!))
+    .filter((_, at) => scenario.eventually[at]!.points === 0 && !hold[at])
+    .map((goal) => msg`[not-kept] not kept: ${goal}`);
+}
+
+function rejectedLineNotes({ rejectedLines }: LiveSession): Text[] {
+  const [first, ...more] = rejectedLines;
+  if (!first) return [];
+  const others = more.length > 0 ? msg`[more-lines]  and ${more.length} more` : '';
+  return [msg`[left-out] left out ${quoted(first.line ?? '')}${others}: ${first.why}`];
+}
+
+/** Warns if a program that was never stopped, such as `tail -f`, consumed the remaining lines as its input. */
+function unendedProgramNotes({ position, plainSteps }: LiveSession): Text[] {
+  if (!position.seat.forProgram || plainSteps.at(-1)?.type === undefined) return [];
+  const program = String(plainSteps.findLast(({ run }) => run !== undefined)?.run);
+  return [msg`[last-lines-went] its last lines went to ${quoted(program)}, which had not ended`];
+}
+
+function quoted(text: string): string {
+  const line = text.trim().replaceAll('\n', ' ');
+  return `\`${line.length > MAX_QUOTE_LENGTH ? `${line.slice(0, MAX_QUOTE_LENGTH)}…` : line}\``;
+}

@@ -1,0 +1,50 @@
+/** `quorate merge-reports` for the reports of `explore --shard`. */
+
+import { existsSync } from 'node:fs';
+import { basename, isAbsolute, join } from 'node:path';
+import { throwAll } from '../../../core/base/errors/quorate-error.ts';
+import { combineShardExplorations } from '../../../features/explore/merge.ts';
+import { explorationDocument } from '../../../features/explore/report/document.ts';
+import { type DocumentFlags, openDocument } from '../../output/documents.ts';
+import { saveFinding } from '../explore/output.ts';
+import type { ExplorationReportFile, ReportFile } from './read-reports.ts';
+import { checkSameSweep, missingShards, shardDifference } from './sweeps.ts';
+
+/** Returns the exit code. @throws QuorateError command-line/other-sweep, command-line/missing-shards */
+export async function mergeExplorations(
+  reports: readonly ReportFile[],
+  flags: DocumentFlags,
+): Promise<number> {
+  const explorations = reports.filter((report) => 'findings' in report);
+  checkSameSweep(explorations[0]!, reports, difference);
+  // If a shard was retried and has two reports, keep the report with more storms.
+  const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
+  const shards = [
+    ...new Map(longestLast.map((exploration) => [exploration.shard?.index, exploration])).values(),
+  ];
+  const inOrder = shards.toSorted((a, b) => (a.shard?.index ?? 0) - (b.shard?.index ?? 0));
+  const combined = combineShardExplorations(inOrder) as ExplorationReportFile;
+  const { file: _file, quorate: _version, ...whole } = combined;
+  const missing = missingShards(explorations);
+  // Reports are untrusted input, so findings are only written below the current folder.
+  const isBelow = !isAbsolute(whole.folder) && !whole.folder.split(/[\\/]/).includes('..');
+  for (const { scenario } of isBelow ? whole.findings : []) {
+    if (!scenario) continue;
+    const path = join(whole.folder, `${basename(scenario.file, '.yaml')}.yaml`);
+    // The file that a shard saved has the real passwords, so it is not overwritten.
+    if (!scenario.isMasked) saveFinding(path, scenario.text);
+    else if (!existsSync(path))
+      saveFinding(path, `${scenario.text}# Replace each \`masked-N\` above with its password.\n`);
+  }
+  const passed = whole.passed && missing.length === 0;
+  await openDocument(flags)(explorationDocument({ ...whole, passed }));
+  throwAll(missing);
+  return whole.passed ? 0 : 1;
+}
+
+function difference(a: ExplorationReportFile, b: ReportFile): string | undefined {
+  if (!('findings' in b)) return 'one is from `explore`, the other from `run`';
+  const why =
+    a.id === b.id ? undefined : 'their seeds, files, flags, code or builds of Quorate differ';
+  return shardDifference(a, b) ?? why;
+}

@@ -1,0 +1,104 @@
+/** Reads JSON reports for `merge-reports`. A folder expands to the `.json` files in it. */
+
+import { existsSync, statSync } from 'node:fs';
+import { describeFileError } from '../../../core/base/errors/file-reason.ts';
+import { QuorateError, throwAll } from '../../../core/base/errors/quorate-error.ts';
+import { listFilesBelow } from '../../../core/base/input/directory.ts';
+import { expandGlobs } from '../../../core/base/input/glob.ts';
+import { readText } from '../../../core/base/input/text.ts';
+import { registerInputFile } from '../../../core/base/output/inputs.ts';
+import { unpackRuns } from '../../../core/report/blob.ts';
+import { exitCodeForRun } from '../../../core/report/exit-code.ts';
+import { JSON_SCHEMA_VERSION, type JsonReport } from '../../../core/report/json.ts';
+import { describeDamage } from '../../../core/scenario/schema/published.ts';
+import { EXPLORATION_SCHEMA, type Exploration } from '../../../features/explore/exploration.ts';
+
+export type RunReportFile = JsonReport & { readonly file: string };
+export type ExplorationReportFile = Exploration & {
+  readonly file: string;
+  readonly quorate: string;
+};
+export type ReportFile = RunReportFile | ExplorationReportFile;
+
+/** @throws QuorateError command-line/bad-report, for all invalid files at once */
+export function readReports(paths: readonly string[]): readonly ReportFile[] {
+  const reports: ReportFile[] = [];
+  const errors: QuorateError[] = [];
+  const attempt = (file: string, read: () => void) => {
+    try {
+      read();
+    } catch (error) {
+      const why = error instanceof InvalidReport ? error.message : describeFileError(error);
+      errors.push(new QuorateError('command-line/bad-report', { file, why }));
+    }
+  };
+  for (const path of expandGlobs(paths)) {
+    attempt(path, () => {
+      for (const file of filesOf(path)) attempt(file, () => void reports.push(readReport(file)));
+    });
+  }
+  throwAll(errors);
+  return reports;
+}
+
+class InvalidReport extends Error {}
+
+function filesOf(path: string): readonly string[] {
+  if (!statSync(path).isDirectory()) return [path];
+  const { files, unreadable } = listFilesBelow(path);
+  const all = [...files, ...unreadable.map((entry) => entry.path)];
+  // A folder that cannot be listed may hold the report that failed, so it is an error too.
+  const closed = unreadable.find((entry) => existsSync(entry.path));
+  if (closed) throw new InvalidReport(`\`${closed.path}\`: ${closed.why}`);
+  const reports = all.filter((file) => file.endsWith('.json')).sort();
+  if (reports.length === 0) throw new InvalidReport('the folder has no `.json` files');
+  return reports;
+}
+
+function readReport(file: string): ReportFile {
+  registerInputFile(file);
+  const text = readText(file);
+  let report: Readonly<Record<string, unknown>> | null;
+  try {
+    report = JSON.parse(text);
+  } catch {
+    throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
+  }
+  if (report?.blob !== undefined) report = unpacked(report);
+  const { schema, schemaVersion = JSON_SCHEMA_VERSION, mode, scenarios } = report ?? {};
+  const isExploration = schema === EXPLORATION_SCHEMA;
+  const isRun = typeof mode === 'string' ? mode === 'run' : scenarios && 'exitCode' in report!;
+  if (!isExploration && !isRun)
+    throw new InvalidReport('it is not a report of a run or an exploration');
+  if (!isExploration && schemaVersion !== JSON_SCHEMA_VERSION) {
+    throw new InvalidReport(
+      `it has version ${schemaVersion}, but this is version ${JSON_SCHEMA_VERSION}`,
+    );
+  }
+  const read = { ...report, file } as ReportFile;
+  const damage =
+    describeDamage(isExploration ? 'exploration' : 'run-report', report) ??
+    describeContradiction(read);
+  if (damage) throw new InvalidReport(`it is damaged: ${damage}`);
+  return read;
+}
+
+function unpacked({ blob, ...report }: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  const scenarios = unpackRuns(blob);
+  if (!scenarios)
+    throw new InvalidReport('it is damaged: `blob` is incomplete or cannot be decompressed');
+  return { ...report, scenarios };
+}
+
+/** What a schema cannot see, and what would make a merged report pass. */
+function describeContradiction(report: ReportFile): string | undefined {
+  const { index = 1, count = 1 } = report.shard ?? {};
+  if (index < 1 || index > count) return '`shard.index` must be from 1 to `shard.count`';
+  if (!('scenarios' in report) || report.passed || report.interrupted) return undefined;
+  const exitCode = exitCodeForRun(
+    report.scenarios,
+    [...report.problems, ...report.errors],
+    undefined,
+  );
+  return exitCode === 0 ? '`passed` is false, but no scenario has failed' : undefined;
+}

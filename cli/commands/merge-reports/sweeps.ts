@@ -1,0 +1,126 @@
+/** Orders the runs of several reports, and rejects reports that do not belong together. */
+
+import { QuorateError, throwAll } from '../../../core/base/errors/quorate-error.ts';
+import { groupBy } from '../../../core/base/util/lists.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { ScenarioRef, ScenarioReport } from '../../../core/report/reporter.ts';
+import type { ReportFile, RunReportFile } from './read-reports.ts';
+
+interface ShardedRun {
+  readonly run: ScenarioReport;
+  readonly report: RunReportFile;
+  /** The run's index in the unsharded list of runs. */
+  readonly place: number;
+}
+
+/**
+ * Groups the runs by scenario and sorts them by seed, as they would be without sharding.
+ * @throws QuorateError command-line/other-sweep
+ */
+export function groupIntoSweeps(
+  reports: readonly RunReportFile[],
+): readonly (readonly ScenarioReport[])[] {
+  const [first, ...others] = reports.filter(({ shard }) => shard);
+  checkSameSweep(first!, others, difference);
+  checkSameInputs(reports);
+  const sharded = reports.flatMap((report, number) =>
+    report.scenarios.map((run, at): ShardedRun => {
+      const { shard } = report;
+      return { run, report, place: shard ? at * shard.count + shard.index : number };
+    }),
+  );
+  const inOrder = sharded.toSorted((a, b) => a.place - b.place);
+  return groupBy(inOrder, ({ run }) => keyOf(run)).map((sweep) =>
+    groupBy(sweep, ({ run }) => String(run.seed))
+      .map((duplicates) => duplicates.reduce(resolveDuplicate).run)
+      .sort((a, b) => a.seed - b.seed),
+  );
+}
+
+/** @throws QuorateError command-line/other-sweep, for each report that differs from the first */
+export function checkSameSweep<F extends ReportFile, O extends ReportFile>(
+  first: F,
+  others: readonly O[],
+  differenceOf: (first: F, other: O) => string | undefined,
+): void {
+  const errors = others.flatMap((other) => {
+    const why = differenceOf(first, other);
+    return why ? mismatchError(first, other, why) : [];
+  });
+  throwAll(errors);
+}
+
+/** The seeds of a scenario are judged together, so they must have run the same code, with or without `--shard`. */
+function checkSameInputs(reports: readonly RunReportFile[]): void {
+  const all = reports.flatMap((report) =>
+    Object.entries(report.fingerprints ?? {}).map(([scenario, hash]) => ({
+      report,
+      scenario,
+      hash,
+    })),
+  );
+  const errors = groupBy(all, ({ scenario }) => scenario).flatMap((group) => {
+    const { report, scenario, hash } = group[0]!;
+    const other = group.find((entry) => entry.hash !== hash);
+    const why = `they ran \`${scenario}\` with different files, parameters or code`;
+    return other ? mismatchError(report, other.report, why) : [];
+  });
+  throwAll(errors);
+}
+
+export function missingShards(reports: readonly ReportFile[]): readonly QuorateError[] {
+  const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
+  const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
+  const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
+    (index) => !present.has(index),
+  );
+  if (missing.length === 0) return [];
+  const shards = formatList(missing.map((index) => `${index}/${count}`));
+  return [new QuorateError('command-line/missing-shards', { shards })];
+}
+
+export function shardDifference(a: ReportFile, b: ReportFile): string | undefined {
+  const [count, otherCount] = [a.shard?.count ?? 1, b.shard?.count ?? 1];
+  if (count !== otherCount) return `one is from ${count} shards, the other from ${otherCount}`;
+  return a.quorate === b.quorate ? undefined : `Quorate ${a.quorate} and ${b.quorate} wrote them`;
+}
+
+function difference(a: RunReportFile, b: RunReportFile): string | undefined {
+  const isSame = a.sweepId === b.sweepId && (a.sweepId || isRoundRobin(a, b));
+  const why = isSame
+    ? undefined
+    : 'their seeds, scenarios, files, parameters, code or builds of Quorate differ';
+  return shardDifference(a, b) ?? why;
+}
+
+/** Whether two reports' sizes and seeds fit a round-robin split. Used for old reports that have no `sweepId`. */
+function isRoundRobin(report: RunReportFile, other: RunReportFile): boolean {
+  if (report.shard!.index > other.shard!.index) return isRoundRobin(other, report);
+  const [early = [], late = []] = [report, other].map((it) => [...it.scenarios, ...it.notRun]);
+  const surplus = early.length - late.length;
+  if (!report.interrupted && !other.interrupted && surplus !== 0 && surplus !== 1) return false;
+  const rises = (a: ScenarioRef, b: ScenarioRef | undefined) =>
+    !b || keyOf(a) !== keyOf(b) || a.seed <= b.seed;
+  return late.every(
+    (run, at) => (!early[at] || rises(early[at], run)) && rises(run, early[at + 1]),
+  );
+}
+
+/** Chooses between two results of the same run, as after a retry. A failure wins over a pass. */
+function resolveDuplicate(a: ShardedRun, b: ShardedRun): ShardedRun {
+  const { name, seed, traceHash } = a.run;
+  const areComplete = [a, b].every(({ run }) => run.traceHash !== '' && !run.interrupted);
+  if (areComplete && traceHash !== b.run.traceHash) {
+    const why = `\`${name}\` has two different traces with seed ${seed}`;
+    throw mismatchError(a.report, b.report, why);
+  }
+  return a.run.passed && b.run.failure ? b : a;
+}
+
+function keyOf({ file, name }: ScenarioRef): string {
+  return `${file} ${name}`;
+}
+
+function mismatchError(a: ReportFile, b: ReportFile, why: string): QuorateError {
+  return new QuorateError('command-line/other-sweep', { first: a.file, second: b.file, why });
+}

@@ -1,0 +1,122 @@
+/** Implements `quorate plugins`: shows built-in plugins and those that clusters load. */
+
+import { existsSync } from 'node:fs';
+import { isDynamicPattern } from 'tinyglobby';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
+import { importPlugin } from '../../../core/plugin/loading/loader.ts';
+import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/registry.ts';
+import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import { formatTable, packLines } from '../../../core/report/width.ts';
+import { isClusterName } from '../../../core/scenario/named-clusters.ts';
+import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { relativeToCwd } from '../../scaffold.ts';
+import type { SharedFlags } from '../command.ts';
+import { type DefinitionGroup, listDefinitions, type PluginField } from './parts.ts';
+
+interface KnownPlugin {
+  readonly plugin: PluginDefinition;
+  /** Where the plugin comes from: `built in`, or its file path. */
+  readonly from: string;
+}
+
+const COLUMNS = 80;
+/** The width of the label column to the left of each list. */
+const MARGIN = 20;
+
+/** Returns the exit code. @throws QuorateError command-line/no-such-plugin */
+export async function pluginsCommand(
+  words: readonly string[],
+  flags: SharedFlags & { readonly json?: boolean },
+): Promise<number> {
+  const isPath = (word: string) =>
+    existsSync(word) || isClusterName(word) || isDynamicPattern(word);
+  const paths = words.filter(isPath);
+  const names = words.filter((word) => !isPath(word));
+  // Skip loading the folder, which takes seconds, if only built-in plugins are requested.
+  const areBuiltIn = names.length > 0 && names.every((name) => BUILT_IN_PLUGINS.includes(name));
+  const loaded = areBuiltIn && paths.length === 0 ? undefined : await loadProject(paths);
+  const known = await knownPlugins(loaded?.registries ?? new Map());
+  const page = new CommandOutput(flags.color);
+  // Report problems only for explicit paths, not for files that happen to be in the current folder.
+  const problems = (paths.length > 0 && loaded?.problems) || [];
+  await page.problems({ problems, sources: loaded?.sources ?? new Map() });
+  const shown = names.length === 0 ? known : names.map((name) => findPlugin(name, known));
+  if (flags.json) page.json(shown.map(toJson));
+  else if (names.length > 0) page.print(shown.flatMap((plugin) => detailLines(plugin, page)));
+  else page.print(shown.flatMap((plugin) => summaryLines(plugin, page)));
+  return problems.length > 0 ? 2 : 0;
+}
+
+/** Returns the built-in plugins, then those that the clusters load, without duplicates. */
+async function knownPlugins(registries: LoadedFiles['registries']): Promise<KnownPlugin[]> {
+  const known = new Map<string, KnownPlugin>();
+  for (const name of BUILT_IN_PLUGINS) {
+    known.set(name, { plugin: await importPlugin(name), from: 'built in' });
+  }
+  for (const [cluster, { plugins }] of registries) {
+    const specifiers = ['linux', ...cluster.plugins];
+    for (const [at, plugin] of plugins.entries()) {
+      const from = specifiers[at] ?? '';
+      if (!known.has(plugin.name)) known.set(plugin.name, { plugin, from: relativeToCwd(from) });
+    }
+  }
+  return [...known.values()];
+}
+
+function findPlugin(name: string, known: readonly KnownPlugin[]): KnownPlugin {
+  const found = known.find(({ plugin }) => plugin.name === name);
+  if (found) return found;
+  const names = known.map(({ plugin }) => plugin.name);
+  const hint = didYouMean(name, names)?.toString().replace(/^d/, 'D');
+  throw new QuorateError('command-line/no-such-plugin', { name, names: formatList(names) }, hint);
+}
+
+function heading({ plugin, from }: KnownPlugin, { style }: CommandOutput): string {
+  const { name, version = '1.0.0' } = plugin;
+  return `${style.bold(name)} ${version}   ${style.dim(from)}`;
+}
+
+function summaryLines(known: KnownPlugin, page: CommandOutput): string[] {
+  const { style } = page;
+  const rows = listDefinitions(known.plugin).flatMap(({ kind, pieces }) => {
+    const names = pieces.map(({ name, facts }) =>
+      facts.states === undefined ? name : `${name} (${facts.states})`,
+    );
+    const items = names.map((name, at) => (at < names.length - 1 ? `${name},` : name));
+    const lines = packLines(items, ' ', (process.stdout.columns || COLUMNS) - MARGIN);
+    return lines.map((line, at) => [`  ${style.dim(at === 0 ? kind : '')}`, line]);
+  });
+  return [heading(known, page), `  ${known.plugin.summary}`, ...formatTable(rows), ''];
+}
+
+function detailLines(known: KnownPlugin, page: CommandOutput): string[] {
+  const parts = listDefinitions(known.plugin).flatMap((part) => partInDetail(part, page));
+  return [heading(known, page), known.plugin.summary, ...parts, ''];
+}
+
+function partInDetail({ kind, pieces }: DefinitionGroup, { style }: CommandOutput): string[] {
+  const lines = pieces.flatMap(({ name, summary, facts, fields }) => [
+    `  ${style.bold(name)}${summary === '' ? '' : `   ${summary}`}`,
+    ...Object.entries(facts).map(([word, text]) => `      ${style.dim(`${word}:`)} ${text}`),
+    ...formatTable(fields.map((field) => fieldRow(field))).map((line) => `      ${line}`),
+  ]);
+  return ['', style.cyan(kind), ...lines];
+}
+
+function fieldRow(field: PluginField): string[] {
+  const { name, type, about, optional } = field;
+  const note =
+    field.default !== undefined ? `(default: ${field.default})` : optional ? '(optional)' : '';
+  return [name, type, [about, note].filter((part) => part !== '').join(' ')];
+}
+
+function toJson({ plugin, from }: KnownPlugin) {
+  const { name, summary, version = '1.0.0', requires = {} } = plugin;
+  const parts = Object.fromEntries(
+    listDefinitions(plugin).map(({ kind, pieces }) => [kind, pieces]),
+  );
+  return { name, version, summary, from, requires, ...parts };
+}

@@ -1,0 +1,99 @@
+/** Reads NEW from a unified diff, such as that of `assess --patch`. It is applied to OLD's files in memory. */
+
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { applyPatch, parsePatch, type StructuredPatch } from 'diff';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { decodeText } from '../../../core/base/input/decode.ts';
+import { readText } from '../../../core/base/input/text.ts';
+import { followLinks } from '../../../core/base/output/write-file.ts';
+import type { Versions } from '../../../core/plugin/declarations/releases.ts';
+import { type ImportProblems, isUrl } from '../../../features/import/index.ts';
+import { readUserCluster, type UserCluster } from '../../../features/trials/target.ts';
+
+const NO_FILE = '/dev/null';
+
+export function isPatchFile(path: string): boolean {
+  try {
+    const text = statSync(path).isFile() ? readText(path) : undefined;
+    return text !== undefined && (/\.(diff|patch)$/.test(path) || /^--- .*\n\+\+\+ /m.test(text));
+  } catch {
+    // The import says why a source cannot be read.
+    return false;
+  }
+}
+
+/** @throws QuorateError rehearse/bad-patch, and those of the import */
+export async function readPatchedSource(
+  old: UserCluster,
+  patch: string,
+  software: Versions | undefined,
+): Promise<UserCluster | ImportProblems> {
+  if (isUrl(old.path) || !existsSync(old.path)) refuse(patch, 'OLD is not a file or a folder');
+  const folder = resolve(statSync(old.path).isDirectory() ? old.path : dirname(old.path));
+  const sources = [...old.sourceTexts().keys()].map((name) => resolve(folder, name));
+  const edited = new Map<string, string>();
+  for (const diff of readDiffs(patch)) {
+    const name = Buffer.from(diff.newFileName!, 'latin1').toString().replace(/^b\//, '');
+    if (name === NO_FILE) refuse(patch, 'it deletes a file');
+    const isNew = diff.oldFileName === NO_FILE;
+    const paths = isNew ? placeNewFile(name, folder) : findSources(name, folder, sources);
+    if (paths.length === 0) refuse(patch, `${name} is not among the files of ${old.path}`);
+    for (const path of paths) {
+      if (edited.has(path)) refuse(patch, `it changes ${name} twice`);
+      if (isNew && existsSync(path)) refuse(patch, `${name} exists already`);
+      const after = applyPatch(isNew ? '' : readFileSync(path, 'latin1'), diff);
+      if (after === false) refuse(patch, `${name} does not have the lines that it changes`);
+      const decoded = decodeText(path, Buffer.from(after, 'latin1'));
+      if (!('text' in decoded)) refuse(patch, `${name} would not be text`);
+      edited.set(path, decoded.text);
+    }
+  }
+  const next = await readUserCluster(old.path, software, { edited, project: old.project });
+  return 'problems' in next ? next : { ...next, patchFile: patch };
+}
+
+/** Latin-1 keeps every byte, whatever the encodings of the files are. */
+function readDiffs(patch: string): StructuredPatch[] {
+  let diffs: StructuredPatch[];
+  try {
+    diffs = parsePatch(readFileSync(patch, 'latin1'));
+  } catch {
+    // The parser's message quotes a line, which may be secret.
+    refuse(patch, 'it is not a valid unified diff');
+  }
+  if (
+    diffs.length === 0 ||
+    diffs.some(({ newFileName, hunks }) => !newFileName || hunks.length === 0)
+  )
+    refuse(patch, 'it is empty, or has a part that changes no lines');
+  return diffs;
+}
+
+/** A patch does not say where it was made: in the working directory, in OLD's folder, or above that. */
+function possiblePaths(name: string, folder: string): string[] {
+  const bases = [process.cwd()];
+  for (let base = followLinks(folder); base !== dirname(base); base = dirname(base))
+    bases.push(base);
+  return [...bases, '/'].map((base) => followLinks(resolve(base, name)));
+}
+
+/** Several sources can be links to one file. */
+function findSources(name: string, folder: string, sources: readonly string[]): string[] {
+  const matches = possiblePaths(name, folder).map((path) =>
+    sources.filter((source) => followLinks(source) === path),
+  );
+  return matches.find((found) => found.length > 0) ?? [];
+}
+
+function placeNewFile(name: string, folder: string): string[] {
+  const inside = possiblePaths(name, folder)
+    .filter((path) => existsSync(dirname(path)))
+    .map((path) => relative(followLinks(folder), path))
+    .find((path) => !path.startsWith('..'));
+  return inside === undefined ? [] : [resolve(folder, inside)];
+}
+
+function refuse(patch: string, why: string): never {
+  throw new QuorateError('rehearse/bad-patch', { patch, why });
+}

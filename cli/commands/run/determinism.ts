@@ -1,0 +1,183 @@
+/**
+ * `--verify-determinism`: reruns a scenario and seed with every executor and look-ahead window size. If two
+ * trace hashes differ, repeats both runs with full traces and shows the first event that differs.
+ */
+
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
+import type { JsonReport } from '../../../core/report/json.ts';
+import type { DeterminismReport, ScenarioReport } from '../../../core/report/reporter.ts';
+import type { TraceLine } from '../../../core/report/trace-lines.ts';
+import { loadClusterRegistry } from '../../../core/runner/machines.ts';
+import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
+import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import { createRunSpecification } from '../../../core/runner/specification.ts';
+import { blankFailure } from '../../../core/scenario/blank.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { compiledModule } from '../../../core/workers/compiled.ts';
+
+type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows'>;
+
+interface Variant {
+  readonly name: string;
+  /** How the run is executed. Undefined if it runs in a separate Node process. */
+  readonly execution: Execution | undefined;
+}
+
+const SECOND_PROCESS = 'a second process';
+const MAX_OUTPUT_BYTES = 1 << 30;
+
+/** Returns all execution variants except that of the original run. */
+function variants(scenario: ScenarioModel, seed: number): Variant[] {
+  const { lookahead } = createRunSpecification(scenario, seed);
+  const inline = (windows: Execution['windows']): Execution => ({ executor: 'inline', windows });
+  return [
+    { name: 'inline', execution: inline('reach') },
+    { name: 'two hosts to a thread', execution: { executor: 'threads', perThread: 2 } },
+    ...[1, 2, 7].map((part) => ({
+      name: part === 1 ? 'windows of L' : `windows of L/${part}`,
+      execution: inline(Math.max(1, Math.floor(lookahead / part))),
+    })),
+    { name: 'one heap', execution: inline('heap') },
+    { name: SECOND_PROCESS, execution: undefined },
+  ];
+}
+
+export async function verifyDeterminism(
+  run: PlannedRun,
+  first: ScenarioResult,
+  pool: RunPool,
+): Promise<ScenarioReport> {
+  if (first.traceHash === '' || first.interrupted) return first;
+  const { traceHash } = first;
+  const hashes = [{ name: 'threads', traceHash }];
+  for (const variant of variants(run.scenario, run.seed)) {
+    const { result: other } = await runVariant(run, variant.execution, pool, false);
+    if (other.interrupted) return { ...first, passed: false, interrupted: true };
+    // If the run crashed, report its error, which is more useful than a trace mismatch.
+    if (other.traceHash === '') return { ...first, passed: false, failure: other.failure };
+    hashes.push({ name: variant.name, traceHash: other.traceHash });
+    if (other.traceHash === traceHash) continue;
+    const determinism: DeterminismReport = { variants: hashes, same: false };
+    const detail = await firstDifference(run, variant, pool);
+    return nondeterminismReport(first, determinism, variant.name, detail);
+  }
+  return { ...first, determinism: { variants: hashes, same: true } };
+}
+
+interface VariantRun {
+  readonly result: Pick<ScenarioResult, 'traceHash' | 'failure' | 'interrupted'>;
+  readonly lines: readonly string[];
+}
+
+function runVariant(
+  run: PlannedRun,
+  execution: Variant['execution'],
+  pool: RunPool,
+  keepTrace: boolean,
+): Promise<VariantRun> {
+  if (!execution) return inSecondProcess(run, keepTrace);
+  return pool.run({ scenario: run.scenario, options: { seed: run.seed, keepTrace, ...execution } });
+}
+
+function nondeterminismReport(
+  first: ScenarioResult,
+  determinism: DeterminismReport,
+  name: string,
+  detail: string,
+): ScenarioReport {
+  const parameters = { seed: first.seed, first: '`threads`', second: `\`${name}\`` };
+  const error = new QuorateError('executor/not-deterministic', parameters, detail);
+  const { code, message, hint: cure } = error;
+  const at = { file: first.file, line: first.line, column: 1, length: 1 };
+  return {
+    ...first,
+    passed: false,
+    determinism,
+    failure: {
+      ...blankFailure({ kind: code, by: code, message, at }),
+      expected: `trace ${first.traceHash}`,
+      actual: `trace ${determinism.variants.at(-1)!.traceHash}`,
+      exit: 3,
+      cure,
+      detail,
+    },
+  };
+}
+
+async function firstDifference(
+  run: PlannedRun,
+  { name, execution }: Variant,
+  pool: RunPool,
+): Promise<string> {
+  const { lines: left } = await runVariant(run, { executor: 'threads' }, pool, true);
+  const { lines: right } = await runVariant(run, execution, pool, true);
+  const longer = left.length > right.length ? left : right;
+  const at = longer.findIndex((_, index) => left[index] !== right[index]);
+  if (at < 0) return 'The traces did not differ when both runs were repeated.';
+  const programs = await ownersOf(run.scenario);
+  const origin = originOfEvent(left, at, programs) ?? originOfEvent(right, at, programs);
+  const from = origin === undefined ? '' : ` It comes from ${origin}.`;
+  const none = '(its trace has ended)';
+  const heading = `The first difference is event ${at + 1} of the merged trace.${from}`;
+  return `${heading}\nthreads: ${left[at] ?? none}\n${name}: ${right[at] ?? none}`;
+}
+
+/** Returns the process of an event, or else the process of its nearest cause. */
+function originOfEvent(
+  lines: readonly string[],
+  at: number,
+  programs: ReadonlyMap<string, string>,
+): string | undefined {
+  const events = lines.slice(0, at + 1).map((line) => JSON.parse(line) as TraceLine);
+  let event = events[at];
+  while (event && event.process === '') {
+    const { cause } = event;
+    event = cause
+      ? events.find(({ host, sequence }) => host === cause.host && sequence === cause.sequence)
+      : undefined;
+  }
+  if (!event) return undefined;
+  const plugin = programs.get(event.process);
+  const of = plugin === undefined ? '' : `, a program of the plugin \`${plugin}\`,`;
+  return `\`${event.process}\`${of} on ${event.host}`;
+}
+
+/** Maps each role and command to the plugin that provides it. */
+async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string, string>> {
+  const { roles, commands } = await loadClusterRegistry({ cluster }, IMPORT_SOURCE);
+  const owners = [...roles, ...commands].map(([name, { plugin }]) => [name, plugin] as const);
+  return new Map(owners);
+}
+
+async function inSecondProcess(run: PlannedRun, keepTrace: boolean): Promise<VariantRun> {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
+  try {
+    const trace = join(folder, 'trace.jsonl');
+    const main = fileURLToPath(compiledModule('cli/main.js'));
+    const parameters = [...replayArguments(run), '--no-config'];
+    if (keepTrace) parameters.push('--trace', trace);
+    const stdout = await outputOf([main, ...parameters, '--reporter', 'json']);
+    const report = JSON.parse(stdout) as JsonReport;
+    const lines = keepTrace ? (await readFile(trace, 'utf8')).split('\n').slice(0, -1) : [];
+    const traceHash = report.scenarios[0]?.traceHash || 'no trace';
+    return { result: { traceHash, failure: undefined, interrupted: false }, lines };
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Returns the stdout of a node process, regardless of its exit code. */
+function outputOf(parameters: readonly string[]): Promise<string> {
+  return new Promise((resolve) => {
+    execFile(process.execPath, parameters, { maxBuffer: MAX_OUTPUT_BYTES }, (_, stdout) =>
+      resolve(stdout),
+    );
+  });
+}

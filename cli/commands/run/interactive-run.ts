@@ -1,0 +1,93 @@
+/** `run --break` and `run --pause`: runs a scenario file interactively. */
+
+import { dirname, resolve } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { styleForStream } from '../../../core/report/style.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { RunOutput, RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import { FileSteps } from '../../../features/interactive/shell/file-steps.ts';
+import { formatStepFailure } from '../../../features/interactive/shell/format.ts';
+import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import { writeScenario } from '../../../features/interactive/shell/save.ts';
+import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { openShellIO } from '../../terminal/terminal-io.ts';
+import { troublesWithExercises } from '../troubles/log-lines.ts';
+
+export type InteractiveFlags = Pick<RunFlags, 'break' | 'pause' | 'color'>;
+
+export interface InteractiveRun {
+  /** Runs the scenario and then restores the terminal. */
+  run(request: RunRequest): Promise<RunOutput>;
+  leave(): void;
+}
+
+/** @throws QuorateError shell/needs-terminal */
+export function assertTerminal(flags: InteractiveFlags): void {
+  if (process.stdin.isTTY && process.stdout.isTTY) return;
+  throw new QuorateError('shell/needs-terminal', { flag: flagOf(flags) });
+}
+
+/** @throws QuorateError shell/one-scenario, shell/no-step */
+export function openInteractiveRun(
+  runs: readonly PlannedRun[],
+  { registries, sources }: LoadedFiles,
+  pool: RunPool,
+  flags: InteractiveFlags,
+): InteractiveRun {
+  const [run, another] = runs;
+  if (!run || another) {
+    throw new QuorateError('shell/one-scenario', { flag: flagOf(flags), count: runs.length });
+  }
+  const { scenario } = run;
+  const steps = new FileSteps(scenario, sources.get(scenario.file) ?? '');
+  const style = styleForStream(flags.color, process.stdout);
+  const stop = flags.break;
+  const stops = {
+    ...(typeof stop === 'number' && { at: steps.stopAt(stop) }),
+    failure: stop === 'failure',
+    every: flags.pause ?? false,
+  };
+  const help =
+    'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.';
+  const io = openShellIO(() => live);
+  const live: LiveSession = new LiveSession({
+    io,
+    style,
+    scenario,
+    registry: registries.get(scenario.cluster)!,
+    stops,
+    hints: scenario.exercise ? undefined : new TroubleHints(troublesWithExercises),
+    pausing: flags.pause ?? false,
+    greeting: () => [flags.pause ? style.bold(scenario.name) : style.dim(help)],
+    describe: (place) => [
+      ...steps.describe(place, style),
+      ...(place.failure ? formatStepFailure(place.failure, style) : []),
+    ],
+    save: (path, overwrite, typed) => {
+      if (dirname(resolve(path)) !== dirname(resolve(scenario.file))) {
+        const sibling = scenario.file.replace(/(\.ya?ml)?$/, '-2.yaml');
+        const why = `the file has relative paths, so save it in the same folder, as \`${sibling}\``;
+        throw new QuorateError('shell/usage', { word: 'save', why, usage: ':save lab.yaml' });
+      }
+      writeScenario(path, overwrite, steps.textWith(typed));
+      return [style.dim(`${scenario.file} and ${pluralize(typed.length, 'step')} in ${path}`)];
+    },
+  });
+  return {
+    leave: () => live.leave(),
+    // The wall-clock limit does not apply to interactive runs.
+    run: ({ onStep: _, timeoutMs: __, signal: outer, ...rest }) =>
+      live
+        .run((client, signal) =>
+          pool.run({ ...rest, client, signal: outer ? AbortSignal.any([signal, outer]) : signal }),
+        )
+        .finally(() => io.close()),
+  };
+}
+
+function flagOf({ break: stop }: InteractiveFlags): string {
+  return stop === undefined ? '`--pause`' : '`--break`';
+}

@@ -1,0 +1,149 @@
+/** Finds out when a failed check would have held, by repeating the run with more time for that one step. */
+
+import { runningTimeOuts } from '../../../core/report/later.ts';
+import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
+import type { Failure, PendingTimeout, ScenarioResult } from '../../../core/scenario/result.ts';
+import { isPastWaiting } from './past-waiting.ts';
+
+const SECOND_US = 1_000_000;
+const USUAL_EXTRA_US = 120 * SECOND_US;
+/** A pending timeout is worth waiting for if it expires this soon. */
+const HORIZON_MS = 420_000;
+/** The time to recover after that timeout. */
+const RECOVERY_US = 60 * SECOND_US;
+/** While it waits for a pending timeout, a command is repeated only this often. */
+const RARELY_US = 30 * SECOND_US;
+/** A few seconds of CPU. It ends the second run early if daemons retry in a tight loop. */
+const BUDGET_EVENTS = 200_000;
+
+/** `onRepeat` is called before the second run starts, so that the failure need not wait for it. */
+export async function withLaterOutcome(
+  result: ScenarioResult,
+  request: RunRequest,
+  pool: RunPool,
+  onRepeat: () => void,
+): Promise<ScenarioResult> {
+  const { failure } = result;
+  const { scenario } = request;
+  const patient = failure?.kind === 'expectation' && withMoreTime(scenario, result, 'usually');
+  if (!patient || isPastWaiting(failure, scenario, result.steps)) return result;
+  onRepeat();
+  let later = await repeat(failure, patient, request, pool);
+  const wasInVain = later && later.heldAfterMs === undefined && !later.wasStopped;
+  const longer = wasInVain && withMoreTime(scenario, result, 'rarely');
+  if (longer && longer.limitMs > patient.limitMs) {
+    const muchLater = await repeat(failure, longer, request, pool);
+    // Rare attempts can miss a short time in which it holds, so only a success counts.
+    if (muchLater?.heldAfterMs !== undefined) later = muchLater;
+  }
+  return later ? { ...result, failure: { ...failure, later } } : result;
+}
+
+async function repeat(
+  failure: Failure,
+  patient: PatientRun,
+  { options, timeoutMs, signal }: RunRequest,
+  pool: RunPool,
+): Promise<Failure['later']> {
+  const budget = { fromUs: failure.atMs * 1_000, events: BUDGET_EVENTS };
+  const again = await pool.run({
+    scenario: patient.scenario,
+    options: {
+      seed: options.seed,
+      executor: 'inline',
+      keepTrace: false,
+      ofSweep: true,
+      keepTimeOuts: true,
+      budget,
+    },
+    timeoutMs,
+    ...(signal && { signal }),
+  });
+  return laterOutcome(failure, patient, again.result);
+}
+
+interface PatientRun {
+  readonly scenario: ScenarioModel;
+  readonly limitMs: number;
+  readonly hadLimit: boolean;
+  /** When the step would have ended, had its check been true at once. */
+  readonly earliestEndMs: number;
+}
+
+function laterOutcome(
+  failure: Failure,
+  { limitMs, hadLimit, earliestEndMs }: PatientRun,
+  again: ScenarioResult,
+): Failure['later'] {
+  const step = again.steps.find(({ path }) => path === failure.step);
+  if (!step) {
+    const hasGoneOn =
+      again.interrupted && again.virtualTimeMs > Math.max(failure.atMs, earliestEndMs);
+    if (!hasGoneOn) return undefined;
+    return { limitMs: again.virtualTimeMs - earliestEndMs, hadLimit, wasStopped: true };
+  }
+  // Another failure, or one that came too early, says nothing about more time.
+  const hasWaited = step.endMs > failure.atMs && again.failure?.step === failure.step;
+  if (!step.passed && !hasWaited) return undefined;
+  const heldAfterMs = step.heldAfterMs ?? step.endMs - step.startMs - (step.heldForMs ?? 0);
+  const timeOuts = runningTimeOuts(failure, again);
+  const timesTyped = Math.max(0, ...step.commands.map(({ attempts }) => attempts)) + 1;
+  return {
+    limitMs,
+    hadLimit,
+    ...(step.passed && { heldAfterMs }),
+    ...(step.passed && timesTyped > 1 && { timesTyped }),
+    ...(timeOuts.length > 0 && { timeOuts }),
+  };
+}
+
+/** The scenario up to the failed step, with a long `within` there. Undefined if waiting is unlikely to help. */
+function withMoreTime(
+  scenario: ScenarioModel,
+  { steps, failure }: ScenarioResult,
+  typed: 'usually' | 'rarely',
+): PatientRun | undefined {
+  const failed = steps.find(({ path, setup }) => path === failure?.step && !setup);
+  if (!failed) return undefined;
+  const timeline = scenario.timeline.slice(0, Number.parseInt(failed.path, 10) || 0);
+  const isFailed = ({ at, title }: Step) =>
+    at.file === failed.file && at.line === failed.line && title === failed.title;
+  const step = allSteps(timeline).find(isFailed);
+  if (step?.verb !== 'expect' && step?.verb !== 'run' && step?.verb !== 'wait') return undefined;
+  // Repeating a slow command until it is quick would only hide the delay.
+  if (step.verb === 'run' && step.result.took) return undefined;
+  const hadLimit = step.within !== undefined;
+  // A command that hangs has already had more time than it would get.
+  if (
+    step.verb === 'run' &&
+    !hadLimit &&
+    failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0)
+  )
+    return undefined;
+  // Without a limit, a command is repeated only after a fault, and a check only after some action.
+  const actions = step.verb === 'run' ? ['fault', 'heal'] : ['fault', 'heal', 'run', 'type'];
+  if (!hadLimit && !steps.some(({ verb, setup }) => !setup && actions.includes(verb)))
+    return undefined;
+  const isFrequent = step.verb === 'run' && typed === 'usually';
+  const extraUs = isFrequent ? USUAL_EXTRA_US : timeToOutlastUs(failure?.pendingTimeouts);
+  const usual = step.within ?? { min: 0, max: 0, every: SECOND_US, since: undefined, at: step.at };
+  const every = typed === 'rarely' ? Math.max(usual.every, RARELY_US) : usual.every;
+  const within = { ...usual, every, max: usual.max + extraUs };
+  const extend = (list: readonly Step[]): readonly Step[] =>
+    list.map((other) => {
+      if ('steps' in other) return { ...other, steps: extend(other.steps) };
+      return isFailed(other) ? ({ ...other, within } as Step) : other;
+    });
+  const patient = { ...scenario, timeline: extend(timeline), eventually: [], fails: undefined };
+  const lastsUs = (step.verb === 'expect' && step.throughout) || 0;
+  const earliestEndMs = failed.startMs + lastsUs / 1_000;
+  return { scenario: patient, limitMs: within.max / 1_000, hadLimit, earliestEndMs };
+}
+
+function timeToOutlastUs(pending: readonly PendingTimeout[] = []): number {
+  const neededUs = pending
+    .filter(({ remainingMs }) => remainingMs <= HORIZON_MS)
+    .map(({ remainingMs }) => Math.ceil(remainingMs / 1_000) * SECOND_US + RECOVERY_US);
+  return Math.max(USUAL_EXTRA_US, ...neededUs);
+}

@@ -1,0 +1,85 @@
+/** `--print-config`: prints the effective settings of a run and the source of each value. */
+
+import type { Command } from 'commander';
+import { formatDuration, formatDurationRange } from '../../../core/plugin/values/duration.ts';
+import { formatVersions } from '../../../core/report/units.ts';
+import { formatTable } from '../../../core/report/width.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { CONFIG_KEYS, isMapShape } from '../../settings/keys.ts';
+import type { AppliedConfig } from '../command.ts';
+import type { RunSettings } from './settings.ts';
+import { toFlagName } from './settings.ts';
+
+export function printConfig(
+  words: readonly string[],
+  flags: RunFlags,
+  settings: RunSettings,
+  command: Command,
+  config: AppliedConfig | undefined,
+): number {
+  const page = new CommandOutput(flags.color);
+  const keys = Object.entries(CONFIG_KEYS).filter(
+    ([key, { shape }]) => !isMapShape(shape) && key !== 'outOfScope',
+  );
+  const rows = keys.map(([key, { option }]) => {
+    const place = config?.places.get(option ?? 'paths');
+    if (option === undefined) {
+      const from = place ?? (words.length > 0 ? 'the arguments' : 'default');
+      return [key, words.join(', ') || '.', page.style.dim(from)];
+    }
+    const flag = option as keyof RunFlags;
+    const from = place ?? describeSource(flag, command.getOptionValueSource(flag));
+    return [key, formatValue(flag, flags, settings), page.style.dim(from)];
+  });
+  page.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
+  return 0;
+}
+
+function describeSource(flag: string, origin: string | undefined): string {
+  if (origin === 'cli') return toFlagName(flag);
+  if (origin === 'env') return `QUORATE${toFlagName(flag).toUpperCase().replace(/-+/g, '_')}`;
+  return 'default';
+}
+
+const NONE = '-';
+
+function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSettings): string {
+  switch (flag) {
+    case 'seed':
+      if (settings.sweep.length > 0) return NONE;
+      return String(flags.seed ?? "the scenario's, or 1");
+    case 'seeds':
+      return settings.sweep.join(', ') || NONE;
+    case 'executor':
+      return settings.executor;
+    case 'jobs':
+      return String(settings.jobs ?? 'auto');
+    case 'strict':
+      return String(settings.strictLevel !== undefined);
+    case 'strictLevel':
+      return String(settings.strictLevel ?? NONE);
+    case 'timeout':
+    case 'maxTime':
+      return flags[flag] === undefined ? NONE : formatDuration(flags[flag]);
+    case 'uptime':
+      return flags.uptime ? formatDurationRange(flags.uptime) : NONE;
+    case 'slack':
+      return flags.slack === undefined ? '30s' : formatDuration(flags.slack);
+    case 'software':
+      return formatVersions(flags.software, '=') || NONE;
+    case 'tag':
+      return (
+        flags.tag?.map(({ word, excluded }) => (excluded ? `!${word}` : word)).join(', ') || NONE
+      );
+    case 'reporter':
+      return (
+        flags.reporter?.map(({ name, file }) => (file ? `${name}=${file}` : name)).join(', ') ??
+        'pretty'
+      );
+    case 'color':
+      return String(flags.color ?? 'if on a terminal');
+    default:
+      return String(flags[flag] ?? false);
+  }
+}

@@ -1,0 +1,117 @@
+/** A progress line on stderr, shown after one second and only on a terminal. */
+
+import { sanitizeLine } from '../../../core/report/clean.ts';
+import { humanDuration } from '../../../core/report/units.ts';
+import { prepareWidths, truncate } from '../../../core/report/width.ts';
+import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+
+const FIRST_AFTER_MS = 1_000;
+const EVERY_MS = 100;
+const CLEAR_LINE = '\r\u001b[2K';
+const DEFAULT_COLUMNS = 80;
+
+interface ActiveRun {
+  readonly startedAt: number;
+  text: string;
+}
+
+interface Output extends Pick<NodeJS.WriteStream, 'isTTY' | 'columns'> {
+  write(text: string, ...rest: never[]): unknown;
+}
+
+/** Undefined where nobody watches. `others` may share the screen with `terminal`. */
+export function openProgress(
+  terminal: Output = process.stderr,
+  { CI, TERM }: NodeJS.ProcessEnv = process.env,
+  others: readonly Output[] = [process.stdout],
+): ProgressLine | undefined {
+  return terminal.isTTY && !CI && TERM !== 'dumb' ? new ProgressLine(terminal, others) : undefined;
+}
+
+export class ProgressLine {
+  private readonly active = new Map<PlannedRun, ActiveRun>();
+  private timer: NodeJS.Timeout | undefined;
+  private count = 1;
+  private ended = 0;
+  private shown = false;
+  /** Other output has left the cursor within a line, as the reporter `dot` does. */
+  private isLineTaken = false;
+  private readonly draw: (text: string) => unknown;
+  private readonly restorers: readonly (() => void)[];
+
+  constructor(
+    private readonly terminal: Output,
+    others: readonly Output[],
+  ) {
+    this.draw = terminal.write.bind(terminal);
+    this.restorers = [terminal, ...others].map((output) => this.giveWayTo(output));
+  }
+
+  async expect(runs: readonly PlannedRun[]): Promise<void> {
+    this.count = runs.length;
+    await prepareWidths(...runs.map(({ scenario }) => scenario.name));
+  }
+
+  begin(run: PlannedRun): void {
+    this.active.set(run, { startedAt: performance.now(), text: run.scenario.name });
+    this.timer ??= setInterval(() => this.show(), EVERY_MS).unref();
+  }
+
+  update(run: PlannedRun, timeMs: number, title: string): void {
+    const entry = this.active.get(run);
+    if (entry) entry.text = `${humanDuration(timeMs)} virtual   ${title}   (${titleOf(run)})`;
+  }
+
+  end(run: PlannedRun): void {
+    this.active.delete(run);
+    this.ended++;
+    if (this.active.size > 0) return;
+    clearInterval(this.timer);
+    this.timer = undefined;
+    this.clear();
+  }
+
+  close(): void {
+    clearInterval(this.timer);
+    this.clear();
+    for (const restore of this.restorers) restore();
+  }
+
+  /** Reporters and plugins write whenever they like, so the line is wiped before each write. Returns how to undo this. */
+  private giveWayTo(output: Output): () => void {
+    const { write } = output;
+    output.write = (chunk, ...rest) => {
+      this.clear();
+      const text = String(chunk);
+      if (output.isTTY && text !== '')
+        this.isLineTaken = !text.endsWith('\n') && !text.endsWith(CLEAR_LINE);
+      return write.call(output, chunk, ...rest);
+    };
+    return () => {
+      output.write = write;
+    };
+  }
+
+  private clear(): void {
+    if (!this.shown) return;
+    this.shown = false;
+    this.draw(CLEAR_LINE);
+  }
+
+  /** Shows the progress of the oldest active run. */
+  private show(): void {
+    const [oldest] = this.active.values();
+    if (!oldest || this.isLineTaken) return;
+    const ran = performance.now() - oldest.startedAt;
+    if (ran < FIRST_AFTER_MS) return;
+    this.shown = true;
+    const columns = this.terminal.columns || DEFAULT_COLUMNS;
+    const done = this.count > 1 ? `${this.ended} of ${this.count}   ` : '';
+    const line = ` ${done}${humanDuration(ran)}   ${oldest.text.replaceAll('\n', ' ')}`;
+    this.draw(CLEAR_LINE + truncate(sanitizeLine(line), columns - 1));
+  }
+}
+
+function titleOf({ scenario, seed }: PlannedRun): string {
+  return seed === 1 ? scenario.name : `${scenario.name}, seed ${seed}`;
+}

@@ -1,0 +1,86 @@
+/** `quorate run --replay`: repeats a recording in virtual time and compares the traces. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { openOutput } from '../../../core/base/output/outputs.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
+import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import type { StepResult } from '../../../core/scenario/result.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import { readRecording } from '../../../features/serve/read-recording.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { openReporters } from '../../output/reporters.ts';
+import { SignalHandler } from '../../signal-handler.ts';
+import { openProgress } from './progress.ts';
+import { executeRuns } from './session.ts';
+import { executorOf, type RunSettings } from './settings.ts';
+
+/** Returns the exit code. @throws QuorateError serve/no-recording, command-line/together */
+export async function replayCommand(
+  file: string,
+  words: readonly string[],
+  flags: RunFlags,
+  settings: RunSettings,
+): Promise<number> {
+  const startedAt = performance.now();
+  if (words.length > 0) {
+    const why = 'the recording determines what runs';
+    const parameters = { first: '`--replay`', second: 'a path', why, cure: 'Leave out the path.' };
+    throw new QuorateError('command-line/together', parameters);
+  }
+  const { scenario, seed, inputs, stepCount, neighbours, isOwnBuild, traceHash } =
+    readRecording(file);
+  const run: PlannedRun = {
+    scenario,
+    seed,
+    cut: undefined,
+    nameFlag: undefined,
+    flags: [],
+    recording: { file, inputs, neighbours, traceHash: isOwnBuild ? traceHash : undefined },
+  };
+  const interruption = new SignalHandler();
+  const pool = new RunPool(1);
+  if (flags.trace !== undefined) openOutput(flags.trace.replaceAll('{seed}', String(seed)));
+  const reporter = await openReporters(flags, new SecretMask(scenario, inputs));
+  const executor = executorOf(run.scenario, settings);
+  const version = packageVersion();
+  const info = { mode: 'run' as const, version, seed, executor, scenarios: [scenarioRef(run)] };
+  const progress = openProgress();
+  const results = await executeRuns([run], info, {
+    settings,
+    reporter,
+    progress,
+    pool,
+    interruption,
+  });
+  const exitCode = await reporter.finish({
+    ...results,
+    interrupted: interruption.signal,
+    wallTimeMs: performance.now() - startedAt,
+  });
+  await pool.close();
+  const hash = results.scenarios[0]?.traceHash ?? '';
+  process.stderr.write(`${verdict(hash, traceHash, isOwnBuild)}\n`);
+  if (hash !== traceHash && stepCount > 0)
+    process.stderr.write(`${describeSteps(results.scenarios[0]?.steps ?? [], stepCount)}\n`);
+  return exitCode;
+}
+
+function verdict(hash: string, recorded: string | undefined, isOwnBuild: boolean): string {
+  if (recorded === undefined)
+    return `replayed: the recording is incomplete and has no hash; ${hash}`;
+  if (hash === recorded) return `replayed: the same trace as recorded, ${hash}`;
+  const why = isOwnBuild
+    ? ''
+    : '; another build of Quorate made the recording, so times and answers can differ';
+  return `replayed: another trace than recorded, ${hash} and not ${recorded}${why}`;
+}
+
+/** A step from outside never fails a run, and one that has not ended is missing from the report. */
+function describeSteps(steps: readonly StepResult[], recordedCount: number): string {
+  const ended = steps.filter(({ byHand, depth }) => byHand && depth === 0);
+  const failed = ended.filter(({ passed }) => !passed);
+  const counts = `${ended.length} of ${recordedCount} recorded steps ran to their end, and ${failed.length} failed.`;
+  const isClean = ended.length === recordedCount && failed.length === 0;
+  return isClean ? counts : `${counts} The recording does not say how they ended when it was made.`;
+}

@@ -1,0 +1,165 @@
+/** Derives the settings of `run` from its flags: resolves defaults and rejects conflicts. */
+
+import type { Command } from 'commander';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import { defaultJobs } from '../../../core/runner/pool/default-jobs.ts';
+import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import {
+  type StrictLevel,
+  selectedLevel,
+  strictFlags,
+} from '../../../core/scenario/strict-levels.ts';
+import { defaultExecutor } from '../../../core/workers/default-executor.ts';
+import { throwConflict } from '../../flags/conflict.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+
+export interface RunSettings {
+  readonly seed: number | undefined;
+  /** The seeds from `--seeds` or `--seed`. If undefined, each scenario uses its own seed. */
+  readonly seeds: readonly number[] | undefined;
+  /** The seeds of a sweep; every scenario runs with each. Empty without a sweep. */
+  readonly sweep: readonly number[];
+  readonly executor: 'threads' | 'inline' | 'real';
+  /** Whether neither the user nor a sweep has set `executor`, so that the size of each cluster decides. */
+  readonly isDefaultExecutor: boolean;
+  /** Undefined if the selected runs and the machine decide; see {@link jobsFor}. */
+  readonly jobs: number | undefined;
+  readonly bail: boolean;
+  /** Undefined if the run is not strict. */
+  readonly strictLevel: StrictLevel | undefined;
+  /** Wall-clock limit of one run. */
+  readonly timeoutMs: number | undefined;
+  /** The path to write the trace to. `{seed}` in it is replaced by the run's seed. */
+  readonly traceFile: string | undefined;
+  readonly verifyDeterminism: boolean;
+  readonly update: boolean;
+  readonly verbose: boolean;
+  readonly replayFlags: readonly string[];
+}
+
+/** The sources of a flag's value, lowest precedence first. */
+const SOURCES: readonly unknown[] = ['config', 'env', 'cli'];
+
+/** @throws QuorateError command-line/together */
+export function resolveRunSettings(flags: RunFlags, command: Command): RunSettings {
+  checkConflicts(flags, command);
+  const { seed, trace, maxTime, timeout, slack } = flags;
+  const precedence = (flag: keyof RunFlags) => SOURCES.indexOf(command.getOptionValueSource(flag));
+  const sweep = precedence('seed') > precedence('seeds') ? [] : (flags.seeds ?? []);
+  const single = seed === undefined ? undefined : [seed];
+  const isReal = flags.executor === 'real';
+  const isSerial = isReal || flags.break !== undefined || flags.pause;
+  const strictLevel =
+    precedence('strictLevel') > precedence('strict') ? flags.strictLevel : selectedLevel(flags);
+  return {
+    seed,
+    seeds: sweep.length > 0 ? sweep : single,
+    sweep,
+    executor: flags.executor ?? (sweep.length > 0 ? 'inline' : 'threads'),
+    isDefaultExecutor: flags.executor === undefined && sweep.length === 0,
+    jobs: trace === undefined ? (flags.jobs ?? (isSerial ? 1 : undefined)) : 1,
+    timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
+    bail: flags.bail ?? false,
+    strictLevel,
+    traceFile: trace,
+    verifyDeterminism: flags.verifyDeterminism ?? false,
+    update: flags.update ?? false,
+    verbose: flags.verbose ?? false,
+    replayFlags: [
+      ...(maxTime === undefined ? [] : ['--max-time', formatDuration(maxTime)]),
+      ...(strictLevel ? strictFlags(strictLevel) : []),
+      ...(isReal ? ['--executor', 'real'] : []),
+      ...(isReal && slack !== undefined ? ['--slack', formatDuration(slack)] : []),
+      ...Object.entries(flags.software ?? {}).flatMap((pair) => ['--software', pair.join('=')]),
+    ],
+  };
+}
+
+export function executorOf(
+  { cluster }: ScenarioModel,
+  { executor, isDefaultExecutor }: RunSettings,
+): RunSettings['executor'] {
+  return isDefaultExecutor ? defaultExecutor(cluster) : executor;
+}
+
+export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): number {
+  const sizeOf = ({ scenario }: PlannedRun) => ({
+    hosts: scenario.cluster.hosts.length,
+    hasHostThreads: settings.verifyDeterminism || executorOf(scenario, settings) === 'threads',
+  });
+  return settings.jobs ?? defaultJobs(runs.map(sizeOf));
+}
+
+function checkConflicts(flags: RunFlags, command: Command): void {
+  const typed = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
+  const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;
+  const rejectAny = (first: string, others: readonly (keyof RunFlags)[], why: string) => {
+    const other = others.find((flag) => flags[flag]);
+    if (other) throwConflict(first, toFlagName(other), why);
+  };
+  const interactive = flags.break !== undefined ? '--break' : flags.pause && '--pause';
+  if (interactive) {
+    rejectAny(interactive, REPEATING, 'an interactive run cannot be repeated');
+    rejectAny(interactive, ['watch'], 'an interactive run cannot be restarted by a file change');
+  }
+  if (flags.executor === 'real') {
+    rejectAny('--executor real', NOT_REAL, 'real software cannot be paused or repeated exactly');
+  } else if (flags.keepLogs !== undefined) {
+    const simulation = `--executor ${flags.executor ?? 'threads'}`;
+    throwConflict('--keep-logs', simulation, 'it keeps real logs', 'Add `--executor real`.');
+  }
+  const notReplayed = flags.replay === undefined ? undefined : NOT_REPLAYED.find(typed);
+  if (notReplayed) {
+    throwConflict('--replay', toFlagName(notReplayed), 'the recording determines what runs');
+  }
+  if (update && seeds.length > 1) {
+    const why = 'each seed may print different output';
+    throwConflict('--update', '--seeds', why, 'Choose one seed, with `--seed`.');
+  }
+  if (update)
+    rejectAny('--update', ['why', 'whyRuns'], 'transcripts are updated from a single run');
+  if (update && verifyDeterminism) {
+    const why = 'transcripts are updated from a single run';
+    throwConflict('--update', '--verify-determinism', why, 'Run them one after the other.');
+  }
+  if (typed('seed') && typed('seeds')) throwConflict('--seed', '--seeds', 'both choose the seeds');
+  if (trace !== undefined && typed('jobs') && jobs > 1) {
+    const why = 'a trace is written one run at a time';
+    throwConflict('--trace', '--jobs', why, 'Leave out `--jobs`.');
+  }
+  if (trace !== undefined && seeds.length > 1 && !trace.includes('{seed}')) {
+    const why = 'one file would hold the events of all seeds';
+    throwConflict('--trace', '--seeds', why, 'Give each seed a file: `--trace lab-{seed}.jsonl`.');
+  }
+  if (flags.watch) rejectAny('--watch', ['list', 'printConfig'], 'nothing would run');
+  if (verifyDeterminism && typed('executor')) {
+    const why = 'every kind of executor is tried';
+    throwConflict('--verify-determinism', '--executor', why, 'Leave out `--executor`.');
+  }
+}
+
+const REPEATING = ['verifyDeterminism', 'why', 'whyRuns'] as const;
+const NOT_REAL = ['break', 'pause', 'replay', 'update', ...REPEATING] as const;
+const NOT_REPLAYED = [
+  'name',
+  'tag',
+  'seed',
+  'seeds',
+  'uptime',
+  'param',
+  'software',
+  'maxTime',
+  'update',
+  'break',
+  'pause',
+  'watch',
+  'list',
+  'lastFailed',
+  ...REPEATING,
+] as const;
+
+/** Converts `maxTime` to `--max-time`. */
+export function toFlagName(flag: string): string {
+  return `--${flag.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}

@@ -1,0 +1,85 @@
+/**
+ * Finds the scenarios that an edit affects. A loaded scenario includes its cluster, configuration and steps, so it is
+ * affected if its fingerprint has changed. The cells of a file are judged together, and so run together.
+ */
+
+import { isAbsolute } from 'node:path';
+import { groupBy, unique } from '../../../../core/base/util/lists.ts';
+import type { ScenarioReport } from '../../../../core/report/reporter.ts';
+import { pluralize } from '../../../../core/report/units.ts';
+import type { PlannedRun } from '../../../../core/runner/pool/planned-run.ts';
+import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
+import type { ClusterModel } from '../../../../core/scenario/model.ts';
+import type { Selection } from '../../../selection/selection.ts';
+
+/** The fingerprint of each file that has run to its end -> whether it passed. */
+export type Verdicts = Readonly<Record<string, boolean>>;
+
+/** What a round knows of the earlier ones. */
+export interface WatchState {
+  readonly verdicts: Verdicts;
+  /** Counts the key presses and changed settings, after which all scenarios run. */
+  readonly restarts: number;
+  /** Counts the changes of code. Imports are not followed, so each affects all scenarios with code of the user's. */
+  readonly codeChanges: number;
+}
+
+const FINGERPRINT_LENGTH = 12;
+
+export function codeFilesOf({ plugins, programs = [] }: ClusterModel): string[] {
+  return [...plugins.filter(isAbsolute), ...programs.map(({ script }) => script)];
+}
+
+export class AffectedRuns {
+  private readonly files: readonly {
+    name: string;
+    runs: readonly PlannedRun[];
+    fingerprint: string;
+  }[];
+
+  constructor(
+    private readonly all: Selection,
+    private readonly state: WatchState,
+  ) {
+    this.files = groupBy(all.runs, ({ scenario }) => scenario.file).map((runs) => ({
+      name: runs[0]!.scenario.file,
+      runs,
+      fingerprint: fingerprintOf(runs, state),
+    }));
+  }
+
+  get selection(): Selection {
+    const { all, files, state } = this;
+    const same = files.filter(({ fingerprint }) => fingerprint in state.verdicts);
+    if (same.length === 0) return all;
+    const failing = same
+      .filter(({ fingerprint }) => !state.verdicts[fingerprint])
+      .map(({ name }) => name);
+    const affected = `the change affects ${files.length - same.length} of ${pluralize(files.length, 'scenario file')}`;
+    const note =
+      failing.length > 0 ? `${affected}; still failing: ${failing.join(', ')}` : affected;
+    const runs = files.filter((file) => !same.includes(file)).flatMap((file) => file.runs);
+    return { ...all, runs, notes: [...all.notes, note] };
+  }
+
+  /** A file that was interrupted or not reached gets no verdict, and so runs in the next round. */
+  verdictsAfter(reports: readonly ScenarioReport[]): Verdicts {
+    const verdicts: Record<string, boolean> = {};
+    for (const { name, runs, fingerprint } of this.files) {
+      const own = reports.filter(({ file, interrupted }) => file === name && !interrupted);
+      const verdict =
+        own.length === runs.length
+          ? own.every(({ passed }) => passed)
+          : this.state.verdicts[fingerprint];
+      if (verdict !== undefined) verdicts[fingerprint] = verdict;
+    }
+    return verdicts;
+  }
+}
+
+function fingerprintOf(runs: readonly PlannedRun[], { restarts, codeChanges }: WatchState): string {
+  const scenarios = unique(runs.map(({ scenario }) => scenario));
+  const hasCode = scenarios.some(({ cluster }) => codeFilesOf(cluster).length > 0);
+  const inputs = [scenarios, runs.map(({ seed }) => seed), restarts, hasCode && codeChanges];
+  return fingerprint(inputs).slice(0, FINGERPRINT_LENGTH);
+}

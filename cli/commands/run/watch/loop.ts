@@ -1,0 +1,153 @@
+/** `run --watch`: reruns after a file change or a key press. Each rerun is a separate process. */
+
+import { basename, relative, resolve } from 'node:path';
+import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
+import { SIGNAL_EXIT } from '../../../../core/report/exit-code.ts';
+import { type Style, styleForStream } from '../../../../core/report/style.ts';
+import { pluralize } from '../../../../core/report/units.ts';
+import type { RunFlags } from '../../../flags/run-flags.ts';
+import { readTargets } from '../../../selection/targets.ts';
+import type { Verdicts } from './affected.ts';
+import { WatchedFiles } from './files.ts';
+import { WatchRun } from './round.ts';
+
+/** Returns the exit code. @throws QuorateError command-line/watch-in-ci, command-line/bad-line */
+export async function watchCommand(
+  words: readonly string[],
+  flags: RunFlags,
+  configFile: string | undefined,
+): Promise<number> {
+  if (process.env.CI) throw new QuorateError('command-line/watch-in-ci');
+  const { paths } = readTargets(words);
+  return new Watch(paths, flags, configFile && resolve(configFile)).run();
+}
+
+const KEYS = 'a all   f failed   r or Enter again   s next seed   q quit';
+/** In raw mode, Ctrl-C arrives as this character instead of as SIGINT. */
+const CTRL_C = '\u0003';
+
+class Watch {
+  private readonly base = withoutFlag(process.argv.slice(2), ['--watch'], []);
+  private readonly style: Style;
+  private readonly files: WatchedFiles;
+  private round: WatchRun | undefined;
+  private words: readonly string[] = this.base;
+  private requested: readonly string[] | undefined;
+  private readonly state = { verdicts: {} as Verdicts, restarts: 0, codeChanges: 0 };
+  private seed: number;
+  private exitCode: number | undefined;
+  private wake: () => void = () => {};
+
+  constructor(
+    paths: readonly string[],
+    flags: RunFlags,
+    private readonly configFile: string | undefined,
+  ) {
+    this.style = styleForStream(flags.color, process.stderr);
+    this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
+    this.files = new WatchedFiles(paths, (changed) => this.changed(changed));
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+      process.on(signal, () => this.stop(SIGNAL_EXIT[signal]));
+    }
+  }
+
+  /** Returns the exit code. */
+  async run(): Promise<number> {
+    const { stdin } = process;
+    const onKeys = (keys: string) => {
+      for (const key of keys) this.pressed(key);
+    };
+    if (stdin.isTTY) stdin.setRawMode(true);
+    stdin.setEncoding('utf8').on('data', onKeys);
+    await this.files.ready();
+    this.requested = this.base;
+    while (this.exitCode === undefined) {
+      this.words = this.requested ?? this.words;
+      this.requested = undefined;
+      this.round = new WatchRun(this.words, this.state, (message) => {
+        if ('list' in message) this.files.setFiles(message.list);
+        else this.state.verdicts = message.verdicts;
+      });
+      await this.round.ended;
+      this.round = undefined;
+      if (this.exitCode === undefined && this.requested === undefined) await this.idle();
+    }
+    if (stdin.isTTY) stdin.setRawMode(false);
+    stdin.off('data', onKeys).pause();
+    await this.files.close();
+    return this.exitCode;
+  }
+
+  /** Resolves when a file change or a key press requests a rerun, or when the user quits. */
+  private idle(): Promise<void> {
+    this.printStatus(`watching ${pluralize(this.files.count, 'file')}   ${KEYS}`);
+    return new Promise((resolve) => {
+      this.wake = resolve;
+    });
+  }
+
+  private restart(words: readonly string[]): void {
+    this.state.restarts++;
+    this.runAffected(words);
+  }
+
+  private runAffected(words: readonly string[]): void {
+    this.requested = words;
+    this.round?.stop();
+    this.wake();
+  }
+
+  private stop(exitCode: number): void {
+    this.exitCode = exitCode;
+    this.round?.stop();
+    this.wake();
+  }
+
+  private changed(files: readonly string[]): void {
+    const names = files.map((file) => relative('', file)).sort();
+    this.printStatus(`changed ${names.join(', ')}`);
+    const isConfig = (file: string) =>
+      file === this.configFile || basename(file).startsWith('quorate.config.');
+    if (files.some(isConfig)) this.state.restarts++;
+    if (files.some((file) => this.files.isCode(file))) this.state.codeChanges++;
+    this.runAffected(this.requested ?? this.words);
+  }
+
+  private pressed(key: string): void {
+    switch (key) {
+      case 'a':
+        return this.restart(this.base);
+      case 'f':
+        return this.restart([...withoutFlag(this.base, ['--last-failed'], []), '--last-failed']);
+      case 'r':
+      case '\r':
+      case '\n':
+        return this.restart(this.words);
+      case 's': {
+        this.seed++;
+        const words = withoutFlag(this.base, ['--last-failed'], ['--seed', '--seeds']);
+        return this.restart([...words, '--seed', String(this.seed)]);
+      }
+      case 'q':
+        return this.stop(0);
+      case CTRL_C:
+        return this.stop(SIGNAL_EXIT.SIGINT);
+    }
+  }
+
+  private printStatus(text: string): void {
+    process.stderr.write(`\n${this.style.inverse(' WATCH ')} ${this.style.dim(text)}\n`);
+  }
+}
+
+function withoutFlag(
+  words: readonly string[],
+  switches: readonly string[],
+  withValue: readonly string[],
+): string[] {
+  return words.filter((word, at) => {
+    const isFlag = switches.includes(word) || withValue.includes(word);
+    const isValue = withValue.includes(words[at - 1] ?? '');
+    return !isFlag && !isValue && !withValue.some((flag) => word.startsWith(`${flag}=`));
+  });
+}

@@ -1,0 +1,61 @@
+/** `--why`: runs the experiment for the first failure of each scenario, and adds its result to the report. */
+
+import { availableParallelism } from 'node:os';
+import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { suitsExperiment } from '../../../core/scenario/experiment-result.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { runExperiment } from '../../../features/why/experiment.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { ProgressBar } from '../../output/progress-bar.ts';
+
+/** The search seldom has more runs to make at once, and each thread has to load the plugins. */
+const MAX_DEFAULT_JOBS = 8;
+
+export class Experiments {
+  /** A pool of its own: a scenario that queued behind these runs could miss its `--timeout`. */
+  private pool: RunPool | undefined;
+  private isStopped = false;
+  private readonly explained = new Set<ScenarioModel>();
+
+  constructor(
+    private readonly loaded: LoadedFiles,
+    private readonly flags: Pick<RunFlags, 'jobs' | 'whyRuns'>,
+    private readonly timeoutMs: number | undefined,
+  ) {}
+
+  isDue({ scenario }: PlannedRun, report: ScenarioReport): boolean {
+    const { failure, failureOfSeeds, interrupted } = report;
+    if (!failure || failureOfSeeds !== undefined || interrupted || this.isStopped) return false;
+    return suitsExperiment(failure) && !this.explained.has(scenario);
+  }
+
+  async explain({ scenario }: PlannedRun, result: ScenarioReport): Promise<ScenarioReport> {
+    const { failure } = result;
+    if (!failure || this.isStopped) return result;
+    this.explained.add(scenario);
+    const jobs = this.flags.jobs ?? Math.min(availableParallelism(), MAX_DEFAULT_JOBS);
+    this.pool ??= new RunPool(jobs, 'inline');
+    const { pool, loaded, timeoutMs } = this;
+    const progress = new ProgressBar(pool);
+    progress.begin('leaves out steps and keys, and raises limits');
+    try {
+      const limits = { jobs, timeoutMs, maxRuns: this.flags.whyRuns };
+      const findings = await runExperiment({ scenario, result, loaded, pool, ...limits });
+      return { ...result, failure: { ...failure, ...findings } };
+    } finally {
+      progress.close();
+    }
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.pool?.stopAll();
+  }
+
+  async close(): Promise<void> {
+    await this.pool?.close();
+  }
+}

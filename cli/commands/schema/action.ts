@@ -1,0 +1,90 @@
+/** Implements `quorate schema`: finds the relevant plugins and prints or writes the schemas. */
+
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { writeOutput } from '../../../core/base/output/outputs.ts';
+import { relativeReference } from '../../../core/base/util/paths.ts';
+import { loadPlugins } from '../../../core/plugin/loading/loader.ts';
+import {
+  BUILT_IN_PLUGINS,
+  makeRegistry,
+  pluginNames,
+  type Registry,
+} from '../../../core/plugin/loading/registry.ts';
+import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import { USAGE_EXIT } from '../../../core/report/exit-code.ts';
+import { buildSchema, SCHEMA_KINDS, type SchemaKind } from '../../../core/scenario/schema/index.ts';
+import { loadProject } from '../../../features/import/load-project.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { findUpwards } from '../../settings/find.ts';
+import type { SharedFlags } from '../command.ts';
+
+interface SchemaFlags extends SharedFlags {
+  readonly out?: string;
+}
+
+/** Returns the exit code. `first` is the kind of schema to print or, with `--out`, the first path argument. */
+export async function schemaCommand(
+  first: string | undefined,
+  others: readonly string[],
+  flags: SchemaFlags,
+): Promise<number> {
+  const { out } = flags;
+  const kind = SCHEMA_KINDS.find((schemaKind) => schemaKind === first);
+  const isPath = first !== undefined && kind === undefined && existsSync(first);
+  if (kind === undefined && (out === undefined || (first !== undefined && !isPath))) {
+    throw noKind(isPath ? undefined : first);
+  }
+  const registry = await loadRegistry(isPath ? [first, ...others] : others, flags);
+  if (!registry) return USAGE_EXIT;
+  if (out === undefined) {
+    process.stdout.write(text(kind ?? 'scenario', registry));
+    return 0;
+  }
+  for (const name of kind ? [kind] : SCHEMA_KINDS) {
+    const file = join(out, `${name}.json`);
+    writeOutput(file, text(name, registry));
+    process.stdout.write(`wrote ${file}\n`);
+  }
+  // Until then, editors use the installed schemas, which lack the words of these plugins.
+  if (pluginNames([registry]).some((name) => !BUILT_IN_PLUGINS.includes(name))) {
+    const path = relativeReference(process.cwd(), resolve(out, `${kind ?? 'scenario'}.json`));
+    process.stderr.write(
+      `Name it in the first line of a file: # yaml-language-server: $schema=${path}\n`,
+    );
+  }
+  return 0;
+}
+
+function text(kind: SchemaKind, registry: Registry): string {
+  return `${JSON.stringify(buildSchema(kind, registry), undefined, 2)}\n`;
+}
+
+function noKind(word: string | undefined): QuorateError {
+  const kinds = formatList(SCHEMA_KINDS, 'or');
+  if (word === undefined) {
+    const why = `name a schema (${kinds}), or write all of them with \`--out <directory>\``;
+    return new QuorateError('command-line/usage', { why, help: 'quorate schema --help' });
+  }
+  const hint = didYouMean(word, SCHEMA_KINDS);
+  const parameters = { text: word, what: 'schema', choices: kinds };
+  return new QuorateError('command-line/bad-choice', parameters, hint);
+}
+
+/** Returns the registry of the relevant plugins, or undefined after reporting an error. */
+async function loadRegistry(
+  paths: readonly string[],
+  flags: SchemaFlags,
+): Promise<Registry | undefined> {
+  const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
+  const named = paths.length > 0 ? paths : nearest === undefined ? [] : [nearest];
+  const loaded = await loadProject(named);
+  const all = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
+  const plugins = new Map(all.map((plugin) => [plugin.name, plugin]));
+  if (plugins.size > 0) return makeRegistry([...plugins.values()]);
+  if (named.length === 0) return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
+  await new CommandOutput(flags.color).problems(loaded);
+  return undefined;
+}

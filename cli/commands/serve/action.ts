@@ -1,0 +1,192 @@
+/** Implements `quorate serve`: runs the cluster in a thread until a signal or failure. */
+
+import { checkOutput } from '../../../core/base/output/outputs.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { formatNote } from '../../../core/report/style.ts';
+import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import {
+  loadServedScenario,
+  type ServedScenario,
+} from '../../../features/interactive/load-served.ts';
+import { type ControlServer, startControlServer } from '../../../features/serve/control/server.ts';
+import type { Endpoints } from '../../../features/serve/endpoints.ts';
+import type { PortMap } from '../../../features/serve/forwarding.ts';
+import { type PortOptions, type PortPlan, planPorts } from '../../../features/serve/ports.ts';
+import { ServedRun } from '../../../features/serve/served-run.ts';
+import { ServingThread } from '../../../features/serve/serving-thread.ts';
+import type { UserStores } from '../../../features/serve/tls/served-tls.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { fileReader } from '../../output/outputs.ts';
+import { warningNotes } from '../../output/warning-notes.ts';
+import { SignalHandler } from '../../signal-handler.ts';
+import {
+  formatReadyJson,
+  formatServedStep,
+  formatServeInfo,
+  formatServeResult,
+  formatWebRow,
+  type TextFormat,
+} from './format.ts';
+
+interface ServeFlags extends Pick<RunFlags, 'color' | 'seed' | 'param'>, UserStores {
+  readonly timeline?: string;
+  readonly start?: string;
+  readonly port?: PortOptions;
+  readonly forward?: Readonly<Record<string, PortMap>>;
+  readonly door?: Readonly<Record<string, PortMap>>;
+  readonly neighbour?: Readonly<Record<string, PortMap>>;
+  readonly web?: boolean;
+  readonly json?: boolean;
+  /** The control port. False with `--no-control`. If undefined, a free port is used. */
+  readonly control?: number | false;
+  readonly token?: string;
+  readonly record?: string;
+  readonly executor: 'threads' | 'inline';
+}
+
+/** Returns the exit code. @throws QuorateError for invalid flags, files or ports */
+export async function serveCommand(file: string, flags: ServeFlags): Promise<number> {
+  const thread = new ServingThread();
+  try {
+    const { timeline, start, seed, param: params = {}, record } = flags;
+    const timelineFile = timeline === undefined ? undefined : { name: timeline };
+    const options = { timeline: timelineFile, start, seed, params, cwd: process.cwd() };
+    const loaded = await loadServedScenario({ name: file }, options);
+    if ('problems' in loaded) return await new CommandOutput(flags.color).rejectFiles(loaded);
+    if (record !== undefined) checkOutput(record);
+    const wanted = { ...flags, ...flags.port, doors: flags.door, neighbours: flags.neighbour };
+    const ports = planPorts(loaded.scenario.cluster, loaded.registry, wanted);
+    return await new Service(loaded, flags, ports, thread).serve();
+  } finally {
+    await thread.close();
+  }
+}
+
+class Service {
+  private readonly page: CommandOutput;
+  private readonly format: TextFormat;
+  private readonly mask: SecretMask;
+  private readonly served: ServedRun;
+  private control: ControlServer | undefined;
+  private hasEnded = false;
+  /** Number of top-level steps of the timeline that have not ended. */
+  private remainingSteps: number;
+  /** Chains pending output, so that it is printed in order and after the server's addresses. */
+  private printed: Promise<void>;
+  private unblockOutput: () => void = () => {};
+  /** Number of web ports that have been printed. */
+  private printedWebPorts = 0;
+
+  constructor(
+    private readonly loaded: ServedScenario,
+    private readonly flags: ServeFlags,
+    ports: PortPlan,
+    thread: ServingThread,
+  ) {
+    this.page = new CommandOutput(flags.color);
+    this.format = { style: this.page.style, columns: process.stdout.columns || undefined };
+    this.mask = new SecretMask(loaded.sources, loaded.scenario);
+    this.remainingSteps = loaded.scenario.timeline.length;
+    this.printed = new Promise((resolve) => {
+      this.unblockOutput = resolve;
+    });
+    const request = {
+      scenario: loaded.scenario,
+      seed: loaded.seed,
+      executor: flags.executor,
+      ...ports,
+      recording: flags.record,
+      onStep: (step: StepResult) => this.onStep(step),
+      onWeb: () => {
+        this.printed = this.printed.then(() => this.printNewWebPorts());
+      },
+    };
+    this.served = new ServedRun(request, thread);
+    new SignalHandler(() => void this.served.stop());
+  }
+
+  /** Returns the exit code. */
+  async serve(): Promise<number> {
+    const { served } = this;
+    void served.ended.then(() => {
+      this.hasEnded = true;
+    });
+    try {
+      const endpoints = await served.waitUntilReady();
+      if (endpoints && !this.hasEnded) await this.onReady(endpoints);
+      this.unblockOutput();
+      return await this.onEnd(await served.ended);
+    } finally {
+      await this.control?.close();
+      await served.stop();
+    }
+  }
+
+  private async onReady(endpoints: Endpoints): Promise<void> {
+    const { loaded, flags, served } = this;
+    const { scenario, registry, seed } = loaded;
+    if (flags.control !== false) {
+      this.control = await startControlServer({
+        served,
+        endpoints: endpoints.clients,
+        registry,
+        cluster: scenario.cluster,
+        port: flags.control ?? 0,
+        token: flags.token,
+        hasEnded: () => this.hasEnded,
+      });
+    }
+    const { web, certificates } = served;
+    const { token, record: recording } = flags;
+    const control = this.control?.url;
+    const info = { scenario, seed, endpoints, web, certificates, control, token, recording };
+    const { style } = this.page;
+    const notes = warningNotes(loaded.warnings, loaded.loaded).notes.map((note) =>
+      formatNote(note, style),
+    );
+    this.printedWebPorts = web.length;
+    if (flags.json) process.stdout.write(formatReadyJson(info));
+    else this.page.print([...formatServeInfo(info, style), ...this.mask.inData(notes)]);
+  }
+
+  /** Prints the web ports that have opened since the last call. */
+  private printNewWebPorts(): void {
+    const { web } = this.served;
+    const rows = web
+      .slice(this.printedWebPorts)
+      .map((endpoint) => formatWebRow(endpoint).join('   '));
+    if (!this.flags.json) this.page.print(rows);
+    this.printedWebPorts = web.length;
+  }
+
+  private onStep(step: StepResult): void {
+    if (this.flags.json || step.setup) return;
+    const { page, format } = this;
+    this.printed = this.printed.then(async () =>
+      page.print(await formatServedStep(this.mask.inData(step), format)),
+    );
+    if (step.byHand || step.depth > 0 || !step.passed || --this.remainingSteps > 0) return;
+    const last = page.style.dim('The timeline has ended; the cluster keeps running.');
+    this.printed = this.printed.then(() => page.print([last]));
+  }
+
+  private async onEnd(result: ScenarioResult): Promise<number> {
+    await this.printed;
+    const readFile = fileReader(this.loaded.sources, this.mask);
+    const reported = this.mask.inData(this.withReplay(result));
+    const lines = await formatServeResult(reported, { ...this.format, readFile });
+    // With `--json`, keep stdout to the one JSON line, and send failures to stderr.
+    if (!this.flags.json) this.page.print(lines);
+    else if (result.failure) process.stderr.write(`${lines.join('\n')}\n`);
+    return result.failure?.exit ?? 0;
+  }
+
+  /** Points a failure's replay command at the recording, since only the recording has the external clients' actions. */
+  private withReplay(result: ScenarioResult): ScenarioResult {
+    const { failure } = result;
+    const { record } = this.flags;
+    if (!failure || record === undefined) return result;
+    return { ...result, failure: { ...failure, replay: `npx quorate run --replay ${record}` } };
+  }
+}

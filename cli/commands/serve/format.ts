@@ -1,0 +1,97 @@
+/** The output of `quorate serve`: client addresses, each step as it ends, and the result. */
+
+import { drawFailure, prepareReportWidths } from '../../../core/report/failure.ts';
+import { fitLines } from '../../../core/report/fit.ts';
+import { formatRunFacts } from '../../../core/report/outcome.ts';
+import type { Style } from '../../../core/report/style.ts';
+import { transcript } from '../../../core/report/transcript.ts';
+import { formatTable, prepareWidths } from '../../../core/report/width.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
+import {
+  addressesByHost,
+  connectString,
+  type Endpoints,
+  urlsByDaemon,
+  type WebEndpoint,
+} from '../../../features/serve/endpoints.ts';
+import { addressesByHostPort } from '../../../features/serve/forwarding.ts';
+import type { ServedTls } from '../../../features/serve/tls/served-tls.ts';
+
+export interface ServeInfo {
+  readonly scenario: ScenarioModel;
+  readonly seed: number;
+  readonly endpoints: Endpoints;
+  readonly web: readonly WebEndpoint[];
+  /** The certificate files that TLS clients need. */
+  readonly certificates: ServedTls['files'] | undefined;
+  /** The URL of the control endpoint; undefined if it is disabled. */
+  readonly control: string | undefined;
+  readonly token: string | undefined;
+  readonly recording: string | undefined;
+}
+
+export function formatReadyJson({ endpoints, web, control, certificates }: ServeInfo): string {
+  const { clients, doors, secure } = endpoints;
+  const line = {
+    ready: true,
+    connect: connectString(clients),
+    hosts: addressesByHost(clients),
+    ...(secure.length > 0 && { secure: connectString(secure) }),
+    ...(certificates && { certificates }),
+    ...(doors.length > 0 && {
+      forwarded: addressesByHostPort(doors),
+      doors: addressesByHostPort(doors),
+    }),
+    ...(web.length > 0 && { web: urlsByDaemon(web) }),
+    ...(control && { control }),
+  };
+  return `${JSON.stringify(line)}\n`;
+}
+
+export function formatServeInfo(info: ServeInfo, style: Style): string[] {
+  const { scenario, seed, endpoints, web, control, token, recording, certificates } = info;
+  const timeline = scenario.timeline.length > 0 ? [`timeline ${scenario.file}`] : [];
+  const facts = [scenario.start, ...timeline, `seed ${seed}`].join('   ');
+  const tokenNote = token === undefined ? '' : style.dim('   with the token');
+  const rows = [
+    ...(endpoints.clients.length > 0 ? [['connect', connectString(endpoints.clients)]] : []),
+    ...endpoints.clients.map(({ host, address }) => [host, address]),
+    ...(endpoints.secure.length > 0 ? [['with TLS', connectString(endpoints.secure)]] : []),
+    ...(certificates?.ca ? [['trust', certificates.ca]] : []),
+    ...(certificates?.client ? [['key and certificate', certificates.client]] : []),
+    ...Object.entries(addressesByHostPort(endpoints.doors)),
+    ...web.map(formatWebRow),
+    ['control', control === undefined ? style.dim('none') : control + tokenNote],
+    ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
+  ];
+  return [
+    `${style.bold(scenario.cluster.name)}   ${style.dim(facts)}`,
+    ...formatTable(rows).map((row) => `  ${row}`),
+    style.dim('Ctrl-C ends it.'),
+  ];
+}
+
+/** Formats a row such as `NameNode m1   http://127.0.0.1:40123`. */
+export function formatWebRow({ daemon, host, address }: WebEndpoint): readonly [string, string] {
+  return [`${daemon} ${host}`, `http://${address}`];
+}
+
+export interface TextFormat {
+  readonly style: Style;
+  readonly columns: number | undefined;
+}
+
+export async function formatServedStep(step: StepResult, format: TextFormat): Promise<string[]> {
+  await prepareWidths(JSON.stringify(step));
+  return fitLines(transcript({ start: '', steps: [step] }, format), format.columns);
+}
+
+export async function formatServeResult(
+  result: ScenarioResult,
+  format: TextFormat & { readonly readFile: (file: string) => string | undefined },
+): Promise<string[]> {
+  await prepareReportWidths(result, format.readFile);
+  const drawn = result.failure ? ['', ...drawFailure(result, format), ''] : [];
+  return fitLines([...drawn, format.style.dim(formatRunFacts(result).join('   '))], format.columns);
+}

@@ -1,0 +1,145 @@
+/** Implements `quorate troubles`: known error messages, with their reason and fix. */
+
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { withoutControls } from '../../../core/report/clean.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import type { TroubleCause } from '../../../core/scenario/exercise.ts';
+import type { TroubleAnswer } from '../../../features/interactive/troubles/match.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import type { SharedFlags } from '../command.ts';
+import { allTroubles, troublesWithExercises } from './log-lines.ts';
+import { openLogs } from './logs.ts';
+import { type FoundTrouble, type LogOccurrence, type Scan, scanLogs } from './scan.ts';
+import { searchTroubles } from './search.ts';
+
+const NOTHING_FOUND = 1;
+const MAX_LINE_LENGTH = 400;
+const UNKNOWN =
+  'Quorate does not know this error. Search for its words, without your names and paths.';
+
+/** Returns 1 if no known message matches the text or the logs. */
+export async function troublesCommand(
+  words: readonly string[],
+  flags: SharedFlags & { readonly json?: boolean },
+): Promise<number> {
+  const page = new CommandOutput(flags.color);
+  const printResults = (found: readonly object[], report: readonly string[], nothing: string) => {
+    if (flags.json) page.json(found);
+    else if (found.length > 0) page.print(report);
+    else page.print([...report, `${nothing} \`quorate troubles\` lists all.`]);
+    return found.length > 0 ? 0 : NOTHING_FOUND;
+  };
+  const shown = new Set<string>();
+  const logs = openLogs(words);
+  const {
+    found: inLogs,
+    unknown,
+    lines,
+  } = masked(await scanLogs(logs, logs.length > 0 ? allTroubles() : []));
+  // Ignore an empty stdin, which scripts and CI often redirect by default.
+  if (logs.length > 0 && (lines > 0 || words.length > 0)) {
+    const report = inLogs.flatMap((found, at) =>
+      formatLogMatch(found, inLogs[at - 1], page, shown),
+    );
+    report.push(...unknown.flatMap((error) => formatUnknown(error, page)));
+    return printResults(inLogs, report, `No known message is in ${pluralize(lines, 'line')}.`);
+  }
+
+  const text = words.join(' ').trim();
+  if (text === '') {
+    const all = troublesWithExercises();
+    if (flags.json) page.json(all);
+    else page.print(all.map(({ name, message }) => `${name}\n  ${message.split('\n')[0]}`));
+    return 0;
+  }
+  const found = searchTroubles(text);
+  const report = found.flatMap((answer) => formatSearchResult(answer, page, shown));
+  return printResults(found, report, 'No known message matches.');
+}
+
+/** Searches the quoted lines word by word, since `SecretManager: some text` is no setting. */
+function masked(scan: Scan): Scan {
+  const quotes = scan.found.flatMap(({ first, unknownError, causes = [] }) => [
+    first.text,
+    unknownError,
+    ...causes.map(({ seen }) => seen),
+  ]);
+  const text = [...quotes, ...scan.unknown.map((error) => error.text)].join(' ');
+  return new SecretMask(text.split(' ')).inData(scan);
+}
+
+/** Formats a match. Omits the heading if the previous match was for the same log line. */
+function formatLogMatch(
+  found: FoundTrouble,
+  previous: FoundTrouble | undefined,
+  page: CommandOutput,
+  shown: Set<string>,
+): string[] {
+  const { log, line } = found.first;
+  const explanation = explain(found, page, shown);
+  if (previous?.first.log === log && previous.first.line === line) return explanation;
+  return [...heading(found.first, page, pluralize(found.count, 'time')), ...explanation];
+}
+
+function formatUnknown(error: LogOccurrence, page: CommandOutput): string[] {
+  return [...heading(error, page), `  ${UNKNOWN}`, ''];
+}
+
+function heading(first: LogOccurrence, page: CommandOutput, times?: string): string[] {
+  const { log, line, time, text } = first;
+  const place = [log === '-' ? `line ${line}` : `${log}:${line}`, time, times];
+  return [page.style.dim(place.filter(Boolean).join('   ')), page.style.bold(quoted(text))];
+}
+
+function quoted(text: string): string {
+  return withoutControls(
+    text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text,
+  );
+}
+
+function formatSearchResult(
+  answer: TroubleAnswer,
+  page: CommandOutput,
+  shown: Set<string>,
+): readonly string[] {
+  const messages = answer.message.split('\n').map((line) => page.style.bold(line));
+  return [...messages, ...explain(answer, page, shown)];
+}
+
+/** `shown` collects the ids of the causes, since the lines of one incident share many. */
+function explain(answer: TroubleAnswer, page: CommandOutput, shown: Set<string>): string[] {
+  const { reason, cure, causes, isCandidate, when = 'your log has this message' } = answer;
+  const { unknownError, general } = answer;
+  const unknown = unknownError ? [`  inner ${quoted(unknownError)}`, `        ${UNKNOWN}`] : [];
+  // The advice for a general message would only say to read the error inside it.
+  if (general && unknownError) return [`  why   ${reason}`, ...unknown, ''];
+  const more = pointers(answer).map((line) => page.style.dim(line));
+  const advice = causes?.flatMap((cause, at) =>
+    shown.has(cause.id) && !cause.hasExercise
+      ? `${at + 1}. ${cause.reason} See above.`
+      : formatCause(cause, at + 1, more),
+  );
+  for (const { id } of causes ?? []) shown.add(id);
+  return [
+    ...(isCandidate ? [`  only if ${when}:`] : []),
+    `  why   ${reason}${causes ? ' Possible causes:' : ''}`,
+    ...(advice ?? [`fix   ${cure}`, ...more]).map((line) => `  ${line}`),
+    ...unknown,
+    '',
+  ];
+}
+
+function formatCause(cause: TroubleCause, number: number, ofExercise: readonly string[]): string[] {
+  const { reason, check, sign, seen, cure, hasExercise } = cause;
+  const evidence = seen ? [`seen   ${quoted(seen)}`] : [`check  ${check}`, `if     ${sign}`];
+  const details = [...evidence, `fix    ${cure}`];
+  const below = hasExercise ? [...details, ...ofExercise] : details;
+  return [`${number}. ${reason}`, ...below.map((line) => `   ${line}`)];
+}
+
+function pointers({ mode, file, name, hasExercise = true }: TroubleAnswer): string[] {
+  return [
+    ...(mode ? [`known to assess and explore as ${mode}`] : []),
+    ...(hasExercise ? [`see it    quorate run ${file}`, `practise  quorate practise ${name}`] : []),
+  ];
+}

@@ -1,0 +1,100 @@
+/** Reads the table of known messages, and joins each with its causes and its exercise. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Trouble, TroubleCause } from '../../../core/scenario/exercise.ts';
+import { builtInExercises } from '../../exercises/find-exercises.ts';
+import { packageRoot, relativeToCwd } from '../../scaffold.ts';
+
+/** A row without `reason` has only one cause: that of the exercise with the same id. */
+interface Row
+  extends Pick<
+      Trouble,
+      'message' | 'pattern' | 'context' | 'when' | 'general' | 'onlyInside' | 'mode'
+    >,
+    Partial<Pick<Trouble, 'reason' | 'cure'>> {
+  /** Ids in causes.json. They take the place of `cure`. */
+  readonly causes?: readonly string[];
+  /** The one of these that the exercise shows. */
+  readonly exerciseShows?: string;
+}
+
+/** Returns all known error messages: those with an explanation of their own, then the refusals to start. */
+export function allTroubles(): readonly Trouble[] {
+  return [...writtenTroubles(), ...troublesIn('start-refusals', [])];
+}
+
+/** Returns the troubles that are not generated: first those that have an exercise. */
+export function writtenTroubles(): readonly Trouble[] {
+  return troublesIn('log-lines', builtInExercises());
+}
+
+export function troublesWithExercises(): readonly Trouble[] {
+  return writtenTroubles().filter(({ hasExercise = true }) => hasExercise);
+}
+
+function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
+  const known = readTable<Omit<TroubleCause, 'id'>>('causes');
+  const file = relativeToCwd(pathOf(table));
+  return Object.entries(readTable<Row>(table)).map(
+    ([id, { causes: ids, exerciseShows, ...row }]) => {
+      const exercise = exercises.find(({ name }) => name === `troubles/${id}`);
+      const causes = ids?.map((cause) => ({
+        id: cause,
+        ...known[cause]!,
+        hasExercise: cause === exerciseShows,
+      }));
+      const own = { ...row, ...(causes && { causes, cure: causes.map(asAdvice).join('\n') }) };
+      if (exercise) return { ...exercise, ...own, ...(causes && asOneOfSeveral(exercise)) };
+      const texts = { reason: own.reason ?? '', cure: own.cure ?? '' };
+      const title = row.message.split('\n')[0]!;
+      return {
+        name: `${table}/${id}`,
+        file,
+        title,
+        ...own,
+        ...texts,
+        zh: texts,
+        hasExercise: false,
+      };
+    },
+  );
+}
+
+export function nameOfCause({ id }: TroubleCause): string {
+  return `causes/${id}`;
+}
+
+/** The answer for a log that has only the decisive line of a cause. */
+export function causeAsTrouble(cause: TroubleCause): Trouble {
+  const { reason, cure, sign } = cause;
+  const file = relativeToCwd(pathOf('causes'));
+  return {
+    name: nameOfCause(cause),
+    file,
+    title: reason,
+    message: sign,
+    reason,
+    cure,
+    zh: { reason, cure },
+    hasExercise: false,
+  };
+}
+
+/** For those who read only `cure`, such as `:hint`. */
+function asAdvice({ reason, check, sign, cure }: TroubleCause): string {
+  return `Try \`${check}\`. If ${sign}: ${reason} ${cure}`;
+}
+
+/** Only the cause of the exercise has a Chinese text, which must not pass for the only one. */
+function asOneOfSeveral({ zh }: Trouble): Pick<Trouble, 'zh'> {
+  return zh ? { zh: { ...zh, reason: `可能的原因之一：${zh.reason}` } } : {};
+}
+
+function readTable<T>(name: string): Record<string, T> {
+  return JSON.parse(readFileSync(pathOf(name), 'utf8'));
+}
+
+function pathOf(table: string): string {
+  return join(packageRoot(), 'clusters', 'troubles', `${table}.json`);
+}

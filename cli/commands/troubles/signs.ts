@@ -1,0 +1,72 @@
+/** Looks in the user's text for the lines that prove a cause. */
+
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Trouble } from '../../../core/scenario/exercise.ts';
+import {
+  type LogLine,
+  MAX_LINE_LENGTH,
+} from '../../../features/interactive/troubles/log-entries.ts';
+import type { TroubleMatch, TroubleMatcher } from '../../../features/interactive/troubles/match.ts';
+import { PatternIndex } from '../../../features/interactive/troubles/pattern-index.ts';
+import { causeAsTrouble, nameOfCause } from './log-lines.ts';
+
+export class Signs {
+  private readonly patterns: readonly string[];
+  /** Each cause as an answer by itself, in the order of `patterns`. */
+  private readonly answers: readonly Trouble[];
+  private readonly index: PatternIndex;
+  /** Pattern -> the first line that has it. */
+  private readonly seen = new Map<string, string>();
+
+  constructor(
+    troubles: readonly Trouble[],
+    private readonly matcher: TroubleMatcher,
+  ) {
+    const all = troubles.flatMap(({ causes = [] }) => causes.filter(({ logged }) => logged));
+    const causes = uniqueBy(all, ({ id }) => id);
+    this.patterns = causes.map(({ logged = '' }) => logged);
+    this.answers = causes.map(causeAsTrouble);
+    this.index = new PatternIndex(this.patterns.map((pattern) => new RegExp(pattern)));
+  }
+
+  read(whole: string): void {
+    const line = whole.slice(0, MAX_LINE_LENGTH);
+    for (const pattern of this.index.matching(line).map((at) => this.patterns[at]!))
+      if (!this.seen.has(pattern)) this.seen.set(pattern, line.trim());
+  }
+
+  /** Adds matches for the decisive lines that no known message explains. */
+  complete(lines: readonly LogLine[], known: readonly TroubleMatch[]): TroubleMatch[] {
+    const decisive = lines.flatMap((line) => {
+      const found = this.index.matching(line.text);
+      if (found.length === 0 || this.matcher.inText(line.text).length > 0) return [];
+      const message = line.text.trim();
+      return found.map((at) => ({
+        trouble: { ...this.answers[at]!, message },
+        line,
+        isCandidate: false,
+      }));
+    });
+    const updated = known.map((match) => {
+      const { unknownError = '', ...explained } = match;
+      return this.index.matching(unknownError).length > 0 ? explained : match;
+    });
+    return [...updated, ...decisive];
+  }
+
+  /** Adds the lines that were read to the causes, and drops a cause that another answer already lists. */
+  addToAll<T extends Trouble>(answers: readonly T[]): T[] {
+    const listed = answers.flatMap(({ causes = [] }) => causes.map(nameOfCause));
+    return answers.filter(({ name }) => !listed.includes(name)).map((answer) => this.addTo(answer));
+  }
+
+  /** Puts the causes whose line was read first. */
+  private addTo<T extends Trouble>(trouble: T): T {
+    const causes = trouble.causes?.map((cause) => {
+      const seen = this.seen.get(cause.logged ?? '');
+      return seen === undefined ? cause : { ...cause, seen };
+    });
+    if (!causes) return trouble;
+    return { ...trouble, causes: causes.sort((a, b) => Number(!a.seen) - Number(!b.seen)) };
+  }
+}

@@ -1,0 +1,133 @@
+/** Implements `quorate ui`: serves the page locally, or exports it as a static site. */
+
+import { join, resolve } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
+import { writeOutput } from '../../../core/base/output/outputs.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { reduceForPage } from '../../../core/redaction/sources.ts';
+import { formatNote } from '../../../core/report/style.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import { buildWebPage } from '../../../core/report/web/page.ts';
+import { CommandOutput } from '../../output/command-output.ts';
+import { WatchedFiles } from '../run/watch/files.ts';
+import { removeSolutions } from './homework.ts';
+import { openBrowser } from './open-browser.ts';
+import { type PageFiles, PageFolder } from './page-files.ts';
+import { PageServer } from './page-server.ts';
+import { buildPlaygroundPage } from './playground.ts';
+
+export interface UiFlags {
+  readonly color?: boolean;
+  readonly port?: number;
+  readonly open?: boolean;
+  readonly export?: string;
+  readonly homework?: boolean;
+}
+
+/** Returns the exit code. The local server runs until a signal arrives. */
+export async function uiCommand(target: string, flags: UiFlags): Promise<number> {
+  if (flags.homework && flags.export === undefined) {
+    throw new QuorateError('exercise/homework-is-a-site');
+  }
+  const page = new CommandOutput(flags.color);
+  const folder = new PageFolder(target);
+  const found = await folder.read();
+  const cannotShow = Object.keys(found.files).length === 0 || flags.export !== undefined;
+  if (found.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(found.loaded);
+  if (flags.export !== undefined) return exportSite(flags.export, folder, found, page, flags);
+  return serve(folder, found, page, flags);
+}
+
+async function exportSite(
+  path: string,
+  folder: PageFolder,
+  original: PageFiles,
+  page: CommandOutput,
+  { homework }: UiFlags,
+): Promise<number> {
+  const file = join(path, 'index.html');
+  // Only overwrite an index.html that Quorate wrote.
+  const head = readFileHead(file);
+  if (head !== '' && !hasOutputMark(head))
+    throw new QuorateError('command-line/not-our-file', { path: file });
+  const { mask, keepsPasswords } = maskOfSite(original);
+  // Trim the sources first. Once the solutions are removed, values that only they read would look unused.
+  const reduced = reduceForPage(original.loaded, mask, folder.folder);
+  const texts = new Map(reduced.files);
+  if (homework)
+    for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
+      texts.set(name, text);
+  const found = homework ? await folder.read(texts) : original;
+  if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
+  const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
+  const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
+  const scenarios = found.loaded.scenarios.map((scenario) => ({
+    ...scenario,
+    name: mask.inTitle(scenario.name, Object.values(scenario.cell)),
+  }));
+  const shown = { ...found, files, loaded: { ...found.loaded, scenarios } };
+  writeOutput(file, await buildWebPage(buildPlaygroundPage(shown, options)));
+  if (keepsPasswords)
+    page.print([formatNote('the page keeps the passwords that exercises use', page.style)]);
+  page.print([...notes(found, page), `wrote ${file}: ${pluralize(scenarios.length, 'scenario')}`]);
+  return 0;
+}
+
+/** Answers are graded with the original files, so students need the passwords that an exercise uses. */
+function maskOfSite({ loaded: { sources, scenarios, clusters } }: PageFiles) {
+  const all = new SecretMask(sources, scenarios, clusters);
+  const exercises = scenarios.flatMap(
+    ({ exercise, file }) => (exercise && sources.get(file)) || [],
+  );
+  const others = [...all.secrets].filter(
+    (secret) => !exercises.some((text) => text.includes(secret)),
+  );
+  const keepsPasswords = others.length < all.secrets.size;
+  return { mask: keepsPasswords ? SecretMask.of(others) : all, keepsPasswords };
+}
+
+async function serve(
+  folder: PageFolder,
+  first: PageFiles,
+  page: CommandOutput,
+  { port = 0, open }: UiFlags,
+): Promise<number> {
+  let found = first;
+  const server = new PageServer((changes) =>
+    buildWebPage(buildPlaygroundPage(found, { mode: 'ui', live: { changes } })),
+  );
+  const link = await server.open(port);
+  let reading = Promise.resolve();
+  const read = async () => {
+    found = await folder.read();
+    follow();
+    server.broadcast({ files: found.files, problems: found.problems, course: found.course });
+  };
+  const watched = new WatchedFiles([folder.target], () => {
+    reading = reading.then(read);
+  });
+  const follow = () =>
+    watched.setFiles({
+      files: [...found.loaded.sources.keys()].map((file) => resolve(folder.folder, file)),
+      code: [],
+      codeFolders: [],
+    });
+  follow();
+  await watched.ready();
+  page.print([
+    ...notes(found, page),
+    page.style.bold(link),
+    page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
+  ]);
+  if (open && !(await openBrowser(link))) {
+    page.print([formatNote('no browser could be started', page.style)]);
+  }
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(0));
+  });
+}
+
+function notes({ problems }: PageFiles, { style }: CommandOutput): string[] {
+  return problems.map((problem) => formatNote(problem, style));
+}

@@ -1,0 +1,81 @@
+/**
+ * Collects the files for the page: only those that the loader reads for a scenario or folder.
+ * Files outside the project's folder are excluded, even if a symbolic link leads to them.
+ */
+
+import { realpathSync, statSync } from 'node:fs';
+import { basename, dirname, relative, resolve, sep } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { displayPath } from '../../../core/base/util/paths.ts';
+import type { Course } from '../../../core/report/web/embedded.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import { isClusterName } from '../../../core/scenario/named-clusters.ts';
+import { isImportedFile } from '../../../core/scenario/source.ts';
+import { loadCourse } from '../../../features/interactive/course/load-course.ts';
+
+export interface PageFiles {
+  readonly loaded: LoadedFiles;
+  readonly course: Course | undefined;
+  /** The text of each file, keyed by file name. */
+  readonly files: Readonly<Record<string, string>>;
+  /** One sentence for each file that is missing, with the reason. */
+  readonly problems: readonly string[];
+  readonly folder: string;
+  /** The last segment of the target's path, such as `ha-hdfs`. */
+  readonly targetName: string;
+  /** The name of the target, if it is a file. */
+  readonly opened: string | undefined;
+}
+
+export class PageFolder {
+  /** The current folder, if the target is in it; otherwise the folder of the target. */
+  readonly folder: string;
+  private readonly isFile: boolean;
+
+  /** @throws QuorateError input/no-such-file */
+  constructor(readonly target: string) {
+    const status = statSync(target, { throwIfNoEntry: false });
+    if (!status && !isClusterName(target))
+      throw new QuorateError('input/no-such-file', { path: target });
+    this.isFile = !status?.isDirectory();
+    const targetFolder = this.isFile ? dirname(resolve(target)) : resolve(target);
+    this.folder = isBelow(targetFolder, process.cwd()) ? process.cwd() : targetFolder;
+  }
+
+  /** `texts` overrides the contents of files, by name. */
+  async read(texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
+    const found = await loadCourse([resolve(this.target)], { cwd: this.folder, texts });
+    const { loaded, course, courseFiles } = found;
+    const files: Record<string, string> = {};
+    const problems: string[] = [];
+    for (const [name, text] of loaded.sources) {
+      if (courseFiles.includes(name)) continue;
+      if (this.isAllowed(name)) files[name] = text;
+      else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
+    }
+    // Report load problems of a course here, since its web page would silently omit a broken lesson.
+    for (const { message, at } of courseFiles.length > 0 ? loaded.problems : []) {
+      problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
+    }
+    const { folder, target } = this;
+    const opened =
+      this.isFile && courseFiles.length === 0 ? displayPath(folder, resolve(target)) : undefined;
+    const targetName = basename(resolve(target));
+    return { loaded, course, files, problems, folder, opened, targetName };
+  }
+
+  private isAllowed(name: string): boolean {
+    try {
+      const real = realpathSync(resolve(this.folder, name));
+      const folder = realpathSync(this.folder);
+      return isBelow(real, folder) && !/(^|[/\\])\./.test(relative(folder, real));
+    } catch {
+      // A named or imported cluster has no file. Any other was removed after the loader read it.
+      return isClusterName(name) || isImportedFile(name);
+    }
+  }
+}
+
+function isBelow(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+}

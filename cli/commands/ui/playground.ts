@@ -1,0 +1,51 @@
+/** Builds a page without recorded runs, on which readers run the scenarios themselves. */
+
+import { pluginNames } from '../../../core/plugin/loading/registry.ts';
+import type { PageData } from '../../../core/report/web/embedded.ts';
+import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
+import type { WebPage } from '../../../core/report/web/page.ts';
+import { element } from '../../../core/report/xml.ts';
+import { lessonSections } from '../../../core/scenario/lesson.ts';
+import { troublesWithExercises } from '../troubles/log-lines.ts';
+import type { PageFiles } from './page-files.ts';
+
+type PlaygroundOptions = Pick<PageData, 'mode' | 'live' | 'links' | 'isReduced'> & {
+  /** The page title. Defaults to the name of the opened scenario, the only cluster, or the folder. */
+  readonly title?: string;
+  readonly isHomework?: boolean | undefined;
+};
+
+export function buildPlaygroundPage(
+  { loaded, course, files, opened, folder, targetName }: PageFiles,
+  { title, isHomework, ...more }: PlaygroundOptions,
+): WebPage {
+  const { scenarios, clusters, registries } = loaded;
+  const only = opened === undefined && clusters.length !== 1 ? undefined : clusters[0];
+  const subject = opened === undefined ? only : (scenarios[0] ?? only);
+  const heading = title ?? course?.en.title ?? subject?.name ?? targetName;
+  const lessonStart = lessonSections(scenarios[0]?.timeline ?? [])[0]?.path;
+  // Exercises are listed by task, since their names would reveal the answer.
+  const items = scenarios.map(({ name, file, exercise }) =>
+    element('li', {}, exercise ? exercise.task : `${name} (${file})`),
+  );
+  return {
+    embedded: {
+      title: heading,
+      files,
+      course,
+      runs: [],
+      ...more,
+      open: opened === undefined ? undefined : { file: opened, index: 0, lessonStart },
+      troubles: isHomework ? [] : troublesWithExercises(),
+    },
+    // The local page needs all plugins, since the user may edit the cluster.
+    plugins: more.live ? undefined : pluginNames(registries.values()),
+    ownPlugins: collectUserPlugins(registries.keys(), folder),
+    folder,
+    still: [
+      element('h1', {}, heading),
+      element('p', {}, 'This page runs scenarios in your browser. It needs JavaScript.'),
+      ...(items.length > 0 ? [element('ul', {}, ...items)] : []),
+    ],
+  };
+}

@@ -1,0 +1,45 @@
+/** Implements `quorate validate`: reads and checks files and calls the reporters. */
+
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import { loadCourse } from '../../../features/interactive/course/load-course.ts';
+import type { RunFlags } from '../../flags/run-flags.ts';
+import { openReporters } from '../../output/reporters.ts';
+import { acceptedKeys } from '../../output/warning-notes.ts';
+import type { AppliedConfig } from '../command.ts';
+import { schemaWarnings } from './schema-warnings.ts';
+
+export async function validateCommand(
+  paths: readonly string[],
+  flags: Pick<RunFlags, 'color' | 'param' | 'reporter' | 'verbose'>,
+  _command: unknown,
+  config?: AppliedConfig,
+): Promise<number> {
+  const startedAt = performance.now();
+  const course = await loadCourse(paths, { params: flags.param, checkSteps: true });
+  const { scenarios, clusters, stepsFiles, problems, sources } = course.loaded;
+  // `run` shows these as notes of each scenario.
+  const notes = scenarios.flatMap(({ notes = [] }) => notes.map(({ problem }) => problem));
+  const warnings = [
+    ...course.loaded.warnings,
+    ...uniqueBy(notes, ({ code, at }) => JSON.stringify([code, at])),
+    ...schemaWarnings(course, config?.file),
+  ];
+  const accepted = acceptedKeys(warnings, course.loaded.loaded, flags.verbose);
+  const mask = new SecretMask(sources, scenarios, clusters, flags.param);
+  const reporter = await openReporters(flags, mask, sources);
+  await reporter.reportProblems(problems);
+  await reporter.emit('onRunStart', {
+    mode: 'validate',
+    version: packageVersion(),
+    seed: 1,
+    executor: 'threads',
+    scenarios: scenarios.map(({ name, file }) => ({ name, file, seed: 1 })),
+    notes: accepted.notes,
+    isAccepted: accepted.covers,
+    clusters: clusters.length,
+    stepsFiles: stepsFiles.length,
+  });
+  return reporter.finish({ wallTimeMs: performance.now() - startedAt, problems, warnings });
+}

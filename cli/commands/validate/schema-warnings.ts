@@ -1,0 +1,113 @@
+/** Holds the files that `validate` has accepted against their schemas, so that it reports what an editor would mark. */
+
+import { basename, dirname, relative, resolve } from 'node:path';
+import { unescape as decodePath } from 'node:querystring';
+import { parse } from 'yaml';
+import { readText } from '../../../core/base/input/text.ts';
+import { maxBy } from '../../../core/base/util/lists.ts';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import {
+  BUILT_IN_PLUGINS,
+  pluginNames,
+  type Registry,
+} from '../../../core/plugin/loading/registry.ts';
+import type { JsonSchema } from '../../../core/plugin/values/json-schema.ts';
+import { warning } from '../../../core/plugin/values/problem.ts';
+import type { Problem, SourceNode, Span } from '../../../core/plugin/values/source.ts';
+import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
+import { buildSchema, type SchemaKind } from '../../../core/scenario/schema/index.ts';
+import {
+  compileSchema,
+  formatPath,
+  type SchemaCheck,
+  schemaPath,
+} from '../../../core/scenario/schema/published.ts';
+import type { LoadedCourse } from '../../../features/interactive/course/load-course.ts';
+
+interface CheckedFile {
+  readonly kind: SchemaKind | 'course' | 'config';
+  readonly text: string | undefined;
+  /** The plugins of the file's cluster. */
+  readonly registry?: Registry | undefined;
+}
+
+const SCHEMA_LINE = /^\uFEFF?#\s*yaml-language-server:\s*\$schema=(\S+)/m;
+
+/** These are warnings, since the files run. A file with an error of our own gets none. */
+export function schemaWarnings(course: LoadedCourse, configFile?: string): readonly Problem[] {
+  const checks = new Map<string, SchemaCheck | undefined>();
+  const checkOf = (key: string, read: () => JsonSchema | undefined) => {
+    if (!checks.has(key)) {
+      const schema = read();
+      checks.set(key, schema && compileSchema(schema));
+    }
+    return checks.get(key);
+  };
+  return [...filesOf(course, configFile)].flatMap(([file, { kind, text, registry }]) => {
+    if (text === undefined || course.loaded.problems.some(({ at }) => at.file === file)) return [];
+    const [, named] = SCHEMA_LINE.exec(text) ?? [];
+    const path = named && resolve(dirname(file), decodePath(named));
+    const names = registry && [...pluginNames([registry]), ...registry.roles.keys()];
+    const check =
+      (path && checkOf(path, () => readSchemaFile(path))) ||
+      checkOf(`${kind} ${names}`, () =>
+        registry ? buildSchema(kind as SchemaKind, registry) : readSchemaFile(schemaPath(kind)),
+      )!;
+    const mismatches = check(parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 }));
+    const root = mismatches.length > 0 ? readYaml(file, text).root : undefined;
+    if (!root) return [];
+    return mismatches.map(({ path, why, advice }) =>
+      warning('schema/mismatch', { field: formatPath(path), why }, spanOf(root, path), advice),
+    );
+  });
+}
+
+function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | undefined) {
+  const files = new Map<string, CheckedFile>();
+  const add = (file: string, kind: CheckedFile['kind'], registry?: Registry) => {
+    if (!files.has(file)) files.set(file, { kind, registry, text: loaded.sources.get(file) });
+  };
+  for (const one of loaded.loaded) {
+    const { model, registry } = 'cluster' in one ? one.cluster : one;
+    if ('cluster' in one) add(one.model.file, 'scenario', registry);
+    add(model.file, 'cluster', registry);
+  }
+  // A file of steps names no cluster, so it gets the plugins of the largest one.
+  const largest = maxBy([...loaded.registries.values()], ({ plugins }) => plugins.length);
+  const hasOwnPlugins = pluginNames(loaded.registries.values()).some(
+    (name) => !BUILT_IN_PLUGINS.includes(name),
+  );
+  for (const file of loaded.stepsFiles) add(file, 'steps', hasOwnPlugins ? largest : undefined);
+  for (const file of courseFiles) add(file, 'course');
+  if (configFile && /(rc|\.ya?ml|(?<!package)\.json)$/.test(configFile)) {
+    const text = readText(configFile);
+    files.set(toPosixPath(relative('', configFile)), { kind: 'config', text });
+  }
+  return files;
+}
+
+/** Reads a schema of Quorate, which may refer to the `scenario.json` beside it. Returns undefined for any other file. */
+function readSchemaFile(path: string): JsonSchema | undefined {
+  try {
+    const read = (file: string): JsonSchema => JSON.parse(readText(file));
+    const schema = read(path);
+    if (!/\b[Qq]uorate\b/.test(String(schema.title))) return undefined;
+    const [other, pointer] = String(schema.$ref ?? '').split('#');
+    if (!other) return schema;
+    const { definitions } = read(resolve(dirname(path), basename(other)));
+    return { $ref: `#${pointer}`, definitions };
+  } catch {
+    return undefined;
+  }
+}
+
+/** The location of the deepest part of the path that the file has. */
+function spanOf(node: SourceNode, [first, ...rest]: readonly string[]): Span {
+  if (node.kind === 'scalar' || first === undefined) return node.at;
+  if (node.kind === 'list') return spanOf(node.items[Number(first)] ?? node, rest);
+  const entry = node.entries.find(({ key }) => key === first);
+  if (!entry) return node.at;
+  return rest.length === 0 && entry.value.kind !== 'scalar'
+    ? entry.keyAt
+    : spanOf(entry.value, rest);
+}

@@ -1,0 +1,47 @@
+/** Finds exercises and known troubles by name, file or error message. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { parse } from 'yaml';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { nearest } from '../../core/plugin/values/names.ts';
+import type { Trouble } from '../../core/scenario/exercise.ts';
+import { packageRoot, relativeToCwd } from '../scaffold.ts';
+
+/** Resolves a path, or a name below `clusters/`, to an exercise or course file. @throws QuorateError */
+export function findExerciseFile(name: string): string {
+  if (/\.ya?ml$/.test(name) && existsSync(name)) return name;
+  if (existsSync(join(name, 'course.yaml'))) return join(name, 'course.yaml');
+  const folder = join(packageRoot(), 'clusters');
+  const path = name.replace(/\.ya?ml$/, '');
+  const files = [join(folder, `${path}.yaml`), join(folder, `troubles/${path}.yaml`)];
+  const found = files.find(existsSync);
+  if (found !== undefined) return relativeToCwd(found);
+  const names = builtInExercises().map((trouble) => basename(trouble.name));
+  const query = basename(path).toLowerCase();
+  const suggestion = names.find((candidate) => candidate.includes(query)) ?? nearest(query, names);
+  const hint = suggestion === undefined ? undefined : `Did you mean \`${suggestion}\`?`;
+  throw new QuorateError('exercise/unknown', { name }, hint);
+}
+
+/** Reads the exercises that ship with Quorate, each as the one trouble that it shows, sorted by name. */
+export function builtInExercises(): readonly Trouble[] {
+  const folder = join(packageRoot(), 'clusters');
+  const files = globSync('troubles/*.yaml', { cwd: folder }).sort();
+  return files.flatMap((path) => {
+    const file = join(folder, path);
+    const { name, exercise } = parse(readFileSync(file, 'utf8')) ?? {};
+    if (exercise?.message === undefined) return [];
+    const { message, mode, reason = '', fix = '', zh } = exercise;
+    const texts = { message: message.trim(), reason: reason.trim(), cure: fix.trim() };
+    return {
+      name: path.replace(/\.yaml$/, ''),
+      file: relativeToCwd(file),
+      title: name,
+      ...texts,
+      ...(mode && { mode }),
+      zh: { reason: (zh?.reason ?? reason).trim(), cure: (zh?.fix ?? fix).trim() },
+    };
+  });
+}

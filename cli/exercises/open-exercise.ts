@@ -1,0 +1,53 @@
+/** Loads an exercise or a course for `practise` and `grade`, and runs it in a pool. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { Course } from '../../core/report/web/embedded.ts';
+import type { RunPool, RunRequest } from '../../core/runner/pool/run-pool.ts';
+import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { loadCourse } from '../../features/interactive/course/load-course.ts';
+import type { ExerciseModel } from '../../features/interactive/exercise/grade.ts';
+import type { InteractiveRunner } from '../../features/interactive/shell/live-options.ts';
+import type { CommandOutput } from '../output/command-output.ts';
+
+export interface LoadedExercise extends ExerciseModel {
+  readonly loaded: LoadedFiles;
+}
+
+export interface ExerciseSet {
+  /** All exercises of a course, or the first exercise of any other file. */
+  readonly exercises: readonly [LoadedExercise, ...LoadedExercise[]];
+  readonly course: Course | undefined;
+}
+
+/** Prints the problems and returns undefined if the files are invalid. @throws QuorateError exercise/none */
+export async function openExercises(
+  file: string,
+  page: CommandOutput,
+): Promise<ExerciseSet | undefined> {
+  const { loaded, course } = await loadCourse([file], {});
+  if (loaded.problems.length > 0) {
+    await page.problems(loaded);
+    return undefined;
+  }
+  const lessons = course?.chapters.flatMap(({ lessons }) => lessons.map(({ file }) => file));
+  const [first, ...others] = [...new Set(lessons ?? [undefined])].flatMap((lesson) => {
+    const scenario = loaded.scenarios.find(
+      ({ exercise, file }) => exercise !== undefined && file === (lesson ?? file),
+    );
+    return scenario ? { scenario, registry: loaded.registries.get(scenario.cluster)!, loaded } : [];
+  });
+  if (!first)
+    throw new QuorateError(course ? 'exercise/none-in-course' : 'exercise/none', { file });
+  return { exercises: [first, ...others], course };
+}
+
+export function createPoolRunner(
+  pool: RunPool,
+  scenario: ScenarioModel,
+  seed: number,
+  overrides: Pick<RunRequest, 'timeoutMs' | 'onStep'> = {},
+): InteractiveRunner {
+  const options = { executor: 'inline', seed, keepTrace: false, ofSweep: true } as const;
+  return (client, signal) => pool.run({ scenario, options, client, signal, ...overrides });
+}

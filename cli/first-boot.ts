@@ -1,0 +1,154 @@
+/** Boots an imported cluster once for `quorate init --conf`, and says what to supply if it does not start. */
+
+import { english } from '../core/base/errors/message.ts';
+import { unique, uniqueBy } from '../core/base/util/lists.ts';
+import type { ConfigurationFile } from '../core/plugin/declarations/define.ts';
+import type { Problem } from '../core/plugin/values/source.ts';
+import { SecretMask } from '../core/redaction/secret-mask.ts';
+import { sanitizeLine } from '../core/report/clean.ts';
+import { humanDuration } from '../core/report/units.ts';
+import { truncate } from '../core/report/width.ts';
+import { runScenario } from '../core/runner/run.ts';
+import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
+import type { ScenarioModel } from '../core/scenario/model.ts';
+import type { ScenarioResult } from '../core/scenario/result.ts';
+import { ProgressBoard } from '../core/workers/progress-board.ts';
+import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features/import/index.ts';
+import { loadProject } from '../features/import/load-project.ts';
+import { stoppingWarnings } from '../features/trials/user-keys.ts';
+import { logOf, startFailureOf } from '../features/trials/working-services.ts';
+import type { CommandOutput } from './output/command-output.ts';
+
+/** Exists only in memory. */
+const BOOT_FILE = 'first-boot.yaml';
+const BOOT_SCENARIO = `cluster: ./${CLUSTER_FILE}\ntimeline: [{ wait: 1s }]\n`;
+/** A larger cluster can take minutes to boot. */
+const MAX_HOSTS = 300;
+const PROGRESS_EVERY_MS = 200;
+const MAX_ERROR_LINES = 5;
+const MAX_ERROR_COLUMNS = 300;
+const MAX_HINTS = 2;
+
+export async function bootOnce(imported: ImportedCluster, page: CommandOutput): Promise<void> {
+  const { style } = page;
+  if (imported.hosts.length > MAX_HOSTS)
+    return page.print([`  boot  skipped, because the cluster has more than ${MAX_HOSTS} hosts`]);
+  page.print(['  boot  starting the simulated cluster']);
+  const texts = new Map([...imported.files, [BOOT_FILE, BOOT_SCENARIO]]);
+  const files = await loadProject([BOOT_FILE, CLUSTER_FILE], { cwd: imported.into, texts });
+  const [scenario] = files.scenarios;
+  const cluster = files.loaded.find((one) => 'origins' in one);
+  const result = scenario && (await boot(scenario));
+  if (result?.passed) {
+    const time = humanDuration(result.virtualTimeMs);
+    return page.print([`${style.green('    ok')}  it started in ${time} of virtual time`]);
+  }
+  const lines =
+    result && cluster
+      ? explainFailure(result, cluster, imported)
+      : files.problems.map(({ message }) => message);
+  const [reason, ...details] = new SecretMask(files.sources)
+    .inData(lines)
+    .map((line) => truncate(sanitizeLine(line), MAX_ERROR_COLUMNS));
+  page.print([
+    `${style.red(' error')}  it does not start: ${reason}`,
+    ...details.map((line) => `        ${line}`),
+  ]);
+}
+
+/** On a terminal, one line shows the current step. */
+async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
+  const { stderr } = process;
+  const show = (text: string) =>
+    stderr.isTTY && stderr.write(`\r\x1b[K${truncate(text, (stderr.columns || 80) - 1)}`);
+  let shownAtMs = 0;
+  const { result } = await runScenario(scenario, {
+    seed: 1,
+    executor: 'inline',
+    keepTrace: false,
+    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    interrupted: () => false,
+    onStep: () => {},
+    onProgress(timeUs, title) {
+      if (performance.now() - shownAtMs < PROGRESS_EVERY_MS) return;
+      shownAtMs = performance.now();
+      show(`        ${humanDuration(timeUs / 1_000)}  ${sanitizeLine(english(title))}`);
+    },
+  }).finally(() => show(''));
+  return result;
+}
+
+function explainFailure(
+  result: ScenarioResult,
+  cluster: LoadedCluster,
+  imported: ImportedCluster,
+): string[] {
+  const log = logOf({ result }, undefined, cluster.registry).slice(-MAX_ERROR_LINES);
+  const mistakes = likelyMistakes(result, log, cluster).filter(
+    ({ at }) => !imported.isAtStandIn(at),
+  );
+  const ofFiles = uniqueBy(mistakes, ({ code }) => code).map(({ message, hint = '', at }) => {
+    const place = imported.placeInSource(at);
+    return `${place ? `${place.file}:${place.line}` : 'As simulated'}: ${message}. ${hint}`;
+  });
+  const ofGuesses = standInsNamedIn(log.join('\n'), imported.assumed, imported.assumed)
+    .filter(({ touches }) => touches?.length)
+    .map(({ why }) => `This assumption may be the cause: ${why}`);
+  const hints = unique(ofFiles.length > 0 ? ofFiles : ofGuesses).slice(0, MAX_HINTS);
+  const causes = result.failure!.causes.map(({ sentence }) => sentence);
+  return [
+    startFailureOf({ result }),
+    ...unique(log).map((line) => `| ${line}`),
+    ...hints,
+    ...describeCorrection(
+      [...causes, ...hints, ...log.filter((line) => !line.includes(' WARN '))],
+      cluster,
+    ),
+  ];
+}
+
+/** Prefers the mistakes that the error quotes to those that merely concern the failed daemon's service. */
+function likelyMistakes(
+  { failure }: ScenarioResult,
+  log: readonly string[],
+  cluster: LoadedCluster,
+): Problem[] {
+  const quoted = cluster.warnings.filter((warning) => explainsError(warning, log, cluster));
+  if (quoted.length > 0) return quoted;
+  const { roles, plugins } = cluster.registry;
+  const owner = roles.get(failure?.log?.process ?? '')?.plugin;
+  return stoppingWarnings(
+    plugins.find(({ name }) => name === owner),
+    cluster,
+  );
+}
+
+/** Whether a warning is about a fatal mistake, and quotes something that the error has too. */
+function explainsError(
+  { code, message }: Problem,
+  log: readonly string[],
+  { registry }: LoadedCluster,
+): boolean {
+  if (!registry.advice.get(code)?.definition.stopsService) return false;
+  const quoted = message.split('`').filter((_, at) => at % 2 === 1);
+  return quoted.some((text) => log.some((line) => line.includes(text)));
+}
+
+/** Shows how to set the first property that the evidence mentions. */
+function describeCorrection(evidence: readonly string[], { registry }: LoadedCluster): string[] {
+  const words = evidence.flatMap((line) => line.match(/[\w.-]*\w/g) ?? []);
+  const [setting] = words.flatMap((key) =>
+    [...registry.configurationFiles]
+      .filter(([, { definition }]) => isPropertyOf(definition, key))
+      .map(([file]) => `${file}: { ${key}: VALUE }`),
+  );
+  return [
+    `Add the failing daemon's own files to the source, or add its real ${setting ? 'value' : 'settings'} to ${CLUSTER_FILE}:`,
+    `  conf: { ${setting ?? 'FILE: { PROPERTY: VALUE }'} }`,
+  ];
+}
+
+/** A property may have a suffix, such as a nameservice. Plain words, such as `server`, occur in logs by chance. */
+function isPropertyOf({ keys }: ConfigurationFile, word: string): boolean {
+  return Object.keys(keys).some((key) => /[.A-Z]/.test(key) && `${word}.`.startsWith(`${key}.`));
+}

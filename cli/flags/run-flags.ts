@@ -1,0 +1,45 @@
+/** The flags of `quorate run`: validated, without defaults. */
+
+import type { DurationRange } from '../../core/plugin/values/duration.ts';
+import type { Shard } from '../../core/report/reporter.ts';
+import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { SharedFlags } from '../commands/command.ts';
+import type { NameFilter, TagFilter } from '../selection/filters.ts';
+import type { RealFlags } from './real-flags.ts';
+import type { ReporterChoice } from './values.ts';
+
+export interface RunFlags extends SharedFlags, RealFlags {
+  readonly name?: NameFilter;
+  readonly tag?: readonly TagFilter[];
+  /** If undefined, each scenario uses its own seed. */
+  readonly seed?: number;
+  readonly seeds?: readonly number[];
+  readonly uptime?: DurationRange;
+  readonly shard?: Shard;
+  readonly param?: Readonly<Record<string, string>>;
+  readonly executor?: 'threads' | 'inline' | 'real';
+  readonly jobs?: number;
+  readonly strict?: boolean;
+  readonly strictLevel?: StrictLevel;
+  readonly why?: boolean;
+  readonly whyRuns?: number;
+  readonly bail?: boolean;
+  /** The wall-clock limit of one run, in microseconds. */
+  readonly timeout?: number;
+  /** The virtual-time limit of one run, in microseconds. */
+  readonly maxTime?: number;
+  readonly reporter?: readonly ReporterChoice[];
+  readonly trace?: string;
+  readonly verifyDeterminism?: boolean;
+  /** Where to stop: a step's line number, or `failure` for the step that fails. */
+  readonly break?: number | 'failure';
+  readonly pause?: boolean;
+  readonly lastFailed?: boolean;
+  readonly replay?: string;
+  readonly watch?: boolean;
+  readonly update?: boolean;
+  readonly list?: boolean;
+  readonly passWithNoTests?: boolean;
+  readonly verbose?: boolean;
+  readonly printConfig?: boolean;
+}

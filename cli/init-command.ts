@@ -1,0 +1,216 @@
+/** Implements `quorate init`: writes the first files of a project or plugin. */
+
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { QuorateError } from '../core/base/errors/quorate-error.ts';
+import { unique } from '../core/base/util/lists.ts';
+import { BUILT_IN_PLUGINS } from '../core/plugin/loading/registry.ts';
+import { didYouMean } from '../core/plugin/values/names.ts';
+import { formatList } from '../core/plugin/values/problem.ts';
+import { capitalized } from '../core/report/document/wording.ts';
+import type { Style } from '../core/report/style.ts';
+import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../core/scenario/named-clusters.ts';
+import { packageVersion } from '../core/scenario/version.ts';
+import {
+  CLUSTER_FILE,
+  describeAssumption,
+  formatHostTable,
+  formatProjectFile,
+  type ImportedCluster,
+  importCluster,
+  isStandIn,
+  isUrl,
+} from '../features/import/index.ts';
+import { loadProject } from '../features/import/load-project.ts';
+import { STARTER_SCENARIO_FILE, starterScenario } from '../features/trials/starter-scenario.ts';
+import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
+import type { SharedFlags } from './commands/command.ts';
+import { throwConflict } from './flags/conflict.ts';
+import { installation } from './install-commands.ts';
+import { installSpecifier } from './install-specifier.ts';
+import { CommandOutput } from './output/command-output.ts';
+import { IGNORED_KEYS_FILE, ignoredKeysText } from './output/ignored-keys.ts';
+import { type Replacement, relativeToCwd, templateFiles, writeScaffold } from './scaffold.ts';
+import { findSchemaFolder, type SchemaFolder, withSchemaFolder } from './schema-directory.ts';
+import { CONFIG_FILE_NAMES } from './settings/find.ts';
+import { printProgress, printSaveCommands } from './source-argument.ts';
+
+export interface InitFlags extends SharedFlags {
+  readonly plugin?: string;
+  readonly template?: 'role' | 'service';
+  readonly conf?: string;
+  readonly cluster?: string;
+  readonly connectTo?: readonly string[];
+}
+
+const PREFIX = 'quorate-plugin-';
+/** For hosts and for assumptions, so that all output fits in 60 lines. */
+const MAX_LISTED_LINES = 14;
+const MAX_NAME_LENGTH = 100;
+/** A project that has one of these keeps its own. */
+const USUAL_FILES = ['package.json', 'README.md', '.gitignore', '.yamllint'];
+const NO_WORKFLOW =
+  'The source is outside the project, so no pull request can change it, and no workflow assesses it.';
+
+/** Returns the exit code. @throws QuorateError command-line/bad-plugin-name, …/would-overwrite */
+export async function initCommand(folder: string | undefined, flags: InitFlags): Promise<number> {
+  const plugin = flags.plugin === undefined ? undefined : pluginName(flags.plugin);
+  if (flags.template !== undefined && plugin === undefined)
+    throwConflict('--template', 'init', 'only a plugin has a template', 'Add `--plugin <name>`.');
+  const into = folder ?? (plugin === undefined ? '.' : PREFIX + plugin);
+  const source = installSpecifier(resolve(into));
+  // Fill in the templates' placeholders for Quorate's version and its install source.
+  const words: Replacement[] = [
+    [/\b0\.0\.0-own\b/g, packageVersion()],
+    [/\bown-source\b/g, source],
+  ];
+  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
+  const files =
+    plugin === undefined
+      ? projectFiles(clusterName(flags.cluster), words)
+      : pluginFiles(plugin, flags.template, words);
+  const page = new CommandOutput(flags.color);
+  const imported =
+    flags.conf === undefined
+      ? undefined
+      : await importCluster(flags.conf, {
+          into,
+          connectTo: flags.connectTo,
+          onProgress: printProgress,
+        });
+  if (imported && 'problems' in imported) {
+    return page.rejectFiles(imported, { hidesValues: true });
+  }
+  if (imported) {
+    printSaveCommands(imported);
+    files.delete('first.yaml');
+    // No later command may depend on a running cluster, so its files are saved.
+    if (isUrl(imported.path)) for (const [path, text] of imported.files) files.set(path, text);
+    else files.set(CLUSTER_FILE, formatProjectFile(imported));
+    files.set(STARTER_SCENARIO_FILE, starterScenario(imported));
+    files.set('.github/workflows/quorate.yml', validatingWorkflow());
+    const workflow = assessWorkflow(imported);
+    if (workflow) files.set(WORKFLOW_FILE, workflow);
+    const { warnings } = await loadProject([CLUSTER_FILE], {
+      cwd: resolve(into),
+      texts: imported.files,
+    });
+    const ignored = ignoredKeysText(warnings);
+    if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
+  }
+  const schemas = findSchemaFolder(resolve(into));
+  for (const [path, text] of files) files.set(path, withSchemaFolder(text, schemas));
+  if (plugin === undefined)
+    for (const path of USUAL_FILES) if (existsSync(resolve(into, path))) files.delete(path);
+  if (CONFIG_FILE_NAMES.some((name) => name !== 'package.json' && existsSync(resolve(into, name))))
+    files.delete('quorate.config.yaml');
+  writeScaffold(resolve(into), files, {
+    cure: 'Choose another directory: `quorate init <directory>`.',
+  });
+  const at = relativeToCwd(into);
+  const written = [...files.keys()].map((path) => {
+    return `${page.style.green(' wrote ')} ${at === '.' ? path : `${at}/${path}`}`;
+  });
+  const go = at === '.' ? [] : [`cd ${at}`];
+  const isNew = files.has('package.json');
+  const { commands, notes } = installation(resolve(into), isNew, plugin !== undefined);
+  const run = plugin === undefined ? 'npx quorate run' : 'npm test';
+  page.print(written);
+  if (imported) {
+    page.print(describeImport(imported, files.has(WORKFLOW_FILE), page.style));
+    await (await import('./first-boot.ts')).bootOnce(imported, page);
+  }
+  const lines = ['', `  next  ${[...go, ...commands, run].join(' && ')}`];
+  const ofSchemas = plugin === undefined && !schemas.isInstalled ? [schemaNote(schemas)] : [];
+  for (const note of [...notes, ...ofSchemas]) lines.push(`  note  ${note}`);
+  page.print(lines);
+  return 0;
+}
+
+function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: Style): string[] {
+  const table = shortened(
+    formatHostTable(imported),
+    `\`quorate explain ${CLUSTER_FILE}\` lists all hosts`,
+  );
+  // Facts that the source states are cut before guesses.
+  const ranked = imported.assumed.toSorted((a, b) => Number(isStandIn(b)) - Number(isStandIn(a)));
+  const notes = shortened(
+    unique(ranked.map(describeAssumption)),
+    '`quorate run -v` lists all guesses',
+  );
+  if (!hasWorkflow) notes.push(NO_WORKFLOW);
+  return [
+    '',
+    `  read  ${imported.source}`,
+    '',
+    ...table.map((line) => `        ${line}`),
+    '',
+    ...notes.map((note) => `${style.yellow(' note ')}  ${note}`),
+  ];
+}
+
+function shortened(lines: string[], whereElse: string): string[] {
+  if (lines.length <= MAX_LISTED_LINES) return lines;
+  const shown = lines.slice(0, MAX_LISTED_LINES - 1);
+  return [...shown, `… ${lines.length - shown.length} more lines; ${whereElse}`];
+}
+
+function schemaNote({ path }: SchemaFolder): string {
+  return `The first line of each file points editors to ${path}. Once Quorate is installed here, ./node_modules/quorate/schemas works on every machine.`;
+}
+
+/** Returns `hbase` for `hbase` or `quorate/hbase`. */
+function clusterName(text = 'zookeeper'): string {
+  const names = CLUSTER_NAMES.map((name) => name.slice(NAME_PREFIX.length));
+  const name = text.replace(NAME_PREFIX, '');
+  if (names.includes(name)) return name;
+  const facts = { text, names: formatList(names) };
+  throw new QuorateError('command-line/no-such-cluster', facts, didYouMean(name, names));
+}
+
+function projectFiles(cluster: string, words: readonly Replacement[]): Map<string, string> {
+  const files = templateFiles('project', words);
+  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + namedClusterText(NAME_PREFIX + cluster));
+  const first = templateFiles('first', words).get(`${cluster}.yaml`);
+  files.set('first.yaml', files.get('first.yaml') + first!);
+  return files;
+}
+
+function pluginFiles(
+  name: string,
+  template: InitFlags['template'],
+  words: readonly Replacement[],
+): Map<string, string> {
+  const ofRole = templateFiles('plugin', [...words, ...renaming('beacon', name)]);
+  if (template !== 'service') return ofRole;
+  const settings = [...ofRole].filter(([path]) => !/^(src|test|scenarios)\//.test(path));
+  return new Map([
+    ...settings,
+    ...templateFiles('service', [...words, ...renaming('bulletin', name)]),
+  ]);
+}
+
+/** Renames the sample plugin of a template, and its role. */
+function renaming(sample: string, name: string): Replacement[] {
+  return [
+    [new RegExp(`\\b${capitalized(sample)}\\b`, 'g'), name.split('-').map(capitalized).join('')],
+    [new RegExp(`\\b${sample}\\b`, 'g'), name],
+    // An object key with a dash needs quotes.
+    [new RegExp(`^( +)(?=\\w+-)${name}(?=: \\{$)`, 'gm'), `$1'${name}'`],
+  ];
+}
+
+/** Returns `scheduler` for `scheduler` or `quorate-plugin-scheduler`. */
+function pluginName(text: string): string {
+  const name = text.startsWith(PREFIX) ? text.slice(PREFIX.length) : text;
+  const why = nameError(name);
+  if (why === undefined) return name;
+  throw new QuorateError('command-line/bad-plugin-name', { text, why });
+}
+
+function nameError(name: string): string | undefined {
+  if (BUILT_IN_PLUGINS.includes(name) || name === 'quorate') return 'it is taken';
+  if (name.length > MAX_NAME_LENGTH) return `it has more than ${MAX_NAME_LENGTH} characters`;
+  if (/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) return undefined;
+  return 'use lower-case letters, digits and single hyphens, and begin with a letter';
+}

@@ -1,0 +1,45 @@
+/** The commands that give a new project a copy of Quorate that its CI can install too. */
+
+import { isAbsolute, posix } from 'node:path';
+import { quoted } from '../core/plugin/values/shell-words.ts';
+import { packageVersion } from '../core/scenario/version.ts';
+import { declaredIn, installSpecifier, isOriginUnknown } from './install-specifier.ts';
+
+export interface Installation {
+  readonly commands: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** Call it after package.json is written. `isNew` is false if the project already had one. */
+export function installation(project: string, isNew: boolean, isPlugin: boolean): Installation {
+  const declared = declaredIn(project);
+  const isInstalled = !isNew && declared !== undefined;
+  const source = declared ?? installSpecifier(project);
+  const path = source.startsWith('file:') ? source.slice('file:'.length) : undefined;
+  const plain = isInstalled ? [] : [declared ? 'npm install' : `npm install ${quoted(source)}`];
+  if (path === undefined) return { commands: plain, notes: [] };
+  if (isPackedInside(path)) return { commands: plain, notes: [commitNote(posix.normalize(path))] };
+
+  const file = `quorate-${packageVersion()}.tgz`;
+  const install = `npm install ${isPlugin ? '--save-dev ' : ''}./${file}`;
+  // An installed copy has no sources, so npm cannot pack it.
+  if (isOriginUnknown() && !isInstalled) {
+    const notes = [
+      'This refers to a local installation directory that other machines do not have.',
+      `For CI, copy ${file} into the project, run \`${install}\`, and commit it.`,
+    ];
+    return { commands: plain, notes };
+  }
+  const portable = [`npm pack --quiet ${quoted(path)}`, install];
+  if (!isInstalled) return { commands: portable, notes: [commitNote(file)] };
+  const note = `CI cannot access ${path}. Run \`${portable.join(' && ')}\`, and commit that file.`;
+  return { commands: [], notes: [note] };
+}
+
+function isPackedInside(path: string): boolean {
+  return path.endsWith('.tgz') && !isAbsolute(path) && !posix.normalize(path).startsWith('..');
+}
+
+function commitNote(file: string): string {
+  return `Commit ${file} so that CI can install Quorate, which is not on a registry.`;
+}

@@ -1,0 +1,69 @@
+/** Output of subcommands without a reporter: data on stdout, problems and errors on stderr. */
+
+import { compact } from '../../core/base/util/lists.ts';
+import { SecretMask } from '../../core/redaction/secret-mask.ts';
+import { formatError } from '../../core/report/error.ts';
+import { USAGE_EXIT } from '../../core/report/exit-code.ts';
+import { fittedText } from '../../core/report/fit.ts';
+import { outcomeBadge } from '../../core/report/outcome.ts';
+import { formatProblems, type ProblemOptions } from '../../core/report/problems.ts';
+import type { ReportedError, RunSummary } from '../../core/report/reporter.ts';
+import { type Style, styleForStream } from '../../core/report/style.ts';
+import { formatOutcomeCounts } from '../../core/report/totals.ts';
+import { prepareWidths } from '../../core/report/width.ts';
+import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
+import { fileReader } from './outputs.ts';
+
+type CheckedFiles = Pick<LoadedFiles, 'problems' | 'sources'>;
+
+export class CommandOutput {
+  readonly style: Style;
+  private readonly errorStyle: Style;
+
+  constructor(colour: boolean | undefined) {
+    this.style = styleForStream(colour, process.stdout);
+    this.errorStyle = styleForStream(colour, process.stderr);
+  }
+
+  print(lines: readonly string[]): void {
+    if (lines.length > 0) process.stdout.write(fittedText(lines, process.stdout));
+  }
+
+  json(value: unknown): void {
+    process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
+  }
+
+  async problems(files: CheckedFiles, options: Partial<ProblemOptions> = {}): Promise<void> {
+    const mask = new SecretMask(files.sources);
+    const problems = mask.inData(files.problems);
+    const { readFile = fileReader(files.sources, mask) } = options;
+    await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
+    const columns = process.stderr.columns || undefined;
+    this.printToStderr(
+      formatProblems(problems, { style: this.errorStyle, columns, readFile, ...options }),
+    );
+  }
+
+  /** Prints the problems of invalid files, and returns the exit code for them. */
+  async rejectFiles(files: CheckedFiles, options?: Partial<ProblemOptions>): Promise<number> {
+    await this.problems(files, options);
+    return USAGE_EXIT;
+  }
+
+  errors(errors: readonly ReportedError[]): void {
+    this.printToStderr(errors.flatMap((error) => formatError(error, this.errorStyle)));
+  }
+
+  /** For a command whose reports all go to files, and which would otherwise print nothing. */
+  verdict(summary: RunSummary, files: readonly string[]): void {
+    const { errorStyle: style } = this;
+    const outcome = summary.interrupted ? 'interrupted' : summary.passed ? 'passed' : 'failed';
+    const counts = formatOutcomeCounts(summary, style).join(', ');
+    const facts = compact([counts, `see ${files.join(', ')}`]).join('; ');
+    this.printToStderr([`${outcomeBadge(outcome, style)} ${facts}`]);
+  }
+
+  private printToStderr(lines: readonly string[]): void {
+    if (lines.length > 0) process.stderr.write(fittedText(lines, process.stderr));
+  }
+}

@@ -1,0 +1,45 @@
+/** Opens the `--reporter`s of a command whose report is one document. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { didYouMean } from '../../core/plugin/values/names.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { SecretMask } from '../../core/redaction/secret-mask.ts';
+import type { ReportDocument } from '../../core/report/document/document.ts';
+import { RENDERERS, type Renderer } from '../../core/report/document/renderers.ts';
+import { packageVersion } from '../../core/scenario/version.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { DEFAULT_REPORTERS, displayOptions, openWriter } from './outputs.ts';
+
+export type DocumentFlags = Pick<RunFlags, 'reporter' | 'verbose' | 'color'>;
+
+/** Opens the files immediately, so that an invalid path is reported before the work starts. */
+export function openDocument(flags: DocumentFlags): (document: ReportDocument) => Promise<void> {
+  const choices = flags.reporter ?? DEFAULT_REPORTERS;
+  const renderers = choices.map(({ name }) => findRenderer(name));
+  const outputs = choices.map(({ file }, at) => {
+    const options = { ...displayOptions(file, flags), version: packageVersion() };
+    return { render: renderers[at]!, options, write: openWriter(file) };
+  });
+  return async (document) => {
+    for (const { render, options, write } of outputs) write(await render(document, options));
+  };
+}
+
+/** Masks the secrets that the user's steps bring into a document and its replays. */
+export function maskedDocument(document: ReportDocument, mask: SecretMask): ReportDocument {
+  if (mask.secrets.size === 0) return document;
+  const replays = async () => {
+    const found = await document.replays();
+    return found && { ...found, files: mask.inReplayedFiles(found.files), isReduced: true };
+  };
+  return { ...mask.inData(document), replays };
+}
+
+/** @throws QuorateError command-line/bad-choice */
+function findRenderer(name: string): Renderer {
+  const renderer = RENDERERS.get(name);
+  if (renderer) return renderer;
+  const names = [...RENDERERS.keys()];
+  const parameters = { text: name, what: 'reporter', choices: formatList(names, 'or') };
+  throw new QuorateError('command-line/bad-choice', parameters, didYouMean(name, names));
+}

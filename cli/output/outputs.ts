@@ -1,0 +1,46 @@
+/** Opens report destinations: stdout, or a file. */
+
+import { readText } from '../../core/base/input/text.ts';
+import { type OutputOptions, openOutput } from '../../core/base/output/outputs.ts';
+import type { SecretMask } from '../../core/redaction/secret-mask.ts';
+import { wantsColour } from '../../core/report/style.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import type { ReporterChoice } from '../flags/values.ts';
+
+export const DEFAULT_REPORTERS: readonly ReporterChoice[] = [{ name: 'pretty', file: undefined }];
+
+/** Returns how to format a report for a file, or for stdout if `file` is undefined. */
+export function displayOptions(file: string | undefined, { color, verbose = false }: RunFlags) {
+  const isTerminal = file === undefined && Boolean(process.stdout.isTTY);
+  const columns = (isTerminal && process.stdout.columns) || undefined;
+  return { colour: wantsColour(color, process.env, isTerminal), columns, verbose };
+}
+
+/** Opens stdout, or a file that appears only when the command ends. @throws QuorateError as {@link openOutput} */
+export function openWriter(
+  file: string | undefined,
+  options?: OutputOptions,
+): (text: string) => void {
+  return file === undefined ? (text) => process.stdout.write(text) : openOutput(file, options);
+}
+
+/** Returns a function that gets a file's masked text for source excerpts. It reads files missing from `sources` only once. */
+export function fileReader(
+  sources: ReadonlyMap<string, string>,
+  mask: SecretMask,
+): (file: string) => string | undefined {
+  const read = mask.reader((file) => sources.get(file) ?? tryRead(file));
+  const known = new Map<string, string | undefined>();
+  return (file) => {
+    if (!known.has(file)) known.set(file, read(file));
+    return known.get(file);
+  };
+}
+
+export function tryRead(file: string): string | undefined {
+  try {
+    return readText(file);
+  } catch {
+    return undefined;
+  }
+}

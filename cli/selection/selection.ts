@@ -1,0 +1,163 @@
+/** Selects scenarios and seeds by the flags. An empty selection is an error. */
+
+import type { Facts, Text } from '../../core/base/errors/message.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { ErrorCode } from '../../core/base/errors/table.ts';
+import { formatDurationRange } from '../../core/plugin/values/duration.ts';
+import { didYouMean } from '../../core/plugin/values/names.ts';
+import { formatList, problem } from '../../core/plugin/values/problem.ts';
+import type { Problem } from '../../core/plugin/values/source.ts';
+import { maskOfFiles, type SecretMask } from '../../core/redaction/secret-mask.ts';
+import type { ReportedError } from '../../core/report/reporter.ts';
+import { type PlannedRun, uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
+import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { toReportedError } from '../output/errors.ts';
+import type { TagFilter } from './filters.ts';
+import { cellLabel, publicName } from './public-names.ts';
+import type { RunTargets } from './targets.ts';
+import { truncateAtLine } from './up-to-line.ts';
+
+interface SelectionCriteria extends Pick<RunFlags, 'name' | 'tag' | 'uptime'> {
+  readonly targets: RunTargets;
+  /** Each scenario runs once per seed. If undefined, each scenario uses its own seed. */
+  readonly seeds?: readonly number[] | undefined;
+  /** Microseconds of virtual time; overrides the limit of the cluster. */
+  readonly maxTime?: number | undefined;
+  readonly flags?: readonly string[];
+}
+
+export interface Selection {
+  /** Identifies the full set of runs, so that `merge-reports` can match its shards. Set only with `--shard`. */
+  readonly sweepId?: string;
+  readonly runs: readonly PlannedRun[];
+  readonly problems: readonly Problem[];
+  readonly errors: readonly ReportedError[];
+  readonly notes: readonly string[];
+}
+
+/** Returns errors in the result instead of throwing them. */
+export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Selection {
+  const { scenarios, problems } = found;
+  const { targets } = criteria;
+  if (scenarios.length === 0) {
+    if (problems.length > 0) return { runs: [], problems, errors: [], notes: [] };
+    return { runs: [], problems: [nothingMatched(targets.paths)], errors: [], notes: [] };
+  }
+  const mask = maskOfFiles(found);
+  const selected = filter(scenarios, criteria, mask);
+  if (selected instanceof QuorateError)
+    return { runs: [], problems, errors: [toReportedError(selected)], notes: [] };
+  const runs: PlannedRun[] = [];
+  const errors: ReportedError[] = [];
+  for (const scenario of selected) {
+    const siblings = scenarios.filter((model) => model.file === scenario.file);
+    const index = siblings.indexOf(scenario);
+    const others = siblings.filter((sibling) => sibling !== scenario).map(({ name }) => name);
+    const name = publicName(scenario, index, mask);
+    const isMasked = name !== scenario.name;
+    const named = isMasked ? { ...scenario, name } : scenario;
+    const nameFlag =
+      isMasked && others.length > 0 ? cellLabel(index) : uniqueNameFilter(name, others);
+    for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
+      try {
+        const part =
+          line === undefined ? { scenario: named, cut: undefined } : truncateAtLine(named, line);
+        for (const run of planRuns({ ...part, nameFlag, index }, criteria)) runs.push(run);
+      } catch (thrown) {
+        if (!(thrown instanceof QuorateError)) throw thrown;
+        errors.push(toReportedError(thrown));
+      }
+    }
+  }
+  return { runs, problems, errors, notes: [] };
+}
+
+const EMPTY_SELECTION_CODES: ReadonlySet<string> = new Set([
+  'input/nothing-matched',
+  'command-line/no-such-name',
+  'command-line/no-such-tag',
+  'command-line/nothing-selected',
+]);
+
+/** `--pass-with-no-tests`: turns the error for an empty selection into a note. */
+export function allowEmptySelection({ problems, errors, notes, ...rest }: Selection): Selection {
+  const isEmptyError = ({ code }: { readonly code: string }) => EMPTY_SELECTION_CODES.has(code);
+  const messages = [...problems, ...errors].filter(isEmptyError).map(({ message }) => message);
+  return {
+    ...rest,
+    problems: problems.filter((candidate) => !isEmptyError(candidate)),
+    errors: errors.filter((error) => !isEmptyError(error)),
+    notes: [...notes, ...messages.map((message) => `${message}; no scenarios ran`)],
+  };
+}
+
+function planRuns(
+  { scenario, ...part }: Pick<PlannedRun, 'scenario' | 'cut' | 'nameFlag' | 'index'>,
+  { seeds, maxTime, uptime, flags: shared = [] }: SelectionCriteria,
+): PlannedRun[] {
+  // The scenario's own range may have replaced the configured one, so a replay names the one in effect.
+  const range = uptime && scenario.uptime;
+  const flags = range ? [...shared, '--uptime', formatDurationRange(range)] : shared;
+  const limited = maxTime === undefined ? scenario : withTimeLimit(scenario, maxTime);
+  return (seeds ?? [scenario.seed]).map((seed) => ({ ...part, scenario: limited, seed, flags }));
+}
+
+function withTimeLimit(scenario: ScenarioModel, time: number): ScenarioModel {
+  const { cluster } = scenario;
+  return { ...scenario, cluster: { ...cluster, limits: { ...cluster.limits, time } } };
+}
+
+/** Returns the matching scenarios, or an error if there are none. */
+function filter(
+  scenarios: readonly ScenarioModel[],
+  { name, tag: tags = [] }: SelectionCriteria,
+  mask: SecretMask,
+): readonly ScenarioModel[] | QuorateError {
+  const indexOf = (scenario: ScenarioModel) =>
+    scenarios.filter(({ file }) => file === scenario.file).indexOf(scenario);
+  const shownName = (scenario: ScenarioModel) => publicName(scenario, indexOf(scenario), mask);
+  // A replay loads only its own file, which may not show that the name has a secret.
+  const hasName = (scenario: ScenarioModel) =>
+    !name ||
+    name.test(scenario.name) ||
+    name.text === shownName(scenario) ||
+    name.text === cellLabel(indexOf(scenario));
+  const named = scenarios.filter(hasName);
+  if (name && named.length === 0) {
+    const names = scenarios.map(shownName);
+    const parameters = { name: `\`${name.text}\``, names: formatList(names) };
+    return selectionError('command-line/no-such-name', parameters, didYouMean(name.text, names));
+  }
+  const known = [...new Set(scenarios.flatMap((scenario) => scenario.tags))].sort();
+  const unknown = tags.find(({ word, excluded }) => !excluded && !known.includes(word));
+  if (unknown) {
+    const parameters = { tag: `\`${unknown.word}\``, tags: formatList(known) };
+    return selectionError('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
+  }
+  const selected = named.filter((model) => hasTags(model, tags));
+  if (selected.length > 0) return selected;
+  const asked = [
+    ...(name ? [`-t ${name.text}`] : []),
+    ...tags.map(({ word, excluded }) => `--tag ${excluded ? '!' : ''}${word}`),
+  ];
+  return selectionError('command-line/nothing-selected', { asked: formatList(asked) });
+}
+
+function selectionError(code: ErrorCode, parameters: Facts, hint?: Text): QuorateError {
+  return new QuorateError(code, parameters, hint?.toString().replace(/^d/, 'D'));
+}
+
+/** Whether a scenario has one of the wanted tags, if any, and no excluded one. */
+function hasTags({ tags }: ScenarioModel, filters: readonly TagFilter[]): boolean {
+  const wanted = filters.filter(({ excluded }) => !excluded);
+  if (filters.some(({ word, excluded }) => excluded && tags.includes(word))) return false;
+  return wanted.length === 0 || wanted.some(({ word }) => tags.includes(word));
+}
+
+function nothingMatched(paths: readonly string[]): Problem {
+  const where = paths.length === 0 ? 'this folder' : formatList(paths);
+  const at = { file: paths[0] ?? '.', line: 1, column: 1, length: 1 };
+  return problem('input/nothing-matched', { paths: where }, at);
+}

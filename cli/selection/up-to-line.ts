@@ -1,0 +1,75 @@
+/**
+ * `file.yaml:42`: truncates a scenario after the step at that line. A line between two steps selects
+ * the earlier step, and the heading of a group selects the whole group.
+ */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { Truncation } from '../../core/runner/pool/planned-run.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
+import { JOB_RUNNING } from '../../core/timeline/assertions/job-harm.ts';
+
+export interface TruncatedScenario {
+  readonly scenario: ScenarioModel;
+  /** Undefined if the line selects the last step, so nothing was removed. */
+  readonly cut: Truncation | undefined;
+}
+
+/** @throws QuorateError command-line/line-outside */
+export function truncateAtLine(scenario: ScenarioModel, line: number): TruncatedScenario {
+  const { first, last } = scenario.timelineLines;
+  const { file } = scenario;
+  if (isFinalCheck(scenario, line)) return { scenario, cut: undefined };
+  if (line < first || line > last) {
+    throw new QuorateError('command-line/line-outside', { file, line, first, last });
+  }
+  const path = stepAt(scenario, line);
+  const timeline = stepsUpTo(scenario.timeline, path);
+  const notPlayed = countSteps(scenario.timeline) - countSteps(timeline);
+  if (notPlayed === 0) return { scenario, cut: undefined };
+  // Drop the end-of-run checks, since they assume that the whole timeline ran.
+  const part = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
+  // The dropped steps may be the ones that wait for a background job.
+  const silencedNotes = [...(scenario.silencedNotes ?? []), JOB_RUNNING];
+  return { scenario: { ...part, silencedNotes }, cut: { line, notPlayed } };
+}
+
+/** A check of `eventually` needs the whole timeline. */
+function isFinalCheck({ file, eventually }: ScenarioModel, line: number): boolean {
+  return allSteps(eventually.flatMap(({ steps }) => steps)).some(
+    ({ at, firstLine = at.line }) => at.file === file && firstLine <= line && line <= at.line,
+  );
+}
+
+/** Returns the index path of the last step that begins at or before the line. */
+function stepAt({ file, timeline }: ScenarioModel, line: number): readonly number[] {
+  let path: readonly number[] = [timeline.length - 1];
+  let nearest = 0;
+  const search = (steps: readonly Step[], above: readonly number[]) => {
+    for (const [at, step] of steps.entries()) {
+      const begins = step.firstLine ?? step.at.line;
+      // Steps included from another file have no line in this file.
+      if (step.at.file === file && begins <= line && begins >= nearest) {
+        nearest = begins;
+        path = [...above, at];
+      }
+      if (step.verb === 'steps') search(step.steps, [...above, at]);
+    }
+  };
+  search(timeline, []);
+  return path;
+}
+
+function stepsUpTo(steps: readonly Step[], [at, ...below]: readonly number[]): readonly Step[] {
+  if (at === undefined) return steps;
+  const before = steps.slice(0, at);
+  const step = steps[at];
+  if (!step) return before;
+  // Only the run can tell which round of a loop over a selector is the last.
+  if (step.verb !== 'steps' || step.over) return [...before, step];
+  return [...before, { ...step, steps: stepsUpTo(step.steps, below) }];
+}
+
+/** Counts the leaf steps, descending into groups. */
+function countSteps(steps: readonly Step[]): number {
+  return steps.reduce((sum, step) => sum + ('steps' in step ? countSteps(step.steps) : 1), 0);
+}

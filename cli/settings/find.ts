@@ -1,0 +1,49 @@
+/** Finds the files of a project. A quick check for a configuration file avoids loading cosmiconfig. */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { readText } from '../../core/base/input/text.ts';
+
+const CODE = ['ts', 'mts', 'js', 'mjs', 'cjs'];
+const DATA = ['yaml', 'yml', 'json'];
+
+/** The names of configuration files, in order of precedence within a folder. */
+export const CONFIG_FILE_NAMES: readonly string[] = [
+  'package.json',
+  ...[...CODE, ...DATA].map((ending) => `quorate.config.${ending}`),
+  '.quoraterc',
+  ...[...DATA, ...CODE].map((ending) => `.quoraterc.${ending}`),
+];
+
+/** Whether a configuration file exists in this folder or a parent, up to the nearest `package.json`. */
+export function hasConfig(folder: string): boolean {
+  const names = new Set(listFolder(folder));
+  const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(folder);
+  if (CONFIG_FILE_NAMES.some((name) => names.has(name) && isConfig(name))) return true;
+  const above = dirname(folder);
+  return !names.has('package.json') && above !== folder && hasConfig(above);
+}
+
+/** Returns the first of these files in the folder, or else in the nearest parent folder. */
+export function findUpwards(names: readonly string[], folder = process.cwd()): string | undefined {
+  const found = names.map((name) => join(folder, name)).find(existsSync);
+  return found ?? (dirname(folder) === folder ? undefined : findUpwards(names, dirname(folder)));
+}
+
+/** Lists a folder's entries. Returns an empty list if the folder cannot be read. */
+export function listFolder(folder: string): string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    return [];
+  }
+}
+
+/** Whether the package.json of a folder may have a `quorate` key. */
+function hasPackageKey(folder: string): boolean {
+  try {
+    return /"quorate"\s*:\s*\{/.test(readText(join(folder, 'package.json')));
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,46 @@
+/** Keeps the process going when stdout or stderr cannot be written. */
+
+import { fstatSync, writeFileSync } from 'node:fs';
+import type { Writable } from 'node:stream';
+import { describeFileError } from '../core/base/errors/file-reason.ts';
+
+/**
+ * Prevents errors of a standard stream from ending the process.
+ * Returns a function that reports whether output was lost, other than to a closed pipe.
+ */
+export function tolerateWriteErrors(
+  stream: Writable & { fd: number },
+  name: string,
+): () => boolean {
+  let lost = false;
+  let isMissing = false;
+  const onError = (error: NodeJS.ErrnoException) => {
+    if (lost) return;
+    lost = true;
+    // A closed pipe, as in `quorate run … | head`, needs no warning.
+    isMissing = error.code !== 'EPIPE';
+    if (isMissing)
+      process.stderr.write(`warning: ${name} cannot be written: ${describeFileError(error)}\n`);
+  };
+  stream.on('error', onError);
+  if (fstatSync(stream.fd).isFile()) {
+    // Use `writeFileSync`, which retries or throws on a short write. Node's stream ignores one, as on a full disk.
+    stream._write = (chunk, _encoding, done) => {
+      writeFileSync(stream.fd, chunk);
+      done();
+    };
+  }
+  // Catch write errors here. For a file, Node 20 throws instead of emitting `error`, and drops all later writes.
+  const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
+  stream.write = (...args: unknown[]) => {
+    try {
+      if (!lost) return write(...args);
+    } catch (error) {
+      onError(error as NodeJS.ErrnoException);
+    }
+    const done = args.at(-1);
+    if (typeof done === 'function') process.nextTick(done);
+    return true;
+  };
+  return () => isMissing;
+}

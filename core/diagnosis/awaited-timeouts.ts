@@ -1,0 +1,55 @@
+/** Finds the time-outs that had to expire before a step could pass. A longer run thus explains a missed deadline. */
+
+import { groupBy, unique } from '../base/util/lists.ts';
+import type { CauseLink, StepResult } from '../scenario/result.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { Explainer } from './explainer.ts';
+import { describeTimeout } from './time-spent.ts';
+
+/** Shorter ones are the ticks and retries of ordinary work. */
+const MIN_TIME_OUT_MS = 1_000;
+const WAITING_VERBS = ['expect', 'run', 'wait'];
+
+export function withAwaitedTimeOuts(
+  steps: readonly StepResult[],
+  explainer: Explainer,
+): StepResult[] {
+  return steps.map((step) => {
+    const timeOuts = linksTo(awaitedTimeOuts(step, explainer), explainer);
+    return timeOuts.length > 0 ? { ...step, timeOuts } : step;
+  });
+}
+
+export function awaitedTimeOuts(step: StepResult, explainer: Explainer): TraceRecord[] {
+  if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
+  const { history } = explainer;
+  const isDuring = ({ time }: TraceRecord) =>
+    time / 1_000 > step.startMs && time / 1_000 <= step.endMs;
+  const events = history.sources.trace.filter(isDuring);
+  const passed = events.findLast(
+    ({ kind, data }) => kind === 'timeline/passed' && data.path === step.path,
+  );
+  // A command that is typed again is no effect of the takeover that it needs, and neither is the end of a `for`.
+  const isIndirect = step.verb === 'run' || step.heldForMs !== undefined;
+  const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
+  return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
+    .filter((event) => event.kind === EVENT_KIND.timeout && isDuring(event))
+    .filter(({ data }) => Number(data.ms) >= MIN_TIME_OUT_MS)
+    .sort((a, b) => a.time - b.time);
+}
+
+function linksTo(timeOuts: readonly TraceRecord[], explainer: Explainer): CauseLink[] {
+  const links = groupBy(timeOuts, ({ data }) => String(data.key || data.label)).map((same) => {
+    const last = same.at(-1)!;
+    const link = explainer.linkTo(last);
+    // A session expires on the server, but its owner has the property that sets the timeout.
+    const { key = '' } = describeTimeout(last, explainer.history);
+    return {
+      ...link,
+      key: link.key?.replace(String(last.data.key), key),
+      ...(same.length > 1 && { times: same.length }),
+    };
+  });
+  return links.sort((a, b) => a.timeMs - b.timeMs);
+}

@@ -1,0 +1,61 @@
+/** Tells the daemons that do not work at the end of a failed run from those that do. It observes, and infers nothing. */
+
+import { unique } from '../base/util/lists.ts';
+import type { HostPlan } from '../plugin/cluster-plan.ts';
+import { leadingStates } from '../plugin/declarations/service.ts';
+import type { BrokenDaemon, DaemonHealth } from '../scenario/result.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import { lastErrorOf, type Symptom, type SymptomSources } from './symptoms.ts';
+
+/** `isExplained`: the cause is known, so that errors about silent peers would add nothing. */
+export async function daemonHealth(
+  runner: TimelineRunner,
+  sources: SymptomSources,
+  isExplained: boolean,
+): Promise<DaemonHealth> {
+  const found: { daemon: BrokenDaemon; error: Symptom | undefined }[] = [];
+  let healthy = 0;
+  let unstarted = 0;
+  for (const host of runner.scenario.cluster.hosts) {
+    for (const role of unique(runner.worldSources.members.daemonsOn(host))) {
+      const daemon = { lane: host.index, program: role };
+      const state = brokenState(runner, host, role);
+      if (state === undefined) healthy++;
+      else if (state === 'gone' && sources.history.changesOf(daemon).length === 0) unstarted++;
+      else {
+        const error = await lastErrorOf(daemon, sources);
+        found.push({ daemon: { host: host.name, role, state }, error });
+      }
+    }
+  }
+  const isAnyDown = found.some(({ daemon }) => isDown(daemon));
+  const broken = found.map(({ daemon, error }) =>
+    !error || (error.isVague && (isExplained || isAnyDown))
+      ? daemon
+      : { ...daemon, error: error.message },
+  );
+  return { broken, healthy, unstarted };
+}
+
+/** Undefined for a daemon that works. A standby counts as broken while its role has no leader. */
+function brokenState(runner: TimelineRunner, host: HostPlan, role: string): string | undefined {
+  const { view, registry } = runner;
+  if (!view.isPowered(host.name)) return 'powered off';
+  const all = view.running(role);
+  const own = all.find((process) => process.host === host.name);
+  const definition = registry.roles.get(role)?.definition;
+  if (!own || !definition) return 'gone';
+  if (own.stopped) return 'paused';
+  if (own.state === undefined) return definition.states.length > 0 ? 'starting' : undefined;
+  const { defect, idleState = definition.idleState?.(host) } = own.published;
+  if (defect) return defect;
+  if (own.state === idleState) return undefined;
+  const leading = leadingStates(definition);
+  const leads = all.some(({ state = '', stopped }) => !stopped && leading.includes(state));
+  const lacksLeader = leading.length > 0 && !leads;
+  return lacksLeader || definition.standing?.[own.state] === 'seeks' ? own.state : undefined;
+}
+
+export function isDown({ state }: BrokenDaemon): boolean {
+  return ['gone', 'paused', 'powered off'].includes(state);
+}

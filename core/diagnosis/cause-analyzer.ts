@@ -1,0 +1,294 @@
+/**
+ * Selects the events that explain a failure, starting from what failed: an operation, a daemon or an event.
+ * Something that is stuck emits no event, so its chain continues with a blocked attempt or a broken role of its service.
+ */
+
+import { msg } from '../base/errors/message.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
+import { type BlockedAttempt, blockedAttempts, retriedAttempt } from './blocked-attempts.ts';
+import { isFault } from './disturbances.ts';
+import { isOfSilentPeer } from './error-text.ts';
+import { type ChainPart, describeUnfinished, filesLostInPowerLoss } from './explainer.ts';
+import { findInjectedFaults, type InjectedFault } from './injected-faults.ts';
+import { STEP_KIND } from './origins.ts';
+import { type DaemonStatus, isReachable, RoleHealth } from './role-health.ts';
+import type { HostProgram, TraceIndex } from './trace-index.ts';
+
+export interface Diagnosis {
+  /** Chains of events. Each chain is the inferred cause of the previous chain. */
+  readonly parts: readonly ChainPart[];
+  /** Nothing ties the chain to the failed check, so it gives context but names no cause. */
+  readonly isCircumstantial?: boolean;
+  /** Stuck processes, whose logs may contain the reason. */
+  readonly stuck?: readonly HostProgram[];
+}
+
+/** A daemon counts as stuck only if its state had not changed for this long when the run failed. */
+const MIN_STUCK_US = 1_000_000;
+
+export class CauseAnalyzer {
+  readonly faults: readonly InjectedFault[];
+  private readonly health: RoleHealth;
+
+  constructor(
+    private readonly history: TraceIndex,
+    private readonly end: number,
+  ) {
+    this.faults = findInjectedFaults(history);
+    this.health = new RoleHealth(history, this.faults);
+  }
+
+  diagnose(record: TraceRecord): Diagnosis {
+    const { kind } = record;
+    if (kind === WORKLOAD_KIND.verified || kind === WORKLOAD_KIND.measured)
+      return this.withLostWrites({ events: [record] }, this.history.countedBy(record)?.time);
+    if (this.history.sources.registry.workloads.has(this.history.programOf(record)))
+      return this.diagnoseOperation(record);
+    const member = this.health.member(this.history.actorOf(record));
+    if (member?.change.time !== record.time || !this.history.changes.has(record))
+      return this.withLostWrites(this.reactionChain(record));
+    if (!this.isStuck(member)) return this.diagnoseState(record, member);
+    // If a daemon of the same role has just gone down, diagnose that daemon instead.
+    const fresh = this.health
+      .members(member.program)
+      .find((candidate) => candidate.isDown && this.changedRecently(candidate));
+    return fresh ? this.diagnoseChange(fresh.change) : this.diagnoseStuck(member);
+  }
+
+  /**
+   * Diagnoses a failure with no associated event, starting from a broken role.
+   * With `peers`, only their services count. `error` is what the failed command printed.
+   */
+  diagnoseCluster(peers?: readonly HostProgram[], error = ''): Diagnosis | undefined {
+    const { registry } = this.history.sources;
+    const called = peers?.map(({ program }) => registry.roles.get(program)?.plugin);
+    const plugins = registry.plugins.filter(({ name }) => called?.includes(name) ?? true);
+    const roles = plugins.flatMap(({ name }) => this.health.brokenRoles(name));
+    return this.diagnoseBrokenRoles(roles, error);
+  }
+
+  /** The events that broke a service on which the program of `record` depends. They need not be its cause. */
+  eventsOfDependencies(record: TraceRecord): TraceRecord[] {
+    const roles = this.health.brokenDependencies(this.history.pluginOf(record));
+    return this.diagnoseBrokenRoles(roles, '')?.parts.flatMap(({ events }) => events) ?? [];
+  }
+
+  /** A broken role explains why a client got no response, but not why a server rejected its request. */
+  private diagnoseBrokenRoles(roles: readonly string[], error: string): Diagnosis | undefined {
+    const wasRejected = error !== '' && !isOfSilentPeer(error);
+    for (const role of roles) {
+      const diagnosis = this.diagnoseRole(role);
+      if (this.isExplained(eventsAtRoot(diagnosis.parts)))
+        return { ...diagnosis, isCircumstantial: wasRejected || this.health.isAuxiliary(role) };
+    }
+    return undefined;
+  }
+
+  /** Whether the chain reaches a crash, a fault or a command, and not just the cluster's startup or a `heal` step. */
+  private isExplained(events: readonly TraceRecord[]): boolean {
+    const root = events.at(-1);
+    if (events.some((event) => this.history.failed(event))) return true;
+    if (root?.kind !== STEP_KIND) return false;
+    const path = String(root.data.path);
+    return !path.startsWith('0') && this.history.sources.stepAt(path)?.verb !== 'heal';
+  }
+
+  /** Explains why a daemon exited, was paused, or has just changed its state. */
+  private diagnoseChange(record: TraceRecord): Diagnosis {
+    const { history } = this;
+    const hasError = history.exitedWithError(record);
+    const own = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
+    const isCause = (event: TraceRecord) =>
+      isFault(event) || (event !== record && history.failed(event));
+    if (!hasError || own.events.some(isCause)) return { parts: [own] };
+    // What healthy peers did before is no reason for the error.
+    const events = own.events.filter((event) => history.isEventOf(event, history.actorOf(record)));
+    return { parts: [{ ...own, events }] };
+  }
+
+  /** The events that led to a state do not explain why it has outlasted a fault. */
+  private diagnoseState(record: TraceRecord, member: DaemonStatus): Diagnosis {
+    const diagnosis = this.diagnoseChange(record);
+    const isOld = !member.isDown && this.faults.some(({ from }) => from >= record.time);
+    if (!isOld || this.isExplained(eventsAtRoot(diagnosis.parts))) return diagnosis;
+    const faulty = this.health.members(member.program).find(({ activeFault }) => activeFault);
+    return {
+      parts: [unchanged(member), ...this.faultOn(faulty ?? member)],
+      isCircumstantial: true,
+    };
+  }
+
+  private changedRecently({ change }: DaemonStatus): boolean {
+    return this.end - change.time < MIN_STUCK_US;
+  }
+
+  private isStuck(member: DaemonStatus): boolean {
+    return !this.changedRecently(member) && this.isWaiting(member);
+  }
+
+  /** Whether the daemon runs, but is not ready, or does not take a lead that nobody has. */
+  isWaiting(daemon: HostProgram): boolean {
+    const member = this.health.member(daemon);
+    if (!member) return false;
+    const { program, state, isDown } = member;
+    const { standing = {}, states } = this.history.sources.registry.roles.get(program)!.definition;
+    if (isDown) return false;
+    if (state === undefined) return states.length > 0;
+    return (
+      standing[state] === 'seeks' ||
+      (standing[state] !== 'leads' && this.health.isLeaderless(program))
+    );
+  }
+
+  /** Explains why a running daemon does not become ready or take the lead. */
+  private diagnoseStuck(member: DaemonStatus): Diagnosis {
+    const { history, health } = this;
+    const { program, lane, change } = member;
+    const plugin = history.pluginOf(change);
+    const broken = health.brokenRoles(plugin);
+    const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
+    // Also consider the plugin's other master roles on this host, which depend on each other (NameNode and ZKFC).
+    const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
+    const partners = health.isMaster(program)
+      ? masters.filter((master) => master.lane === lane)
+      : [member];
+    const rivals = health.isLeaderless(program) ? masters : partners;
+    const still = unchanged(member);
+    for (const rival of rivals.filter(({ isDown }) => !isDown)) {
+      const attempt = retriedAttempt(history, rival);
+      if (attempt) return { parts: [still, this.partOf(attempt)], stuck: [rival] };
+    }
+    const own = [member, ...partners]
+      .map((daemon) => this.reactionChain(daemon.change))
+      .find(({ events }) => this.isExplained(events));
+    const isOtherCause = (parts: readonly ChainPart[]) =>
+      this.isExplained(eventsAtRoot(parts)) && eventsAtRoot(parts).at(-1) !== own?.events.at(-1);
+    const causes = firstOf<readonly ChainPart[]>(
+      isOtherCause,
+      ...partners
+        .filter(({ isDown }) => isDown)
+        .map((partner) => () => this.diagnoseChange(partner.change).parts),
+      ...leaders.map((role) => () => this.diagnoseRole(role).parts),
+      ...[member, ...partners].map((daemon) => () => this.lastBlockedAttempt(daemon, change.time)),
+      () => this.faultOn(member),
+    );
+    if (causes) return { parts: [still, ...causes], stuck: partners };
+    if (own) {
+      const parts = own.events[0] === change ? [own] : [still, own];
+      return { parts, stuck: own.events.some(isFault) ? [] : partners };
+    }
+    if (leaders[0])
+      return { parts: [still, ...this.diagnoseRole(leaders[0]).parts], stuck: partners };
+    const lost = rivals.find((rival) => rival.activeFault && !isReachable(rival));
+    return { parts: [still, ...(lost ? this.faultOn(lost) : [])], stuck: partners };
+  }
+
+  private diagnoseRole(role: string): Diagnosis {
+    const members = this.health.members(role).sort((a, b) => b.change.time - a.change.time);
+    const contender = members.find(
+      (member) => isReachable(member) && this.health.isLeaderless(role),
+    );
+    if (contender) return this.diagnoseStuck(contender);
+    const out =
+      members.find(({ isDown }) => isDown) ?? members.find(({ activeFault }) => activeFault)!;
+    if (out.isDown) return this.diagnoseChange(out.change);
+    return { parts: this.faultOn(out) };
+  }
+
+  /** Explains why an operation failed or still waits, or why a workload makes no progress. */
+  private diagnoseOperation(record: TraceRecord): Diagnosis {
+    const { history, health } = this;
+    const client = history.actorOf(record);
+    const broken = health.brokenRoles(history.pluginOf(record));
+    const words = describeUnfinished(record);
+    const own = words ? { events: [record], words } : this.reactionChain(record);
+    const stuck = words ? [client] : [];
+    if (this.isExplained(own.events)) return { parts: [own] };
+    const blocked = this.lastBlockedAttempt(client, (history.beginOf(record) ?? record).time);
+    const cause = this.isExplained(eventsAtRoot(blocked))
+      ? { parts: blocked }
+      : this.diagnoseBrokenRoles(broken, String(record.data.why ?? ''));
+    // Keep only the client's events, since the server's work on a rejected operation is not a cause.
+    const events = own.events.filter((event) => history.isEventOf(event, client));
+    const head = { ...own, events };
+    if (!cause) return { ...this.withLostWrites(head), stuck };
+    return { ...cause, parts: [head, ...cause.parts], stuck };
+  }
+
+  /** Adds to a chain without a fault the first power loss since `sinceUs` that destroyed unsynced writes. */
+  private withLostWrites(chain: ChainPart, sinceUs = 0): Diagnosis {
+    const loss = this.faults
+      .flatMap(({ effects }) => effects)
+      .find((effect) => effect.time >= sinceUs && filesLostInPowerLoss(effect).length > 0);
+    if (!loss || chain.events.some(isFault)) return { parts: [chain] };
+    const events = chain.events.filter(({ kind }) => kind !== STEP_KIND);
+    return { parts: [{ ...chain, events }, this.reactionChain(loss)], isCircumstantial: true };
+  }
+
+  /** Returns the chain of direct causes of an event, omitting round trips to the daemons of other plugins. */
+  private reactionChain(record: TraceRecord): ChainPart {
+    const { history } = this;
+    const events: TraceRecord[] = [];
+    for (const event of history.origins.reactions(record)) {
+      const own = events.findLastIndex(
+        (record) => record.lane === event.lane && record.pid === event.pid,
+      );
+      const isDetour = (record: TraceRecord) =>
+        history.pluginOf(record) !== history.pluginOf(event) && !history.origins.obstacleOf(record);
+      if (event.pid !== 0 && own >= 0 && events.slice(own + 1).every(isDetour))
+        events.length = own + 1;
+      events.push(event);
+    }
+    return { events };
+  }
+
+  /** Returns an event's causes. For a blocked daemon, follows what blocked it, not the request it was handling. */
+  private directCause(record: TraceRecord): ChainPart {
+    const { history } = this;
+    const actor = history.actorOf(record);
+    const chain = this.reactionChain(record);
+    const other = chain.events.find((event) => !history.isEventOf(event, actor));
+    if (other && history.disturbances.lasts(other)) return chain;
+    const blocked = blockedAttempts(history, actor, record.time).at(-1);
+    return blocked?.attempt[0] === record ? this.partOf(blocked) : chain;
+  }
+
+  private lastBlockedAttempt(actor: HostProgram, since: number): ChainPart[] {
+    const blocked = blockedAttempts(this.history, actor, since).at(-1);
+    return blocked ? [this.partOf(blocked)] : [];
+  }
+
+  private partOf({ attempt, obstacle }: BlockedAttempt): ChainPart {
+    const events = [...attempt, ...this.reactionChain(obstacle).events];
+    return { events, repeats: attempt.length };
+  }
+
+  /** The chain from a daemon back to the fault that still affects it, if any. */
+  private faultOn({ activeFault, lane }: DaemonStatus): ChainPart[] {
+    if (!activeFault) return [];
+    const effect = activeFault.effects.find((record) => record.lane === lane);
+    return [effect ? this.reactionChain(effect) : { events: [activeFault.step] }];
+  }
+
+  private membersOf(roles: readonly string[]): DaemonStatus[] {
+    return roles.flatMap((role) => this.health.members(role));
+  }
+}
+
+function unchanged({ change, state = 'starting' }: DaemonStatus): ChainPart {
+  return { events: [change], words: msg`[still] is still ${state}` };
+}
+
+function eventsAtRoot(parts: readonly ChainPart[]): readonly TraceRecord[] {
+  return parts.at(-1)?.events ?? [];
+}
+
+/** Returns the first result that `isGood` accepts, without computing later ones. */
+function firstOf<T>(isGood: (result: T) => boolean, ...makers: (() => T)[]): T | undefined {
+  for (const make of makers) {
+    const result = make();
+    if (isGood(result)) return result;
+  }
+  return undefined;
+}

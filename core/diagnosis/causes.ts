@@ -1,0 +1,130 @@
+/** Finds the causes of a failure: the chain of events and errors, and whether there is evidence against the step at its end. */
+
+import { unique } from '../base/util/lists.ts';
+import { displayPath, isPath, toPosixPath } from '../base/util/paths.ts';
+import type { CauseLink } from '../scenario/result.ts';
+import type { LogWarning } from '../simulator/host/log-warnings.ts';
+import type { Coordinator } from '../simulator/kernel/coordinator.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { FailureDraft } from '../timeline/outcome.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import { Blame } from './blame.ts';
+import { CauseAnalyzer, type Diagnosis } from './cause-analyzer.ts';
+import { changesByLines, changesBySteps } from './changes.ts';
+import { diagnoseFailure } from './diagnose.ts';
+import { type CompletedChain, ErrorChain } from './error-chain.ts';
+import { placeInStack } from './error-text.ts';
+import type { ChainPart, Explainer } from './explainer.ts';
+import { type InjectedFault, isInForce } from './injected-faults.ts';
+import { askHost } from './log-quote.ts';
+import { type FailedCommand, findSymptoms, type SymptomSources } from './symptoms.ts';
+import type { TraceIndex } from './trace-index.ts';
+import { Usage } from './usage.ts';
+
+export interface Causes {
+  readonly diagnosis: Diagnosis | undefined;
+  readonly causes: readonly CauseLink[];
+  readonly faults: readonly TraceRecord[];
+  readonly suspects: readonly TraceRecord[];
+}
+
+interface CauseSources {
+  readonly runner: TimelineRunner;
+  readonly explainer: Explainer;
+  readonly hosts: HostRecords;
+  readonly evidence: readonly TraceRecord[];
+  readonly command: FailedCommand | undefined;
+  readonly atMs: number;
+}
+
+interface HostRecords extends SymptomSources {
+  readonly analyzer: CauseAnalyzer;
+}
+
+const MAX_LISTED_STEPS = 4;
+
+/** Reads what the hosts have recorded beside the trace, up to the failure at `end`. */
+export async function readHostRecords(
+  coordinator: Coordinator,
+  history: TraceIndex,
+  plugins: readonly string[],
+  end: number,
+): Promise<HostRecords> {
+  const usage = await Usage.read(coordinator, history);
+  const analyzer = new CauseAnalyzer(history, end);
+  return {
+    history,
+    usage,
+    analyzer,
+    end,
+    isWaiting: (daemon) => analyzer.isWaiting(daemon),
+    readLog: ({ lane, program }) =>
+      askHost<LogWarning>(coordinator, lane, { kind: 'complaints', program }),
+    placeOf: (stack) => placeInPlugins(stack, plugins),
+  };
+}
+
+export async function findCauses(draft: FailureDraft, sources: CauseSources): Promise<Causes> {
+  const { runner, explainer, hosts, evidence, command, atMs } = sources;
+  const { history } = explainer;
+  const { scenario, steps } = runner;
+  const { usage, analyzer } = hosts;
+  const known = usage.isKnown ? command : undefined;
+  const diagnosis = diagnoseFailure(draft, evidence, history, analyzer, known);
+  const { parts = [] } = diagnosis ?? {};
+  if (draft.exit === 3) {
+    const causes = explainer.causes(parts[0]?.events[0], true);
+    return { diagnosis, causes, faults: otherFaults(analyzer, parts), suspects: [] };
+  }
+  if (draft.kind === 'fault' || draft.kind === 'sometimes')
+    return { diagnosis, causes: explainer.joinParts(parts, atMs), faults: [], suspects: [] };
+
+  const symptoms = await findSymptoms(diagnosis, command, hosts);
+  const changes = [
+    ...changesByLines(history, scenario.writtenKeys ?? []),
+    ...changesBySteps(history, usage, steps),
+  ];
+  const blame = new Blame(history, usage, changes, command);
+  const chain = new ErrorChain(explainer, blame, atMs).complete(parts, symptoms);
+  const isProven =
+    chain.change !== undefined ||
+    (!diagnosis?.isCircumstantial && endsAtFaultInForce(chain, analyzer.faults));
+  const edits = unique(changes.flatMap(({ step }) => step ?? []));
+  const earlierEdits = edits.filter(({ data }) => data.path !== draft.step);
+  return {
+    diagnosis,
+    causes: isProven ? withCauseMarked(chain.causes) : chain.causes,
+    faults: otherFaults(analyzer, chain.parts),
+    suspects: chain.change ? [] : earlierEdits.slice(-MAX_LISTED_STEPS),
+  };
+}
+
+function endsAtFaultInForce(
+  { parts, symptom }: CompletedChain,
+  faults: readonly InjectedFault[],
+): boolean {
+  const { events = [] } = parts.at(-1) ?? {};
+  const fault = faults.find(({ step }) => step === events.at(-1));
+  // If a daemon keeps failing with an error of its own, the fault has only exposed that error.
+  if (!fault || !isInForce(fault) || symptom?.kind === 'attempt') return false;
+  const hasRecordedEffect = events.length > 1;
+  return hasRecordedEffect || fault.cutsLinks;
+}
+
+function withCauseMarked(links: readonly CauseLink[]): CauseLink[] {
+  return links.map((link) => (link === links.at(-1) ? { ...link, isCause: true } : link));
+}
+
+/** The steps of the latest faults that are not in the chain. */
+function otherFaults({ faults }: CauseAnalyzer, parts: readonly ChainPart[]): TraceRecord[] {
+  const inChain = parts.flatMap(({ events }) => events);
+  const steps = unique(faults.map(({ step }) => step));
+  return steps.filter((step) => !inChain.includes(step)).slice(-MAX_LISTED_STEPS);
+}
+
+function placeInPlugins(stack: string, plugins: readonly string[]): CauseLink['place'] {
+  const files = plugins.filter((plugin) => isPath(plugin)).map((path) => toPosixPath(path));
+  const folders = files.map((file) => file.slice(0, file.lastIndexOf('/') + 1));
+  const place = placeInStack(stack, folders);
+  return place && { ...place, file: displayPath('.', place.file) };
+}

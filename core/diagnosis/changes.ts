@@ -1,0 +1,138 @@
+/** Lists who wrote each path and key: a step of the timeline, or a line of the user's configuration. */
+
+import { unique } from '../base/util/lists.ts';
+import type { ConfigurationFile } from '../plugin/declarations/define.ts';
+import type { WrittenKey } from '../scenario/model.ts';
+import type { StepResult } from '../scenario/result.ts';
+import type { FileAction, FileChange } from '../simulator/host/audit.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import { readHadoopXml } from '../stdlib/formats/hadoop-xml.ts';
+import { readProperties } from '../stdlib/formats/properties.ts';
+import type { TraceIndex } from './trace-index.ts';
+import { normalized, type Usage } from './usage.ts';
+
+export interface Change {
+  readonly lane: number;
+  readonly time: number;
+  readonly path: string;
+  readonly action: FileAction;
+  /** Set if one key of the file has changed. */
+  readonly key?: string;
+  /** The new value of the key, unless it was removed. */
+  readonly value?: string | undefined;
+  /** For a file without declared keys: the lines that the change added or removed. */
+  readonly lines?: readonly string[];
+  /** The step that made the change, or else the line that has set the key from the start. */
+  readonly step?: TraceRecord;
+  readonly place?: WrittenKey['place'];
+  /** Whether that line gives some hosts another value than the rest. */
+  readonly isOfSomeHosts?: boolean;
+}
+
+/** Start scripts write these files each time. */
+const BOOKKEEPING = /\.(pid|lock|znode)$|\/logs?\/.*\.(log|out)(\.\d)?$/;
+const WRITING_VERBS = ['run', 'type', 'transcript', 'write', 'configure'];
+
+/** The changes that steps of the timeline made, oldest first. */
+export function changesBySteps(
+  history: TraceIndex,
+  usage: Usage,
+  steps: readonly StepResult[],
+): Change[] {
+  const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
+  const files = [...history.sources.registry.configurationFiles.values()];
+  const found: Change[] = [];
+  for (const [lane, { changes }] of usage.audits) {
+    for (const change of changes) {
+      const path = normalized(change.path);
+      const step = BOOKKEEPING.test(path) ? undefined : stepOf(change, writing, history);
+      if (!step) continue;
+      const file = files.find(({ definition }) => baseName(definition.path) === baseName(path));
+      const whole = { lane, time: change.time, path, action: change.action, step };
+      for (const part of differences(change, file?.definition)) found.push({ ...whole, ...part });
+    }
+  }
+  return found.sort((a, b) => a.time - b.time);
+}
+
+/** The keys of the user's configuration, except those that merely repeat the default. */
+export function changesByLines(history: TraceIndex, written: readonly WrittenKey[]): Change[] {
+  const { cluster, registry } = history.sources;
+  const found: Change[] = [];
+  for (const { file, key, place, hosts } of written) {
+    const definition = registry.configurationFiles.get(file)?.definition;
+    const usual = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
+    const names = new Set(hosts);
+    const isOfSomeHosts = names.size * 2 <= cluster.hosts.length;
+    for (const { name, index: lane, conf } of cluster.hosts) {
+      const plan = names.has(name) ? conf[file] : undefined;
+      const value = plan?.keys[key];
+      if (!plan || (value === usual && !isOfSomeHosts)) continue;
+      const { path } = plan;
+      found.push({ lane, time: 0, path, action: 'written', key, value, place, isOfSomeHosts });
+    }
+  }
+  return found;
+}
+
+/** Of changes in the order of their time, those that no later one had replaced at `time`. */
+export function inForceAt(changes: readonly Change[], time: number): Change[] {
+  const last = new Map<string, Change>();
+  for (const change of changes) {
+    const { lane, path, key = '', action } = change;
+    if (change.time > time) continue;
+    // A file that is written again is no longer missing or unreadable.
+    if (key) last.delete(`${lane} ${path} `);
+    last.set(`${lane} ${path} ${action === 'permissions' ? '/' : key}`, change);
+  }
+  return [...last.values()].sort((a, b) => a.time - b.time);
+}
+
+/** The recorded cause decides between parallel steps, and finds the step of a job in the background. */
+function stepOf(
+  { time, cause }: FileChange,
+  steps: readonly StepResult[],
+  { origins }: TraceIndex,
+): TraceRecord | undefined {
+  const root = origins.chain(cause ?? undefined).at(-1);
+  const recorded = steps.find(({ path }) => path === root?.data.path);
+  const running = steps.filter(({ startMs, endMs }) => startMs < time / 1e3 && time / 1e3 <= endMs);
+  const isInBackground = recorded?.commands.some(({ text }) => /[^&>]&(?![&>])/.test(text));
+  const step = running.length === 1 && !isInBackground ? running[0] : recorded;
+  return step && origins.stepEvent(step.path);
+}
+
+function differences(
+  { action, before, after }: FileChange,
+  file: ConfigurationFile | undefined,
+): Pick<Change, 'key' | 'value' | 'lines'>[] {
+  if (action !== 'written' || before === null || after === null) return [{}];
+  if (before === after && before !== '') return [];
+  const [old, now] = [keysIn(before, file), keysIn(after, file)];
+  if (old && now) {
+    return unique([...now.keys(), ...old.keys()])
+      .filter((key) => old.get(key) !== now.get(key))
+      .map((key) => ({ key, value: now.get(key) }));
+  }
+  const [oldLines, newLines] = [new Set(before.split('\n')), new Set(after.split('\n'))];
+  const isChanged = (line: string) => oldLines.has(line) !== newLines.has(line);
+  return [{ lines: [...newLines, ...oldLines].filter(isChanged) }];
+}
+
+/** Undefined if the file has no keys, or cannot be parsed. */
+function keysIn(
+  text: string,
+  file: ConfigurationFile | undefined,
+): Map<string, string | undefined> | undefined {
+  if (file?.format === 'properties')
+    return new Map(readProperties(text).map(({ key, value }) => [key, value]));
+  if (file?.format !== 'hadoop-xml') return undefined;
+  if (text === '') return new Map();
+  const read = readHadoopXml(text, () => ({ text: '<configuration/>', include: () => undefined }));
+  if ('failure' in read) return undefined;
+  return new Map(read.properties.map(({ name, value }) => [file.renamed?.[name] ?? name, value]));
+}
+
+export function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}

@@ -1,0 +1,158 @@
+/** Completes the chain of causes with the error of a program, and with the step or line that the error names. */
+
+import { msg, render, type Text } from '../base/errors/message.ts';
+import type { CauseLink } from '../scenario/result.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { Blame } from './blame.ts';
+import { baseName, type Change } from './changes.ts';
+import { isFault } from './disturbances.ts';
+import { shortened } from './error-text.ts';
+import type { ChainPart, Explainer } from './explainer.ts';
+import { isRefusal } from './mentions.ts';
+import type { Symptom } from './symptoms.ts';
+
+export interface CompletedChain {
+  readonly causes: readonly CauseLink[];
+  /** What remains of the diagnosis. */
+  readonly parts: readonly ChainPart[];
+  /** The edit that an error names. */
+  readonly change?: Change;
+  /** The daemon's error in the chain, if it names no edit. */
+  readonly symptom?: Symptom;
+}
+
+export class ErrorChain {
+  constructor(
+    private readonly explainer: Explainer,
+    private readonly blame: Blame,
+    private readonly endMs: number,
+  ) {}
+
+  complete(parts: readonly ChainPart[], symptoms: readonly Symptom[]): CompletedChain {
+    for (const symptom of symptoms) {
+      const change = this.blame.namedBy(symptom);
+      const line = change && this.blame.lineNaming(change, symptom);
+      if (!change || !line) continue;
+      // After a fault, errors name keys and paths that are quite right.
+      if (this.isDisturbed(parts, symptom) && !isRefusal(line)) continue;
+      return this.endAtChange(parts, { ...symptom, message: messageWith(line, symptom) }, change);
+    }
+    const symptom = symptoms.find(({ kind, isVague }) => kind !== 'client' && !isVague);
+    if (!symptom) {
+      const kept = this.upToStart(parts);
+      return { parts: kept, causes: this.join(kept) };
+    }
+    return { ...this.withError(parts, symptom), symptom };
+  }
+
+  private endAtChange(all: readonly ChainPart[], symptom: Symptom, change: Change): CompletedChain {
+    const parts = upToEffect(all, symptom);
+    const { lane, time, step, place } = change;
+    const isShown = symptom.kind === 'client' && symptom.effect !== undefined;
+    const causes = [
+      ...this.join(parts),
+      ...(isShown ? [] : [this.errorLink(symptom)]),
+      { ...this.link(lane, time, describeChange(change)), place, isInferred: true },
+      ...(step ? this.join([{ events: [step] }]) : []),
+    ];
+    return { parts, causes, change };
+  }
+
+  /** Puts the error below its effect. Earlier events are kept only if they hindered the daemon. */
+  private withError(all: readonly ChainPart[], symptom: Symptom): CompletedChain {
+    const head = upToEffect(all, symptom);
+    const isHindered = all.length > head.length || this.isDisturbed(all, symptom);
+    const parts = isHindered ? all : head;
+    const causes = this.join(parts);
+    const gist = symptom.message.replace(/^\w+: /, '');
+    if (causes.some(({ sentence }) => sentence.includes(gist))) return { parts, causes };
+    const effect = this.join(head).at(-1);
+    const at = causes.findIndex(
+      ({ host, sentence }) => host === effect?.host && sentence === effect.sentence,
+    );
+    return { parts, causes: causes.toSpliced(Math.max(at, 0) + 1, 0, this.errorLink(symptom)) };
+  }
+
+  /** The step that started a daemon does not explain its timeouts. */
+  private upToStart(parts: readonly ChainPart[]): readonly ChainPart[] {
+    const { history } = this.explainer;
+    return parts.map((part) => {
+      const start = part.events.findIndex(
+        (event) => event.kind === EVENT_KIND.started && history.isDaemon(event),
+      );
+      const events = part.events.slice(0, start + 1);
+      const timesOut = events.some(({ kind }) => kind === EVENT_KIND.timeout);
+      return timesOut && !part.events.some(isFault) ? { ...part, events } : part;
+    });
+  }
+
+  /** Whether something outside the process has hindered it: a lasting fault, a silent peer, or a lost daemon. */
+  private isDisturbed(parts: readonly ChainPart[], { effect, kind }: Symptom): boolean {
+    const { history } = this.explainer;
+    const events = eventsOf(parts);
+    const causes = events.slice(effect ? events.indexOf(effect) : 0);
+    // What happened before the process started has only led to its start.
+    const start = causes.findIndex(
+      (event) => event.kind === EVENT_KIND.started && event.pid === effect?.pid,
+    );
+    const hinders = (event: TraceRecord, at: number) =>
+      history.isLastingFault(event) ||
+      ((start < 0 || at < start) && history.origins.obstacleOf(event) !== undefined) ||
+      (kind === 'client' && history.failed(event) && !history.exitedWithError(event));
+    return causes.some(hinders);
+  }
+
+  private errorLink({ kind, actor, time, message, place }: Symptom): CauseLink {
+    return {
+      ...this.link(actor.lane, time, msg`[fails-with] fails with ${message}`),
+      process: actor.program,
+      place,
+      ...(kind === 'attempt' && { isInferred: true }),
+    };
+  }
+
+  private link(lane: number, time: number, sentence: Text): CauseLink {
+    const host = this.explainer.history.sources.cluster.hosts[lane - 1]?.name ?? '';
+    return { timeMs: time / 1_000, host, process: '', ...render({ sentence }), key: undefined };
+  }
+
+  private join(parts: readonly ChainPart[]): CauseLink[] {
+    return this.explainer.joinParts(parts, this.endMs);
+  }
+}
+
+function eventsOf(parts: readonly ChainPart[]): TraceRecord[] {
+  return parts.flatMap(({ events }) => events);
+}
+
+/** The line that names a change, after the exception if it is only a part of its message. */
+function messageWith(line: string, { message, kind }: Symptom): string {
+  const short = shortened(line);
+  const standsAlone = kind === 'client' || short === message || /\wException: /.test(line);
+  return standsAlone ? short : `${message} … ${short}`;
+}
+
+/** The chain from the failure to the event that the error explains. */
+function upToEffect(parts: readonly ChainPart[], { effect, kind, time }: Symptom): ChainPart[] {
+  const at = parts.findIndex(({ events }) => effect && events.includes(effect));
+  const part = parts[at];
+  if (!part || !effect) return [];
+  const events = part.events.slice(0, part.events.indexOf(effect) + 1);
+  const isOlder = kind === 'attempt' && effect.time < time;
+  const still = isOlder && { words: msg`[still] is still ${effect.data.state ?? 'starting'}` };
+  return [...parts.slice(0, at), { ...part, events, ...still }];
+}
+
+/** It names no value, since that may be a secret. */
+function describeChange({ key, value, path, action }: Change): Text {
+  if (key !== undefined) {
+    return value === undefined
+      ? msg`[key-removed] ${key} is removed from ${baseName(path)}`
+      : msg`[key-set] ${key} is set in ${baseName(path)}`;
+  }
+  if (action === 'permissions') return msg`[path-permissions] ${path} gets another owner or mode`;
+  return action === 'removed'
+    ? msg`[path-removed] ${path} is removed`
+    : msg`[path-written] ${path} is written`;
+}

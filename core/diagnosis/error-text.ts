@@ -1,0 +1,133 @@
+/** Picks the error out of a log, the output of a command, or a stack. */
+
+import { compact, unique } from '../base/util/lists.ts';
+import { type LogWarning, WARNING_LEVEL } from '../simulator/host/log-warnings.ts';
+import { messageSignature } from '../timeline/workloads/error-messages.ts';
+
+export interface ErrorText {
+  readonly time: number;
+  /** The one line that says most. */
+  readonly message: string;
+  /** All lines of the error, and of the errors that it led to. */
+  readonly text: string;
+}
+
+const EXCEPTION = /^(?:Caused by: |Exception in thread "\S+" )?[\w.$]*\w(?:Exception|Error)(?::|$)/;
+const SEVERE = /\b(?:ERROR|FATAL)\b|\wException\b/;
+const LOG_HEAD = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?[A-Z]+ +(?:\[.*?\] - |\S+: )/;
+const INFO_LINE = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?INFO .*$/gm;
+const OF_PEER =
+  /Connect(?:ion)?(?:Loss|Exception| refused| reset)|Time(?:d )?out(?:Exception|\b)|NoRouteToHost|EOFException|EndOfStream|SessionExpired|Broken pipe|Socket closed/i;
+/** What healthy daemons answer or log while their service has no leader. */
+const NO_LEADER = /ZooKeeperServer not running|StandbyException|any valid remote NN/;
+const COMPLAINT =
+  /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
+/** Entries this close together belong to one attempt. */
+const ATTEMPT_US = 500_000;
+const MAX_MESSAGE_LENGTH = 240;
+const MAX_OUTPUT_LINES = 50;
+
+/** Whether the error says only that a peer did not answer or does not lead. The trace explains that better. */
+export function isOfSilentPeer(message: string): boolean {
+  return (
+    NO_LEADER.test(message) || OF_PEER.test(message.replace(/[\w-]+(?:\.[a-z][\w-]*){2,}/g, ''))
+  );
+}
+
+/** The error of the last attempt in a log. The first exception of an attempt is the cause of the others. */
+export function lastError(log: readonly LogWarning[]): ErrorText | undefined {
+  const severe = log.filter(([, text]) => SEVERE.test(text) || !WARNING_LEVEL.test(text));
+  const [time] = severe.at(-1) ?? [];
+  if (time === undefined) return undefined;
+  const attempt = severe.filter(([at]) => at >= time - ATTEMPT_US);
+  const entries = wholeEntries(attempt).map(([, text]) => linesOf(text));
+  const thrown = entries.flatMap((lines) => innermostException(lines) ?? []);
+  const line =
+    thrown.find((text) => !isOfSilentPeer(text)) ?? thrown.at(-1) ?? headline(entries[0]);
+  return { time, message: shortened(line ?? ''), text: entries.flat().join('\n') };
+}
+
+export function lastWarning(log: readonly LogWarning[]): ErrorText | undefined {
+  const [time, entry = ''] = wholeEntries(log).at(-1) ?? [];
+  const lines = linesOf(entry);
+  if (time === undefined) return undefined;
+  return { time, message: shortened(headline(lines)), text: lines.join('\n') };
+}
+
+/** Every warning and error of a log. */
+export function allErrors(log: readonly LogWarning[]): (ErrorText & { isSevere: boolean })[] {
+  return wholeEntries(log).map(([time, text]) => {
+    const lines = linesOf(text);
+    const thrown = innermostException(lines.slice(1));
+    // `Connection refused` alone does not say who called whom.
+    const line =
+      thrown && !isOfSilentPeer(thrown) ? thrown : compact([lines[0], thrown]).join(': ');
+    return { time, text, message: shortened(line), isSevere: SEVERE.test(text) };
+  });
+}
+
+/** A logger may write the lines of one entry one by one. */
+function wholeEntries(log: readonly LogWarning[]): LogWarning[] {
+  const entries: [time: number, text: string][] = [];
+  for (const [time, text] of log) {
+    const last = entries.at(-1);
+    if (last?.[0] === time && !WARNING_LEVEL.test(text)) last[1] += `\n${text}`;
+    else entries.push([time, text]);
+  }
+  return entries;
+}
+
+/** A JVM that cannot start gives its reason on the second line. */
+function headline([first = '', second]: readonly string[] = []): string {
+  return first.startsWith('Error occurred during') ? (second ?? first) : first;
+}
+
+/** A message that ends with a colon introduces a list, whose last item is added. */
+function innermostException(lines: readonly string[]): string | undefined {
+  const line = lines.findLast((text) => EXCEPTION.test(text));
+  return line?.endsWith(':') && line !== lines.at(-1) ? `${line} … ${lines.at(-1)}` : line;
+}
+
+/** The times at which a log has this error. */
+export function timesOf({ message }: ErrorText, log: readonly LogWarning[]): number[] {
+  const isSame = (line: string) => messageSignature(shortened(line)) === messageSignature(message);
+  return [...new Set(log.filter(([, text]) => linesOf(text).some(isSame)).map(([time]) => time))];
+}
+
+export function errorInOutput(output: string, time: number): ErrorText | undefined {
+  const lines = linesOf(output.replace(INFO_LINE, ''))
+    .filter((line) => COMPLAINT.test(line))
+    .slice(-MAX_OUTPUT_LINES);
+  const line = lines.findLast((text) => text.includes('Exception')) ?? lines.at(-1);
+  return line ? { time, message: shortened(line), text: lines.join('\n') } : undefined;
+}
+
+/** The first frame of a stack that is in one of these folders, and not in a package below it. */
+export function placeInStack(stack: string, folders: readonly string[]) {
+  const frames = stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm);
+  for (const [, source = '', line] of frames) {
+    const file = source.startsWith('file:')
+      ? decodeURIComponent(source).replace(/^file:\/\/(\/(?=\w:))?/, '')
+      : source.replaceAll('\\', '/');
+    const isIn = (folder: string) =>
+      file.startsWith(folder) && !file.includes('node_modules/', folder.length);
+    if (folders.some(isIn)) return { file, line: Number(line) };
+  }
+  return undefined;
+}
+
+function linesOf(text: string): string[] {
+  return text.split('\n').map((line) => line.replace(LOG_HEAD, '').trim());
+}
+
+/** Drops the packages of exceptions, and the exceptions that only wrap another. */
+export function shortened(line: string): string {
+  const whole = line
+    .replace(/^Caused by: |^.*Unhandled Java exception: /, '')
+    .replace(/\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g, '')
+    .replace(/^(?:\w+Exception: )+(?=\w+Exception: )/, '')
+    .replace(/; For more details see:.*/, '');
+  // A wrapper may repeat the message of its cause.
+  const text = unique(whole.split('; ')).join('; ');
+  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)} …` : text;
+}

@@ -1,0 +1,265 @@
+/** Builds the report of a failure: its causes and the state of the affected processes. */
+
+import {
+  concat,
+  english,
+  joinTexts,
+  messageAt,
+  msg,
+  render,
+  type Text,
+  term,
+} from '../base/errors/message.ts';
+import { unique } from '../base/util/lists.ts';
+import type { Span } from '../plugin/values/source.ts';
+import { hintForNotFound } from '../scenario/misspelt-command.ts';
+import type { CauseLink, Failure } from '../scenario/result.ts';
+import { placeInUsersFile } from '../scenario/set-up-place.ts';
+import { findSinglePoints } from '../scenario/single-points.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { LinkRule } from '../simulator/host/network/links.ts';
+import type { Coordinator, RunOutcome } from '../simulator/kernel/coordinator.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { FailureDraft } from '../timeline/outcome.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
+import { daemonHealth } from './broken-daemons.ts';
+import type { Diagnosis } from './cause-analyzer.ts';
+import { findCauses, readHostRecords } from './causes.ts';
+import { isOfWorkload, LIVELOCK_KINDS } from './diagnose.ts';
+import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
+import { errorsOfDaemons } from './logged-errors.ts';
+import { omissionHint } from './omissions.ts';
+import { ownEvents } from './own-events.ts';
+import { readRunningTimeOuts, timeOutsBeforeTakeover } from './running-timeouts.ts';
+import { startOrderHint } from './start-order.ts';
+import { failedCommand } from './symptoms.ts';
+import { explainOutage, pendingTimeouts, waitsOfCommand } from './time-spent.ts';
+import type { TraceReader } from './trace/trace-reader.ts';
+import type { TraceIndex } from './trace-index.ts';
+
+const MAX_OPERATION_ERRORS = 3;
+
+export async function explainFailure(
+  runner: TimelineRunner,
+  outcome: RunOutcome,
+  reader: TraceReader,
+  coordinator: Coordinator,
+  names: readonly string[],
+): Promise<Failure | undefined> {
+  const draft = runner.failure;
+  if (!draft) return undefined;
+  const { explainer } = reader;
+  const { history } = explainer;
+  const atMs = Math.min(draft.time, outcome.end) / 1_000;
+  const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
+  const errors = evidence.filter(isOperationError).toReversed().slice(0, MAX_OPERATION_ERRORS);
+  const ofDaemons = evidence.filter((record) => !isOfWorkload(record));
+  const { checkedOutages } = runner.workloads;
+  const running = await readRunningTimeOuts(coordinator, history, outcome.end);
+  const ofMasters = timeOutsBeforeTakeover(running, history);
+  const outages = checkedOutages.map(({ model, outage }) =>
+    explainOutage(model, outage, reader, ofMasters),
+  );
+  const { plugins } = runner.scenario.cluster;
+  const hosts = await readHostRecords(coordinator, history, plugins, Math.round(atMs * 1_000));
+  const failed = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
+  const command = failedCommand(failed, history, hosts.usage);
+  const waits = command ? waitsOfCommand(command, hosts.end, history) : [];
+  const pending = draft.kind === 'expectation' ? pendingTimeouts(running, hosts.end, history) : [];
+  const sources = { runner, explainer, hosts, evidence, command, atMs };
+  const { diagnosis, causes, faults, suspects } = await findCauses(draft, sources);
+  const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
+  const { violations = [] } = draft;
+  const timeouts = timeoutKeys(events);
+  if (timeouts.length === 0 && events[0] && !causes.at(-1)?.isCause)
+    timeouts.push(...timeoutKeys(hosts.analyzer.eventsOfDependencies(events[0])));
+  const lanes = events[0]?.lane ? [events[0].lane] : [...names.keys()].slice(1);
+  const links = (records: readonly TraceRecord[]) =>
+    records.map((record) => explainer.linkTo(record));
+  const quote = (some: readonly LogSource[]) => quoteLog(coordinator, names, some, outcome.end);
+  const children = outages.some(({ saidFurther }) => saidFurther)
+    ? failedChild(runner, reader)
+    : [];
+  const childLog = await quoteLog(coordinator, names, children, outcome.end, firstLines);
+  const state = describeFinalState(runner);
+  const own = draft.exit === 1 ? await ownEvents(explainer, hosts, runner.startedAt) : [];
+  const ofAll = draft.exit === 1 ? await errorsOfDaemons(hosts, runner.startedAt) : [];
+  const logged = ofAll.filter(({ sentence }) => !own.some((event) => event.sentence === sentence));
+  const { otherFailures } = runner;
+  // What built-in daemons did matters only for a defect, or if it changed them while a check was waiting.
+  const waitedFrom = draft.comparable ? undefined : draft.looks?.firstMs;
+  const hasBearing = (record: TraceRecord) =>
+    draft.exit === 3 ||
+    (waitedFrom !== undefined &&
+      record.time >= waitedFrom * 1_000 &&
+      history.importanceOf(record) === 'high');
+  const failure = render({
+    kind: draft.kind,
+    by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
+    message: draft.message,
+    ...placeInUsersFile(runner.scenario, draft),
+    step: draft.step,
+    expected: draft.expected,
+    actual: draft.actual,
+    ...(draft.nearest && { nearest: draft.nearest }),
+    comparable: draft.comparable ?? false,
+    attempts: draft.attempts ?? draft.looks?.times ?? 1,
+    looks: draft.looks,
+    atMs,
+    ...(draft.isFinal && { isFinal: true }),
+    ...(otherFailures.length > 0 && { otherFailures }),
+    ...(violations.length > 0 && { violations }),
+    ...(timeouts.length > 0 && { timeouts }),
+    evidence: ofDaemons.length > 1 ? links(ofDaemons) : [],
+    ...(errors.length > 0 && { said: links(errors) }),
+    ...(outages.length > 0 && { outages }),
+    ...(waits.length > 0 && { waits }),
+    ...(pending.length > 0 && { pendingTimeouts: pending }),
+    ...(logged.length > 0 && { daemonErrors: logged }),
+    ...(draft.history && { history: draft.history }),
+    causes: withoutItself(causes, runner.stepTracker.stepAt(draft.step ?? '')?.at),
+    ...(faults.length > 0 && { faults: links(faults) }),
+    ...(suspects.length > 0 && { suspects: links(suspects) }),
+    ...(own.length > 0 && { ownEvents: own }),
+    daemons: await daemonHealth(runner, hosts, causes.at(-1)?.place !== undefined),
+    lastEvents:
+      draft.kind === 'sometimes' ? [] : explainer.lastEvents(new Set(lanes), undefined, hasBearing),
+    log:
+      (await quote(workloadLogs(runner, draft))) ??
+      (await quote(relevantLogs(runner, draft, diagnosis, history))),
+    ...(childLog && { childLog }),
+    state: joinTexts(state, '\n'),
+    exit: draft.exit,
+    cure:
+      singlePointAdvice(runner, draft) ??
+      draft.hint ??
+      startOrderHint(runner, draft) ??
+      hintForNotFound(english(draft.actual ?? ''), runner.registry) ??
+      (['expectation', 'selector'].includes(draft.kind)
+        ? omissionHint(runner, history)
+        : undefined),
+    detail: draft.detail ?? (draft.about && outcome.details.get(draft.about.lane)),
+  });
+  return { ...failure, state: state.map(english) };
+}
+
+function timeoutKeys(events: readonly TraceRecord[]): string[] {
+  const keys = events.flatMap(({ kind, data }) => (kind === EVENT_KIND.timeout && data.key) || []);
+  return unique(keys.map(String));
+}
+
+/** Advises adding a standby if clients are waiting for a master without one, since tuning time-outs would not help. */
+function singlePointAdvice(runner: TimelineRunner, { kind }: FailureDraft): Text | undefined {
+  const { scenario, registry, view, workloads, alterations } = runner;
+  const waits =
+    workloads.failedProcesses.length > 0 ||
+    workloads.checkedOutages.some(({ outage }) => !outage.endedBy);
+  if (kind !== 'expectation' || !waits || alterations.injected.size === 0) return undefined;
+  const works = (host: string, role: string) =>
+    view.running(role).some((processView) => processView.host === host && !processView.stopped);
+  const faultyHosts = [...alterations.injected.values()].flatMap(({ hosts }) => hosts);
+  const isLost = (host: string, role: string) => faultyHosts.includes(host) && !works(host, role);
+  const points = findSinglePoints(scenario.cluster, registry, isLost);
+  const advice = points.map((point) =>
+    scenario.cluster.unsettled?.guessedRoles.includes(point.role)
+      ? msg`[guessed-single-point] Quorate guessed which hosts run ${point.role}, so your cluster may survive this. List each host's \`daemons\` in the cluster file.`
+      : messageAt(point, 'advice'),
+  );
+  return joinTexts(advice, ' ') || undefined;
+}
+
+/** Selects the logs of workloads that exited early or did not stop. Reports prefer them to daemon logs. */
+function workloadLogs({ timeline, workloads }: TimelineRunner, draft: FailureDraft): LogSource[] {
+  if (draft.exit !== 1 || draft.kind !== 'expectation') return [];
+  return workloads.failedProcesses.map(({ host, program }) => ({
+    lane: timeline.laneOf(host),
+    program,
+    since: 0,
+  }));
+}
+
+/** Selects the log of the last role that failed and is no daemon of its host, such as the master of a job. */
+function failedChild({ scenario, registry }: TimelineRunner, reader: TraceReader): LogSource[] {
+  const { history } = reader.explainer;
+  const daemons = new Set(scenario.cluster.hosts.flatMap(({ roles }) => roles));
+  const isChild = (program: string) => registry.roles.has(program) && !daemons.has(program);
+  const ended = reader.trace.findLast(
+    (record) => history.exitedWithError(record) && isChild(history.programOf(record)),
+  );
+  if (!ended) return [];
+  const first = reader.trace.find(({ lane, pid }) => lane === ended.lane && pid === ended.pid)!;
+  return [{ ...history.actorOf(ended), since: first.time, until: ended.time }];
+}
+
+/** Selects the logs to quote: a daemon that exited with an error, else the stuck daemons, else all daemons. */
+function relevantLogs(
+  { scenario, steps, mode }: TimelineRunner,
+  { kind, step, exit }: FailureDraft,
+  diagnosis: Diagnosis | undefined,
+  history: TraceIndex,
+): LogSource[] {
+  const [spinning] = LIVELOCK_KINDS.includes(kind) ? (diagnosis?.parts[0]?.events ?? []) : [];
+  if (spinning) return [{ ...history.actorOf(spinning), since: 0 }];
+  if (exit !== 1 || !mode.endsWithTimeline || kind === 'sometimes' || kind === 'fault') return [];
+  const ended = diagnosis?.parts
+    .flatMap(({ events }) => events)
+    .find((record) => history.exitedWithError(record));
+  if (ended) return [{ ...history.actorOf(ended), since: 0, until: ended.time }];
+  const since = (steps.find(({ path }) => path === step)?.startMs ?? 0) * 1_000;
+  const all = scenario.cluster.hosts.flatMap(({ index, roles }) =>
+    roles.map((program) => ({ lane: index, program })),
+  );
+  const actors = diagnosis ? (diagnosis.stuck ?? []) : kind === 'expectation' ? all : [];
+  return actors.map(({ lane, program }) => ({ lane, program, since }));
+}
+
+/** Whether this event ends an operation with an error message. */
+function isOperationError({ kind, data }: TraceRecord): boolean {
+  return kind === WORKLOAD_KIND.ended && data.why !== '';
+}
+
+/** Drops a chain that consists only of the failed step itself. */
+function withoutItself(causes: readonly CauseLink[], step: Span | undefined): readonly CauseLink[] {
+  const [only, more] = causes;
+  const isItself = step && only?.place?.file === step.file && only.place.line === step.line;
+  return more === undefined && isItself ? [] : causes;
+}
+
+/** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
+function cutLinks(rules: readonly LinkRule[]): Text[] {
+  const ways = rules
+    .filter(({ cut }) => cut)
+    .map(({ from, to, ports }) => ({ from: from.join(', '), to: to.join(', '), ports }));
+  const lines = ways.map(({ from, to, ports }) => {
+    const back = ways.some((other) => other.from === to && other.to === from);
+    const sides = back ? [from, to].sort().join(' | ') : `${from} -> ${to}`;
+    return msg`[cut] cut: ${sides}${ports.length > 0 ? msg`[port] , port ${ports.join(', ')}` : ''}`;
+  });
+  return [...new Map(lines.map((line) => [english(line), line])).values()];
+}
+
+/** The final state: daemons that run or should run, hosts without power, and active faults. */
+function describeFinalState({ registry, view, scenario, alterations }: TimelineRunner): Text[] {
+  const living = view.processes().filter(({ program }) => registry.roles.has(program));
+  const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
+    if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
+    const here = living.filter(({ host, jvm, program }) => {
+      return host === name && (jvm || roles.includes(program));
+    });
+    const gone = roles.filter((role) => !here.some(({ program }) => program === role));
+    return [
+      ...here.map(({ program, state = 'starting', stopped, rank }) => {
+        const what = registry.roles.get(program)?.definition.rankIs;
+        const ranked = what !== undefined && rank > 0 ? `, ${what} ${rank}` : '';
+        return concat`${name} ${program} ${term(state)}${ranked}${stopped ? msg`[paused] , paused` : ''}`;
+      }),
+      ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
+    ];
+  });
+  const faults = [...alterations.active.values()].map(
+    ({ title, beganAt }) =>
+      msg`[force-since] in force since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
+  );
+  return [...lines, ...faults, ...cutLinks(alterations.rules)];
+}

@@ -1,0 +1,30 @@
+/** Points to `requires` if the roles of a user's plugin fail to start before those of other plugins. */
+
+import { msg, type Text } from '../base/errors/message.ts';
+import type { PluginDefinition } from '../plugin/declarations/define.ts';
+import { BUILT_IN_PLUGINS } from '../plugin/loading/reserved.ts';
+import { formatList } from '../plugin/values/problem.ts';
+import { pluginSpan } from '../scenario/validate/stages.ts';
+import { sortByDependencies } from '../scenario/validate/start-roles.ts';
+import type { FailureDraft } from '../timeline/outcome.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+
+export function startOrderHint(
+  { registry, scenario, view }: TimelineRunner,
+  { at }: FailureDraft,
+): Text | undefined {
+  const plugins = sortByDependencies(registry.plugins);
+  const failed = plugins.find(({ name }) => pluginSpan(name).file === at?.file);
+  if (!failed || BUILT_IN_PLUGINS.includes(failed.name)) return undefined;
+  const placed = new Set(scenario.cluster.hosts.flatMap(({ roles }) => roles));
+  const isUnstarted = ({ roles = {} }: PluginDefinition) =>
+    Object.keys(roles).some((role) => placed.has(role) && view.running(role).length === 0);
+  const later = plugins
+    .slice(plugins.indexOf(failed) + 1)
+    .filter((plugin) => isUnstarted(plugin) && plugin.requires?.[failed.name] === undefined);
+  if (later.length === 0) return undefined;
+  const names = formatList(later.map(({ name }) => name));
+  const ranges = later.map(({ name, version = '1' }) => `'${name}': '^${version.split('.')[0]}'`);
+  const requires = `requires: { ${ranges.join(', ')} }`;
+  return msg`[starts-before] The plugin \`${failed.name}\` starts its roles before those of ${names}. If it needs them, add \`${requires}\` to it.`;
+}

@@ -1,0 +1,173 @@
+/** Finds the error behind a failure: one that ended a daemon, one that keeps it from its work, or a client's. */
+
+import { uniqueBy } from '../base/util/lists.ts';
+import type { CauseLink, StepResult } from '../scenario/result.ts';
+import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { LogWarning } from '../simulator/host/log-warnings.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';
+import type { Diagnosis } from './cause-analyzer.ts';
+import {
+  type ErrorText,
+  errorInOutput,
+  isOfSilentPeer,
+  lastError,
+  lastWarning,
+  shortened,
+  timesOf,
+} from './error-text.ts';
+import type { HostProgram, TraceIndex } from './trace-index.ts';
+import type { Usage } from './usage.ts';
+
+export interface Symptom extends ErrorText {
+  readonly kind: 'exit' | 'attempt' | 'client';
+  readonly actor: HostProgram;
+  /** The event of the chain that the error explains. A command has none. */
+  readonly effect?: TraceRecord;
+  /** True for a mere warning, or a peer that does not answer. It counts only if it names a wrong address. */
+  readonly isVague?: boolean;
+  /** The line of the user's code that threw. */
+  readonly place?: CauseLink['place'];
+}
+
+export interface FailedCommand {
+  readonly lane: number;
+  readonly text: string;
+  readonly startedAt: number;
+  /** The programs that ran on its host meanwhile, and the daemons that they tried to reach. */
+  readonly programs: readonly HostProgram[];
+  readonly peers: readonly HostProgram[];
+  readonly error: ErrorText | undefined;
+}
+
+export interface SymptomSources {
+  readonly history: TraceIndex;
+  readonly usage: Usage;
+  readonly end: number;
+  isWaiting(daemon: HostProgram): boolean;
+  readLog(actor: HostProgram): Promise<readonly LogWarning[]>;
+  placeOf(stack: string): CauseLink['place'];
+}
+
+/** An error this long before an exit or a change of state does not explain it. */
+const MAX_DELAY_US = 5_000_000;
+
+export function failedCommand(
+  step: StepResult | undefined,
+  history: TraceIndex,
+  usage: Usage,
+): FailedCommand | undefined {
+  const { cluster, trace } = history.sources;
+  const command = step?.commands.at(-1);
+  const lane = cluster.hosts.find(({ name }) => name === command?.host)?.index;
+  if (!command || lane === undefined) return undefined;
+  const startedAt = Math.round(command.startMs * 1_000);
+  const starts = trace.filter(
+    (record) =>
+      record.kind === EVENT_KIND.started && record.lane === lane && record.time >= startedAt,
+  );
+  const programs = uniqueBy(starts, ({ data }) => data.program).map((start) =>
+    history.actorOf(start),
+  );
+  const printed = command.output.filter(({ stream }) => stream !== 'typed');
+  const output = command.exit === 0 ? '' : printed.map(({ text }) => text).join('');
+  return {
+    lane,
+    text: command.text,
+    startedAt,
+    programs,
+    peers: programs.flatMap((actor) => usage.peersOf(actor, startedAt)),
+    error: errorInOutput(output, Math.round((step?.endMs ?? 0) * 1_000)),
+  };
+}
+
+/** The errors that may explain the failure, the one nearest to its root first. */
+export async function findSymptoms(
+  diagnosis: Diagnosis | undefined,
+  command: FailedCommand | undefined,
+  sources: SymptomSources,
+): Promise<Symptom[]> {
+  const { history } = sources;
+  const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
+  const found: (Symptom | undefined)[] = [];
+  const exit = events.findLast((record) => endedByItself(record, history));
+  if (exit) found.push(await errorAtExit(exit, sources));
+  for (const { events: [first] = [] } of diagnosis?.parts.toReversed() ?? []) {
+    if (!first || !history.changes.has(first) || !sources.isWaiting(history.actorOf(first)))
+      continue;
+    for (const actor of [history.actorOf(first), ...(diagnosis?.stuck ?? [])])
+      found.push(await errorOfAttempt(actor, first, sources));
+  }
+  const [first] = events;
+  if (first?.kind === WORKLOAD_KIND.ended) {
+    const error = errorInOutput(String(first.data.why), first.time);
+    found.push(error && { ...error, kind: 'client', actor: history.actorOf(first), effect: first });
+  }
+  if (command?.error)
+    found.push({ ...command.error, kind: 'client', actor: { lane: command.lane, program: '' } });
+  return found.filter((symptom) => symptom !== undefined);
+}
+
+/** The error that ended a daemon, or the error or warning that it still repeats. */
+export async function lastErrorOf(
+  daemon: HostProgram,
+  sources: SymptomSources,
+): Promise<Symptom | undefined> {
+  const change = sources.history.changesOf(daemon).at(-1);
+  if (!change) return undefined;
+  if (endedByItself(change, sources.history)) return errorAtExit(change, sources);
+  return errorOfAttempt(daemon, change, sources);
+}
+
+/** Some daemons give up with exit code 0. */
+function endedByItself(record: TraceRecord, history: TraceIndex): boolean {
+  const isClean = record.kind === EVENT_KIND.exited && record.data.code === 0;
+  return history.exitedWithError(record) || (isClean && history.isDaemon(record));
+}
+
+async function errorAtExit(
+  exit: TraceRecord,
+  sources: SymptomSources,
+): Promise<Symptom | undefined> {
+  const { history, usage } = sources;
+  const { time } = exit;
+  const about = { kind: 'exit', actor: history.actorOf(exit), effect: exit } as const;
+  const uncaught = usage.audits.get(exit.lane)?.uncaught.find(({ pid }) => pid === exit.pid);
+  if (uncaught) {
+    const { text, stack } = uncaught;
+    const message = shortened(text.split('\n')[0] ?? '');
+    return { ...about, time, text, message, place: sources.placeOf(stack) };
+  }
+  const log = (await logOfProcess(exit, time, sources)).filter(([at]) => at >= time - MAX_DELAY_US);
+  const error = lastError(log) ?? lastWarning(log);
+  return error && { ...error, ...about };
+}
+
+/** The error of a running daemon, if it still repeats it or has just logged it. */
+async function errorOfAttempt(
+  actor: HostProgram,
+  effect: TraceRecord,
+  sources: SymptomSources,
+): Promise<Symptom | undefined> {
+  const { history, end } = sources;
+  const change = history.changesOf(actor).at(-1);
+  if (change?.kind !== EVENT_KIND.state && change?.kind !== EVENT_KIND.started) return undefined;
+  const log = await logOfProcess(change, end, sources);
+  const isCurrent = (error: ErrorText) => {
+    const intervalUs = error.time - (timesOf(error, log).at(-2) ?? error.time);
+    return end - error.time <= 2 * intervalUs + MAX_DELAY_US;
+  };
+  const about = { kind: 'attempt', actor, effect } as const;
+  const error = lastError(log);
+  if (error && isCurrent(error))
+    return { ...error, ...about, isVague: isOfSilentPeer(error.message) };
+  const warning = lastWarning(log);
+  return warning && isCurrent(warning) ? { ...warning, ...about, isVague: true } : undefined;
+}
+
+/** What the process of this event has logged, without the entries of earlier and later processes. */
+async function logOfProcess(event: TraceRecord, until: number, sources: SymptomSources) {
+  const actor = sources.history.actorOf(event);
+  const since = sources.history.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
+  return (await sources.readLog(actor)).filter(([time]) => time >= since && time <= until);
+}

@@ -1,0 +1,39 @@
+/** Says what a run has waited for, whether it passed or not, so that settings can be compared. */
+
+import { maxBy } from '../base/util/lists.ts';
+import type { Failure, ScenarioResult, TimeSpent } from '../scenario/result.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import { MIN_OUTAGE_US, periodLength } from '../timeline/workloads/subject.ts';
+import { awaitedTimeOuts } from './awaited-timeouts.ts';
+import { describeTimeout, explainOutage } from './time-spent.ts';
+import type { TraceReader } from './trace/trace-reader.ts';
+
+export function explainWaits(
+  runner: TimelineRunner,
+  reader: TraceReader,
+  failure: Failure | undefined,
+): Pick<ScenarioResult, 'outages' | 'longestWait'> {
+  const outages = runner.workloads.longestOutages
+    .filter(({ outage }) => periodLength(outage) >= MIN_OUTAGE_US)
+    .map(
+      ({ model, outage }) =>
+        // That of a failure also has the time-outs that are still running.
+        failure?.outages?.find(({ workload }) => workload === model.name) ??
+        explainOutage(model, outage, reader, []),
+    );
+  const ofClients = outages.flatMap(({ spent }) => spent);
+  const isCell = Object.keys(runner.scenario.cell).length > 0;
+  const waits = ofClients.length === 0 && isCell ? waitsOfSteps(runner, reader) : ofClients;
+  const longestWait = maxBy(waits, ({ ms }) => ms);
+  return { ...(outages.length > 0 && { outages }), ...(longestWait && { longestWait }) };
+}
+
+function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent[] {
+  const { explainer } = reader;
+  return steps
+    .flatMap((step) => awaitedTimeOuts(step, explainer))
+    .map((record) => {
+      const limitMs = Number(record.data.ms);
+      return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.history) };
+    });
+}

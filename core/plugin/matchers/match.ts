@@ -1,0 +1,169 @@
+/** Compares values with matchers during a scenario, and describes matchers. */
+
+import {
+  english,
+  joinTexts,
+  msg,
+  type Text,
+  TranslatableError,
+} from '../../base/errors/message.ts';
+import { compact } from '../../base/util/lists.ts';
+import type { TraceValue } from '../../simulator/host/system.ts';
+import { resolveComparison } from '../values/bound-options.ts';
+import { expandPlaceholders } from '../values/placeholders.ts';
+import { quantityToMessage } from '../values/quantity.ts';
+import type { Matcher } from './matcher.ts';
+import { type Captures, matchLine, matchText, type NameResolver, trimmedLines } from './pattern.ts';
+
+export type { Captures, NameResolver } from './pattern.ts';
+
+const UNBOUND: NameResolver = (name) => {
+  throw new TranslatableError(msg`[not-bound] \`${name}\` is not bound`);
+};
+
+/** Whether the observed value `seen` satisfies the matcher. `value` resolves `${{ … }}` placeholders. */
+export function testMatcher(
+  matcher: Matcher,
+  seen: TraceValue,
+  value: NameResolver = UNBOUND,
+): boolean {
+  return matchValue(matcher, seen, value) !== undefined;
+}
+
+/** Returns the captures of `<… as name>` if `seen` matches, else undefined. */
+export function matchValue(
+  matcher: Matcher,
+  seen: TraceValue,
+  value: NameResolver = UNBOUND,
+): Captures | undefined {
+  switch (matcher.kind) {
+    case 'text':
+      return matchText(matcher.text, textOf(seen), value);
+    case 'contains': {
+      const text = textOf(seen);
+      return mergeCaptures(matcher.parts.map((part) => containsPart(text, part, value)));
+    }
+    case 'matches':
+      return new RegExp(matcher.pattern, 'mu').test(textOf(seen)) ? {} : undefined;
+    case 'lines':
+      return matchSet(matcher, trimmedLines(textOf(seen)), value);
+    case 'not':
+      return matchValue(matcher.matcher, seen, value) === undefined ? {} : undefined;
+    case 'quantity': {
+      const number = numberOf(seen);
+      return number >= matcher.min && number <= matcher.max ? {} : undefined;
+    }
+    case 'comparison':
+      return matchValue(resolveComparison(matcher, value), seen, value);
+    case 'every':
+      return mergeCaptures(matcher.matchers.map((part) => matchValue(part, seen, value)));
+  }
+}
+
+/** Merges the captures of several matchers, or returns undefined if any matcher failed. */
+function mergeCaptures(all: readonly (Captures | undefined)[]): Captures | undefined {
+  return all.every((captures) => captures !== undefined) ? Object.assign({}, ...all) : undefined;
+}
+
+/** Finds `part` in the text and returns its captures. Multi-line wildcard patterns must match whole lines. */
+function containsPart(text: string, part: string, value: NameResolver): Captures | undefined {
+  const filled = expandPlaceholders(part, value).trimEnd();
+  if (text.includes(filled)) return {};
+  if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, value);
+  // Without a wildcard, only the literal search above can match.
+  if (!part.includes('<')) return undefined;
+  for (const line of trimmedLines(text)) {
+    const captures = matchLine(`<...>${part}<...>`, line, value);
+    if (captures) return captures;
+  }
+  return undefined;
+}
+
+/** Matches each expected line to a distinct actual line, in any order. With `all`, no actual line may be left over. */
+function matchSet(
+  matcher: Extract<Matcher, { kind: 'lines' }>,
+  lines: readonly string[],
+  value: NameResolver,
+): Captures | undefined {
+  const wanted = [...(matcher.all ?? []), ...matcher.some];
+  if (matcher.all && matcher.all.length !== lines.length) return undefined;
+  const isForbidden = (line: string) => matcher.none.some((none) => matchLine(none, line, value));
+  if (lines.some(isForbidden)) return undefined;
+  const owner = assign(wanted, lines, value);
+  if (!owner) return undefined;
+  return Object.assign(
+    {},
+    ...wanted.map((expected, i) => matchLine(expected, lines[owner.indexOf(i)] ?? '', value)),
+  );
+}
+
+/** Bipartite matching by augmenting paths. For each actual line, returns the index of its match in `wanted`. */
+function assign(wanted: readonly string[], lines: readonly string[], value: NameResolver) {
+  const fits = wanted.map((expected) =>
+    lines.map((line) => matchLine(expected, line, value) !== undefined),
+  );
+  const owner: number[] = lines.map(() => -1);
+  const place = (want: number, tried: boolean[]): boolean =>
+    lines.some((_, line) => {
+      if (!fits[want]?.[line] || tried[line]) return false;
+      tried[line] = true;
+      const before = owner[line] ?? -1;
+      if (before >= 0 && !place(before, tried)) return false;
+      owner[line] = want;
+      return true;
+    });
+  return wanted.every((_, want) => place(want, [])) ? owner : undefined;
+}
+
+/** Converts a value to text for comparison: lists as lines, bytes as UTF-8. */
+export function textOf(value: TraceValue): string {
+  if (value === null) return '';
+  if (typeof value === 'string') return value;
+  if (value instanceof Uint8Array) return new TextDecoder().decode(value);
+  if (Array.isArray(value)) return value.map((item: TraceValue) => textOf(item)).join('\n');
+  if (typeof value === 'object') {
+    return Object.entries(value)
+      .map(([key, item]) => `${key}: ${textOf(item)}`)
+      .join('\n');
+  }
+  return String(value);
+}
+
+function numberOf(value: TraceValue): number {
+  if (typeof value === 'number') return value;
+  if (typeof value === 'bigint') return Number(value);
+  const text = textOf(value).trim();
+  return text === '' ? Number.NaN : Number(text);
+}
+
+export function describeMatcher(matcher: Matcher): string {
+  return english(matcherToMessage(matcher));
+}
+
+export function matcherToMessage(matcher: Matcher): Text {
+  const and = msg`[saw-and] , and `;
+  const quoted = (texts: readonly string[]) => texts.map((text) => JSON.stringify(text)).join(', ');
+  switch (matcher.kind) {
+    case 'text':
+      return matcher.text.trimEnd();
+    case 'contains':
+      return msg`[contains] contains ${quoted(matcher.parts)}`;
+    case 'matches':
+      return msg`[matches] matches /${matcher.pattern}/`;
+    case 'lines': {
+      const parts = [
+        matcher.all && msg`[exactly-lines] exactly the lines ${quoted(matcher.all)}`,
+        matcher.some.length > 0 && msg`[line-each] a line each of ${quoted(matcher.some)}`,
+        matcher.none.length > 0 && msg`[no-line] no line ${quoted(matcher.none)}`,
+      ];
+      return joinTexts(compact(parts), and);
+    }
+    case 'not':
+      return msg`[not] not ${matcherToMessage(matcher.matcher)}`;
+    case 'quantity':
+    case 'comparison':
+      return quantityToMessage(matcher.text);
+    case 'every':
+      return joinTexts(matcher.matchers.map(matcherToMessage), and);
+  }
+}

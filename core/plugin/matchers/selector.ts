@@ -1,0 +1,404 @@
+/**
+ * Selectors of hosts and processes: `m1`, `rest`, `leader QuorumPeerMain`, `minority of
+ * JournalNode`. A selector is resolved when its step begins, using the events up to that time.
+ */
+
+import { concat, msg, type Text } from '../../base/errors/message.ts';
+import { builtInPluginOf } from '../loading/reserved.ts';
+import { hasRange } from '../values/host-range.ts';
+import { didYouMean, findHostByName, formatSuggestion, nearest } from '../values/names.ts';
+import {
+  checkPlaceholders,
+  findBarePlaceholders,
+  findPlaceholders,
+  missingDollarHint,
+  type Placeholder,
+} from '../values/placeholders.ts';
+import { formatList, type ProblemSink, report } from '../values/problem.ts';
+import type { ScalarNode, SourceNode, Span } from '../values/source.ts';
+import type { ReadContext } from '../values/type.ts';
+import {
+  type HostGroup,
+  isLocation,
+  readHostRange,
+  readLocation,
+  readRoleGroup,
+} from './host-group.ts';
+
+export type Quantifier =
+  | 'one'
+  | 'each'
+  | 'any'
+  | 'majority'
+  | 'minority'
+  | { readonly count: number };
+
+export type Selector =
+  | { readonly kind: 'host'; readonly name: string }
+  | { readonly kind: 'all' }
+  /** All hosts that the fault's other selectors do not select, such as the far side of a partition. */
+  | { readonly kind: 'rest' }
+  /** With `isText`, the name stands for a text that names hosts, or for the `field` of a command. */
+  | {
+      readonly kind: 'bound';
+      readonly name: string;
+      readonly isText?: boolean;
+      readonly field?: string;
+    }
+  /** `name` is set for the hosts of a rack or a site. */
+  | { readonly kind: 'list'; readonly items: readonly Selector[]; readonly name?: string }
+  | {
+      readonly kind: 'role';
+      readonly quantifier: Quantifier;
+      readonly state: string | undefined;
+      readonly role: string;
+      readonly group: string | undefined;
+      /** Only on these hosts, as in `each DataNode in rack /r1`. */
+      readonly among?: HostGroup;
+      /** Only those that hold this now, as in `HRegionServer of hbase:meta`. */
+      readonly holds?: string;
+      /** True for `each member of Role`, false for `each running Role`. If unset, it depends on where `each` is used. */
+      readonly includesDead?: boolean;
+    };
+
+type RoleSelector = Extract<Selector, { kind: 'role' }>;
+
+/** Selector keywords. Hosts, handles and bound names cannot use them. */
+export const SELECTOR_KEYWORDS: readonly string[] = [
+  'all',
+  'rest',
+  'each',
+  'any',
+  'majority',
+  'minority',
+  'of',
+];
+
+/** Parses a selector from a string or a list of strings. Returns `undefined` after reporting a problem. */
+export function readSelector(node: SourceNode, context: ReadContext): Selector | undefined {
+  if (node.kind === 'map') return reportBadSelector(context, msg`[map] a map`, node.at);
+  if (node.kind === 'scalar') return readScalarSelector(node, context);
+  if (node.items.length === 0) {
+    return reportBadSelector(context, msg`[empty-list] an empty list`, node.at);
+  }
+  const items = node.items.map((item) => readSelector(item, context));
+  return items.every((item) => item !== undefined) ? { kind: 'list', items } : undefined;
+}
+
+export function reportBadSelector(to: ProblemSink, text: Text, at: Span, hint?: Text): undefined {
+  report(to, 'language/bad-selector', { text }, at, hint);
+}
+
+function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | undefined {
+  const text = node.text.trim();
+  const printed = textPlaceholderIn(text, context);
+  if (printed) {
+    const { name, field } = printed;
+    if (!checkPlaceholders(node, context)) return undefined;
+    return { kind: 'bound', name, isText: true, ...(field !== undefined && { field }) };
+  }
+  if (text.includes('${{')) {
+    const [, name = ''] = /^\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}$/.exec(text) ?? [];
+    const hint = context.bound.has(name)
+      ? msg`[use-without-braces] use \`${name}\` without braces`
+      : name &&
+        msg`[not-defined-parameter] \`${name}\` is not defined; a parameter is written \`\${{ params.${name} }}\``;
+    return reportBadSelector(context, `\`${text}\``, node.at, hint || undefined);
+  }
+  const [bare] = findBarePlaceholders(text);
+  if (bare)
+    return reportBadSelector(context, `\`${text}\``, node.at, bracesHint(text, bare, context));
+  if (text.includes(',')) {
+    const hint = msg`[use-list-several] use a list for several hosts: \`[${text.split(/\s*,\s*/).join(', ')}]\``;
+    return reportBadSelector(context, `\`${text}\``, node.at, hint);
+  }
+  const words = text.split(/\s+/);
+  if (isLocation(words)) {
+    const group = readLocation(words, node.at, context);
+    return group && { ...listOfHosts(group.hosts), name: group.name };
+  }
+  if (words.length > 1) return readLocatedRole(words, node, context);
+  if (hasRange(text)) {
+    const hosts = readHostRange(text, node.at, context);
+    return hosts && listOfHosts(hosts);
+  }
+  if (context.hosts.includes(text)) return { kind: 'host', name: text };
+  if (text === 'all' || text === 'rest') return { kind: text };
+  const value = context.loopValue?.(text, node);
+  if (value) return readSelector(value, context);
+  if (context.bound.has(text)) return readBound(text, node, context);
+  const role = context.roles.get(text.toLowerCase());
+  if (role)
+    return { kind: 'role', quantifier: 'one', state: undefined, role: role.role, group: undefined };
+  const host = findHostByName(text, context.hosts);
+  if (host !== undefined) return { kind: 'host', name: host };
+  const hint =
+    context.absent?.(text) ??
+    roleHint(text, context) ??
+    locationHint(text, context) ??
+    hostHint(text, context);
+  return report(context, 'language/unknown-host', { text }, node.at, hint);
+}
+
+/** For `{{ name }}` without `$`. A name that stands for hosts needs no braces at all. */
+function bracesHint(
+  text: string,
+  { start, end, name, field }: Placeholder,
+  context: ReadContext,
+): Text {
+  const isWhole = end - start === text.length;
+  const isHosts =
+    context.boundKind?.(name) === 'selector' || (field === undefined && context.loopValue?.(name));
+  return isWhole && isHosts
+    ? msg`[use-without-braces] use \`${name}\` without braces`
+    : missingDollarHint(text.slice(start, end));
+}
+
+/** Returns the placeholder if the text is nothing but `${{ name }}` of a text, or `${{ step.stdout }}`. */
+export function textPlaceholderIn(text: string, context: ReadContext) {
+  const [only] = findPlaceholders(text);
+  if (only?.start !== 0 || only.end !== text.length) return undefined;
+  const kind = context.boundKind?.(only.name);
+  return kind === 'text' || kind === 'run' ? only : undefined;
+}
+
+function listOfHosts(hosts: readonly string[]): Extract<Selector, { kind: 'list' }> {
+  return { kind: 'list', items: hosts.map((name) => ({ kind: 'host', name })) };
+}
+
+/** For the name of a rack or a site without its keyword. */
+function locationHint(text: string, { cluster }: ReadContext): Text | undefined {
+  const host = cluster?.hosts.find(({ rack, site }) => rack === text || site === text);
+  return host && formatSuggestion(`${host.site === text ? 'site' : 'rack'} ${text}`);
+}
+
+/** Splits `each DataNode in rack /r1`. */
+function splitLocation(words: string[]) {
+  const location = words.slice(-2);
+  const isLocated = ['in', 'of', 'on'].includes(words.at(-3) ?? '') && isLocation(location);
+  return isLocated ? { role: words.slice(0, -3), location } : { role: words };
+}
+
+function readLocatedRole(
+  words: string[],
+  node: ScalarNode,
+  context: ReadContext,
+): Selector | undefined {
+  const { role, location } = splitLocation(words);
+  const written = readRole(role, node, context);
+  const selector = written?.kind === 'role' ? withSubject(written, node.at, context) : undefined;
+  const among = location && readLocation(location, node.at, context);
+  if (!selector || (location && !among)) return undefined;
+  const members = selector.group && readRoleGroup(selector.role, selector.group, node.at, context);
+  if (!members) return among ? { ...selector, among } : selector;
+  const hosts = members.filter((host) => among?.hosts.includes(host) ?? true);
+  return { ...selector, among: { name: among?.name ?? '', hosts } };
+}
+
+/** Takes the word after `of` as what the daemon holds, if its role says so. Other words name a group. */
+function withSubject(
+  selector: RoleSelector,
+  at: Span,
+  context: ReadContext,
+): RoleSelector | undefined {
+  const { role, group } = selector;
+  if (group === undefined) return selector;
+  const holdersOf = (name: string) => context.roles.get(name.toLowerCase())?.holders;
+  if (holdersOf(role)?.accepts(group)) return { ...selector, group: undefined, holds: group };
+  // No group has such a name, and a role with one group would ignore it.
+  if (!/[/:]/.test(group)) return selector;
+  const meant = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
+  const text = msg`[role-holds-no] \`${role} of ${group}\`, since a ${role} holds no such thing,`;
+  return reportBadSelector(context, text, at, formatSuggestion(meant && `${meant} of ${group}`));
+}
+
+/** For a word that stands for a role: one of a plugin that is not loaded, its initials (`RM`), or its state (`leader`). */
+function roleHint(word: string, context: ReadContext): Text | undefined {
+  const plugin = builtInPluginOf(word);
+  if (plugin !== undefined)
+    return msg`[role-of-plugin] it is a role of the plugin \`${plugin}\`, as in \`cluster: quorate/${plugin}\``;
+  const letters = word.toUpperCase();
+  const hasInitials = (role: string) => role.replace(/[a-z]/g, '').endsWith(letters);
+  const inState = [...context.roles.values()].flatMap(({ role, states }) =>
+    states.includes(word) ? `${word} ${role}` : [],
+  );
+  if (inState.length > 0)
+    return msg`[state-needs-role] a state needs its role: ${formatList([...new Set(inState)], 'or')}`;
+  return formatSuggestion(letters.length > 1 ? roleNames(context).find(hasInitials) : undefined);
+}
+
+/** Suggests a host name. Lists all hosts instead if the nearest name differs only in its number. */
+function hostHint(text: string, context: ReadContext): Text {
+  const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
+  const meant = nearest(text, words);
+  const bare = (name: string) => name.replace(/\d+/g, '');
+  if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
+    return msg`[hosts] the hosts are ${formatList(context.hosts)}`;
+  }
+  return formatSuggestion(meant)!;
+}
+
+function readBound(name: string, node: ScalarNode, context: ReadContext): Selector | undefined {
+  const kind = context.boundKind?.(name) ?? 'selector';
+  if (kind === 'selector' || kind === 'workload') return { kind: 'bound', name };
+  if (kind === 'text') return { kind: 'bound', name, isText: true };
+  const what = kind === 'terminal' ? kind : 'step';
+  const text = msg`[names] \`${name}\`, which names a ${what},`;
+  const hint =
+    kind === 'run'
+      ? msg`[write-printed-host] for the host that it printed, write \`"\${{ ${name}.stdout }}"\``
+      : msg`[define-selector-let] define a selector: \`let: { name: leader Role }\``;
+  return reportBadSelector(context, text, node.at, hint);
+}
+
+/** Removes an optional `of`: `leader of zookeeper` means `leader zookeeper`. */
+function withoutOf(words: readonly string[], context: ReadContext): readonly string[] {
+  const [state = '', of, role = '', ...more] = words;
+  const isRole = (word: string) => context.roles.has(word.toLowerCase());
+  const states = [...context.roles.values()].flatMap((entry) => entry.states);
+  const isState = states.some((candidate) => candidate.toLowerCase() === state.toLowerCase());
+  const isStateOfRole = !isRole(state) && (isRole(role) || isState);
+  return of === 'of' && role !== '' && more.length === 0 && isStateOfRole ? [state, role] : words;
+}
+
+/** Splits `[each | any | majority of | minority of | 2 of] [state [of]] Role [of group]`. */
+function splitRoleSelector(words: readonly string[], context: ReadContext) {
+  const { quantifier, rest: written } = takeQuantifier(words);
+  const rest = withoutOf(written, context);
+  const ofAt = rest.indexOf('of');
+  const group = ofAt > 0 ? rest.slice(ofAt + 1).join(' ') : undefined;
+  return { quantifier, named: ofAt > 0 ? rest.slice(0, ofAt) : rest, group };
+}
+
+function readRole(words: string[], node: ScalarNode, context: ReadContext): Selector | undefined {
+  const { quantifier, named, group } = splitRoleSelector(words, context);
+  const roleWord = named.at(-1) ?? '';
+  const state = named.length > 1 ? named.slice(0, -1).join(' ') : undefined;
+  const role = context.roles.get(roleWord.toLowerCase());
+  if (!role || group === '') {
+    const meant =
+      (role ? undefined : roleHint(roleWord, context)) ?? didYouMean(roleWord, roleWords(context));
+    const hint = meant ?? msg`[roles] the roles are ${formatList(roleNames(context))}`;
+    return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
+  }
+  if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
+  const known = role.states.find((candidate) => candidate.toLowerCase() === state.toLowerCase());
+  const selector = { kind: 'role', quantifier, state: known, role: role.role, group } as const;
+  if (known !== undefined) return selector;
+  const eachWords = quantifier === 'each' ? ['member', 'running'] : [];
+  if (eachWords.includes(state)) return { ...selector, includesDead: state === 'member' };
+  return reportUnknownState(context, role, state, node.at, eachWords);
+}
+
+export function reportUnknownState(
+  to: ProblemSink,
+  { role, states }: { readonly role: string; readonly states: readonly string[] },
+  state: string,
+  at: Span,
+  otherWords: readonly string[] = [],
+): undefined {
+  const meant = didYouMean(state, [...states, ...otherWords]);
+  const list = msg`[states] its states are ${formatList(states)}`;
+  report(
+    to,
+    'language/unknown-state',
+    { role, state },
+    at,
+    meant ? concat`${meant} ${list}` : list,
+  );
+}
+
+function takeQuantifier(words: readonly string[]): { quantifier: Quantifier; rest: string[] } {
+  const [first = '', second] = words;
+  if (first === 'each' || first === 'any') return { quantifier: first, rest: words.slice(1) };
+  if (second === 'of' && (first === 'majority' || first === 'minority')) {
+    return { quantifier: first, rest: words.slice(2) };
+  }
+  if (second === 'of' && /^[1-9]\d*$/.test(first)) {
+    return { quantifier: { count: Number(first) }, rest: words.slice(2) };
+  }
+  return { quantifier: 'one', rest: [...words] };
+}
+
+function roleNames(context: ReadContext): string[] {
+  return [...new Set([...context.roles.values()].map((entry) => entry.role))];
+}
+
+function roleWords(context: ReadContext): string[] {
+  return [...roleNames(context), ...context.roles.keys()];
+}
+
+/** Whether `let` treats the text as a selector. Also true for a misspelt role after a state or quantifier. */
+export function looksLikeSelector(text: string, context: ReadContext): boolean {
+  const words = splitLocation(text.trim().split(/\s+/)).role;
+  const [only = ''] = words;
+  if (isLocation(words)) return context.cluster?.hosts.some((host) => host[words[0]]) ?? false;
+  if (words.length === 1 && hasRange(only))
+    return context.hosts.includes(only.replace(/\[(\w+):[\w:]+\]/g, '$1'));
+  if (words.length === 1) {
+    const bound = context.bound.has(only) && context.boundKind?.(only) !== 'text';
+    const word = only === 'all' || only === 'rest';
+    return context.hosts.includes(only) || word || bound || context.roles.has(only.toLowerCase());
+  }
+  const { quantifier, named } = splitRoleSelector(words, context);
+  const role = named.at(-1) ?? '';
+  if (context.roles.has(role.toLowerCase())) return true;
+  if (named.length > 2) return false;
+  const meant = nearest(role, roleWords(context));
+  if (meant === undefined) return false;
+  const states = context.roles.get(meant.toLowerCase())?.states ?? [];
+  return quantifier !== 'one' || (named.length === 2 && states.includes(named[0] ?? ''));
+}
+
+/** Like {@link looksLikeSelector}, but a loop variable is judged by its value. */
+export function standsForSelector(node: SourceNode, context: ReadContext): boolean {
+  const value = node.kind === 'scalar' && (node.loopValue ?? context.loopValue?.(node.text.trim()));
+  const isSelector = (part: SourceNode) =>
+    part.kind === 'scalar' && looksLikeSelector(part.text, context);
+  if (!value) return isSelector(node);
+  return value.kind === 'list' ? value.items.every(isSelector) : isSelector(value);
+}
+
+export function describeSelector(selector: Selector): string {
+  switch (selector.kind) {
+    case 'host':
+      return selector.name;
+    case 'bound':
+      return selector.field === undefined ? selector.name : `${selector.name}.${selector.field}`;
+    case 'all':
+    case 'rest':
+      return selector.kind;
+    case 'list':
+      return selector.name ?? `[${selector.items.map(describeSelector).join(', ')}]`;
+    case 'role': {
+      const { quantifier, state, role, among, includesDead } = selector;
+      const group = selector.holds ?? selector.group;
+      const words = [
+        includesDead !== undefined && (includesDead ? 'member of' : 'running'),
+        state,
+        role,
+        group === undefined ? undefined : `of ${group}`,
+        among?.name && `in ${among.name}`,
+      ];
+      return [quantifierWords(quantifier), ...words].filter((word) => word).join(' ');
+    }
+  }
+}
+
+/** Whether the selector is `each Role` or `each member of Role`, which can select hosts whose process has died. */
+export function mayIncludeDead({ quantifier, state, includesDead }: RoleSelector): boolean {
+  return quantifier === 'each' && state === undefined && includesDead !== false;
+}
+
+/** Returns the selectors of roles in a part of a scenario, at any depth. */
+export function roleSelectorsIn(part: unknown): RoleSelector[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const isRole = 'quantifier' in part && (part as Selector).kind === 'role';
+  return isRole ? [part as RoleSelector] : Object.values(part).flatMap(roleSelectorsIn);
+}
+
+function quantifierWords(quantifier: Quantifier): string {
+  if (typeof quantifier === 'object') return `${quantifier.count} of`;
+  if (quantifier === 'one') return '';
+  return quantifier === 'each' || quantifier === 'any' ? quantifier : `${quantifier} of`;
+}

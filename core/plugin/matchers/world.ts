@@ -1,0 +1,261 @@
+/** The view of a run that checks and faults get. Faults can also change the hosts and network. */
+
+import type { Facts, Text, Translatable } from '../../base/errors/message.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { CallFault } from '../../simulator/host/call-faults.ts';
+import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { LinkRule } from '../../simulator/host/network/links.ts';
+import type { System, TraceValue } from '../../simulator/host/system.ts';
+import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';
+import type { RoleDefinition } from '../declarations/role.ts';
+import type { Options, Type } from '../values/type.ts';
+import type { Matcher } from './matcher.ts';
+import type { Measurement } from './measurement.ts';
+import type { EventPlace, ProcessView, RoleGroup, TraceEvent } from './observed.ts';
+import type { Selector } from './selector.ts';
+
+export type { EventPlace, Probe, ProcessView, TraceEvent } from './observed.ts';
+
+export interface ProcessHandle extends ProcessView {
+  hook(name: string, open: boolean): void;
+}
+
+/** The events so far. A kind without a prefix belongs to the calling plugin. */
+export interface Trace {
+  /** Returns the newest event of this kind, optionally filtered by `which`. */
+  last(kind: string, which?: (event: TraceEvent) => boolean): TraceEvent | undefined;
+  /** Whether there is such an event. */
+  any(kind: string, which?: (event: TraceEvent) => boolean): boolean;
+  /** Returns all such events, oldest first. */
+  all(kind: string, which?: (event: TraceEvent) => boolean): readonly TraceEvent[];
+  /** Returns a failed verdict for a check whose subject does not exist. `text` describes what was observed. */
+  saw(text: Text): Verdict;
+  /** Returns a verdict that holds if all verdicts hold, and otherwise describes the failed ones. */
+  both<H extends Truth = boolean>(...verdicts: readonly Verdict<H>[]): Verdict<H | boolean>;
+}
+
+/** What a check can read: the trace, and a model of the world derived only from the trace. */
+export interface CheckWorld extends Trace {
+  /** Virtual time in microseconds. */
+  readonly now: number;
+  /** A check that counts events ignores those before this time, in microseconds. */
+  readonly windowStart: number;
+  /** All hosts, with their configuration and roles. */
+  readonly cluster: ClusterPlan;
+  /** The roles of all loaded plugins, by name. */
+  readonly roles: ReadonlyMap<string, RoleDefinition>;
+  /** The plugins of which the cluster runs a role, those that others need first. */
+  readonly systems: readonly RunningSystem[];
+  /** Running processes, ordered by host and pid: all, or those of one role or command. */
+  processes(program?: string): readonly ProcessView[];
+  /** The running processes of one role or command on one host, ordered by pid. */
+  processesOn(host: string, program: string): readonly ProcessView[];
+  /** The groups of a role that each need a leader: as its daemons have published them, or else by its `group`. */
+  groupsOf(role: string): readonly RoleGroup[];
+  /** Returns the latest start, state change or exit of a program, on the given host or on any host. */
+  lastChange(program: string, host?: string): EventPlace | undefined;
+  /** Returns the roles that should run on a host now: with those that have joined, without decommissioned ones. */
+  daemonsOn(host: HostPlan): readonly string[];
+  /** Whether the host has power. */
+  isPowered(host: string): boolean;
+  /** Returns the current address of the host. `cluster` has only the initial address. */
+  addressOf(host: string): string;
+  /** False while a fault makes the host's name unresolvable. */
+  isResolvable(host: string): boolean;
+  /** Active rules on links: cuts, delays, losses. */
+  linkRules(): readonly LinkRule[];
+  /** Whether packets pass in both directions between two hosts. Without `port`, cuts of single ports are ignored. */
+  reaches(from: string, to: string, port?: number): boolean;
+  /** Whether the process is in a state that leads, is not paused, and is in reach of its quorum. */
+  leads(process: ProcessView): boolean;
+  /** Returns the clock error of the host. */
+  clockOf(host: string): { readonly offsetMs: number; readonly ratePpm: number };
+  /**
+   * Returns the hosts that the selector matched when the window opened. @throws SelectionError if the selector
+   * cannot be satisfied
+   */
+  hosts(selector: Selector): readonly string[];
+  /** Whether a host is in the rack, site or group that the selector names, and holds its subject now. */
+  isAmong(selector: Selector, host: string): boolean;
+  /** Returns one group of hosts per selector. `rest` selects the remaining hosts. */
+  groups(selectors: readonly Selector[]): readonly (readonly string[])[];
+  /** Returns the selected processes, optionally on certain hosts. @throws SelectionError */
+  targets(process: Selector, host?: Selector): readonly ProcessView[];
+  /** Returns the number of running processes or powered hosts that match now. Never throws. */
+  count(selector: Selector): number;
+  /** Returns a measure such as `writer.p99`: over the timeline, during or outside a fault, or since a step. */
+  measure(
+    name: string,
+    within: { readonly [K in 'during' | 'outside' | 'since']?: string | undefined },
+  ): Measurement;
+  /** Tests a value against a matcher, after expanding the matcher's `${{ … }}` placeholders. */
+  test(matcher: Matcher, seen: TraceValue): boolean;
+  /** Compares several values of one object, so that all captures come from the same match. */
+  testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean;
+  /** Returns when the step with this handle ended, or its fault began, in microseconds; else infinity. */
+  endOf(handle: string): number;
+  /** Returns the current disk fault of the host or of this directory, if any. */
+  diskFault(host: string, directory?: string): DiskFault | undefined;
+  /** Returns the current disk faults of the host and of all its directories. */
+  diskFaults(host: string): readonly DiskFault[];
+  /** Returns the events since the scenario's start, oldest first. A check can read only the `kinds` that it lists. */
+  events(kind: string): readonly TraceEvent[];
+  /** Like `events`, but also includes events from the setup stage before the timeline. */
+  eventsOfRun(kind: string): readonly TraceEvent[];
+}
+
+/** How a plugin answers `cluster: serving`. */
+export interface WritesDefinition {
+  /** The event kinds that `check` reads, with their plugin. */
+  readonly kinds?: readonly string[];
+  /** A view that the daemons of this role are asked for. */
+  readonly asks?: { readonly role: string; readonly view: string };
+  /** Whether the servers are ready for a write from this host. `attempt` then decides. Must have no side effects. */
+  check(
+    world: CheckWorld,
+    client: string,
+    answerOf: (daemon: ProcessView) => TraceValue,
+  ): Verdict<Truth>;
+  /** Returns what `attempt` needs to know about the cluster, as JSON data: addresses or table names, for example. */
+  target?(world: CheckWorld): TraceValue;
+  /**
+   * Writes once with the real client, as a process on a client host in a replay of the run. An error of the client, or
+   * five minutes without a result, makes the check false. Return `unknown` if the client is not permitted to write.
+   */
+  attempt?(sys: System, target: TraceValue): Promise<Verdict<Truth>>;
+}
+
+/** A plugin's part of `cluster: redundant`. */
+export interface RedundancyDefinition {
+  /** The event kinds that `check` reads, with their plugin. */
+  readonly kinds?: readonly string[];
+  /** A view that the daemons of this role are asked for. */
+  readonly asks?: { readonly role: string; readonly view: string };
+  /** Whether all members, standbys and replicas are in sync. Called only while the cluster is whole. Must have no side effects. */
+  check(world: CheckWorld, answerOf: (daemon: ProcessView) => TraceValue): Verdict<Truth>;
+}
+
+/** A plugin of which the cluster runs a role. */
+export interface RunningSystem {
+  /** The name of the plugin. */
+  readonly name: string;
+  /** Undefined if it cannot tell whether its clients could write. */
+  readonly writes: WritesDefinition | undefined;
+  /** Undefined if it cannot tell whether its daemons are in sync. */
+  readonly redundancy?: RedundancyDefinition | undefined;
+}
+
+/** The result of a check. A check that cannot always observe its subject returns a `Verdict<Truth>`. */
+export interface Verdict<H extends Truth = boolean> extends Translatable {
+  /** `'unknown'` if nobody can tell now, for example because the host has no power. */
+  readonly holds: H;
+  /** Set if `holds` follows the letter of the check, but probably not what its author meant. */
+  readonly doubt?: Doubt | undefined;
+  /** For a check of several hosts: those on which it holds. Each new one opens a window of `whenever`. */
+  readonly holdsOn?: readonly string[] | undefined;
+  /** True if it holds because of a line in a log, however old that is. */
+  readonly restsOnLogLine?: boolean;
+  /** True if it does not hold and never will, as when a count is already too high. */
+  readonly isFinal?: boolean | undefined;
+  /** Describes the observed value, for the report. */
+  readonly saw: string;
+  /**
+   * Set if the subject did not exist (`no QuorumPeerMain ran`). If it never exists, the check is
+   * reported as vacuous.
+   */
+  readonly absent?: string | undefined;
+  /** The event that contains the observed value, if any. */
+  readonly about?: TraceEvent<unknown> | undefined;
+  /** The events that led to this result, oldest first. The last one explains a failure. */
+  readonly evidence?: readonly EventPlace[] | undefined;
+  /** The reasons for a failure as typed data, for tools such as `assess`. */
+  readonly violations?: readonly Violation[] | undefined;
+}
+
+/** If a scenario passes only because `holds` differs from `meant`, its report has the warning with this code. */
+export interface Doubt {
+  readonly meant: Truth;
+  readonly code: WarningCode;
+  readonly facts: Facts;
+  /** Set for a case of the warning that has its own strict level. */
+  readonly rule?: 'check/deposed-leader:out-of-sync';
+}
+
+/** One reason why a check or a run failed. */
+export type Violation =
+  | {
+      readonly kind: 'measure';
+      readonly measure: string;
+      /** Undefined if nothing was measured. */
+      readonly value: number | undefined;
+      readonly mustBeZero: boolean;
+    }
+  | {
+      readonly kind: 'daemon';
+      readonly role: string;
+      readonly host: string;
+      readonly state: string;
+    }
+  | { readonly kind: 'no-leader'; readonly role: string; readonly state: string }
+  | { readonly kind: 'two-leaders'; readonly role: string; readonly hosts: readonly string[] }
+  | { readonly kind: 'stuck-workload'; readonly workload: string };
+
+/** A matcher in an option, with the step's `${{ … }}` resolved. */
+export type BoundMatcher = Matcher & {
+  /** Compares a value. The verdict contains the observed value and its event. */
+  test(seen: TraceValue, about?: TraceEvent<unknown>): Verdict;
+};
+
+/** The options passed to checks and faults. Their matchers have a `test` method. */
+export type BoundValues<O extends Options> = {
+  readonly [K in keyof O]: O[K] extends Type<infer T> ? Bound<T> : never;
+};
+
+type Bound<T> = [T] extends [Matcher | undefined] ? BoundMatcher | Extract<T, undefined> : T;
+
+/** The methods by which a fault changes machines. A call takes effect after the minimum network delay. */
+export interface FaultWorld extends CheckWorld {
+  /** Unique for this fault in the run. Used to name its link rules. */
+  readonly id: string;
+  /** Sends a signal, like `kill`. A process that several faults have stopped goes on at the last `CONT`. */
+  signal(process: ProcessView, signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'INT' | 'HUP'): void;
+  /** Sends SIGTERM to a daemon, and starts it again when it has ended. */
+  restart(process: ProcessView): void;
+  /**
+   * Switches the power of a host on or off. With `tears`, it fails in the middle of each file's last unsynced append.
+   * If several faults have switched it off, it returns when the last of them switches it on.
+   */
+  power(host: string, on: boolean, tears?: boolean): void;
+  /**
+   * Stops the processes of a host in order, syncs its disk and switches it off. The step waits for that. Unless it has
+   * `for`, the fault ends a minute later. Its `end` must switch the host on.
+   */
+  reboot(host: string): void;
+  /** Writes all unsynced data of a host to its disk at once, unless that is hung or failing. */
+  writeBack(host: string): void;
+  /** Powers off a host and changes its address. The default is an address that was never used. */
+  setAddress(host: string, address?: string): void;
+  /** Makes the host's names unresolvable for all other hosts, or reverts this fault's change. */
+  setResolvable(host: string, isResolvable: boolean): void;
+  /** Adds a rule to links until `unlink`. */
+  link(rule: LinkRule): void;
+  /** Removes the rule with this id. */
+  unlink(id: string): void;
+  /** Sets the disk fault of a host, or of one of its directories; `undefined` ends it. Those of other faults stay. */
+  disk(host: string, fault: DiskFault | undefined, directory?: string): void;
+  /** Changes the offset or rate of a host's clock. */
+  clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void;
+  /** Returns the single process of a role on the selected host. @throws SelectionError */
+  process(role: string, host: Selector): ProcessHandle;
+  /** Enables or disables a fault injection hook in one process. */
+  hook(process: ProcessView, name: string, open: boolean): void;
+  /** Enables or disables a role's fault injection hook on all hosts, including in processes that start later. */
+  hookRole(role: string, name: string, open: boolean): void;
+  /** Makes a host wait for a remote call, and disturb it. Only for a fault with `isAtCall`. */
+  interceptCall(host: string, fault: CallFault): void;
+  /** Lets the call that this fault holds go on. */
+  releaseCall(): void;
+  /** Sends a command to a handler registered with `sys.onCommand`, e.g. to expire a session. */
+  command(process: ProcessView, verb: string, argument: TraceValue): void;
+}

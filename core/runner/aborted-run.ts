@@ -1,0 +1,98 @@
+/** Builds the result of a run whose thread crashed or was terminated. Such a result has no trace or trace hash. */
+
+import { messageAt, render } from '../base/errors/message.ts';
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import { blankFailure, blankResult } from '../scenario/blank.ts';
+import type { ScenarioModel, Step } from '../scenario/model.ts';
+import type { Failure, ScenarioResult, StepResult } from '../scenario/result.ts';
+import { placeInUsersFile } from '../scenario/set-up-place.ts';
+import { pickUptimeUs } from '../scenario/uptime.ts';
+import { idleStep } from '../timeline/steps/idle.ts';
+import type { LanePosition, ProgressBoard } from '../workers/progress-board.ts';
+
+export interface AbortedRun {
+  readonly scenario: ScenarioModel;
+  readonly options: { readonly seed: number; readonly executor: 'threads' | 'inline' | 'real' };
+  readonly error: QuorateError;
+  readonly steps: readonly StepResult[];
+  readonly timeMs: number;
+  readonly wallTimeMs: number;
+}
+
+export function abortedResult(run: AbortedRun): ScenarioResult {
+  const { scenario, error, steps, timeMs } = run;
+  return {
+    ...blankResult(scenario, run.options),
+    passed: false,
+    steps,
+    failure: abortedFailure(scenario, error, { steps, seed: run.options.seed }, timeMs),
+    virtualTimeMs: timeMs,
+    wallTimeMs: run.wallTimeMs,
+  };
+}
+
+export function abortedFailure(
+  scenario: ScenarioModel,
+  error: QuorateError,
+  { steps, seed }: Pick<ScenarioResult, 'steps' | 'seed'>,
+  timeMs: number,
+): Failure {
+  const ended = new Set(steps.map(({ path }) => path));
+  const idle = idleStep(scenario, pickUptimeUs(scenario.uptime, seed));
+  const setup = idle ? [...scenario.setup, idle] : scenario.setup;
+  const current =
+    firstUnfinished(setup, '0.', ended) ?? firstUnfinished(scenario.timeline, '', ended);
+  const { code, message, exit, detail } = error;
+  const { at } = placeInUsersFile(scenario, { at: current?.step.at ?? scenario.at });
+  return render({
+    ...blankFailure({ kind: code, by: code, message, at }),
+    message: messageAt(error, 'message'),
+    step: current?.path,
+    atMs: timeMs,
+    exit,
+    cure: messageAt(error, 'hint'),
+    detail,
+  });
+}
+
+function firstUnfinished(
+  steps: readonly Step[],
+  prefix: string,
+  ended: ReadonlySet<string>,
+): { readonly step: Step; readonly path: string } | undefined {
+  for (const [at, step] of steps.entries()) {
+    const path = `${prefix}${at + 1}`;
+    if (ended.has(path)) continue;
+    const inside = 'steps' in step ? firstUnfinished(step.steps, `${path}.`, ended) : undefined;
+    return inside ?? { step, path };
+  }
+  return undefined;
+}
+
+export function didNotReturnError(
+  scenario: ScenarioModel,
+  { lane, process, event }: LanePosition,
+  seconds: number,
+): QuorateError {
+  return new QuorateError('executor/did-not-return', {
+    process: process === '' ? 'the kernel' : process,
+    host: hostOf(scenario, lane),
+    event,
+    seconds,
+  });
+}
+
+export function threadDiedError(
+  scenario: ScenarioModel,
+  board: ProgressBoard,
+  reason: unknown,
+): QuorateError {
+  const error = reason instanceof Error ? reason : new Error(String(reason));
+  const [inside] = board.positions();
+  const host = inside ? `${hostOf(scenario, inside.lane)}, in ${inside.process}` : 'the run';
+  return new QuorateError('executor/thread-died', { host, error: error.message }, error.stack);
+}
+
+function hostOf(scenario: ScenarioModel, lane: number): string {
+  return lane === 0 ? 'the timeline' : (scenario.cluster.hosts[lane - 1]?.name ?? `lane ${lane}`);
+}

@@ -1,0 +1,118 @@
+/** Stops the timeline of a replay at one moment, and lets a new client of each system write. */
+
+import { messageAt, msg, type Text } from '../../base/errors/message.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
+import type { CheckWorld } from '../../plugin/matchers/world.ts';
+import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
+import { SECOND } from '../../simulator/kernel/time.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { spread } from '../../timeline/temporal/client-moments.ts';
+import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import { ATTEMPT_ENDED, clientProgramName } from './client-program.ts';
+
+/** Long enough for an HDFS client to time out on three unresponsive DataNodes. */
+const PATIENCE_MINUTES = 5;
+/** The other client hosts join in if the first has failed, or has not finished by then. */
+const HEAD_START_US = 5 * SECOND;
+const MAX_CLIENT_HOSTS = 16;
+
+export interface ClientOutcome {
+  readonly holds: Truth;
+  readonly why: Text;
+}
+
+/** The clients of one system. */
+interface Attempts {
+  readonly target: string;
+  readonly unstarted: string[];
+  readonly outcomes: ClientOutcome[];
+}
+
+export class ClientTrial {
+  outcome: ClientOutcome | undefined;
+  private readonly systems = new Map<string, Attempts>();
+  private hosts: readonly string[] = [];
+
+  /** Create it before the run starts, so that it precedes all else that happens at its time. */
+  constructor(
+    private readonly runner: TimelineRunner,
+    atUs: number,
+  ) {
+    const { timeline } = runner;
+    timeline.lane.at(atUs, () => this.begin());
+    timeline.on(ATTEMPT_ENDED, (record) => this.onEnded(record));
+    timeline.on(FAILED_EVENT, ({ data }) => {
+      this.outcome ??= { holds: 'unknown', why: messageAt(errorOfFailedEvent(data), 'message') };
+    });
+  }
+
+  private begin(): void {
+    const { runner } = this;
+    const { timeline } = runner;
+    // A fault that waits for its trigger lies in the future, and the clients must not set it off.
+    for (const { disarm } of [...runner.armed.values()]) disarm();
+    timeline.suspend();
+    const world = runner.world(runner, 'clients');
+    this.hosts = clientHosts(world);
+    for (const { name, writes } of world.systems) {
+      if (!writes?.attempt) continue;
+      const target = JSON.stringify(writes.target?.(world) ?? null);
+      this.systems.set(name, { target, unstarted: [...this.hosts], outcomes: [] });
+      this.start(name, 1);
+      timeline.lane.at(timeline.now + HEAD_START_US, () => this.start(name));
+    }
+    timeline.lane.at(timeline.now + PATIENCE_MINUTES * 60 * SECOND, () => this.finish());
+    if (this.systems.size === 0) this.finish();
+  }
+
+  private start(system: string, count = MAX_CLIENT_HOSTS): void {
+    const { target, unstarted, outcomes } = this.systems.get(system)!;
+    if (outcomes.some(({ holds }) => holds === true)) return;
+    const program = clientProgramName(system);
+    for (const host of unstarted.splice(0, count))
+      this.runner.timeline.deliver(host, { verb: 'start', program, argv: [program, target] });
+  }
+
+  private onEnded({ lane, data }: TraceRecord): void {
+    const { system, holds, saw } = data as { system: string; holds: Truth; saw: string };
+    const host = this.runner.scenario.cluster.hosts[lane - 1]!.name;
+    const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
+    this.systems.get(system)!.outcomes.push({ holds, why });
+    this.start(system);
+    const isSettled = ({ outcomes }: Attempts) =>
+      outcomes.length === this.hosts.length || outcomes.some((one) => one.holds === true);
+    if ([...this.systems.values()].every(isSettled)) this.finish();
+  }
+
+  /** Reports the first system that fails, because later systems depend on earlier ones. */
+  private finish(): void {
+    const outcomes = this.runner.worldSources.systems.map(({ name }) => this.outcomeOf(name));
+    this.outcome ??= firstWith(outcomes, false, 'unknown', true);
+  }
+
+  private outcomeOf(system: string): ClientOutcome {
+    const attempts = this.systems.get(system);
+    if (!attempts) {
+      const why = msg`[plugin-has-no-client] the plugin \`${system}\` does not declare \`writes.attempt\``;
+      // A built-in plugin without a client works for another system, whose client covers it.
+      return { holds: BUILT_IN_PLUGINS.includes(system) || 'unknown', why };
+    }
+    const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} has not finished a write after ${PATIENCE_MINUTES} minutes`;
+    return firstWith(attempts.outcomes, true, 'unknown', false) ?? { holds: false, why };
+  }
+}
+
+function firstWith(
+  outcomes: readonly ClientOutcome[],
+  ...order: Truth[]
+): ClientOutcome | undefined {
+  return order.flatMap((truth) => outcomes.filter(({ holds }) => holds === truth))[0];
+}
+
+/** Of the hosts with power: those without daemons, or else all. */
+function clientHosts(world: CheckWorld): readonly string[] {
+  const powered = world.cluster.hosts.filter(({ name }) => world.isPowered(name));
+  const plain = powered.filter(({ roles }) => roles.length === 0);
+  return spread(plain.length > 0 ? plain : powered, MAX_CLIENT_HOSTS).map(({ name }) => name);
+}

@@ -1,0 +1,39 @@
+/** The program that runs a plugin's `writes.attempt` on a client host. */
+
+import type { WritesDefinition } from '../../plugin/matchers/world.ts';
+import { type Program, ProgramError } from '../../simulator/host/system.ts';
+import { properVerdict } from '../../timeline/assertions/answers.ts';
+
+/** Fields: `{ system, holds, saw }`. Only replays have this event. */
+export const ATTEMPT_ENDED = 'client/attempt-ended';
+
+export function clientProgramName(system: string): string {
+  return `${system} client`;
+}
+
+/** Its argument is the plugin's `target`, as JSON. */
+export function clientProgram(
+  system: string,
+  attempt: () => NonNullable<WritesDefinition['attempt']>,
+): Program {
+  return {
+    name: clientProgramName(system),
+    kind: 'command',
+    jvm: false,
+    startup: { minMs: 1, maxMs: 1 },
+    async main(sys) {
+      try {
+        const verdict = await attempt()(sys, JSON.parse(sys.argv[1]!));
+        const { holds, saw = '' } = properVerdict('writes.attempt', verdict);
+        sys.observe(ATTEMPT_ENDED, { system, holds, saw });
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        sys.observe(ATTEMPT_ENDED, {
+          system,
+          holds: false,
+          saw: `${error.name}: ${error.message}`,
+        });
+      }
+    },
+  };
+}

@@ -1,0 +1,106 @@
+/** Runs a scenario until its `cluster: serving` checks agree with clients. Most scenarios need a single run. */
+
+import { msg } from '../../base/errors/message.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { StepResult, VacuousCheck } from '../../scenario/result.ts';
+import type { ClientChange, ClientEvidence } from '../../timeline/assertions/client-evidence.ts';
+import { CheckNotes } from '../../timeline/assertions/notes.ts';
+import {
+  type SimulationOptions,
+  type SimulationResult,
+  selectMode,
+  simulate,
+} from '../simulate.ts';
+import { type ClientOutcome, ClientTrial } from './client-probe.ts';
+import { Confirmation, momentBudget, type Unconfirmed } from './confirmation.ts';
+
+const NOTE = 'check/serving-unconfirmed';
+
+/** @throws QuorateError if loading a plugin or running a host fails */
+export async function simulateConfirmed(
+  scenario: ScenarioModel,
+  options: SimulationOptions,
+): Promise<SimulationResult> {
+  if (!selectMode(options).isReplayable) return simulateLive(scenario, options);
+  const startedAt = performance.now();
+  const confirmation: Confirmation = new Confirmation((atUs) =>
+    tryClients(scenario, options, confirmation.changes, atUs),
+  );
+  let reportedSteps = 0;
+  for (;;) {
+    let evidence!: ClientEvidence;
+    const run = await simulate(scenario, {
+      ...options,
+      prepare(runner) {
+        evidence = runner.clientEvidence;
+        evidence.schedule(confirmation.changes);
+      },
+      // A step that follows the first claim may still change, so it is reported at the end.
+      onStep(step: StepResult) {
+        if (evidence.isNeeded || confirmation.changes.length > 0) return;
+        reportedSteps++;
+        options.onStep(step);
+      },
+    });
+    if (!evidence.isNeeded) return run;
+    const { result } = run;
+    const { claims } = evidence;
+    const maxMoments = scenario.triesAllMoments ? claims.length : momentBudget(result.traceEvents);
+    const isFinal = result.interrupted || (await confirmation.confirms(claims, maxMoments));
+    const isInterrupted = options.interrupted();
+    if (!isFinal && !isInterrupted) continue;
+    for (const step of result.steps.slice(reportedSteps)) options.onStep(step);
+    const ending = isInterrupted
+      ? { interrupted: true, passed: false }
+      : { vacuous: [...result.vacuous, ...notesOn(scenario, confirmation.unconfirmed)] };
+    return { ...run, result: { ...result, ...ending, wallTimeMs: performance.now() - startedAt } };
+  }
+}
+
+/** A run with real hosts, external clients or a user at the keyboard cannot be replayed. */
+async function simulateLive(
+  scenario: ScenarioModel,
+  options: SimulationOptions,
+): Promise<SimulationResult> {
+  let evidence!: ClientEvidence;
+  const run = await simulate(scenario, {
+    ...options,
+    prepare(runner) {
+      evidence = runner.clientEvidence;
+    },
+  });
+  const why = msg`[run-not-replayable] this run cannot be replayed, so only the servers were checked`;
+  const unconfirmed = evidence.claims.slice(0, 1).map(({ check }) => ({ check, why }));
+  const notes = notesOn(scenario, unconfirmed).map((note) => ({ ...note, isMinor: true }));
+  const vacuous = [...run.result.vacuous, ...notes];
+  return { ...run, result: { ...run.result, vacuous } };
+}
+
+async function tryClients(
+  scenario: ScenarioModel,
+  options: SimulationOptions,
+  changes: readonly ClientChange[],
+  atUs: number,
+): Promise<ClientOutcome> {
+  const { budget: _budget, tracker: _tracker, ...shared } = options;
+  let trial: ClientTrial | undefined;
+  await simulate(scenario, {
+    ...shared,
+    keepTrace: false,
+    onStep: () => {},
+    interrupted: () => trial?.outcome !== undefined || options.interrupted(),
+    prepare(runner) {
+      runner.clientEvidence.schedule(changes);
+      trial = new ClientTrial(runner, atUs);
+    },
+  });
+  return (
+    trial?.outcome ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` }
+  );
+}
+
+function notesOn(scenario: ScenarioModel, unconfirmed: readonly Unconfirmed[]): VacuousCheck[] {
+  const notes = new CheckNotes(scenario);
+  for (const { check, why } of unconfirmed) notes.add(NOTE, { why }, check, [check]);
+  return notes.all.filter(({ code }) => code === NOTE);
+}

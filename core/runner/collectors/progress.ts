@@ -1,0 +1,72 @@
+/** What `--why` needs to know of a run beside its result: the steps that began, and the limits that ran out. */
+
+import { uniqueBy } from '../../base/util/lists.ts';
+import type { TraceIndex } from '../../diagnosis/trace-index.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { allSteps, type Step } from '../../scenario/model.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { RAN_OUT_TAG } from '../../simulator/host/timeout.ts';
+import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { StepTracker } from '../../timeline/step-tracker.ts';
+
+export interface RunCourse {
+  readonly steps: readonly BegunStep[];
+  readonly limits: readonly SpentLimit[];
+}
+
+export interface BegunStep {
+  /** The path of its result. A step that was still running at the end has no result. */
+  readonly path: string;
+  /** Its position in `allSteps` of the timeline. */
+  readonly index: number;
+}
+
+/** A time-out or a count of retries that ran out on a host. */
+export interface SpentLimit {
+  /** Not always a key of a file: a time-out may be a constant, or an option of a command. */
+  readonly key: string;
+  readonly lane: number;
+  /** The count, or the time in milliseconds. */
+  readonly amount: number;
+}
+
+/** ZooKeeper's word for the time-out that the client of a session has asked for. */
+const SESSION_TIME_OUT = 'sessionTimeout';
+
+export function begunSteps(timeline: readonly Step[], tracker: StepTracker): BegunStep[] {
+  const indexes = new Map(allSteps(timeline).map((step, index) => [step, index]));
+  return [...tracker.begun].flatMap(([path, step]) => {
+    const index = indexes.get(step);
+    return index === undefined ? [] : { path, index };
+  });
+}
+
+export function spentLimits(
+  history: TraceIndex,
+  annotations: readonly Annotation[],
+  registry: Registry,
+): SpentLimit[] {
+  const timeOuts = history.sources.trace
+    .filter(({ kind }) => kind === EVENT_KIND.timeout)
+    .flatMap((record) => limitsOfTimeOut(record, history, registry));
+  const noted = annotations
+    .filter(({ words }) => words[0] === RAN_OUT_TAG)
+    .map(({ lane, words: [, key = '', amount] }) => ({ key, lane, amount: Number(amount) }));
+  return uniqueBy([...timeOuts, ...noted], ({ key, lane }) => `${lane} ${key}`);
+}
+
+/** A time-out may be made of several keys, as in `syncLimit * tickTime`. */
+function limitsOfTimeOut(
+  record: TraceRecord,
+  history: TraceIndex,
+  { roles, plugins }: Registry,
+): SpentLimit[] {
+  const amount = Number(record.data.ms);
+  const keys = String(record.data.key).split(' ');
+  if (!keys.includes(SESSION_TIME_OUT))
+    return keys.map((key) => ({ key, lane: record.lane, amount }));
+  const client = history.disturbances.holderOf(record.awaits[0] ?? '') ?? record;
+  const owner = roles.get(history.programOf(client))?.plugin;
+  const key = plugins.find(({ name }) => name === owner)?.service?.sessionKey;
+  return key === undefined ? [] : [{ key, lane: client.lane, amount }];
+}

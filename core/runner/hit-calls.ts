@@ -1,0 +1,20 @@
+/** Adds to each fault step the call that triggered it, which comes only after the step has ended. */
+
+import type { StepResult } from '../scenario/result.ts';
+import { readHitCalls } from '../simulator/host/hit-call.ts';
+import type { Annotation } from '../simulator/kernel/trace.ts';
+import type { FaultState } from '../timeline/view/fault-state.ts';
+
+export function withHitCalls(
+  steps: readonly StepResult[],
+  annotations: readonly Annotation[],
+  { injected }: FaultState,
+): StepResult[] {
+  const byPath = new Map(
+    readHitCalls(annotations).map(([id, call]) => [injected.get(id)?.path, call]),
+  );
+  return steps.map((step) => {
+    const hitCall = byPath.get(step.path);
+    return hitCall ? { ...step, hitCall } : step;
+  });
+}

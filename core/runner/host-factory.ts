@@ -1,0 +1,12 @@
+/** The entry point for host threads: builds the machines of a run, importing the plugins. */
+
+import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
+import type { MachineFactory } from '../workers/host-factory.ts';
+import { buildMachines } from './machines.ts';
+import type { RunSpecification } from './specification.ts';
+
+export const world: MachineFactory = {
+  async build(specification, lanes) {
+    return buildMachines(specification as RunSpecification, lanes, IMPORT_SOURCE);
+  },
+};

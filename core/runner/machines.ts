@@ -1,0 +1,252 @@
+/** Builds the machines of a run, with the files and programs of the plugins. */
+
+import { SIZE_LIMITS } from '../base/errors/limits.ts';
+import { getOrCreate } from '../base/util/maps.ts';
+import type { HostPlan, PluginDefinition } from '../plugin/declarations/define.ts';
+import { releaseDifferencesFor } from '../plugin/declarations/releases.ts';
+import { createConfReader } from '../plugin/keys/conf-reader.ts';
+import {
+  freshDefinitionFactory,
+  isFromUserFile,
+  isShareable,
+} from '../plugin/loading/fresh-plugin.ts';
+import { loadPluginsFrom, type PluginSource } from '../plugin/loading/plugin-source.ts';
+import { addProgramRoles, makeRegistry, type Registry } from '../plugin/loading/registry.ts';
+import { areBuiltIn } from '../plugin/loading/reserved.ts';
+import { methodAliasesOf } from '../scenario/saved-finding.ts';
+import type { MachineOptions } from '../simulator/host/host.ts';
+import { type FileTree, programHeader } from '../simulator/host/image.ts';
+import { Machine } from '../simulator/host/machine.ts';
+import type { NetworkOptions } from '../simulator/host/network/peers.ts';
+import type { Program } from '../simulator/host/system.ts';
+import type { ProgressListener } from '../simulator/kernel/lane.ts';
+import { passesEventFilter } from '../timeline/actions/event-filter.ts';
+import { unitFiles } from '../timeline/actions/systemd-units.ts';
+import { workloadProgram } from '../timeline/workloads/operations.ts';
+import { findCallOrigin } from '../workers/call-origin.ts';
+import { InlineExecutor } from '../workers/inline.ts';
+import { clientProgram } from './clients/client-program.ts';
+import type { RunSpecification } from './specification.ts';
+
+const ROLE_STARTUP = { minMs: 500, maxMs: 900 };
+const COMMAND_STARTUP = { minMs: 1, maxMs: 3 };
+const BIN = '/usr/local/bin';
+/** The directory on a simulated host from which `wget` takes the plugins' archives. */
+export const ARCHIVES = '/usr/share/quorate/archives';
+
+export async function createInlineExecutor(
+  spec: RunSpecification,
+  source: PluginSource,
+  progress: ProgressListener | undefined,
+): Promise<InlineExecutor> {
+  const lanes = spec.cluster.hosts.map(({ index }) => index);
+  const machines = await buildMachines(spec, lanes, source);
+  for (const machine of machines) machine.progress = progress;
+  return new InlineExecutor(machines);
+}
+
+/** Builds the machines of these lanes. If any plugin may hold state, each machine gets its own plugin objects. */
+export async function buildMachines(
+  spec: RunSpecification,
+  lanes: readonly number[],
+  source: PluginSource,
+): Promise<Machine[]> {
+  const { hosts, disk, epochMs, startup, limits, systemd } = spec.cluster;
+  const first = await loadClusterRegistry(spec, source);
+  const shared = first.plugins.every(isShareable) ? first : undefined;
+  const sharedPrograms = shared && programsOf(shared, spec);
+  const images = imagesOf(spec, first);
+  const network = networkOptionsFor(spec);
+  const machines: Machine[] = [];
+  for (const lane of lanes) {
+    const registry = shared ?? (await loadClusterRegistry(spec, source));
+    const host = hosts[lane - 1]!;
+    const image = getOrCreate(images, host.name, () => buildHostImage(spec, host, registry));
+    const options: MachineOptions = {
+      self: { lane: host.index, name: host.name, address: host.address, site: host.site },
+      lookahead: spec.lookahead,
+      disk,
+      epochMs,
+      startup,
+      limits: {
+        instant: SIZE_LIMITS.eventsAtOnce.most,
+        events: limits.events,
+        bytes: limits.bytes,
+      },
+      network,
+      programs: sharedPrograms ?? programsOf(registry, spec),
+      keepsCalls: host.roles.some((role) => spec.recordedRoles?.includes(role)),
+      methodAliases: methodAliasesOf(spec.cluster),
+      services: registry.plugins.flatMap((plugin) => plugin.services ?? []),
+    };
+    const trees = systemd ? [...image, unitFiles(systemd, host, registry)] : image;
+    machines.push(new Machine({ ...options, passesEventFilter }, trees));
+  }
+  return machines;
+}
+
+type Images = Map<string, readonly FileTree[]>;
+
+/** Caches the last cluster's file system images by host. Reusable across runs, since the seed does not affect them. */
+const lastImages = new WeakMap<Registry, { readonly plan: string; readonly images: Images }>();
+const MAX_IMAGES_KEPT = 20;
+
+function imagesOf({ cluster, image }: RunSpecification, registry: Registry): Images {
+  if (cluster.hosts.length > MAX_IMAGES_KEPT) return new Map();
+  const plan = JSON.stringify([image, cluster.name, cluster.hosts]);
+  if (lastImages.get(registry)?.plan !== plan)
+    lastImages.set(registry, { plan, images: new Map() });
+  return lastImages.get(registry)!.images;
+}
+
+/** Caches registries by plugin names. Only for built-in plugins, which keep no state. */
+const registries = new WeakMap<PluginSource, Map<string, Promise<Registry>>>();
+
+/** @throws QuorateError errors of loading plugins */
+export async function loadClusterRegistry(
+  { cluster }: Pick<RunSpecification, 'cluster'>,
+  source: PluginSource,
+): Promise<Registry> {
+  return addProgramRoles(await registryOfPlugins(cluster.plugins, source), cluster.programs);
+}
+
+function registryOfPlugins(plugins: readonly string[], source: PluginSource): Promise<Registry> {
+  const load = async () => makeRegistry(await loadPluginsFrom(source, plugins, '/'));
+  if (!areBuiltIn(plugins)) return load();
+  const known = registries.get(source) ?? new Map<string, Promise<Registry>>();
+  registries.set(source, known);
+  return getOrCreate(known, plugins.join(), load);
+}
+
+export function networkOptionsFor({ cluster, seed, outside }: RunSpecification): NetworkOptions {
+  const peers = cluster.hosts.map(({ name, address, site, index }) => ({
+    lane: index,
+    name,
+    address,
+    site,
+  }));
+  const hosts = [...peers, ...outside.map((host) => ({ ...host, isOutside: true }))];
+  const sharedNames = sharedNamesOf(cluster.hosts);
+  const portObservers = outside.slice(0, 1);
+  return {
+    seed,
+    hosts,
+    portObservers,
+    ...(sharedNames.size > 0 && { sharedNames }),
+    ...cluster.network,
+  };
+}
+
+function sharedNamesOf(hosts: readonly HostPlan[]): Map<string, string[]> {
+  const owners = new Map<string, string[]>();
+  for (const { name, aliases = [] } of hosts)
+    for (const alias of aliases) getOrCreate(owners, alias.toLowerCase(), () => []).push(name);
+  return new Map([...owners].filter(([, names]) => names.length > 1));
+}
+
+/** Returns the file trees that make up a host's initial file system, in the order in which they are applied. */
+export function buildHostImage(
+  spec: RunSpecification,
+  host: HostPlan,
+  registry: Registry,
+): FileTree[] {
+  const { cluster, image } = spec;
+  const trees: FileTree[] = [];
+  for (const { image, archives } of registry.plugins) {
+    for (const [name, tree] of Object.entries(archives ?? {})) {
+      trees.push(prefixPaths(`${ARCHIVES}/${name}`, tree));
+    }
+    if (image?.bare) trees.push(image.bare(host, cluster));
+  }
+  for (const plugin of registry.plugins) trees.push(executablesOf(plugin));
+  if (image !== 'bare') {
+    for (const { image } of registry.plugins) {
+      if (image?.configured) trees.push(image.configured(host, cluster));
+    }
+    for (const { path, text, includes } of Object.values(host.conf)) {
+      // A file with a shebang is executable, as after `chmod +x`.
+      const file = text.startsWith('#!') ? { text, executable: true } : text;
+      trees.push({ ...includes, [path]: file });
+    }
+  }
+  return trees;
+}
+
+/** For a plugin that defines no files, creates an executable in the PATH for each of its commands and roles. */
+function executablesOf({ image, archives, commands, roles }: PluginDefinition): FileTree {
+  if (image || archives) return {};
+  const names = [...Object.keys(commands ?? {}), ...Object.keys(roles ?? {})];
+  const file = (name: string) => ({ text: `${programHeader(name)}\n`, executable: true });
+  return Object.fromEntries(names.map((name) => [`${BIN}/${name}`, file(name)]));
+}
+
+function prefixPaths(directory: string, tree: FileTree): FileTree {
+  return Object.fromEntries(
+    Object.entries(tree).map(([path, content]) => [`${directory}/${path}`, content]),
+  );
+}
+
+function programsOf(
+  registry: Registry,
+  { cluster, recordedRoles }: RunSpecification,
+): ReadonlyMap<string, Program> {
+  const programs = new Map<string, Program>();
+  const { plugins } = registry;
+  const hosts = cluster.hosts.map(({ name }) => name);
+  const { software } = cluster;
+  const releases = new Map(
+    software && plugins.map(({ name }) => [name, releaseDifferencesFor(plugins, software, name)]),
+  );
+  const callOrigins = new Map(
+    plugins
+      .filter(({ name }) => !areBuiltIn([name]))
+      .map((plugin) => [plugin.name, () => findCallOrigin(isFromUserFile(plugin))]),
+  );
+  const ofPlugin = (plugin: string) => ({
+    plugin,
+    conf: createConfReader(registry, plugin, hosts),
+    release: releases.get(plugin),
+    callOrigin: callOrigins.get(plugin),
+  });
+  for (const [name, { plugin, definition }] of registry.roles) {
+    const { jvm = true, startup = ROLE_STARTUP } = definition;
+    const fresh = freshDefinitionFactory(plugins, 'roles', definition);
+    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
+    // A search cannot afford a stack for every promise. It runs each finding again without recording.
+    const keepsCallSites = !areBuiltIn([plugin]) && !recordedRoles;
+    programs.set(name, {
+      name,
+      kind: 'role',
+      jvm,
+      startup,
+      main,
+      keepsCallSites,
+      ...ofPlugin(plugin),
+    });
+  }
+  for (const [name, { plugin, definition }] of registry.commands) {
+    const {
+      jvm = false,
+      startup = COMMAND_STARTUP,
+      usage,
+      javaVariables,
+      setuid = false,
+    } = definition;
+    const fresh = freshDefinitionFactory(plugins, 'commands', definition);
+    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
+    const program = { jvm, startup, usage, javaVariables, setuid, main, ...ofPlugin(plugin) };
+    programs.set(name, { name, kind: 'command', ...program });
+  }
+  for (const [name, { plugin, definition }] of registry.workloads) {
+    const fresh = freshDefinitionFactory(plugins, 'workloads', definition);
+    // Make a workload cache DNS like a JVM if its plugin has Java daemons, since their real clients are Java too.
+    const cachesDns = [...programs.values()].some((other) => other.plugin === plugin && other.jvm);
+    programs.set(name, { ...workloadProgram(name, fresh), cachesDns, ...ofPlugin(plugin) });
+  }
+  for (const { name, writes } of plugins) {
+    if (!writes?.attempt) continue;
+    const client = clientProgram(name, freshDefinitionFactory(plugins, 'writes', writes.attempt));
+    programs.set(client.name, { ...client, ...ofPlugin(name) });
+  }
+  return programs;
+}

@@ -1,0 +1,63 @@
+/** Turns the mistakes that a run has met in a plugin's code into notes, which reports show and `--strict` judges. */
+
+import { uniqueBy } from '../base/util/lists.ts';
+import { isDaemonRole, type Registry } from '../plugin/loading/registry.ts';
+import { formatSuggestion, nearestStrictly } from '../plugin/values/names.ts';
+import { warning } from '../plugin/values/problem.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ScenarioResult, VacuousCheck } from '../scenario/result.ts';
+import { toNote } from '../scenario/strict.ts';
+import {
+  fromMistakeAnnotation,
+  MISTAKE_TAG,
+  type ProgramMistake,
+  SCRIPT_INCOMPLETE,
+} from '../simulator/host/mistakes.ts';
+import type { Annotation } from '../simulator/kernel/trace.ts';
+
+export function collectMistakes(
+  annotations: readonly Annotation[],
+  registry: Registry,
+  scenario: ScenarioModel,
+): VacuousCheck[] {
+  const tagged = annotations.filter(({ words }) => words[0] === MISTAKE_TAG);
+  // sshd only runs the commands of others, who see their exit status.
+  const mistakes = tagged
+    .map(({ words }) => fromMistakeAnnotation(words))
+    .filter(({ code, program }) => code !== SCRIPT_INCOMPLETE || isDaemonRole(registry, program));
+  return toNotes(mistakes, scenario);
+}
+
+/** Adds notes for mistakes that were found from outside the hosts, unless the run has them already. */
+export function withMistakes(
+  result: ScenarioResult,
+  mistakes: readonly ProgramMistake[],
+  scenario: ScenarioModel,
+): ScenarioResult {
+  const known = result.vacuous.map(({ why }) => why);
+  const added = toNotes(mistakes, scenario).filter(({ why }) => !known.includes(why));
+  return added.length === 0 ? result : { ...result, vacuous: [...result.vacuous, ...added] };
+}
+
+function toNotes(mistakes: readonly ProgramMistake[], scenario: ScenarioModel): VacuousCheck[] {
+  const notes = mistakes
+    .filter(({ code }) => !scenario.silencedNotes?.includes(code))
+    .map(({ program, code, facts, spelling, isMinor }) => {
+      const meant = spelling && meantName(spelling.given, spelling.known);
+      const note = toNote(program, warning(code, facts, scenario.at, formatSuggestion(meant)));
+      return isMinor && meant === undefined ? { ...note, isMinor } : note;
+    });
+  return uniqueBy(notes, ({ why }) => why);
+}
+
+/** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */
+function meantName(given: string, known: readonly string[]): string | undefined {
+  const words = (name: string) =>
+    name.split(/(?=[A-Z][a-z])|[^A-Za-z]+/).map((word) => word.toLowerCase());
+  const isPart = (part: string, whole: string) =>
+    words(part).every((word) => word === 'ms' || words(whole).includes(word));
+  return (
+    nearestStrictly(given, known) ??
+    known.find((name) => isPart(name, given) || isPart(given, name))
+  );
+}

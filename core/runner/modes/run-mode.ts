@@ -1,0 +1,53 @@
+/** The interface of simulated, real, served and interactive runs, and the mode of an ordinary simulation. */
+
+import type { TraceReader, TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
+import type { Coordinator, Pacer } from '../../simulator/kernel/coordinator.ts';
+import type { Executor } from '../../simulator/kernel/executor.ts';
+import type { Message } from '../../simulator/kernel/message.ts';
+import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.ts';
+import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { NeighbourPlan, RunSpecification } from '../specification.ts';
+
+export interface RunMode extends TimelineMode {
+  /** Whether the scenario and the seed alone repeat the run. */
+  readonly isReplayable: boolean;
+  /** False if the trace lacks events that invariants need. */
+  readonly checksInvariants: boolean;
+  /** The most events that are kept for each lane and kind. */
+  readonly maxKeptEvents: number;
+  /** Ties virtual time to a clock. Without it, the run goes as fast as possible. */
+  readonly pace?: Pacer | undefined;
+  /** Messages from outside the cluster that are known in advance. */
+  readonly inputs?: readonly Message[];
+  /** The external servers. If set, even to an empty list, the run also gets a lane for external clients. */
+  readonly neighbours?: readonly NeighbourPlan[];
+  /** Returns the executor of all lanes, given that of the cluster's hosts. */
+  withOwnLanes(hosts: Executor, spec: RunSpecification): Executor;
+  /** Connects the mode to a run that is about to start. */
+  attach(run: AttachedRun): RunHooks;
+}
+
+export interface AttachedRun {
+  readonly runner: TimelineRunner;
+  readonly executor: Executor;
+  readonly coordinator: Coordinator;
+  /** Returns a reader of the given events, up to the current time. */
+  readTrace(read: TraceReaderSources['read']): TraceReader;
+}
+
+export interface RunHooks extends TimelineHooks {
+  /** Whether the mode ended the run before its timeline was over. */
+  wasStoppedEarly?(): boolean;
+}
+
+export const SIMULATED_MODE: RunMode = {
+  isReplayable: true,
+  checksInvariants: true,
+  maxKeptEvents: Number.POSITIVE_INFINITY,
+  endsWithTimeline: true,
+  slackUs: 0,
+  findsEmptyChecks: true,
+  appliesRestartTimes: true,
+  withOwnLanes: (hosts) => hosts,
+  attach: () => ({}),
+};

@@ -1,0 +1,82 @@
+/** The mode of a run that external programs take part in, either live or from a recording. */
+
+import { OutsideHost } from '../../simulator/host/outside.ts';
+import type { Executor } from '../../simulator/kernel/executor.ts';
+import { SocketLaneExecutor } from '../../workers/outside-executor.ts';
+import { networkOptionsFor } from '../machines.ts';
+import type { RunSpecification } from '../specification.ts';
+import { RunInspector } from './run-inspector.ts';
+import { type AttachedRun, type RunHooks, type RunMode, SIMULATED_MODE } from './run-mode.ts';
+import {
+  clientPorts,
+  type ExternalPeers,
+  type LiveConnection,
+  ServedRunController,
+  servingDeclaration,
+  webPorts,
+} from './served-run.ts';
+
+/** A served run may last for hours, so it cannot keep every event. */
+const MAX_KEPT_EVENTS = 5_000;
+
+export function servedMode({ inputs, neighbours, live }: ExternalPeers): RunMode {
+  return {
+    ...SIMULATED_MODE,
+    isReplayable: false,
+    // External servers emit no events, so the trace is incomplete.
+    checksInvariants: neighbours.length === 0,
+    maxKeptEvents: MAX_KEPT_EVENTS,
+    endsWithTimeline: false,
+    pace: live?.pace,
+    inputs,
+    neighbours,
+    withOwnLanes: (hosts, spec) => withOutsideLanes(hosts, spec, live),
+    attach: (run) => serve(run, live),
+  };
+}
+
+function withOutsideLanes(
+  hosts: Executor,
+  spec: RunSpecification,
+  live: LiveConnection | undefined,
+): Executor {
+  if (spec.outside.length === 0) return hosts;
+  const { portObservers: _, ...network } = networkOptionsFor(spec);
+  const { lookahead } = spec;
+  const isLocal = spec.outside.some(({ ports }) => ports.length > 0);
+  const lanes = spec.outside.map((self) => {
+    const { lane, ports } = self;
+    const gate = live?.gateOf(lane);
+    return new OutsideHost(self, { network, lookahead, ports, isLocal, gate }).lane;
+  });
+  return new SocketLaneExecutor(hosts, lanes);
+}
+
+function serve(
+  { runner, coordinator, readTrace }: AttachedRun,
+  live: LiveConnection | undefined,
+): RunHooks {
+  const inspector = new RunInspector(runner, () => readTrace(() => coordinator.tail().records));
+  const controller = new ServedRunController(runner, live, (error) =>
+    runner.failOnException(error),
+  );
+  live?.onStart({
+    inspector,
+    ports: clientPorts(runner),
+    serving: servingDeclaration(runner.registry),
+    webPorts: () => webPorts(runner),
+    programs: controller.programs,
+    place: () => ({
+      ...inspector.place(runner.names),
+      why: 'end',
+      step: undefined,
+      failure: undefined,
+    }),
+    tail: () => coordinator.tail(),
+  });
+  return {
+    afterSetup: () => live?.onReady(runner.timeline.now),
+    afterFinalChecks: () => controller.runUntilStopped(),
+    wasStoppedEarly: () => controller.wasStoppedEarly,
+  };
+}

@@ -1,0 +1,182 @@
+/**
+ * Connects a run to external, non-simulated programs. Steps that they request run at once, in parallel with the
+ * timeline. Requests enter as inputs of the timeline's lane (lane 0), so that they can be recorded and replayed.
+ */
+
+import type { RoleServing } from '../../plugin/declarations/role.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import type { Step } from '../../scenario/model.ts';
+import type { StepResult } from '../../scenario/result.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { OutsideGateway } from '../../simulator/host/outside.ts';
+import type { Pacer } from '../../simulator/kernel/coordinator.ts';
+import type { Message } from '../../simulator/kernel/message.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import {
+  isStepError,
+  StepFailure,
+  type StepOutcome,
+  type StepScope,
+} from '../../timeline/outcome.ts';
+import type { StepContext } from '../../timeline/steps/step-context.ts';
+import type { TimelineInput } from '../../timeline/timeline.ts';
+import type { NeighbourPlan } from '../specification.ts';
+import type { PauseState, StepError } from './interactive-client.ts';
+import { toStepError } from './interactive-session.ts';
+import type { RunInspector } from './run-inspector.ts';
+
+/** The external programs that take part in a run, either live or replayed from a recording. */
+export interface ExternalPeers {
+  /** When replaying a recording, all the inputs that it contains. */
+  readonly inputs: readonly Message[];
+  readonly neighbours: readonly NeighbourPlan[];
+  readonly live?: LiveConnection;
+}
+
+export interface LiveConnection {
+  readonly pace: Pacer;
+  gateOf(lane: number): OutsideGateway;
+  onStart(api: ServedRunApi): void;
+  /** Called when setup is complete. From virtual time `at` (microseconds), the run is paced by the wall clock. */
+  onReady(at: number): void;
+  /** Called when a requested step has ended. `asked` is the request's number, starting at 1. */
+  onAnswer(asked: number, answer: StepAnswer): void;
+}
+
+/** Read-only access to a run that serves external clients. Safe to call between look-ahead windows. */
+export interface ServedRunApi {
+  readonly inspector: RunInspector;
+  readonly ports: readonly { readonly host: string; readonly port: number }[];
+  readonly serving: RoleServing | undefined;
+  /** Returns the web UI ports of the daemons, whether configured as roles or started by a command. */
+  webPorts(): readonly WebPort[];
+  /** The program name of every process started so far, keyed by `lane/pid`. */
+  readonly programs: ReadonlyMap<string, string>;
+  place(): PauseState;
+  tail(): { readonly before: number; readonly records: readonly TraceRecord[] };
+}
+
+export interface WebPort {
+  readonly host: string;
+  readonly port: number;
+  readonly daemon: string;
+}
+
+export interface StepAnswer {
+  readonly passed: boolean;
+  readonly step: StepResult | undefined;
+  /** The hosts that a fault's selector, such as `leader of zookeeper`, resolved to when the fault began. */
+  readonly hosts: readonly string[];
+  readonly failure: StepError | undefined;
+  /** The kind of the failure; `terminal` if a command waits for keyboard input. */
+  readonly why: string | undefined;
+}
+
+export class ServedRunController {
+  readonly programs = new Map<string, string>();
+  /** True if the run was stopped before the timeline ended. */
+  wasStoppedEarly = false;
+  private requests = 0;
+  private isTimelineOver = false;
+  private runningSteps = 0;
+  private isStopping = false;
+
+  /** `onError`: ends the run after an exception in Quorate's own code. */
+  constructor(
+    private readonly context: StepContext,
+    private readonly live: LiveConnection | undefined,
+    private readonly onError: (error: unknown) => void,
+  ) {
+    context.timeline.onInput = (input) => this.input(input);
+    context.timeline.on(EVENT_KIND.started, ({ lane, pid, data }) =>
+      this.programs.set(`${lane}/${pid}`, String(data.program)),
+    );
+  }
+
+  /** Marks the timeline as finished and never resolves. From now on, only {@link input} can end the run. */
+  runUntilStopped(): Promise<never> {
+    this.isTimelineOver = true;
+    return new Promise(() => {});
+  }
+
+  private input(input: TimelineInput): void {
+    const { timeline } = this.context;
+    if (input[0] === 'stop') {
+      this.wasStoppedEarly = !this.isTimelineOver;
+      const [, graceMicros = 0] = input;
+      this.isStopping = graceMicros > 0 && this.runningSteps > 0;
+      this.endAfter(this.isStopping ? graceMicros : 0);
+      return;
+    }
+    timeline.lane.markWoken();
+    // Not awaited, so that a waiting step does not block the next one.
+    this.runStep(++this.requests, input[1]).catch(this.onError);
+  }
+
+  /** Ends one microsecond later still, so that the events of that time are processed. */
+  private endAfter(micros: number): void {
+    const { timeline } = this.context;
+    timeline.lane.at(timeline.now + micros + 1, () => timeline.end());
+  }
+
+  private async runStep(asked: number, step: Step): Promise<void> {
+    const { context } = this;
+    const path = `+${asked}`;
+    const scope: StepScope = {
+      names: context.names,
+      path,
+      depth: 0,
+      setup: false,
+      beside: true,
+      byHand: true,
+      outside: true,
+    };
+    let error: Error | undefined;
+    let outcome: StepOutcome = {};
+    this.runningSteps++;
+    try {
+      outcome = await context.runStep(step, scope);
+    } catch (thrown) {
+      if (!isStepError(thrown)) throw thrown;
+      error = thrown;
+    }
+    if (--this.runningSteps === 0 && this.isStopping) this.endAfter(0);
+    this.live?.onAnswer(asked, {
+      passed: error === undefined,
+      step: context.steps.findLast((result) => result.path === path),
+      hosts: outcome.hosts ?? [],
+      failure: error && toStepError(error),
+      why: error instanceof StepFailure ? error.draft.kind : undefined,
+    });
+  }
+}
+
+/** Returns the role whose client port is exposed to external clients, if a plugin declares such a role. */
+export function servedRole({ roles }: Registry): string | undefined {
+  return [...roles].find(([, { definition }]) => definition.isServed)?.[0];
+}
+
+/** Returns the `serving` settings of the role that is exposed to external clients. */
+export function servingDeclaration({ roles }: Registry): RoleServing | undefined {
+  return [...roles.values()].find(({ definition }) => definition.serving)?.definition.serving;
+}
+
+export function clientPorts({ registry, scenario }: StepContext): ServedRunApi['ports'] {
+  const served = servedRole(registry);
+  const portOf = served === undefined ? undefined : registry.roles.get(served)?.definition.port;
+  return scenario.cluster.hosts.flatMap((plan) => {
+    const port = plan.roles.some((role) => role === served) ? portOf?.(plan) : undefined;
+    return port === undefined ? [] : [{ host: plan.name, port }];
+  });
+}
+
+export function webPorts({ registry, scenario, view }: StepContext): readonly WebPort[] {
+  const running = new Set(view.processes().map(({ host, program }) => `${program} ${host}`));
+  return [...registry.roles].flatMap(([daemon, { definition }]) =>
+    scenario.cluster.hosts.flatMap((plan) => {
+      const runs = plan.roles.includes(daemon) || running.has(`${daemon} ${plan.name}`);
+      const port = runs ? definition.webPort?.(plan) : undefined;
+      return port === undefined ? [] : [{ host: plan.name, port, daemon }];
+    }),
+  );
+}

@@ -1,0 +1,78 @@
+/** A run that is yet to be executed: a scenario with a seed, and the command line that reproduces it. */
+
+import type { ScenarioRef } from '../../report/reporter.ts';
+import { suitsExperiment } from '../../scenario/experiment-result.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { Failure } from '../../scenario/result.ts';
+import type { Message } from '../../simulator/kernel/message.ts';
+import type { NeighbourPlan } from '../specification.ts';
+
+/** The line at which `file.yaml:42` truncates a timeline, and the number of steps cut off. */
+export interface Truncation {
+  readonly line: number;
+  readonly notPlayed: number;
+}
+
+export interface PlannedRun {
+  /** The scenario, already truncated and with the limits from command-line flags applied. */
+  readonly scenario: ScenarioModel;
+  readonly seed: number;
+  /** For a failed sweep that `--last-failed` repeats: all its seeds. */
+  readonly sweep?: readonly number[] | undefined;
+  /** The scenario's index within its file. Default: 0. */
+  readonly index?: number;
+  readonly cut: Truncation | undefined;
+  /** The `-t` filter that selects this scenario. Set only if the file has other scenarios. */
+  readonly nameFlag: string | undefined;
+  /** Command-line flags that affect the run. */
+  readonly flags: readonly string[];
+  readonly recording?: ReplayInput;
+}
+
+export interface ReplayInput {
+  readonly file: string;
+  readonly inputs: readonly Message[];
+  readonly neighbours: readonly NeighbourPlan[];
+  readonly traceHash: string | undefined;
+}
+
+export function scenarioRef({ scenario, seed, index = 0 }: PlannedRun): ScenarioRef {
+  return { name: scenario.name, file: scenario.file, seed, ...(index > 0 && { index }) };
+}
+
+/** Returns the arguments after `quorate` that repeat this run, optionally only up to a line. */
+export function replayArguments(run: PlannedRun, line = run.cut?.line): string[] {
+  const { scenario, seed, nameFlag, flags, recording } = run;
+  if (recording) return ['run', '--replay', recording.file];
+  const params = Object.entries(scenario.params).flatMap((pair) => ['--param', pair.join('=')]);
+  const target = line === undefined ? scenario.file : `${scenario.file}:${line}`;
+  const name = nameFlag === undefined ? [] : ['-t', nameFlag];
+  return ['run', target, '--seed', String(seed), ...name, ...params, ...flags];
+}
+
+/** Returns the command that reproduces a failure. If a timeline step failed, the command stops at that line. */
+export function replayCommand(run: PlannedRun, failedAt: { file: string; line: number }): string {
+  const { first, last } = run.scenario.timelineLines;
+  const { file, line } = failedAt;
+  const inside = file === run.scenario.file && line >= first && line <= last;
+  const words = inside ? replayArguments(run, line) : replayArguments(run);
+  return ['npx', 'quorate', ...words].map(quoted).join(' ');
+}
+
+/** Returns the command that finds the cause of a failure, if `--why` can do so. */
+export function whyOffer(run: PlannedRun, failure: Failure): Pick<Failure, 'whyCommand'> {
+  if (run.recording || !suitsExperiment(failure)) return {};
+  return { whyCommand: ['npx', 'quorate', ...replayArguments(run), '--why'].map(quoted).join(' ') };
+}
+
+/** The value of `-t` that matches only this scenario in its file. */
+export function uniqueNameFilter(name: string, others: readonly string[]): string | undefined {
+  if (others.length === 0) return undefined;
+  const unique = !name.startsWith('/') && !others.some((other) => other.includes(name));
+  return unique ? name : `/^${name.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')}$/`;
+}
+
+function quoted(word: string): string {
+  if (/^[\w./@+:=-]+$/.test(word)) return word;
+  return /["$`\\!]/.test(word) ? `'${word.replaceAll("'", `'\\''`)}'` : `"${word}"`;
+}

@@ -1,0 +1,234 @@
+/** Runs scenarios in worker threads. Every run returns a result, however it ends. */
+
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { Piscina } from 'piscina';
+import { fromPlainError } from '../../base/errors/plain-error.ts';
+import type { QuorateError } from '../../base/errors/quorate-error.ts';
+import { failOutput, pathForAppending } from '../../base/output/outputs.ts';
+import { maxBy } from '../../base/util/lists.ts';
+import { IMPORT_SOURCE, type PluginSource } from '../../plugin/loading/loader.ts';
+import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { StepResult } from '../../scenario/result.ts';
+import { compiledModule } from '../../workers/compiled.ts';
+import { abortedResult, threadDiedError } from '../aborted-run.ts';
+import type { InteractiveClient } from '../modes/interactive-client.ts';
+import { Deadline } from './deadline.ts';
+import type {
+  PlainRunOptions,
+  RunMessage,
+  RunOutput,
+  RunTask,
+  WarmUpTask,
+  WorkerResult,
+} from './run-worker.ts';
+import { Watchdog } from './watchdog.ts';
+
+const DEFAULT_WATCHDOG_SECONDS = 10;
+/** The default memory limit. At 2,048 MB or more, V8 places its built-ins near compiled code, so calls are cheaper. */
+const DEFAULT_MEMORY_MB = 2_048;
+/**
+ * From this many hosts on, runs get threads with a larger young generation. In the usual one, what each host holds
+ * between two heartbeats outlives every minor collection. Small clusters would only need more memory.
+ */
+const LARGE_CLUSTER_HOSTS = 500;
+const LARGE_YOUNG_GENERATION_MB = 384;
+
+type Threads = Piscina<RunTask | WarmUpTask, WorkerResult | undefined>;
+
+/** Piscina cannot be resized, so a pool grows by adding a group. */
+interface ThreadGroup {
+  readonly threads: Threads;
+  readonly size: number;
+  runs: number;
+}
+
+export interface RunRequest {
+  readonly scenario: ScenarioModel;
+  readonly options: Omit<PlainRunOptions, 'watch'>;
+  readonly traceFile?: string | undefined;
+  /** The values to mask in the trace. */
+  readonly traceSecrets?: ReadonlySet<string> | undefined;
+  /** Wall-clock limit of the run. */
+  readonly timeoutMs?: number | undefined;
+  /** Asks this run to stop at the end of the current simulation window. */
+  readonly signal?: AbortSignal;
+  readonly onStep?: (step: StepResult) => void;
+  readonly onProgress?: (timeMs: number, title: string) => void;
+  readonly client?: InteractiveClient | undefined;
+}
+
+export type { RunOutput };
+
+export class RunPool {
+  private readonly groups: ThreadGroup[] = [];
+  private largeGroup: ThreadGroup | undefined;
+  private size = 0;
+  private readonly preloadedPlugins = new Set<string>();
+  /** One flag for each active run; a value other than 0 asks it to stop. */
+  private readonly stopFlags = new Set<Int32Array>();
+  private stopped = false;
+  finishedRuns = 0;
+
+  /**
+   * The threads start at once, and load their code while the caller reads files.
+   * @param threads the number of concurrent runs
+   * @param executor the executor of most runs. It selects the bytecode cache that the threads load
+   */
+  constructor(
+    threads: number,
+    private readonly executor?: 'threads' | 'inline' | 'real',
+  ) {
+    this.growTo(threads);
+  }
+
+  /** Allows this many concurrent runs. Call it before the first run. */
+  growTo(size: number): void {
+    if (size <= this.size) return;
+    const group = startThreads(size - this.size, this.executor);
+    this.groups.push(group);
+    this.size = size;
+    warmUp(group, [...this.preloadedPlugins]);
+  }
+
+  private groupFor({ scenario, options }: RunRequest): ThreadGroup {
+    if (scenario.cluster.hosts.length < LARGE_CLUSTER_HOSTS)
+      return maxBy(this.groups, ({ size, runs }) => size - runs)!;
+    this.largeGroup ??= startThreads(this.size, options.executor, LARGE_YOUNG_GENERATION_MB);
+    return this.largeGroup;
+  }
+
+  /** A plugin source that also preloads each built-in plugin in the worker threads. */
+  get plugins(): PluginSource {
+    const load = (resolved: string) => {
+      if (BUILT_IN_PLUGINS.includes(resolved) && !this.preloadedPlugins.has(resolved)) {
+        this.preloadedPlugins.add(resolved);
+        for (const group of this.groups) warmUp(group, [resolved]);
+      }
+      return IMPORT_SOURCE.load(resolved);
+    };
+    return { resolve: IMPORT_SOURCE.resolve, load };
+  }
+
+  /** Asks all active and future runs to stop at the end of their current simulation window. */
+  stopAll(): void {
+    this.stopped = true;
+    for (const flag of this.stopFlags) Atomics.store(flag, 0, 1);
+  }
+
+  /** Runs a scenario. A bug in Quorate or a plugin yields a failed result instead of an exception. */
+  async run(request: RunRequest): Promise<RunOutput> {
+    const startedAt = performance.now();
+    const { scenario, options, client } = request;
+    const steps: StepResult[] = [];
+    const reached = new SharedArrayBuffer(8);
+    const watchdog = new Watchdog(
+      scenario,
+      numberFromEnv('QUORATE_WATCHDOG_SECONDS', DEFAULT_WATCHDOG_SECONDS),
+    );
+    const { board, abort } = watchdog;
+    const flag = this.createStopFlag(request);
+    const deadline = new Deadline(
+      request.timeoutMs,
+      () => abort.abort(),
+      () => Atomics.store(flag, 0, 1),
+    );
+    const { port1, port2 } = new MessageChannel();
+    port1.on('message', (message: RunMessage) => {
+      if (message.kind === 'step') steps.push(message.step);
+      forward(message, request, port1);
+    });
+    const group = this.groupFor(request);
+    group.runs++;
+    let error: QuorateError;
+    try {
+      const task: RunTask = {
+        scenario,
+        options: { ...options, watch: board.shared },
+        port: port2,
+        interrupt: flag.buffer as SharedArrayBuffer,
+        reached,
+        traceFile: request.traceFile && pathForAppending(request.traceFile),
+        traceSecrets: request.traceSecrets,
+        stops: client?.stops,
+        reportsProgress: request.onProgress !== undefined,
+      };
+      const answer = (await group.threads.run(task, {
+        transferList: [port2],
+        signal: abort.signal,
+      }))!;
+      if ('result' in answer) {
+        const { traceLost, ...output } = answer;
+        if (traceLost !== undefined) failOutput(request.traceFile!, traceLost);
+        return { ...output, result: deadline.applyTo(scenario, output.result) };
+      }
+      error = fromPlainError(answer.error);
+    } catch (reason) {
+      error = watchdog.error ?? deadline.error ?? threadDiedError(scenario, board, reason);
+    } finally {
+      group.runs--;
+      this.finishedRuns++;
+      port1.close();
+      watchdog.stop();
+      deadline.stop();
+      this.stopFlags.delete(flag);
+    }
+    const wallTimeMs = performance.now() - startedAt;
+    const reachedMs = new Float64Array(reached)[0]!;
+    const timeMs = steps.reduce((ms, { endMs }) => Math.max(ms, endMs), reachedMs);
+    const result = abortedResult({ scenario, options, error, steps, timeMs, wallTimeMs });
+    return { result, lines: [] };
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.groups, this.largeGroup].map((group) => group?.threads.destroy()));
+  }
+
+  private createStopFlag({ signal }: RunRequest): Int32Array {
+    const flag = new Int32Array(new SharedArrayBuffer(4));
+    const raise = () => Atomics.store(flag, 0, 1);
+    if (this.stopped || signal?.aborted) raise();
+    signal?.addEventListener('abort', raise, { once: true });
+    this.stopFlags.add(flag);
+    return flag;
+  }
+}
+
+/** Forwards a worker's message to its listener. After an `ask` message, the run stays paused until it gets a reply. */
+function forward(message: RunMessage, request: RunRequest, port: MessagePort): void {
+  if (message.kind === 'step') request.onStep?.(message.step);
+  else if (message.kind === 'progress') request.onProgress?.(message.timeMs, message.title);
+  else if (message.kind === 'event') request.client?.notify(message.event);
+  else void request.client!.ask(message.place).then((reply) => port.postMessage(reply));
+}
+
+/** Reads a positive number from an environment variable. Such overrides are for tests and unusual machines. */
+function numberFromEnv(name: string, fallback: number): number {
+  const value = Number(process.env[name]);
+  return Number.isFinite(value) && value > 0 ? value : fallback;
+}
+
+function startThreads(count: number, executor?: string, youngGenerationMb?: number): ThreadGroup {
+  const threads: Threads = new Piscina({
+    filename: compiledModule('core/runner/pool/run-worker.cjs'),
+    // Piscina replaces a thread that was ended only up to this number. With fewer, queued runs would wait for ever.
+    minThreads: count,
+    maxThreads: count,
+    idleTimeout: Number.POSITIVE_INFINITY,
+    concurrentTasksPerWorker: 1,
+    atomics: 'disabled',
+    execArgv: [],
+    argv: executor === undefined ? [] : [executor],
+    resourceLimits: {
+      maxOldGenerationSizeMb: numberFromEnv('QUORATE_MEMORY_MB', DEFAULT_MEMORY_MB),
+      ...(youngGenerationMb && { maxYoungGenerationSizeMb: youngGenerationMb }),
+    },
+  });
+  // Ignore pool errors: each run reports the failure of its own thread.
+  threads.on('error', () => {});
+  return { threads, size: count, runs: 0 };
+}
+
+function warmUp({ threads, size }: ThreadGroup, plugins: readonly string[]): void {
+  for (let at = 0; at < size; at++) threads.run({ plugins }).catch(() => {});
+}

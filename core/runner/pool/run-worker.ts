@@ -1,0 +1,166 @@
+/** The worker thread that executes runs. It reports over a port, and polls a shared stop flag. */
+
+import type { MessagePort } from 'node:worker_threads';
+import { english } from '../../base/errors/message.ts';
+import { type PlainError, toPlainError } from '../../base/errors/plain-error.ts';
+import type { RunCoverage } from '../../diagnosis/trace/coverage.ts';
+import { importPlugin } from '../../plugin/loading/loader.ts';
+import { SecretMask } from '../../redaction/secret-mask.ts';
+import { traceLines } from '../../report/trace-lines.ts';
+import type { RunChart } from '../../scenario/chart.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
+import { saveBytecode } from '../../workers/compiled.ts';
+import type { RunCourse } from '../collectors/progress.ts';
+import type { StartedProcess } from '../collectors/started-processes.ts';
+import type {
+  Breakpoints,
+  InteractiveClient,
+  InteractiveEvent,
+  InteractiveRequest,
+  PauseState,
+} from '../modes/interactive-client.ts';
+import type { RunOptions } from '../options.ts';
+import { runScenario } from '../run.ts';
+
+export type PlainRunOptions = Omit<
+  RunOptions,
+  'plugins' | 'fenced' | 'abort' | 'interrupted' | 'onStep' | 'onProgress' | 'client'
+> & {
+  readonly runner?: CustomRunner | undefined;
+};
+
+/** Replaces `runScenario`, as `--executor real` does. It is named by URL, because a function cannot cross threads. */
+export interface CustomRunner {
+  /** A module whose default export takes a scenario, the options of the run, and `settings`. */
+  readonly moduleUrl: string;
+  readonly settings: unknown;
+}
+
+export interface RunTask {
+  readonly scenario: ScenarioModel;
+  readonly options: PlainRunOptions;
+  readonly port: MessagePort;
+  /** A value other than 0 asks the run to stop. */
+  readonly interrupt: SharedArrayBuffer;
+  /** The current virtual time in ms, as a float. In shared memory, so it stays readable if the thread hangs or dies. */
+  readonly reached: SharedArrayBuffer;
+  /** The trace is appended to this file. */
+  readonly traceFile: string | undefined;
+  readonly traceSecrets: ReadonlySet<string> | undefined;
+  readonly stops: Breakpoints | undefined;
+  readonly reportsProgress: boolean;
+}
+
+export type RunMessage =
+  | { readonly kind: 'step'; readonly step: StepResult }
+  | { readonly kind: 'progress'; readonly timeMs: number; readonly title: string }
+  | { readonly kind: 'ask'; readonly place: PauseState }
+  | { readonly kind: 'event'; readonly event: InteractiveEvent };
+
+export interface RunOutput {
+  readonly result: ScenarioResult;
+  /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
+  readonly lines: readonly string[];
+  /** Set with `keepChart`, unless the run crashed. */
+  readonly chart?: RunChart | undefined;
+  /** Set with `keepReach`, unless the run crashed. */
+  readonly reach?: RunCoverage | undefined;
+  /** Set with `keepCourse`, unless the run crashed. */
+  readonly course?: RunCourse | undefined;
+  /** Set with `keepProcesses`, unless the run crashed. */
+  readonly processes?: readonly StartedProcess[] | undefined;
+}
+
+/** `traceLost` is the error if the trace could not be written. Errors are plain data, to cross threads. */
+export type WorkerResult =
+  | (RunOutput & { readonly traceLost?: unknown })
+  | { readonly error: PlainError };
+
+/** Progress goes to shared memory every 64 simulation windows. Messages are rarer, as they wake the main thread. */
+const PROGRESS_WINDOWS = 64;
+const PROGRESS_MS = 100;
+
+/** A task that only preloads this module and built-in plugins, before the first run. */
+export interface WarmUpTask {
+  readonly plugins: readonly string[];
+}
+
+export default async function runWorker(
+  task: RunTask | WarmUpTask,
+): Promise<WorkerResult | undefined> {
+  if ('plugins' in task) {
+    for (const name of task.plugins) await importPlugin(name);
+    return undefined;
+  }
+  const { scenario, port, traceFile } = task;
+  const flag = new Int32Array(task.interrupt);
+  const post = (message: RunMessage) => port.postMessage(message);
+  try {
+    const { result, trace, chart, reach, course, processes } = await (
+      await loadRunner(task.options)
+    )(scenario, {
+      ...task.options,
+      client: task.stops && remoteClient(port, task.stops),
+      fenced: true,
+      interrupted: () => Atomics.load(flag, 0) !== 0,
+      onStep: (step) => post({ kind: 'step', step }),
+      onProgress: progressReporter(task, post),
+    });
+    const { keepTrace } = task.options;
+    const shown = SecretMask.of(task.traceSecrets).inData(trace);
+    const lines = keepTrace ? traceLines(scenario, shown) : [];
+    if (traceFile === undefined) return { result, lines, chart, reach, course, processes };
+    return { result, lines: [], chart, traceLost: await append(traceFile, lines) };
+  } catch (error) {
+    return { error: toPlainError(error) };
+  } finally {
+    port.close();
+    saveBytecode();
+  }
+}
+
+function progressReporter(
+  task: RunTask,
+  post: (message: RunMessage) => void,
+): RunOptions['onProgress'] {
+  const reached = new Float64Array(task.reached);
+  let windows = 0;
+  let dueAt = 0;
+  return (time, title) => {
+    if (windows++ % PROGRESS_WINDOWS !== 0) return;
+    const timeMs = time / 1_000;
+    reached[0] = timeMs;
+    if (!task.reportsProgress) return;
+    const now = performance.now();
+    if (now < dueAt) return;
+    dueAt = now + PROGRESS_MS;
+    post({ kind: 'progress', timeMs, title: english(title) });
+  };
+}
+
+async function loadRunner({ runner }: PlainRunOptions): Promise<typeof runScenario> {
+  if (!runner) return runScenario;
+  const { default: run } = await import(runner.moduleUrl);
+  return (scenario, options) => run(scenario, options, runner.settings);
+}
+
+function remoteClient(port: MessagePort, stops: Breakpoints): InteractiveClient {
+  const post = (message: RunMessage) => port.postMessage(message);
+  return {
+    stops,
+    ask: (place) =>
+      new Promise((resolve) => {
+        port.once('message', (request: InteractiveRequest) => resolve(request));
+        post({ kind: 'ask', place });
+      }),
+    notify: (event) => post({ kind: 'event', event }),
+  };
+}
+
+/** Returns the error if the write failed. */
+async function append(file: string, lines: readonly string[]): Promise<unknown> {
+  const { appendFile } = await import('node:fs/promises');
+  const text = lines.map((line) => `${line}\n`).join('');
+  return appendFile(file, text).catch((error: unknown) => error);
+}

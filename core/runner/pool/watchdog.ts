@@ -1,0 +1,50 @@
+/** Terminates a run's thread if a simulated process spends too much wall-clock time handling a single event. */
+
+import type { QuorateError } from '../../base/errors/quorate-error.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import { ProgressBoard } from '../../workers/progress-board.ts';
+import { didNotReturnError } from '../aborted-run.ts';
+
+const CHECKS_PER_TIMEOUT = 8;
+const MAX_CHECK_INTERVAL_MS = 500;
+
+export class Watchdog {
+  readonly board: ProgressBoard;
+  /** Aborting this controller terminates the run's thread. */
+  readonly abort = new AbortController();
+  /** Set once a process has been found to hang. */
+  error: QuorateError | undefined;
+  /** For each lane: the event that it is handling, and when the watchdog first saw that event. */
+  private readonly since = new Map<number, { readonly event: number; readonly at: number }>();
+  private readonly timer: NodeJS.Timeout;
+
+  constructor(
+    private readonly scenario: ScenarioModel,
+    private readonly seconds: number,
+  ) {
+    this.board = ProgressBoard.forLanes(scenario.cluster.hosts.length + 1);
+    const intervalMs = Math.min(MAX_CHECK_INTERVAL_MS, (seconds * 1_000) / CHECKS_PER_TIMEOUT);
+    this.timer = setInterval(() => this.check(performance.now()), intervalMs).unref();
+  }
+
+  stop(): void {
+    clearInterval(this.timer);
+  }
+
+  private check(now: number): void {
+    const inside = this.board.positions();
+    for (const lane of this.since.keys()) {
+      if (!inside.some((position) => position.lane === lane)) this.since.delete(lane);
+    }
+    for (const position of inside) {
+      const known = this.since.get(position.lane);
+      if (known?.event !== position.event) {
+        this.since.set(position.lane, { event: position.event, at: now });
+      } else if (now - known.at >= this.seconds * 1_000) {
+        this.stop();
+        this.error = didNotReturnError(this.scenario, position, this.seconds);
+        return this.abort.abort();
+      }
+    }
+  }
+}

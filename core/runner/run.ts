@@ -1,0 +1,102 @@
+/** Runs a scenario under Node, with one thread per host or with all hosts in the current thread. */
+
+import { setImmediate } from 'node:timers/promises';
+import type { RunCoverage } from '../diagnosis/trace/coverage.ts';
+import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
+import type { PluginSource } from '../plugin/loading/plugin-source.ts';
+import { areBuiltIn } from '../plugin/loading/reserved.ts';
+import type { RunChart } from '../scenario/chart.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ScenarioResult } from '../scenario/result.ts';
+import type { Executor } from '../simulator/kernel/executor.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import { compiledModule } from '../workers/compiled.ts';
+import { MAX_HOST_THREADS } from '../workers/default-executor.ts';
+import { ignoreExitRejections, setCurrentExecutor } from '../workers/fence.ts';
+import { findSharedProperties, setHostsOfThread } from '../workers/process-globals.ts';
+import { ProgressBoard } from '../workers/progress-board.ts';
+import { ThreadsExecutor } from '../workers/threads.ts';
+import { simulateConfirmed } from './clients/confirmed-run.ts';
+import type { RunCourse } from './collectors/progress.ts';
+import type { StartedProcess } from './collectors/started-processes.ts';
+import { createInlineExecutor } from './machines.ts';
+import { withMistakes } from './mistakes.ts';
+import type { RunOptions } from './options.ts';
+import type { RunSpecification } from './specification.ts';
+
+export interface RunReport {
+  readonly result: ScenarioResult;
+  /** The events of all hosts, merged into one order. Empty without `keepTrace`. */
+  readonly trace: readonly TraceRecord[];
+  readonly chart: RunChart | undefined;
+  readonly reach?: RunCoverage | undefined;
+  readonly errors?: readonly string[] | undefined;
+  readonly course?: RunCourse | undefined;
+  readonly processes?: readonly StartedProcess[] | undefined;
+}
+
+/** The threads of `--executor threads` for more than `MAX_HOST_THREADS` hosts. */
+const LARGE_CLUSTER_THREADS = 2;
+/** Yield to the event loop once per this many look-ahead windows. A run executes thousands of windows per second. */
+const YIELD_EVERY = 500;
+
+/** @throws QuorateError executor/thread-died, and errors of loading plugins */
+export async function runScenario(
+  scenario: ScenarioModel,
+  options: RunOptions,
+): Promise<RunReport> {
+  const { plugins = IMPORT_SOURCE } = options;
+  // Block the wall clock and I/O before loading plugins, which could otherwise keep the original functions.
+  if (options.fenced) setCurrentExecutor(undefined);
+  const progress = new ProgressBoard(options.watch);
+  const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
+  const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
+  const { result, reader, errors, footprints, points, course, processes } = await simulateConfirmed(
+    scenario,
+    run,
+  );
+  const shared = options.executor === 'inline' ? findSharedProperties() : [];
+  if (options.executor === 'inline') setHostsOfThread(undefined);
+  return {
+    result: withMistakes(result, shared, scenario),
+    trace: options.keepTrace ? reader.trace : [],
+    chart: options.keepChart ? reader.chart() : undefined,
+    reach: options.keepReach
+      ? { ...reader.reach(), ...(footprints && { footprints }), ...(points && { points }) }
+      : undefined,
+    errors,
+    course,
+    processes,
+  };
+}
+
+/** Returns a function that periodically yields to the event loop, so that host threads' output appears promptly. */
+function periodicYield(): () => Promise<void> | undefined {
+  let windows = 0;
+  return () => (++windows % YIELD_EVERY === 0 ? setImmediate() : undefined);
+}
+
+async function createExecutor(
+  spec: RunSpecification,
+  { executor, perThread = 1, fenced, abort }: RunOptions,
+  plugins: PluginSource,
+  watch: ProgressBoard,
+): Promise<Executor> {
+  if (executor === 'threads') {
+    const count = spec.cluster.hosts.length;
+    return new ThreadsExecutor({
+      worldUrl: compiledModule('core/runner/host-factory.js'),
+      specification: spec,
+      hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
+      perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
+      watch,
+      abort,
+      stateless: areBuiltIn(spec.cluster.plugins),
+    });
+  }
+  const hosts = await createInlineExecutor(spec, plugins, watch);
+  setHostsOfThread(hosts);
+  if (fenced) setCurrentExecutor(hosts);
+  else ignoreExitRejections();
+  return hosts;
+}

@@ -1,0 +1,93 @@
+/**
+ * Evaluates the checks that span all seeds of a scenario: `sometimes`, which must hold for at least one seed, and
+ * the limits of `over-seeds`. A failure is reported on the run with the last seed.
+ */
+
+import { describeMatcher } from '../../plugin/matchers/match.ts';
+import type { ScenarioReport } from '../../report/reporter.ts';
+import { describeSeed } from '../../report/uptime.ts';
+import { blankFailure } from '../../scenario/blank.ts';
+import {
+  distributions,
+  type Statistic,
+  seedsWithoutValue,
+  testLimit,
+} from '../../scenario/over-seeds.ts';
+import type { Failure } from '../../scenario/result.ts';
+
+export class SweepChecker {
+  /** The runs of the current scenario so far. */
+  private readonly runs: ScenarioReport[] = [];
+
+  /** `seeds` is empty if the runs are independent instead of a sweep. */
+  constructor(private readonly seeds: readonly number[]) {}
+
+  /** Returns the final report. Must be called in the order of the runs. */
+  check(report: ScenarioReport, isLastSeed: boolean): ScenarioReport {
+    if (this.seeds.length < 2) return report;
+    this.runs.push(report);
+    if (!isLastSeed) return report;
+    const runs = this.runs.splice(0);
+    if (!report.passed || report.skipped !== undefined) return report;
+    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report);
+    return failure ? { ...report, passed: false, failure, failureOfSeeds: runs.length } : report;
+  }
+
+  private neverSeen(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {
+    const passed = runs.filter((run) => run.passed);
+    const missed = last.sightings.find(({ check }) =>
+      passed.every(({ sightings }) =>
+        sightings.some((sighting) => sighting.check === check && sighting.seenMs === undefined),
+      ),
+    );
+    if (!missed) return undefined;
+    const { check, at, saw } = missed;
+    const message = `this held with none of ${this.seeds.length} seeds: ${check}`;
+    return {
+      ...blankFailure({ kind: 'sometimes', by: 'sometimes', message, at }),
+      expected: `once: ${check}`,
+      actual: saw,
+      atMs: last.virtualTimeMs,
+      replay: `npx quorate run ${last.file} --seeds ${this.range()}${uptimeFlag(last)}`,
+    };
+  }
+
+  private range(): string {
+    const [first, last] = [this.seeds[0], this.seeds.at(-1)];
+    const isRange = this.seeds.length === Number(last) - Number(first) + 1;
+    return isRange ? `${first}..${last}` : this.seeds.join(',');
+  }
+}
+
+function uptimeFlag({ uptimeRange }: ScenarioReport): string {
+  return uptimeRange === undefined ? '' : ` --uptime ${uptimeRange}`;
+}
+
+const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
+  least: 'lowest value',
+  median: 'median',
+  p99: '99th percentile',
+  most: 'highest value',
+};
+
+function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {
+  const measured = distributions(runs);
+  for (const limit of last.seedLimits ?? []) {
+    if (testLimit(limit, runs)) continue;
+    const { measure, statistic, is, at } = limit;
+    const found = measured.get(measure)?.[statistic];
+    const missing = seedsWithoutValue(measure, runs);
+    const rest = missing.length > 0 ? `; no value with the seeds ${missing.join(', ')}` : '';
+    const message = `the ${STATISTIC_NAMES[statistic]} of ${measure} over ${runs.length} seeds is out of range`;
+    return {
+      ...blankFailure({ kind: 'over-seeds', by: 'over-seeds', message, at }),
+      expected: `${statistic}: ${describeMatcher(is)}`,
+      actual: found
+        ? `${found.text}, with ${describeSeed(found)}${rest}`
+        : 'no value with any seed',
+      atMs: last.virtualTimeMs,
+      replay: `npx quorate run ${last.file} --seed ${missing[0] ?? found?.seed}${uptimeFlag(last)}`,
+    };
+  }
+  return undefined;
+}

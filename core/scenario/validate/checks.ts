@@ -1,0 +1,164 @@
+/**
+ * Parses checks: `{ role: QuorumPeerMain, host: m2, is: leader }`. The first key is the subject and
+ * names the expectation; the remaining keys are its options. `not`, `any` and `all` combine checks.
+ */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { CHECK_NOTE_CODES } from '../../base/errors/warnings.ts';
+import type { EventDefinition } from '../../plugin/declarations/define.ts';
+import { unqualifiedName } from '../../plugin/loading/registry.ts';
+import type { Selector } from '../../plugin/matchers/selector.ts';
+import { reportUnknownState } from '../../plugin/matchers/selector.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
+import { readOptions } from '../../plugin/values/options.ts';
+import { reportEmpty } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { t } from '../../plugin/values/types.ts';
+import type { Check } from '../step-parts.ts';
+import { checkFilter } from './event-filters.ts';
+import { measureOptions } from './measure.ts';
+import type { Scope } from './scope.ts';
+import { asList, entryOf, expectMap, formatOneLine, readExemptions } from './shape.ts';
+
+const COMBINATORS = ['not', 'any', 'all'] as const;
+
+/** Parses a check or a list of checks. Invalid checks are reported and omitted. */
+export function readChecks(node: SourceNode, scope: Scope): Check[] {
+  if (node.kind === 'list' && node.items.length === 0) {
+    reportEmpty(scope, node.at, 'this', msg`[check-list-checks] a check or a list of checks`);
+  }
+  return asList(node).flatMap((item) => {
+    const wanted = msg`[check-count-leader] a check, as \`{ count: leader Role, is: 1 }\``;
+    const map = expectMap(item, 'this', scope, wanted);
+    return (map && readExcusedCheck(map, scope)) ?? [];
+  });
+}
+
+/** Reads a check with its `without`, unless that is an option of a plugin's check. */
+function readExcusedCheck(map: MapNode, scope: Scope): Check | undefined {
+  const own = scope.registry.expectations.get(map.entries[0]?.key ?? '')?.definition.options;
+  if (!entryOf(map, 'without') || own?.without) return readCheck(map, scope);
+  const excused = readExemptions(map, 'warning', 'check/unknown', scope).flatMap(({ name }) => {
+    if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
+    const hint = unknownNameHint(name.text, CHECK_NOTE_CODES, 'warnings');
+    return scope.report('cluster/unknown-warning', { name: name.text }, name.at, hint) ?? [];
+  });
+  const entries = map.entries.filter(({ key }) => key !== 'without');
+  const check = scope.withoutNotes(excused, () => readCheck({ ...map, entries }, scope));
+  return check && excuse(check, excused);
+}
+
+function excuse(check: Check, codes: readonly string[]): Check {
+  if (check.kind === 'check') return { ...check, excused: [...(check.excused ?? []), ...codes] };
+  return { ...check, checks: check.checks.map((inner) => excuse(inner, codes)) };
+}
+
+function readCheck(map: MapNode, scope: Scope): Check | undefined {
+  const [subject, ...others] = map.entries;
+  if (!subject) {
+    const wanted = msg`[map-subject] a map with a subject`;
+    return reportEmpty(scope, map.at, msg`[check] a check`, wanted);
+  }
+  const { key, keyAt } = subject;
+  const combinator = COMBINATORS.find((candidate) => candidate === key);
+  if (combinator) return combine(combinator, subject, others, scope);
+  const registered = scope.registry.expectations.get(key);
+  if (!registered) {
+    const hint = unknownHint(key, others, scope);
+    return scope.report('language/unknown-expectation', { name: key }, keyAt, hint);
+  }
+  const option = unqualifiedName(key);
+  const fields = option === 'event' ? readEvent(subject.value, scope)?.fields : {};
+  if (fields === undefined) return undefined;
+  const { options: plain } = registered.definition;
+  const beside = Object.keys(fields).filter((name) => !(name in plain));
+  const declared = option === 'measure' ? measureOptions(subject, others, plain, scope) : plain;
+  if (!declared) return undefined;
+  const isField = (entry: MapEntry) => beside.includes(entry.key);
+  const entries = [{ ...subject, key: option }, ...others.filter((entry) => !isField(entry))];
+  const values = readOptions(
+    declared,
+    { owner: `\`${key}\``, entries, at: keyAt, beside, outside: ['within', 'for', 'since', 'as'] },
+    scope,
+  );
+  const role = entryOf(map, 'role')?.value;
+  const matchers = others.filter(isField).map((entry) => {
+    const field = fields[entry.key]!;
+    const matcher = t.matcher(field).read(entry.value, scope);
+    if (matcher) checkFilter(entry, field, matcher, role && formatOneLine(role), scope);
+    return [entry.key, matcher];
+  });
+  if (!values || matchers.some(([, matcher]) => !matcher)) return undefined;
+  const why = registered.definition.conflict?.(values) ?? ambiguousCount(subject, scope);
+  if (why) return scope.report('language/bad-options', { owner: `\`${key}\``, why }, map.at);
+  if (entryOf(map, 'contains') && [values.contains].flat().every(isBlank))
+    scope.note('check/matches-everything', {}, map);
+  if (key === 'role' && !stateIsKnown(values.role as Selector | string, map, scope))
+    return undefined;
+  const options = option === 'event' ? { ...values, fields: Object.fromEntries(matchers) } : values;
+  return {
+    kind: 'check',
+    expectation: key,
+    options,
+    ...scope.titled((format) => format(map)),
+    at: map.at,
+  };
+}
+
+/** `count` takes hosts as well as roles, so a variable that hides a role would silently count a host. */
+function ambiguousCount({ key, value }: MapEntry, scope: Scope): Text | undefined {
+  if (key !== 'count' || value.kind !== 'scalar') return undefined;
+  const name = value.text.trim();
+  const role = scope.roles.get(name.toLowerCase())?.role;
+  if (!role || !(scope.boundKind(name) ?? scope.loopValue(name))) return undefined;
+  return msg`[variable-and-role] \`${name}\` is both a variable and a role; write \`${role}\`, or rename the variable`;
+}
+
+const isBlank = (part: unknown): boolean => typeof part === 'string' && part.trim() === '';
+
+function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Text {
+  const known = scope.registry.expectations;
+  const misplaced = others.find((entry) => known.has(entry.key));
+  if (misplaced)
+    return msg`[first-key-subject] the first key is the subject: put \`${misplaced.key}\` first`;
+  const names = [...known.keys(), ...COMBINATORS];
+  return unknownNameHint(key, names, 'expectations');
+}
+
+function combine(
+  kind: 'not' | 'any' | 'all',
+  subject: MapEntry,
+  others: readonly MapEntry[],
+  scope: Scope,
+): Check | undefined {
+  for (const { key, keyAt } of others) {
+    const hint = msg`[takes-checks-nothing] \`${kind}\` takes checks: \`{ ${kind}: { … } }\`, with nothing beside it`;
+    scope.report('language/unknown-key', { key, where: `\`${kind}\`` }, keyAt, hint);
+  }
+  const read = () => readChecks(subject.value, scope);
+  // Allow captures only under `all`: the other combinators do not guarantee that every nested check held.
+  const checks = kind === 'all' ? read() : scope.withoutCaptures(read);
+  if (checks.length === 0 || others.length > 0) return undefined;
+  const titled = scope.titled((format) => `${kind}: ${format(subject.value)}`);
+  return { kind, checks, ...titled, at: subject.keyAt };
+}
+
+/** States that every role has: `starting` until the process reports a state, and `gone` after it exits. */
+const IMPLICIT_STATES = ['starting', 'gone'];
+
+/** Reports a state that the role does not declare: `{ role: QuorumPeerMain, is: leeder }`. */
+function stateIsKnown(subject: Selector | string, check: MapNode, scope: Scope): boolean {
+  const wanted = entryOf(check, 'is')?.value;
+  const named = typeof subject === 'object' && subject.kind === 'role' ? subject.role : subject;
+  const role = typeof named === 'string' ? scope.roles.get(named.toLowerCase()) : undefined;
+  if (!role || wanted?.kind !== 'scalar' || /[<$\n]/.test(wanted.text)) return true;
+  if ([...role.states, ...IMPLICIT_STATES].includes(wanted.text)) return true;
+  reportUnknownState(scope, role, wanted.text, wanted.at);
+  return false;
+}
+
+/** Reads the name of an event, and returns its definition. */
+export function readEvent(node: SourceNode, scope: Scope): EventDefinition | undefined {
+  const name = scope.scalar(node, '`event`', msg`[name-event] the name of an event`);
+  return name && scope.lookUp(scope.registry.events, name, 'language/unknown-event', 'events');
+}

@@ -1,0 +1,117 @@
+/** Builds a cluster after `extends` is resolved. */
+
+import { msg } from '../../base/errors/message.ts';
+import { mapValues } from '../../base/util/records.ts';
+import { releaseDifferencesFor } from '../../plugin/declarations/releases.ts';
+import { readOptions } from '../../plugin/values/options.ts';
+import { report } from '../../plugin/values/problem.ts';
+import type { MapNode } from '../../plugin/values/source.ts';
+import { type Options, plainContext } from '../../plugin/values/type.ts';
+import { type ReadContext, t, type Values } from '../../plugin/values/types.ts';
+import { CLUSTER_KEYWORDS } from '../grammar/cluster-words.ts';
+import { CLUSTER_KEYS, SCENARIO_KEYS } from '../grammar/index.ts';
+import type { ClusterModel } from '../model.ts';
+import { isClusterName } from '../named-clusters.ts';
+import { readHosts } from './hosts.ts';
+import { readSiteLatencies } from './locations.ts';
+import { filesWithKeys } from './origins.ts';
+import { type ClusterSource, planHosts } from './plan-hosts.ts';
+import { DISK_OPTIONS, LIMITS_OPTIONS, NETWORK_OPTIONS } from './sections.ts';
+import { checkKeys, entryOf, mapAt } from './shape.ts';
+import { readProductVersions } from './software.ts';
+import { readRestartPolicies, readSystemd } from './systemd.ts';
+import { readUnknowns } from './unknowns.ts';
+
+/** Returns the model, or undefined if there are no hosts. */
+export function readCluster(source: ClusterSource): ClusterModel | undefined {
+  const { root, registry, reporter } = source;
+  checkKeys(root, CLUSTER_KEYS, msg`[cluster] a cluster`, reporter, (key) =>
+    SCENARIO_KEYS.includes(key) ? msg`[belongs-scenario] it belongs to a scenario` : undefined,
+  );
+  const readContext = plainContext(reporter);
+  const network = readSection('network', NETWORK_OPTIONS, root, readContext);
+  const disk = readSection('disk', DISK_OPTIONS, root, readContext);
+  const limits = readSection('limits', LIMITS_OPTIONS, root, readContext);
+  const startup = readStartup('startup', root, readContext);
+  const restartTimes = readStartup('restart-times', root, readContext);
+  const uptimeNode = entryOf(root, 'uptime')?.value;
+  const uptime = uptimeNode && CLUSTER_KEYWORDS.uptime.takes.read(uptimeNode, readContext);
+  const assumed = readUnknowns(root, readContext);
+  const epochMs = readClock(root, readContext);
+  const hosts = readHosts(root, registry, reporter);
+  const software = readProductVersions(root, registry, reporter);
+  const release = software && { release: releaseDifferencesFor(registry.plugins, software) };
+  const { plans, essentialKeys } = planHosts(hosts, { ...source, ...release });
+  const planned = plans.map((host) => ({ ...host, ...release }));
+  const systemd = readSystemd(root, planned, readContext);
+  const restartPolicies = readRestartPolicies(root, planned, readContext);
+  const nameEntry = entryOf(root, 'name');
+  const name = nameEntry?.value.kind === 'scalar' ? nameEntry.value.text : source.fallbackName;
+  if (hosts.length === 0 || !network || !disk || !limits) return undefined;
+  const siteLatencies = readSiteLatencies(root, network, planned, reporter);
+  const tunedBy = filesWithKeys(source.origins).find(isClusterName);
+  return {
+    name,
+    file: source.file,
+    ...(tunedBy && { tunedBy }),
+    hosts: planned,
+    ...(essentialKeys.length > 0 && { essentialKeys }),
+    plugins: source.plugins,
+    ...(source.programs.length > 0 && { programs: source.programs }),
+    ...(software && { software }),
+    network: {
+      latency: network.latency,
+      ...(siteLatencies && { siteLatencies }),
+      jitter: network.jitter,
+      bytesPerSecond: network.bandwidth,
+      unreachable: network.unreachable,
+    },
+    disk: {
+      fsync: disk.fsync,
+      capacityBytes: disk.capacity,
+      ...(disk['write-back'] !== undefined && { writeBack: disk['write-back'] }),
+    },
+    ...systemd,
+    ...restartPolicies,
+    epochMs,
+    startup,
+    ...(Object.keys(restartTimes).length > 0 && { restartTimes }),
+    ...(uptime && { uptime }),
+    ...(assumed.length > 0 && { assumed }),
+    limits,
+  };
+}
+
+function readSection<O extends Options>(
+  key: string,
+  options: O,
+  root: MapNode,
+  readContext: ReadContext,
+): Values<O> | undefined {
+  const entry = entryOf(root, key);
+  const map = mapAt(root, key, readContext);
+  if (entry && !map) return undefined;
+  const source = { owner: `\`${key}\``, entries: map?.entries ?? [], at: entry?.keyAt ?? root.at };
+  return readOptions(options, source, readContext);
+}
+
+function readStartup(key: string, root: MapNode, context: ReadContext): ClusterModel['startup'] {
+  const entry = entryOf(root, key);
+  const ranges = entry && t.map(t.durationRange()).read(entry.value, context);
+  return mapValues(ranges ?? {}, ({ min, max }) => ({ minMs: min / 1000, maxMs: max / 1000 }));
+}
+
+const DEFAULT_EPOCH_MS = Date.UTC(2025, 0, 1);
+
+/** Parses `clock: 2025-01-01T00:00:00Z` to epoch milliseconds. A time without a zone is UTC. */
+function readClock(root: MapNode, readContext: ReadContext): number {
+  const entry = entryOf(root, 'clock');
+  const text = entry && t.text().read(entry.value, readContext);
+  if (!entry || text === undefined) return DEFAULT_EPOCH_MS;
+  const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?)?$/;
+  const [, date = '', time = '00:00:00', zone = 'Z'] = form.exec(text) ?? [];
+  const ms = date === '' ? Number.NaN : Date.parse(`${date}T${time}${zone}`);
+  if (!Number.isNaN(ms)) return ms;
+  report(readContext, 'language/bad-date', { text }, entry.value.at);
+  return DEFAULT_EPOCH_MS;
+}

@@ -1,0 +1,241 @@
+/**
+ * Parses `conf:` into a list of layers per configuration file. A string directly under `conf:` is a folder;
+ * a string under a file name is a path or the file's content. In a list, later layers override earlier ones.
+ */
+
+import { distance } from 'fastest-levenshtein';
+import { msg } from '../../base/errors/message.ts';
+import type { Unreadable } from '../../base/input/directory.ts';
+import type { ConfigurationFile } from '../../plugin/declarations/define.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import {
+  describeNodeKind,
+  type ProblemSink,
+  report,
+  reportWrongShape,
+  warning,
+} from '../../plugin/values/problem.ts';
+import type {
+  MapEntry,
+  MapNode,
+  Problem,
+  ScalarNode,
+  SourceNode,
+  Span,
+} from '../../plugin/values/source.ts';
+import type { Release } from '../../simulator/host/release.ts';
+import type { DocumentChecker } from '../document-schemas.ts';
+import type { Sources } from '../load/sources.ts';
+import { knownKeyHint, unknownKeyHint } from './misplaced-key.ts';
+import { asList } from './shape.ts';
+
+/** One layer of a configuration file: either the complete content, or keys that override lower layers. */
+export type Layer = { readonly host?: string | undefined } & (TextLayer | KeyLayer);
+
+export interface TextLayer {
+  readonly text: string;
+  readonly at: Span;
+  /** True if a plugin has written the text from the roles. */
+  readonly isComputed?: boolean;
+  /** Maps a position in `text` to its source location. Covers the whole line if `column` is omitted. */
+  readonly placeAt: (line: number, column?: number, length?: number) => Span;
+}
+
+interface KeyLayer {
+  readonly keys: readonly (readonly [key: string, value: string])[];
+  readonly map?: MapNode;
+}
+
+/** File name -> its layers, lowest first, and the location of the lowest layer. */
+export type LayeredFiles = ReadonlyMap<string, { layers: readonly Layer[]; at: Span }>;
+
+export interface ConfReporter extends ProblemSink {
+  warning(warning: Problem): void;
+  /** Drops all later warnings with this code. */
+  disable?(code: string): void;
+}
+
+export interface ConfContext {
+  readonly registry: Registry;
+  readonly sources: Sources;
+  readonly reporter: ConfReporter;
+  readonly checkDocument?: DocumentChecker | undefined;
+  readonly release?: Release | undefined;
+  /** The keys that any file of the host refers to with `${…}`. */
+  readonly placeholders?: ReadonlySet<string>;
+}
+
+type Files = Map<string, { layers: readonly Layer[]; at: Span }>;
+
+export function readConf(
+  entry: MapEntry | undefined,
+  context: ConfContext,
+  host?: string,
+): LayeredFiles {
+  const files: Files = new Map();
+  for (const node of entry ? asList(entry.value) : []) {
+    const read =
+      node.kind === 'map' ? readFiles(node, context, host) : readFolder(node, context, host);
+    for (const [name, { layers, at }] of read) {
+      const below = files.get(name);
+      files.set(name, { layers: [...(below?.layers ?? []), ...layers], at: below?.at ?? at });
+    }
+  }
+  return files;
+}
+
+function readFiles(map: MapNode, context: ConfContext, host: string | undefined): Files {
+  const files: Files = new Map();
+  for (const entry of map.entries) {
+    const { key, keyAt, value } = entry;
+    const known = context.registry.configurationFiles.has(key) || key.startsWith('/');
+    if (!known) {
+      const names = [...context.registry.configurationFiles.keys()];
+      const hint =
+        knownKeyHint(entry, context.registry) ??
+        didYouMean(key, names) ??
+        unknownKeyHint(entry, context.registry);
+      report(context.reporter, 'cluster/unknown-conf', { name: key }, keyAt, hint);
+      continue;
+    }
+    const layers = asList(value).flatMap((node): Layer[] => {
+      const layer = readLayer(key, node, context);
+      return layer ? [{ ...layer, host }] : [];
+    });
+    files.set(key, { layers, at: keyAt });
+  }
+  return files;
+}
+
+/** Reads a folder recursively. Files unknown to plugins are ignored. */
+function readFolder(node: SourceNode, context: ConfContext, host: string | undefined): Files {
+  const { sources, reporter, registry } = context;
+  const files: Files = new Map();
+  if (node.kind !== 'scalar') {
+    const wanted = msg`[map-file-names] a map of file names, or the path of a folder`;
+    reportWrongShape(reporter, node, '`conf`', wanted);
+    return files;
+  }
+  const folder = sources.resolveFrom(node.at.file, node.text);
+  const found = sources.filesIn(folder);
+  for (const entry of found.unreadable) reportUnreadable(entry, node, context);
+  const names = [...registry.configurationFiles.keys()];
+  // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
+  const firsts = new Map<string, { path: string; text: string }>();
+  for (const path of found.files) {
+    const name = path.slice(path.lastIndexOf('/') + 1);
+    if (!registry.configurationFiles.has(name)) {
+      const similar = names.filter((known) => isMisspelt(name, known));
+      const hint = didYouMean(name, similar);
+      if (hint) reporter.warning(warning('conf/unknown-file', { name }, node.at, hint));
+      continue;
+    }
+    const layer = readPath(name, path, node, context);
+    if (!layer || !('text' in layer)) continue;
+    const first = firsts.get(name);
+    if (!first) {
+      firsts.set(name, { path, text: layer.text });
+      files.set(name, { layers: [{ ...layer, host }], at: node.at });
+    } else if (first.text !== layer.text) {
+      const parameters = { name, folder: node.text, first: first.path, other: path };
+      report(reporter, 'cluster/conf-twice', parameters, node.at);
+    }
+  }
+  if (files.size === 0) report(reporter, 'cluster/conf-folder', { path: node.text }, node.at);
+  return files;
+}
+
+/** Names of files, and of folders that installations link to and that hold no configuration. */
+const NO_CONF_FOLDER = /\.|^(logs?|pids?|run|tmp|data|lib)$/;
+
+/** Without a message, the scenario would run on the defaults, and could pass for a cluster that nobody has. */
+function reportUnreadable(
+  { path, why }: Unreadable,
+  { at }: SourceNode,
+  context: ConfContext,
+): void {
+  const { reporter, registry } = context;
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (registry.configurationFiles.has(name))
+    report(reporter, 'input/unreadable', { path, why }, at);
+  else if (!NO_CONF_FOLDER.test(name))
+    reporter.warning(warning('conf/unreadable-folder', { path, why }, at));
+}
+
+function readLayer(name: string, node: SourceNode, context: ConfContext): Layer | undefined {
+  const format = context.registry.configurationFiles.get(name)?.definition.format ?? 'text';
+  if (node.kind === 'scalar') {
+    if (node.block || node.text === '' || node.text.includes('\n'))
+      return textLayer(node.text, node.at, node.origin);
+    return readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
+  }
+  const wanted = msg`[path-text-file] a path, or the text of the file as a block below \`|\``;
+  if (node.kind === 'list' || format === 'text') {
+    const parameters = { name, got: describeNodeKind(node), wanted };
+    return report(context.reporter, 'cluster/conf-shape', parameters, node.at);
+  }
+  if (format === 'document') return { keys: [], map: node };
+  const keys = node.entries.flatMap(({ key, value }): [string, string][] => {
+    if (value.kind === 'scalar') return [[key, value.text]];
+    const hint =
+      value.kind === 'map'
+        ? msg`[write-value-key] write \`${key}.…: value\`, key by key`
+        : undefined;
+    reportWrongShape(context.reporter, value, `\`${key}\``, msg`[string] a string`, hint);
+    return [];
+  });
+  return { keys, map: node };
+}
+
+/** Creates a layer from a file's content. `origin` is the position of its first character in `file`, if known. */
+function textLayer(text: string, at: Span, origin: ScalarNode['origin'], file = at.file): Layer {
+  const lines = text.split('\n');
+  const restOfLine = (line: number, column: number) =>
+    Math.max(1, (lines[line - 1] ?? '').slice(column - 1).trim().length);
+  const placeAt: TextLayer['placeAt'] = (line, column = 1, length = restOfLine(line, column)) =>
+    origin
+      ? { file, line: origin.line + line - 1, column: origin.column + column - 1, length }
+      : at;
+  return { text, at, placeAt };
+}
+
+function readPath(
+  name: string,
+  file: string,
+  node: ScalarNode,
+  { sources, reporter }: ConfContext,
+): Layer | undefined {
+  const path = node.text;
+  const read = sources.read(file);
+  if (!read) {
+    const own = /[\s=]/.test(path)
+      ? msg`[text-file-block] to give the text of a file, write \`|\` and continue on the next line`
+      : undefined;
+    return report(reporter, 'cluster/conf-not-found', { path, name }, node.at, own);
+  }
+  if ('why' in read) return report(reporter, 'input/unreadable', { path, why: read.why }, node.at);
+  return textLayer(read.text, node.at, { line: 1, column: 1 }, file);
+}
+
+/** Returns the topmost text layer and the keys that override it. Starts from `base` if there is no text layer. */
+export function flattenLayers(layers: readonly Layer[], base: ConfigurationFile['base'] = {}) {
+  const start = layers.findLastIndex((layer) => 'text' in layer);
+  const text = (layers[start] as TextLayer | undefined)?.text;
+  const above = layers.slice(start + 1).flatMap((layer) => ('keys' in layer ? layer.keys : []));
+  return { text, keys: new Map([...(text === undefined ? Object.entries(base) : []), ...above]) };
+}
+
+export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string> {
+  const texts = layers.flatMap((layer) => {
+    return 'text' in layer ? [layer.text] : layer.keys.map(([, value]) => value);
+  });
+  const found = texts.flatMap((text) => [...text.matchAll(/\$\{([^}$\s]+)\}/g)]);
+  return new Set(found.map(([, name = '']) => name));
+}
+
+/** Whether `name` is a typo of `known`. Allows few edits, so that `zoo_sample.cfg` is not taken for `zoo.cfg`. */
+function isMisspelt(name: string, known: string): boolean {
+  const stem = (file: string) => file.replace(/(\.(txt|conf|cfg|xml))+$/, '');
+  return stem(name) === stem(known) || distance(name.toLowerCase(), known) <= 2;
+}

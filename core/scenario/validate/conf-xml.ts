@@ -1,0 +1,210 @@
+/** Builds a configuration file in Hadoop's XML format. Warns about likely mistakes that Hadoop itself accepts. */
+
+import type { ConfigurationFile, ConfPlan } from '../../plugin/declarations/define.ts';
+import { isMissingClass, nearestClass } from '../../plugin/keys/class-names.ts';
+import { readersWithout } from '../../plugin/keys/role-files.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { formatSuggestion } from '../../plugin/values/names.ts';
+import { createScalarNode, formatList, report, warning } from '../../plugin/values/problem.ts';
+import type { Problem, Span } from '../../plugin/values/source.ts';
+import { plainContext } from '../../plugin/values/type.ts';
+import {
+  addToHadoopXml,
+  type HadoopXml,
+  type IncludeReader,
+  readHadoopXml,
+  writeHadoopXml,
+  type XmlProperty,
+} from '../../stdlib/formats/hadoop-xml.ts';
+import type { Sources } from '../load/sources.ts';
+import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
+import { KeyNames } from './key-names.ts';
+import { KeysOfRelease } from './keys-of-release.ts';
+
+export function buildXmlFile(
+  name: string,
+  declared: ConfigurationFile,
+  layers: readonly Layer[],
+  context: ConfContext,
+): ConfPlan {
+  const { reporter, sources } = context;
+  const includes: Record<string, string> = {};
+  const includeFor = (layer: Layer | undefined): IncludeReader => {
+    const from = layer && 'text' in layer ? layer.placeAt(1).file : '';
+    return includesBeside(sources, from, declared.path, includes);
+  };
+  const written = layers.flatMap((layer) => propertiesIn(name, layer, includeFor(layer), reporter));
+  checkXmlKeys(name, declared, written, context);
+  const top = flattenLayers(layers, declared.base);
+  const text =
+    top.text === undefined ? writeHadoopXml(top.keys) : addToHadoopXml(top.text, top.keys);
+  const own = layers.findLast((layer) => 'text' in layer);
+  const read = readHadoopXml(text, includeFor(own));
+  const keys = 'failure' in read ? {} : effectiveKeys(declared, read.properties);
+  const hasIncludes = Object.keys(includes).length > 0;
+  return { name, path: declared.path, text, keys, ...(hasIncludes && { includes }) };
+}
+
+/** Returns an XInclude reader that resolves paths relative to `from`, and records contents in `placed` by host path. */
+function includesBeside(
+  sources: Sources,
+  from: string,
+  path: string,
+  placed: Record<string, string>,
+): IncludeReader {
+  return (href) => {
+    if (href.includes('..')) return undefined;
+    const named = href.replace(/^file:(\/\/)?/, '');
+    // An absolute path is one of the real host, never of this machine, so the file is looked for beside `from`.
+    const isAbsolute = named.startsWith('/');
+    const file = sources.resolveFrom(from, isAbsolute ? named.replace(/.*[/\\]/, '') : named);
+    if (isAbsolute && file === from) return undefined;
+    const read = sources.read(file);
+    if (!read || 'why' in read) return undefined;
+    const target = isAbsolute ? named : `${path.slice(0, path.lastIndexOf('/'))}/${named}`;
+    placed[target] = read.text;
+    return { text: read.text, include: includesBeside(sources, file, target, placed) };
+  };
+}
+
+/** Returns `file`, extended by the keys declared for the files that are loaded together with it (`readWith`). */
+function withSiblingKeys(file: ConfigurationFile, registry: Registry): ConfigurationFile {
+  const names = file.readWith ?? [];
+  const others = names.flatMap((name) => registry.configurationFiles.get(name)?.definition ?? []);
+  const { known } = file;
+  let all: readonly string[] | undefined;
+  return {
+    ...file,
+    keys: Object.assign({}, ...others.map(({ keys }) => keys), file.keys),
+    ...(known && {
+      known: () => (all ??= [...known(), ...others.flatMap((other) => other.known?.() ?? [])]),
+    }),
+  };
+}
+
+interface LocatedProperty extends Omit<XmlProperty, 'nameAt' | 'valueAt'> {
+  readonly keyAt: Span;
+  readonly at: Span;
+}
+
+function propertiesIn(
+  name: string,
+  layer: Layer,
+  include: IncludeReader,
+  reporter: ConfReporter,
+): LocatedProperty[] {
+  if (!('text' in layer)) {
+    const entries = layer.map?.entries ?? [];
+    return entries.flatMap(({ key, keyAt, value }) =>
+      value.kind === 'scalar'
+        ? [{ name: key, value: value.text, final: false, keyAt, at: value.at }]
+        : [],
+    );
+  }
+  const read = readHadoopXml(layer.text, include);
+  if ('failure' in read) {
+    const { line, column, missing } = read.failure;
+    // Drop the XML entity name from the message, since the text after an unescaped `&` is often part of a password.
+    const why = read.failure.why.replace(/: &(?![a-z]{2,6};).*/, '');
+    const at = layer.placeAt(line, column);
+    if (missing === undefined) report(reporter, 'cluster/bad-xml', { name, why }, at);
+    else report(reporter, 'cluster/xml-include', { name, path: missing }, at);
+    return [];
+  }
+  return read.properties.map(({ name, value, final, nameAt, valueAt }) => {
+    const keyAt = layer.placeAt(nameAt.line, nameAt.column, name.length);
+    const [first = ''] = (value ?? '').trim().split('\n');
+    const at = layer.placeAt(valueAt.line, valueAt.column, first.length || undefined);
+    return { name, value, final, keyAt, at };
+  });
+}
+
+/** Applies Hadoop's rules: the last value wins unless an earlier one is final. */
+function effectiveKeys(
+  { renamed = {} }: ConfigurationFile,
+  properties: HadoopXml['properties'],
+): Readonly<Record<string, string>> {
+  const keys = new Map<string, string>();
+  const finals = new Set<string>();
+  for (const { name, value, final } of properties) {
+    const key = renamed[name] ?? name;
+    if (value !== undefined && !finals.has(key)) keys.set(key, value);
+    if (final) finals.add(key);
+  }
+  return Object.fromEntries(keys);
+}
+
+/** Validates each value against its key's declared type. Warns about deprecated, final, misplaced and unknown keys. */
+export function checkXmlKeys(
+  name: string,
+  declared: ConfigurationFile,
+  written: readonly LocatedProperty[],
+  { registry, reporter, placeholders, release }: Omit<ConfContext, 'sources'>,
+): void {
+  const file = withSiblingKeys(declared, registry);
+  const { renamed = {} } = file;
+  const ofRelease = new KeysOfRelease(name, registry, release);
+  const names = new KeyNames(file, ofRelease.added);
+  const finals = new Map<string, string | undefined>();
+  for (const { name: old, value, final, keyAt, at } of written) {
+    const isRenamed = Object.hasOwn(renamed, old);
+    const key = isRenamed ? renamed[old]! : old;
+    if (isRenamed && !ofRelease.lacks(key))
+      reporter.warning(warning('conf/deprecated', { old, current: key }, keyAt));
+    if (finals.has(key) && finals.get(key) !== value) {
+      reporter.warning(warning('conf/final', { name, key }, keyAt));
+    }
+    if (final && !finals.has(key)) finals.set(key, value);
+    if (placeholders?.has(old)) continue;
+    const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
+    const missing = ofRelease.warnIfMissing(old, value, keyAt);
+    const unread = readersWithout(name, key, registry);
+    if (missing) reporter.warning(missing);
+    else if (unread) {
+      const facts = { key: old, name, readers: formatList(unread.readers), own: unread.ownFile };
+      reporter.warning(warning('conf/wrong-file', facts, keyAt));
+    } else if (type) {
+      const isLiteral = value !== undefined && !value.includes('${');
+      if (isLiteral) type.read(createScalarNode(value.trim(), at), plainContext(reporter));
+      if (isLiteral && type.facts?.classes)
+        checkClasses({ name: old, value, at }, type.facts.classes, reporter);
+      if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt, value));
+    } else if (names.isKnown(key)) reporter.warning(notModelledWarning(file, old, keyAt, value));
+    else if (file.known) {
+      const hint = ofRelease.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
+      const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
+      reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
+    }
+  }
+}
+
+/** A plugin declares with its own file also those keys of this one that only its programs read. */
+function typeInLaterFile(name: string, key: string, { configurationFiles }: Registry) {
+  const files = [...configurationFiles.values()].map(({ definition }) => definition);
+  return files.find(({ readWith, keys }) => readWith?.includes(name) && Object.hasOwn(keys, key))
+    ?.keys[key];
+}
+
+function checkClasses(
+  { name: key, value = '', at }: Pick<LocatedProperty, 'name' | 'value' | 'at'>,
+  shipped: readonly string[],
+  reporter: ConfReporter,
+): void {
+  for (const name of value.split(',').map((item) => item.trim())) {
+    if (!isMissingClass(name, shipped)) continue;
+    const hint = formatSuggestion(nearestClass(name, shipped));
+    reporter.warning(warning('conf/unknown-class', { key, name }, at, hint));
+  }
+}
+
+/** Returns the warning for a key that the real product reads but the simulation ignores. */
+export function notModelledWarning(
+  file: ConfigurationFile,
+  key: string,
+  at: Span,
+  value?: string,
+): Problem {
+  if (!file.bearsOnRecovery?.(key, value)) return warning('conf/not-modelled', { key }, at);
+  const hint = 'A real cluster may recover in another way or time than the simulated one.';
+  return { ...warning('conf/not-modelled', { key }, at, hint), recoveryKey: key };
+}

@@ -1,0 +1,147 @@
+/** Builds a host's configuration files. Inline content or a path replaces lower layers; a map overrides single keys. */
+
+import { msg } from '../../base/errors/message.ts';
+import type { ConfigurationFile, ConfPlan } from '../../plugin/declarations/define.ts';
+import { typeOfKey } from '../../plugin/keys/configuration-keys.ts';
+import { didYouMean, formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
+import { formatList, report, warning } from '../../plugin/values/problem.ts';
+import type { ScalarNode, Span } from '../../plugin/values/source.ts';
+import { plainContext } from '../../plugin/values/type.ts';
+import { lastOfEach, propertyLine, readProperties } from '../../stdlib/formats/properties.ts';
+import { buildDocumentFile } from './conf-document.ts';
+import { type ConfContext, type ConfReporter, flattenLayers, type Layer } from './conf-layers.ts';
+import { buildXmlFile, checkXmlKeys, notModelledWarning } from './conf-xml.ts';
+
+export function buildConfFile(
+  name: string,
+  layers: readonly Layer[],
+  at: Span,
+  context: ConfContext,
+): ConfPlan {
+  const definition = context.registry.configurationFiles.get(name)?.definition;
+  const path = definition?.path ?? name;
+  if (definition?.format === 'hadoop-xml') {
+    return buildXmlFile(name, definition, layers, context);
+  }
+  if (definition?.format === 'document')
+    return buildDocumentFile(name, definition, layers, at, context);
+  if (definition?.format !== 'properties') {
+    return { name, path, text: flattenLayers(layers).text ?? '', keys: {} };
+  }
+  const text = propertiesText(definition, layers);
+  checkValues(name, definition, layers, context);
+  const table = new Map(
+    [...lastOfEach(readProperties(text))].map(([key, property]) => [key, property.value]),
+  );
+  for (const why of definition.check?.(table) ?? []) {
+    report(context.reporter, 'cluster/conf-value', { name, why }, at);
+  }
+  return { name, path, text, keys: Object.fromEntries(table) };
+}
+
+/** Builds a properties file: the user's text, or else the base keys, followed by the overriding keys. */
+function propertiesText(file: ConfigurationFile, layers: readonly Layer[]): string {
+  const { text: own, keys } = flattenLayers(layers, file.base);
+  // Append overriding keys after the file's text, because Java uses the last occurrence of a duplicate key.
+  const lines =
+    file.closed && own === undefined ? commentedLines(file, keys) : [...keys].map(propertyLine);
+  const text = own ?? '';
+  const gap = text === '' || text.endsWith('\n') || lines.length === 0 ? '' : '\n';
+  return `${text}${gap}${lines.join('')}`;
+}
+
+/** Formats the file like a shipped sample: each key has its description, and default values are commented out. */
+function commentedLines(file: ConfigurationFile, keys: ReadonlyMap<string, string>): string[] {
+  const others = [...keys].filter(([key]) => !Object.hasOwn(file.keys, key)).map(propertyLine);
+  const declared = Object.entries(file.keys).map(([key, { about, default: fallback = '' }]) => {
+    const help = about === '' ? '' : `# ${about}\n`;
+    const value = keys.get(key);
+    return `${help}${value === undefined ? '#' : ''}${propertyLine([key, value ?? fallback])}`;
+  });
+  return [...declared, ...others];
+}
+
+function checkValues(
+  name: string,
+  file: ConfigurationFile,
+  layers: readonly Layer[],
+  { reporter }: ConfContext,
+): void {
+  const check = (key: string, keyAt: Span, value: ScalarNode) =>
+    checkProperty(name, file, key, keyAt, value, reporter);
+  for (const layer of layers) {
+    if ('keys' in layer) {
+      for (const { key, keyAt, value } of layer.map?.entries ?? []) {
+        if (value.kind === 'scalar') check(key, keyAt, value);
+      }
+      continue;
+    }
+    for (const { key, value, line } of readProperties(layer.text)) {
+      const at = layer.placeAt(line);
+      check(key, at, { kind: 'scalar', text: value.trim(), at });
+    }
+  }
+}
+
+/** Validates the keys that a `configure` step changes, as for a cluster file. `value` is unset for a removed key. */
+export function checkChangedKeys(
+  name: string,
+  changes: readonly { readonly key: ScalarNode; readonly value?: ScalarNode }[],
+  { registry, release }: Pick<ConfContext, 'registry' | 'release'>,
+  reporter: ConfReporter,
+): void {
+  const file = registry.configurationFiles.get(name)!.definition;
+  // Skip keys with placeholders, since those are filled in only during the run.
+  const literal = changes.filter(({ key }) => !key.text.includes('${{'));
+  if (file.format === 'hadoop-xml') {
+    const written = literal.map(({ key, value }) => {
+      const { at } = value ?? key;
+      return { name: key.text, value: value?.text, final: false, keyAt: key.at, at };
+    });
+    checkXmlKeys(name, file, written, { registry, reporter, release });
+    return;
+  }
+  for (const { key, value } of literal) {
+    const known = value?.text.includes('${{') ? undefined : value;
+    checkProperty(name, file, key.text, key.at, known, reporter);
+  }
+}
+
+function checkProperty(
+  name: string,
+  file: ConfigurationFile,
+  key: string,
+  keyAt: Span,
+  value: ScalarNode | undefined,
+  reporter: ConfReporter,
+): void {
+  const type = typeOfKey(file, key);
+  if (value) type?.read(value, plainContext(reporter));
+  if (!type && file.closed) {
+    const keys = Object.keys(file.keys);
+    const hint = didYouMean(key, keys) ?? msg`[keys] its keys are ${formatList(keys)}`;
+    report(reporter, 'language/unknown-key', { key, where: `\`${name}\`` }, keyAt, hint);
+  }
+  if (type ? type.inert : file.bearsOnRecovery?.(key)) {
+    reporter.warning(notModelledWarning(file, key, keyAt));
+  } else if (!type && !file.closed && !file.reads?.(key)) {
+    const hint = formatSuggestion(intendedKey(file, key));
+    if (hint) reporter.warning(warning('conf/unknown-key', { key, name }, keyAt, hint));
+  }
+}
+
+/** The declared key of which `key` is a misspelling. Other undeclared keys may be valid, as in `zoo.cfg`. */
+function intendedKey(file: ConfigurationFile, key: string): string | undefined {
+  const parts = key.split('.');
+  const names = Object.keys(file.keys).map((name) => name.replace(/\*$/, parts.at(-1)!));
+  const letters = (name: string) => name.toLowerCase().replace(/[^a-z\d]/g, '');
+  const same = names.find((name) => letters(name) === letters(key));
+  // Compare part by part, so that a long common prefix does not make two keys alike.
+  const isAlike = (name: string) => {
+    const own = name.split('.');
+    const differing = own.filter((part, at) => part !== parts[at]);
+    const isTypo = (part: string, at: number) => nearestStrictly(parts[at]!, [part]) !== undefined;
+    return own.length === parts.length && differing.length === 1 && own.every(isTypo);
+  };
+  return same ?? nearestStrictly(key, names.filter(isAlike));
+}

@@ -1,0 +1,61 @@
+/** Warns of the daemons of an extended cluster that no longer run because of the roles of the extension. */
+
+import { groupBy, unique } from '../../base/util/lists.ts';
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
+import { type Registry, roleIndex } from '../../plugin/loading/registry.ts';
+import { formatList, warning } from '../../plugin/values/problem.ts';
+import type { Problem } from '../../plugin/values/source.ts';
+import { readCluster } from './cluster.ts';
+import type { HostLayers, ReplacedRoles } from './host-layers.ts';
+import type { ClusterSource } from './plan-hosts.ts';
+
+/** For a `roles` that has replaced a list. A range gets one warning. */
+export function droppedDaemons(
+  { hosts }: ClusterPlan,
+  replaced: readonly ReplacedRoles[],
+  registry: Registry,
+): Problem[] {
+  const known = roleIndex(registry.roles);
+  const losses = replaced.flatMap(({ host, earlier, at }) => {
+    const plan = hosts.find(({ name }) => name === host);
+    const dropped = earlier
+      .map((word) => known.get(word.toLowerCase())?.role ?? word)
+      .filter((role) => plan && !plan.roles.includes(role));
+    return dropped.length > 0 ? { host, roles: unique(dropped), at } : [];
+  });
+  return groupBy(losses, ({ roles, at }) => JSON.stringify([roles, at])).map((group) => {
+    const { roles, at } = group[0]!;
+    const facts = {
+      roles: formatList(roles, 'and', roles.length),
+      hosts: formatList(group.map(({ host }) => host)),
+    };
+    return warning('cluster/roles-replaced', facts, at);
+  });
+}
+
+/** A plugin may put its daemon on every host of a cluster without roles. The first role of any host ends that. */
+export function droppedDefaults(
+  { hosts }: ClusterPlan,
+  layers: HostLayers,
+  source: Omit<ClusterSource, 'origins' | 'claims'>,
+): Problem[] {
+  if (!layers.firstRoles) return [];
+  const { at, hosts: entries } = layers.firstRoles;
+  const before = readCluster({
+    ...source,
+    root: layers.applyTo(source.root, entries),
+    reporter: { problem() {}, warning() {} },
+    origins: new Map(),
+    claims: new Map(),
+  });
+  const withDefaults = source.registry.plugins.filter(({ conf }) => conf);
+  return withDefaults
+    .flatMap(({ roles = {} }) => Object.keys(roles))
+    .flatMap((role) => {
+      const ran = (name: string) =>
+        before?.hosts.some((old) => old.name === name && old.roles.includes(role));
+      const lost = hosts.filter(({ name, roles }) => !roles.includes(role) && ran(name));
+      const facts = { role, hosts: formatList(lost.map(({ name }) => name)) };
+      return lost.length > 0 ? warning('cluster/default-dropped', facts, at) : [];
+    });
+}

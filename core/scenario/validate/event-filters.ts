@@ -1,0 +1,46 @@
+/** Warns about a filter of an event that no value can match, such as `signal: SIGKILL` for `KILL`. */
+
+import { msg } from '../../base/errors/message.ts';
+import { unique } from '../../base/util/lists.ts';
+import { testMatcher } from '../../plugin/matchers/match.ts';
+import type { Matcher } from '../../plugin/matchers/matcher.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { formatList } from '../../plugin/values/problem.ts';
+import type { MapEntry } from '../../plugin/values/source.ts';
+import type { Type } from '../../plugin/values/type.ts';
+import type { Scope } from './scope.ts';
+import { formatOneLine } from './shape.ts';
+
+/** `role` is the value of the filter for the role, if the check has one. */
+export function checkFilter(
+  { key, value }: MapEntry,
+  { among }: Type<unknown>,
+  matcher: Matcher,
+  role: string | undefined,
+  scope: Scope,
+): void {
+  const text = formatOneLine(value);
+  if (!among || text.includes('${{')) return;
+  const values = typeof among === 'string' ? namesOf(among, role, scope) : among;
+  // `not: SIGKILL` excludes nothing, for the same reason.
+  const positive = matcher.kind === 'not' ? matcher.matcher : matcher;
+  if (values.some((candidate) => testMatcher(positive, candidate))) return;
+  const named = values.filter((candidate) => candidate !== '');
+  const alias = scope.roles.get(text.toLowerCase())?.role;
+  const hint =
+    didYouMean(alias ?? text.replace(/^SIG/, ''), named) ??
+    msg`[values-are] the values are ${formatList(named)}`;
+  scope.note('check/cannot-match', { field: key, value: text }, value, hint);
+}
+
+function namesOf(
+  list: 'programs' | 'roles' | 'states',
+  role: string | undefined,
+  { registry }: Scope,
+) {
+  const { roles, commands, workloads } = registry;
+  if (list === 'roles') return [...roles.keys()];
+  if (list === 'programs') return [...roles.keys(), ...commands.keys(), ...workloads.keys()];
+  const own = roles.get(role ?? '');
+  return unique((own ? [own] : [...roles.values()]).flatMap(({ definition }) => definition.states));
+}

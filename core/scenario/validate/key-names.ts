@@ -1,0 +1,115 @@
+/** Indexes the thousands of key names of a Hadoop file, so that suggestions for an unknown key are cheap. */
+
+import { getOrCreate } from '../../base/util/maps.ts';
+import type { ConfigurationFile } from '../../plugin/declarations/define.ts';
+import { matchesNamePattern } from '../../plugin/keys/configuration-keys.ts';
+import { nearestStrictly } from '../../plugin/values/names.ts';
+import type { Type } from '../../plugin/values/type.ts';
+import { remembered } from '../../stdlib/formats/remembered.ts';
+
+export class KeyNames {
+  private readonly known: ReadonlySet<string>;
+  private readonly knownPatterns: readonly string[];
+  private readonly declaredPatterns: readonly string[];
+  /** Built on the first unknown key. */
+  private speller: Speller | undefined;
+
+  /** @param added the keys that only the cluster's release has */
+  constructor(
+    private readonly file: ConfigurationFile,
+    added: readonly string[],
+  ) {
+    this.known = new Set([...(file.known?.() ?? []), ...added]);
+    this.knownPatterns = [...this.known].filter(isPattern);
+    this.declaredPatterns = Object.keys(file.keys).filter(isPattern);
+  }
+
+  /** Returns the declared type of a key. Patterns with `*` apply only to keys that are not known by name. */
+  typeOf(key: string): Type<unknown> | undefined {
+    const { keys } = this.file;
+    if (Object.hasOwn(keys, key)) return keys[key];
+    if (this.known.has(key)) return undefined;
+    const pattern = this.declaredPatterns.find((name) => matchesNamePattern(name, key));
+    return pattern === undefined ? undefined : keys[pattern];
+  }
+
+  isKnown(key: string): boolean {
+    return this.known.has(key) || this.knownPatterns.some((name) => matchesNamePattern(name, key));
+  }
+
+  suggest(key: string): string | undefined {
+    this.speller ??= spellerFor([...Object.keys(this.file.keys), ...this.known].join('\n'));
+    return this.speller(key);
+  }
+}
+
+type Speller = (key: string) => string | undefined;
+
+/** Cached by the list of names, because an import checks the same file dozens of times, with a new registry each time. */
+const spellerFor = remembered((names): Speller => {
+  const byEnds = indexByEnds(names.split('\n'));
+  const suggestions = new Map<string, string | undefined>();
+  return (key) => {
+    if (!suggestions.has(key)) suggestions.set(key, nearestKey(key, byEnds));
+    return suggestions.get(key);
+  };
+});
+
+/** Only the parts that differ are compared, so a long common prefix does not count. */
+function nearestKey(key: string, byEnds: ReadonlyMap<string, string[]>): string | undefined {
+  const similar = [...endsOf(key), '*'].flatMap((end) => byEnds.get(end) ?? []);
+  const candidates = similar.flatMap((name) => instantiate(name, key));
+  const meant = nearestStrictly(key, candidates);
+  if (meant === undefined) return undefined;
+  const [written, known] = [key.split('.'), meant.split('.')];
+  while (written.length > 1 && known.length > 1 && written[0] === known[0]) {
+    written.shift();
+    known.shift();
+  }
+  while (written.length > 1 && known.length > 1 && written.at(-1) === known.at(-1)) {
+    written.pop();
+    known.pop();
+  }
+  return nearestStrictly(written.join('.'), [known.join('.')]) && meant;
+}
+
+function isPattern(name: string): boolean {
+  return name.includes('*');
+}
+
+/** Returns a name's two index keys, its prefix and suffix. A typo rarely changes both, so one still matches. */
+function endsOf(name: string): string[] {
+  const letters = name.toLowerCase().replace(/[^a-z\d]/g, '');
+  return [`${letters.slice(0, 6)}<`, `>${letters.slice(-4)}`];
+}
+
+function indexByEnds(names: readonly string[]): Map<string, string[]> {
+  const index = new Map<string, string[]>();
+  for (const name of names) {
+    for (const end of isPattern(name) ? ['*'] : endsOf(name)) {
+      getOrCreate(index, end, () => []).push(name);
+    }
+  }
+  return index;
+}
+
+/** Fills the `*` of a pattern from `key`: `queue.*.capacity` and `queue.a.capcity` give `queue.a.capacity`. */
+function instantiate(pattern: string, key: string): readonly string[] {
+  if (!isPattern(pattern)) return [pattern];
+  const [before = '', after = ''] = pattern.split('*');
+  // Skip short patterns such as `nfs.*`, which would be suggested for every short key.
+  if (after === '' && before.split('.').length < 3) return [];
+  const parts = key.split('.');
+  const behind = after.split('.').length - 1;
+  const own = parts.slice(before.split('.').length - 1, parts.length - behind);
+  if (own.length === 0) return [];
+  const name = `${before}${own.join('.')}${after}`;
+  // What fills the `*` always matches, so each other part must be a plausible typo by itself.
+  const isTypo = name.split('.').every((part, at) => isSpellingOf(parts[at] ?? '', part));
+  return isTypo ? [name] : [];
+}
+
+/** Short names such as `fs`, `dfs` and `nfs` differ by one letter without being typos. */
+function isSpellingOf(written: string, part: string): boolean {
+  return written === part || (part.length > 3 && nearestStrictly(written, [part]) !== undefined);
+}

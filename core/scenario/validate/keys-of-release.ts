@@ -1,0 +1,85 @@
+/** Which keys of a configuration file the cluster's release has, for the warnings about them. */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
+import type {
+  ConfigurationFile,
+  KeyInRelease,
+} from '../../plugin/declarations/configuration-file.ts';
+import {
+  declaredProducts,
+  releaseDifferencesFor,
+  releaseLine,
+} from '../../plugin/declarations/releases.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { formatList, warning } from '../../plugin/values/problem.ts';
+import type { Problem, Span } from '../../plugin/values/source.ts';
+import { MODELLED_RELEASE, type Release } from '../../simulator/host/release.ts';
+
+export class KeysOfRelease {
+  /** The file, and those that are loaded with it. */
+  private readonly files: readonly ConfigurationFile[];
+  private readonly release: Release;
+  private readonly keys: ReadonlyMap<string, KeyInRelease>;
+  private readonly ofOtherReleases = new Map<string, ReadonlyMap<string, KeyInRelease>[]>();
+
+  constructor(
+    name: string,
+    private readonly registry: Registry,
+    ofCluster: Release | undefined,
+  ) {
+    const { configurationFiles, plugins } = registry;
+    const { definition, plugin } = configurationFiles.get(name)!;
+    this.files = [name, ...(definition.readWith ?? [])].flatMap(
+      (file) => configurationFiles.get(file)?.definition ?? [],
+    );
+    // The keys of another product in this file go to the client that its own product bundles.
+    this.release = ofCluster
+      ? releaseDifferencesFor(plugins, ofCluster.versions, plugin)
+      : MODELLED_RELEASE;
+    this.keys = new Map(
+      this.files.flatMap((file) => [...(file.inRelease?.(this.release.versions) ?? [])]),
+    );
+  }
+
+  get added(): string[] {
+    return [...this.keys.keys()].filter((key) => !this.lacks(key));
+  }
+
+  /** Whether the modelled release has the key, and this one does not. */
+  lacks(key: string): boolean {
+    return this.keys.get(key)?.exists === false || this.release.missingKeys.includes(key);
+  }
+
+  /** There is no warning if the release acts as the value says. */
+  warnIfMissing(key: string, value: string | undefined, at: Span): Problem | undefined {
+    if (!this.lacks(key) || value === undefined || value.trim() === this.release.defaults[key])
+      return undefined;
+    const formerName = this.release.formerNames?.[key];
+    const hint =
+      formerName === undefined
+        ? undefined
+        : msg`[name-in-release] In this release, its name is \`${formerName}\`.`;
+    return warning('conf/not-in-release', { key }, at, hint);
+  }
+
+  /** Names the other releases that have an unknown key. */
+  hintAtOthers(key: string): Text | undefined {
+    for (const { name, title, covered } of declaredProducts(this.registry.plugins)) {
+      const having = covered.filter((version) =>
+        this.keysIn(name, version).some((keys) => keys.get(key)?.exists),
+      );
+      if (having.length > 0)
+        return msg`[key-of-other-release] It is a key of ${title} ${formatList(having.map(releaseLine))}. Check your release under \`software:\`.`;
+    }
+    return undefined;
+  }
+
+  private keysIn(product: string, version: string): ReadonlyMap<string, KeyInRelease>[] {
+    return getOrCreate(this.ofOtherReleases, `${product} ${version}`, () =>
+      this.files.flatMap(
+        (file) => file.inRelease?.({ ...this.release.versions, [product]: version }) ?? [],
+      ),
+    );
+  }
+}

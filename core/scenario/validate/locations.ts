@@ -1,0 +1,96 @@
+/** Where hosts stand: their racks and sites, and the latencies between the sites. */
+
+import { msg } from '../../base/errors/message.ts';
+import { unique } from '../../base/util/lists.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
+import { type HostLocation, rackPath } from '../../plugin/cluster-plan.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
+import { type ProblemSink, report, reportWrongShape } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
+import type { Values } from '../../plugin/values/type.ts';
+import type { SiteLatencies } from '../../simulator/host/network/peers.ts';
+import type { NETWORK_OPTIONS } from './sections.ts';
+import { entryOf } from './shape.ts';
+
+type Network = Values<typeof NETWORK_OPTIONS>;
+
+const PATTERNS = { rack: /^\/?[\w.-]+(\/[\w.-]+)*\/?$/, site: /^[\p{L}\d][\p{L}\w.-]*$/u };
+
+/** Returns the location of each host. */
+export function readLocations(hosts: readonly MapNode[], reporter: ProblemSink): HostLocation[] {
+  const sitesOfRacks = new Map<string, string>();
+  return hosts.map((host) => {
+    const site = readName(host, 'site', reporter)?.text;
+    const written = readName(host, 'rack', reporter);
+    if (!written) return site ? { site } : {};
+    const rack = rackPath(written.text);
+    if (!site) return { rack };
+    const other = getOrCreate(sitesOfRacks, rack, () => site);
+    if (other !== site)
+      report(reporter, 'cluster/rack-in-two-sites', { rack, site, other }, written.at);
+    return { rack, site };
+  });
+}
+
+function readName(host: MapNode, key: 'rack' | 'site', to: ProblemSink): ScalarNode | undefined {
+  const node = entryOf(host, key)?.value;
+  if (!node) return undefined;
+  if (node.kind !== 'scalar') return reportWrongShape(to, node, `\`${key}\``, msg`[text] a text`);
+  if (PATTERNS[key].test(node.text)) return node;
+  const hint = msg`[location-names] Use letters, digits, \`-\`, \`_\` and dots, as in \`site: east\` and \`rack: /east/r1\`.`;
+  return report(to, 'language/bad-name', { name: node.text }, node.at, hint);
+}
+
+/** Returns the latency for each pair of sites, or undefined if `network` sets none. */
+export function readSiteLatencies(
+  cluster: MapNode,
+  network: Network,
+  hosts: readonly HostLocation[],
+  reporter: ProblemSink,
+): SiteLatencies | undefined {
+  const { latency, 'site-latency': usual, 'site-pairs': pairs } = network;
+  if (usual === undefined && pairs === undefined) return undefined;
+  const sites = unique(hosts.flatMap(({ site }) => site ?? []));
+  checkSiteLatencies(entriesOf(entryOf(cluster, 'network')?.value), network, sites, reporter);
+  const between = (from: string, to: string) =>
+    pairs?.[from]?.[to] ?? pairs?.[to]?.[from] ?? (from === to ? undefined : usual) ?? latency;
+  const latenciesFrom = (from: string) =>
+    Object.fromEntries(sites.map((to) => [to, between(from, to)]));
+  return Object.fromEntries(sites.map((from) => [from, latenciesFrom(from)]));
+}
+
+function checkSiteLatencies(
+  written: readonly MapEntry[],
+  network: Network,
+  sites: readonly string[],
+  reporter: ProblemSink,
+): void {
+  // The kernel's look-ahead relies on `latency` being the shortest.
+  const checkLatency = ({ value }: MapEntry, latencyUs = network.latency) => {
+    if (latencyUs < network.latency) report(reporter, 'cluster/site-latency', {}, value.at);
+  };
+  const checkSite = ({ key: name, keyAt }: MapEntry) => {
+    if (sites.includes(name)) return;
+    const hint = unknownNameHint(name, sites, 'sites');
+    report(reporter, 'language/unknown-location', { word: 'site', name }, keyAt, hint);
+  };
+  const usual = written.find(({ key }) => key === 'site-latency');
+  const pairs = written.find(({ key }) => key === 'site-pairs');
+  const first = usual ?? pairs;
+  if (first && sites.length < 2) {
+    report(reporter, 'cluster/no-sites', { key: first.key }, first.keyAt);
+    return;
+  }
+  if (usual) checkLatency(usual, network['site-latency']);
+  for (const from of entriesOf(pairs?.value)) {
+    checkSite(from);
+    for (const to of entriesOf(from.value)) {
+      checkSite(to);
+      checkLatency(to, network['site-pairs']?.[from.key]?.[to.key]);
+    }
+  }
+}
+
+function entriesOf(node: SourceNode | undefined): readonly MapEntry[] {
+  return node?.kind === 'map' ? node.entries : [];
+}

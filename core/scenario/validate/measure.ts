@@ -1,0 +1,89 @@
+/** Checks `{ measure: writer.p99, is: at most 500ms, outside: cut }`. */
+
+import { msg } from '../../base/errors/message.ts';
+import type { Options } from '../../plugin/declarations/define.ts';
+import { isStandardMeasure, STANDARD_MEASURES } from '../../plugin/declarations/workload.ts';
+import type { MeasureUnit } from '../../plugin/matchers/measurement.ts';
+import { didYouMean, formatSuggestion, nearest } from '../../plugin/values/names.ts';
+import { formatList } from '../../plugin/values/problem.ts';
+import type { MapEntry, SourceNode } from '../../plugin/values/source.ts';
+import { t } from '../../plugin/values/types.ts';
+import type { Scope } from './scope.ts';
+
+/** Measures of the whole run, which cannot be limited to the period of a fault. */
+const WHOLE_RUN_MEASURES = ['lost'];
+
+export function measureOptions(
+  subject: MapEntry,
+  others: readonly MapEntry[],
+  declared: Options,
+  scope: Scope,
+): Options | undefined {
+  const measure = readMeasure(subject.value, scope);
+  if (!measure) return undefined;
+  const { name, unit } = measure;
+  const periods = others.filter(({ key }) => ['outside', 'during', 'since'].includes(key));
+  const [period, second] = periods;
+  if (second) {
+    const keys = msg`[and] \`${period!.key}\` and \`${second.key}\``;
+    return scope.report('language/both', { keys }, second.keyAt);
+  }
+  if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
+  const own = name.slice(name.indexOf('.') + 1);
+  const workload = scope.workloads.get(name.split('.')[0]!);
+  const isOwn = workload !== undefined && !isStandardMeasure(own, workload.measures);
+  if (period && (WHOLE_RUN_MEASURES.includes(own) || isOwn)) {
+    const owners = msg`[measures-made-single] measures that are computed from single operations`;
+    const parameters = { key: period.key, verb: `\`${name}\``, owners };
+    return scope.report('language/misplaced', parameters, period.keyAt);
+  }
+  const number = unit === 'duration' ? t.duration() : t.int();
+  return { ...declared, is: t.quantity(number, { about: 'how much: `at most 500ms`, `0`' }) };
+}
+
+export interface NamedMeasure {
+  readonly name: string;
+  readonly unit: MeasureUnit;
+}
+
+export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | undefined {
+  const name = scope.scalar(node, '`measure`', msg`[measure-writer] a measure, as \`writer.p99\``);
+  if (!name) return undefined;
+  const measures = measuresOf(scope);
+  const unit = measures.get(name.text);
+  if (unit !== undefined) return { name: name.text, unit };
+  const names = [...measures.keys()];
+  const none = msg`[give-scenario-workloads] give the scenario \`workloads:\`, or load a plugin with measures`;
+  const known = names.length === 0 ? none : msg`[measures] the measures are ${formatList(names)}`;
+  // Compare without the owner, which would make all its measures look alike.
+  const [owner, ...rest] = name.text.split('.');
+  const own = names.flatMap((full) =>
+    full.startsWith(`${owner}.`) ? full.slice(owner!.length + 1) : [],
+  );
+  const meant = nearest(rest.join('.').replace(/^failures?$/, 'errors'), own);
+  const ofOwner =
+    formatSuggestion(meant && `${owner}.${meant}`) ??
+    msg`[measures] the measures are ${formatList(own, 'and', own.length)}`;
+  const hint = own.length > 0 ? ofOwner : (didYouMean(name.text, names) ?? known);
+  return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
+}
+
+/** Checks that `during` or `outside` names a fault, since only faults span a period. Ignores unbound names. */
+function isFault({ value }: MapEntry, scope: Scope): boolean {
+  const kind = value.kind === 'scalar' ? scope.boundKind(value.text) : undefined;
+  if (value.kind !== 'scalar' || kind === undefined || kind === 'fault') return true;
+  const got = kind === 'workload' ? msg`[workload] a workload` : msg`[step] a step`;
+  scope.report('language/wrong-handle', { name: value.text, got }, value.at);
+  return false;
+}
+
+function measuresOf(scope: Scope): ReadonlyMap<string, MeasureUnit> {
+  const found = new Map<string, MeasureUnit>();
+  for (const [workload, { measures = {} }] of scope.workloads) {
+    for (const [name, { unit }] of Object.entries({ ...STANDARD_MEASURES, ...measures })) {
+      found.set(`${workload}.${name}`, unit);
+    }
+  }
+  for (const [name, { definition }] of scope.registry.measures) found.set(name, definition.unit);
+  return found;
+}

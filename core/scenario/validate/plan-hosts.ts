@@ -1,0 +1,266 @@
+/**
+ * Gives each host its configuration files and its roles. The files determine the roles, and `roles:` must agree.
+ * In a cluster by roles, the plugins write the keys that the user has not set.
+ */
+
+import { msg } from '../../base/errors/message.ts';
+import type {
+  ClusterPlan,
+  ConfPlan,
+  HostPlan,
+  WrittenKeys,
+} from '../../plugin/declarations/define.ts';
+import type { ProgramPlan } from '../../plugin/declarations/programs.ts';
+import { derivedKeys } from '../../plugin/keys/configuration-keys.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { clusterView } from '../../plugin/loading/registry.ts';
+import { report, warning } from '../../plugin/values/problem.ts';
+import type { MapNode, Span } from '../../plugin/values/source.ts';
+import { buildConfFile } from './conf.ts';
+import {
+  type ConfContext,
+  type ConfReporter,
+  flattenLayers,
+  type Layer,
+  type LayeredFiles,
+  readConf,
+  referencedConfKeys,
+} from './conf-layers.ts';
+import type { HostSource } from './hosts.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
+import { type ConfOrigins, type FileOrigins, traceKeyOrigins } from './origins.ts';
+import { entryOf } from './shape.ts';
+import { checkEnsembleSize } from './size.ts';
+import { type WiredCluster, wireRoles } from './wiring.ts';
+
+export interface ClusterSource extends ConfContext {
+  readonly file: string;
+  readonly fallbackName: string;
+  readonly root: MapNode;
+  readonly origins: ConfOrigins;
+  /** The source location of each role listed under `roles:`, keyed by host and role: `m1 QuorumPeerMain`. */
+  readonly claims: Map<string, Span>;
+  /** The resolved module specifiers of the cluster's plugins. */
+  readonly plugins: readonly string[];
+  readonly programs: readonly ProgramPlan[];
+}
+
+export function planHosts(
+  hosts: readonly HostSource[],
+  source: ClusterSource,
+): { plans: HostPlan[]; essentialKeys: readonly string[] } {
+  const { registry } = source;
+  const shared = readConf(entryOf(source.root, 'conf'), source);
+  const own = hosts.map((host) => readConf(host.conf, source, host.name));
+  const defaults = defaultFiles(hosts, shared, own, source);
+  const given = own.map((files) => [defaults, shared, files]);
+  const below = (more: WiredCluster['layers'] = []) =>
+    given.map((stack, at) => [...stack, ...(more[at] ?? [])]);
+  const wired = wireRoles(hosts, {
+    ...source,
+    name: source.fallbackName,
+    at: entryOf(source.root, 'hosts')?.keyAt ?? source.root.at,
+    draft(more) {
+      // The origins are recorded already, so that an invalid value is reported at its line.
+      const quiet = { ...source, reporter: SILENT, claims: new Map() };
+      const release = source.release && { release: source.release };
+      const plans = planEach(hosts, below(more), quiet).map((plan) => ({ ...plan, ...release }));
+      return { plans, origins: new Map(source.origins) };
+    },
+  });
+  const layers = below(wired?.layers);
+  const first = planEach(hosts, layers, source, wired);
+  const derived = derivedFiles(first, source);
+  const all = first.map((host, at) => [filesNeededOn(derived, host, registry), ...layers[at]!]);
+  const plans = derived.size === 0 ? first : planEach(hosts, all, source, wired);
+  return {
+    plans: withImpliedRoles(plans, hosts, source),
+    essentialKeys: wired?.essentialKeys ?? [],
+  };
+}
+
+const SILENT: ConfReporter = { problem() {}, warning() {} };
+
+function withImpliedRoles(
+  plans: HostPlan[],
+  hosts: readonly HostSource[],
+  { registry, reporter, root, claims }: ClusterSource,
+): HostPlan[] {
+  const claimed = new Set(hosts.flatMap((host) => host.claims.map(({ role }) => role)));
+  let all = plans;
+  for (const [role, { definition }] of registry.roles) {
+    const open = all.filter((_, at) => !hosts[at]!.isExact);
+    const host = claimed.has(role) ? undefined : definition.impliedOn?.(open);
+    if (host === undefined) continue;
+    all = all.map((plan) =>
+      plan.name === host ? { ...plan, roles: [...plan.roles, role] } : plan,
+    );
+    const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
+    claims.set(`${host} ${role}`, at);
+    reporter.warning(warning('cluster/role-assumed', { role, host }, at));
+  }
+  return all;
+}
+
+function planEach(
+  hosts: readonly HostSource[],
+  layers: readonly (readonly LayeredFiles[])[],
+  source: ClusterSource,
+  wired?: WiredCluster,
+): HostPlan[] {
+  const { registry, reporter } = source;
+  const planFilesOnce = memoizePlans(
+    source,
+    hosts.some(({ claims }) => claims.length > 0),
+  );
+  return hosts.map((host, at) => {
+    const { name, address, aliases, index, claims, isExact } = host;
+    const conf = planFilesOnce(name, layers[at] ?? []);
+    const bare = {
+      name,
+      address,
+      ...(aliases.length > 0 && { aliases }),
+      ...host.location,
+      index,
+      conf,
+    };
+    const roles = [...registry.roles].flatMap(([role, { definition }]) => {
+      if (wired?.isLeftOut(role, name)) return [];
+      const decides =
+        isExact || wired?.isIncomplete
+          ? undefined
+          : locateConfErrors([bare], ([plan]) => definition.runsOn?.(plan!));
+      if (decides !== undefined) return decides ? [role] : [];
+      return claims.filter((claim) => claim.role === role).map(() => role);
+    });
+    for (const { role, node } of claims) {
+      source.claims.set(`${name} ${role}`, node.at);
+      if (roles.includes(role)) continue;
+      const keys = registry.roles.get(role)?.definition.decidedBy;
+      const hint = keys && msg`[runs-where-says] it runs where ${keys} says`;
+      report(reporter, 'cluster/claim-denied', { role, host: name }, node.at, hint);
+    }
+    const planned = { ...bare, roles };
+    // Evaluate each role's ports and id now, so that an invalid value is reported with its source location.
+    for (const role of roles) {
+      const { definition } = registry.roles.get(role)!;
+      locateConfErrors([planned], ([plan]) => {
+        return [definition.port?.(plan!), definition.webPort?.(plan!), definition.id?.(plan!)];
+      });
+    }
+    return planned;
+  });
+}
+
+/** Computes default contents from the hosts' roles, for configuration files that plugins declare key by key. */
+function derivedFiles(
+  hosts: readonly HostPlan[],
+  { registry, root, fallbackName }: ClusterSource,
+): LayeredFiles {
+  const view = clusterView({ name: fallbackName, hosts }, registry);
+  const files = [...registry.configurationFiles].flatMap(([name, { definition }]) => {
+    const keys = derivedKeys(definition, view);
+    const hasDefaults = definition.closed === true || keys.length > 0;
+    return hasDefaults ? [[name, { layers: [{ keys }], at: root.at }] as const] : [];
+  });
+  return new Map(files);
+}
+
+/** Selects a host's configuration files: those of plugins that have a role on it, or offer commands or workloads. */
+function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry): LayeredFiles {
+  const anywhere = [...registry.commands.values(), ...registry.workloads.values()];
+  const needed = [...files].filter(([name]) => {
+    const plugin = registry.configurationFiles.get(name)?.plugin;
+    const isEverywhere = anywhere.some((entry) => entry.plugin === plugin);
+    return isEverywhere || host.roles.some((role) => registry.roles.get(role)?.plugin === plugin);
+  });
+  return new Map(needed);
+}
+
+/** Memoizes `planFiles`, so that hosts with the same configuration layers share files that are validated once. */
+function memoizePlans(source: ClusterSource, hasRoles: boolean) {
+  const ids = new Map<Layer, number>();
+  const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;
+  const planned = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
+  return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {
+    const files = stack.flatMap((layered) => [...layered]);
+    const key = files.map(([name, { layers }]) => `${name} ${layers.map(idOf)}`).join('\n');
+    const first = planned.get(key) ?? { name: host, conf: planFiles(host, stack, source) };
+    if (!planned.has(key)) checkEnsembleSize(first, hasRoles, source);
+    planned.set(key, first);
+    source.origins.set(host, source.origins.get(first.name)!);
+    return first.conf;
+  };
+}
+
+function planFiles(
+  host: string,
+  stack: readonly LayeredFiles[],
+  context: ClusterSource,
+): Readonly<Record<string, ConfPlan>> {
+  const origins = new Map<string, FileOrigins>();
+  context.origins.set(host, origins);
+  const names = new Set(stack.flatMap((files) => [...files.keys()]));
+  const all = stack.flatMap((files) => [...files.values()]).flatMap(({ layers }) => layers);
+  const readContext = { ...context, placeholders: referencedConfKeys(all) };
+  const plans = [...names].map((name) => {
+    const found = stack.flatMap((files) => files.get(name) ?? []);
+    const layers: readonly Layer[] = found.flatMap((file) => file.layers);
+    const at = found.at(-1)?.at as Span;
+    origins.set(
+      name,
+      traceKeyOrigins(context.registry.configurationFiles.get(name)?.definition, layers),
+    );
+    return [name, buildConfFile(name, layers, at, readContext)] as const;
+  });
+  return Object.fromEntries(plans);
+}
+
+/** Asks the plugins for their default configuration, given the roles and the keys that the cluster sets. */
+function defaultFiles(
+  hosts: readonly HostSource[],
+  shared: LayeredFiles,
+  own: readonly LayeredFiles[],
+  { registry, root, fallbackName }: ClusterSource,
+): LayeredFiles {
+  const plan: ClusterPlan = {
+    name: fallbackName,
+    hosts: hosts.map(({ name, address, location, index, claims }, at) => {
+      const conf = keysByFile([shared, own[at]!], registry);
+      return { name, address, ...location, index, conf, roles: claims.map(({ role }) => role) };
+    }),
+  };
+  const written = writtenKeys([shared, ...own]);
+  const files = new Map<string, { layers: readonly Layer[]; at: Span }>();
+  for (const plugin of registry.plugins) {
+    for (const [name, content] of Object.entries(plugin.conf?.(plan, written) ?? {})) {
+      const { at } = root;
+      const layer: Layer =
+        typeof content === 'string'
+          ? { text: content, at, placeAt: () => at, isComputed: true }
+          : { keys: Object.entries(content) };
+      files.set(name, { layers: [layer], at });
+    }
+  }
+  return files;
+}
+
+/** A host's files with only the keys that the cluster file sets one by one. */
+function keysByFile(stack: readonly LayeredFiles[], registry: Registry): HostPlan['conf'] {
+  const conf: Record<string, ConfPlan> = {};
+  for (const [name, { layers }] of stack.flatMap((files) => [...files])) {
+    const path = registry.configurationFiles.get(name)?.definition.path ?? name;
+    const keys = { ...conf[name]?.keys, ...Object.fromEntries(flattenLayers(layers).keys) };
+    conf[name] = { name, path, text: '', keys };
+  }
+  return conf;
+}
+
+function writtenKeys(given: readonly LayeredFiles[]): WrittenKeys {
+  const written: Record<string, string[]> = {};
+  for (const [name, { layers }] of given.flatMap((files) => [...files])) {
+    const keys = layers.flatMap((layer) => ('keys' in layer ? layer.keys : []));
+    written[name] = [...(written[name] ?? []), ...keys.map(([key]) => key)];
+  }
+  return written;
+}

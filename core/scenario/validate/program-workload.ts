@@ -1,0 +1,177 @@
+/** Parses a program's `workload:`: the request for each operation of the data model, and how to interpret responses. */
+
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { msg } from '../../base/errors/message.ts';
+import type {
+  AnswerPattern,
+  OperationPlan,
+  WorkloadPlan,
+} from '../../plugin/declarations/programs.ts';
+import { MODELS, type ModelName } from '../../plugin/history/models.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { findPlaceholders } from '../../plugin/values/placeholders.ts';
+import { formatList, type ProblemSink, report } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { declares, type ReadContext } from '../../plugin/values/type.ts';
+import { t } from '../../plugin/values/types.ts';
+import { createMapType, linePatterns } from './program-types.ts';
+import { entryOf } from './shape.ts';
+
+/** Model -> operation -> the input fields that its request must carry. The read operation is first. */
+const OPERATIONS: Readonly<Record<ModelName, Readonly<Record<string, readonly string[]>>>> = {
+  register: { read: [], write: ['value'], cas: ['expected', 'value'] },
+  'key-value': {
+    get: ['key'],
+    put: ['key', 'value'],
+    cas: ['key', 'expected', 'value'],
+    delete: ['key'],
+  },
+  counter: { read: [], add: [] },
+  queue: { dequeue: [], enqueue: ['value'] },
+};
+
+const FIELDS = ['key', 'expected', 'value', 'client'];
+const NAMES: ReadonlySet<string> = new Set([...FIELDS, 'server']);
+
+const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit code', optional: true });
+
+const codeAndText = createMapType(msg`[answer] an answer`, {
+  code,
+  text: linePatterns({ about: 'a part of the body, or of the output', optional: true }),
+})();
+
+/** A response pattern: `503`, `500..599`, or `{ code: 500, text: not the leader }`. */
+const answer = declares<AnswerPattern>({
+  kind: 'matcher',
+  schema: () => ({ anyOf: [code.schema(), codeAndText.schema()] }),
+  read(node, context) {
+    if (node.kind === 'map') return codeAndText.read(node, context);
+    const matcher = code.read(node, context);
+    return matcher && { code: matcher };
+  },
+})();
+
+const answers = (about: string) => t.list(answer, { about, optional: true });
+
+/** A string in which the workload fills in `${{ key }}` and other input fields. */
+const template = declares<string>({
+  kind: 'text',
+  schema: () => t.text().schema(),
+  read(node, context) {
+    const absent = (name: string) =>
+      didYouMean(name, NAMES) ?? msg`[there-are] there are ${formatList([...NAMES])}`;
+    const within: ReadContext = { ...context, bound: NAMES, boundKind: () => 'text', absent };
+    return t.text().read(node, within);
+  },
+});
+
+const operation = createMapType(msg`[operation] an operation`, {
+  http: template({ about: 'the method and the path of a request', optional: true }),
+  body: template({ about: 'the body of the request', optional: true }),
+  headers: t.map(template(), { about: 'the headers of the request', optional: true }),
+  run: template({ about: 'a command line, in place of a request', optional: true }),
+  output: t.text({
+    about: 'the field of a JSON answer that has the result, as `data.value`',
+    optional: true,
+  }),
+  ok: answers('answers that mean success; default: the statuses 200 to 299, or exit code 0'),
+  empty: answers('answers that mean that there is no value'),
+  mismatch: answers('answers that mean that a compare-and-set has found another value'),
+  failed: answers('answers after which the operation will never take effect'),
+  unknown: answers(
+    'answers after which it may still take effect; the default for unlisted answers',
+  ),
+});
+
+const { most } = SIZE_LIMITS.clients;
+const MODEL_NAMES = Object.keys(MODELS);
+const MODEL_LIST = formatList(MODEL_NAMES, 'or');
+
+export const workloadType = createMapType('`workload`', {
+  model: t.text({ about: `${MODEL_LIST}, or the path of a script that exports a model` }),
+  operations: t.map(operation(), { about: 'how each operation of the model is sent' }),
+  clients: t.int({ about: 'the number of clients', min: 1, max: most, default: '3' }),
+  keys: t.int({ about: 'the number of keys', min: 1, max: most, default: '3' }),
+  every: t.duration({ about: 'the average pause of a client', positive: true, default: '1s' }),
+  timeout: t.duration({
+    about: 'how long a client waits for an answer',
+    positive: true,
+    default: '2s',
+  }),
+});
+
+type WorkloadOptions = NonNullable<ReturnType<ReturnType<typeof workloadType>['read']>>;
+
+interface Context extends ProblemSink {
+  readonly program: MapNode;
+  findScript(node: SourceNode): string | undefined;
+}
+
+/** Checks that the operations fit the model, and that each has a valid request. */
+export function planWorkload(written: WorkloadOptions, context: Context): WorkloadPlan | undefined {
+  const node = entryOf(context.program, 'workload')!.value as MapNode;
+  const modelNode = entryOf(node, 'model')!.value;
+  const isBuiltIn = MODEL_NAMES.includes(written.model);
+  if (!isBuiltIn && !/[./]/.test(written.model)) {
+    const parameters = { name: written.model, builtIn: MODEL_LIST };
+    const hint = didYouMean(written.model, MODEL_NAMES);
+    return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
+  }
+  const known = isBuiltIn ? OPERATIONS[written.model as ModelName] : undefined;
+  const [readOperation] = Object.keys(known ?? {});
+  const { keyAt, value } = entryOf(node, 'operations')!;
+  const { entries } = value as MapNode;
+  const operations = entries.map((entry): OperationPlan => {
+    const name = entry.key;
+    const request = written.operations[name]!;
+    const { http, body, run, headers = {} } = request;
+    const texts = [http, body, run, ...Object.values(headers)];
+    const used = texts.flatMap((text) => findPlaceholders(text ?? '').map(({ name }) => name));
+    const fields = FIELDS.filter((field) => used.includes(field));
+    checkRequest(entry, request, context);
+    if (known) checkFields(entry, fields, known, context);
+    return { ...request, name, fields, isFinal: !known || name === readOperation };
+  });
+  if (!operations.some(({ isFinal }) => isFinal)) {
+    const parameters = { where: '`operations`', key: readOperation ?? 'read', example: '' };
+    const hint = msg`[without-operation-reads] without an operation that reads, every history is linearizable`;
+    report(context, 'language/missing-key', parameters, keyAt, hint);
+  }
+  const model = isBuiltIn ? written.model : context.findScript(modelNode);
+  return model === undefined ? undefined : { ...written, model, operations };
+}
+
+function checkRequest(
+  { key: name, keyAt, value }: MapEntry,
+  { http, run, body, headers }: WorkloadOptions['operations'][string],
+  context: Context,
+): void {
+  const hasPartsOfRequest = (http ?? body ?? headers) !== undefined;
+  if (run !== undefined ? hasPartsOfRequest : !/^[A-Z]+ \//.test(http ?? '')) {
+    const at = entryOf(value as MapNode, 'http')?.value.at ?? keyAt;
+    report(context, 'cluster/bad-operation', { name }, at);
+  } else if (http !== undefined && !entryOf(context.program, 'http')) {
+    report(context, 'cluster/no-http-port', { name }, keyAt);
+  }
+}
+
+function checkFields(
+  { key: name, keyAt }: MapEntry,
+  fields: readonly string[],
+  known: (typeof OPERATIONS)[ModelName],
+  reporter: ProblemSink,
+): void {
+  const names = Object.keys(known);
+  if (!names.includes(name)) {
+    const hint = didYouMean(name, names) ?? msg`[there-are] there are ${formatList(names)}`;
+    const what = msg`[operation-model] an operation of this model`;
+    return report(reporter, 'cluster/undeclared', { name, what }, keyAt, hint);
+  }
+  for (const field of known[name]!.filter((needed) => !fields.includes(needed))) {
+    report(reporter, 'cluster/field-not-sent', { name, field: `\${{ ${field} }}` }, keyAt);
+  }
+  // Reject `key` for a single-object model, since each key would address a separate object.
+  if (fields.includes('key') && !known[name]!.includes('key')) {
+    report(reporter, 'cluster/model-without-keys', { name }, keyAt);
+  }
+}

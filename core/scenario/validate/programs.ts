@@ -1,0 +1,173 @@
+/** Reads `programs:` of a cluster: scripts that run as roles. */
+
+import { resolve } from 'node:path';
+import { msg, type Text } from '../../base/errors/message.ts';
+import type { ProgramPlan } from '../../plugin/declarations/programs.ts';
+import { type Registry, roleIndex } from '../../plugin/loading/registry.ts';
+import { SELECTOR_KEYWORDS } from '../../plugin/matchers/selector.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { formatList, type ProblemSink, report } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { plainContext } from '../../plugin/values/type.ts';
+import { t } from '../../plugin/values/types.ts';
+import type { Files } from '../load/files.ts';
+import type { Sources } from '../load/sources.ts';
+import { toHostMap } from './merge.ts';
+import { createMapType, linePatterns } from './program-types.ts';
+import { planWorkload, workloadType } from './program-workload.ts';
+import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
+
+const OTHER_LANGUAGES =
+  /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
+const HEAD_BYTES = 200;
+
+const START = {
+  args: t.list(t.text(), { about: 'the arguments of the script', optional: true }),
+  env: t.map(t.text(), { about: 'its environment variables', optional: true }),
+};
+
+const start = createMapType(msg`[host-program] a host of a program`, START);
+
+export const PROGRAM_OPTIONS = {
+  script: t.text({ about: 'the path of a JavaScript or TypeScript file, relative to this file' }),
+  ...START,
+  hosts: t.map(start(), { about: '`args` and `env` for single hosts', optional: true }),
+  states: t.map(linePatterns(), {
+    about: 'its states, each with the output lines that show it has begun',
+    optional: true,
+  }),
+  exclusive: t.map(linePatterns(), {
+    about: 'states in which only one process may act, each with the lines that show an action',
+    optional: true,
+  }),
+  standing: t.map(t.oneOf('leads', 'follows', 'seeks'), {
+    about: 'the class of each state: a process `leads`, `follows`, or is not ready yet (`seeks`)',
+    optional: true,
+  }),
+  http: t.int({ about: 'the port of its HTTP server', min: 1, max: 65_535, optional: true }),
+  workload: workloadType({
+    about: 'its clients, whose history must be linearizable',
+    optional: true,
+  }),
+};
+
+interface Context extends ProblemSink {
+  readonly cluster: MapNode;
+  /** The registry before the programs' roles are added. */
+  readonly registry: Registry;
+  readonly sources: Sources;
+}
+
+export function readPrograms(context: Context): readonly ProgramPlan[] | undefined {
+  const entry = entryOf(context.cluster, 'programs');
+  if (!entry) return [];
+  if (!context.registry.plugins.some((plugin) => plugin.roleOf)) {
+    return report(context, 'cluster/no-runtime', {}, entry.keyAt);
+  }
+  let isValid = true;
+  const problem: ProblemSink['problem'] = (found) => {
+    isValid = false;
+    context.problem(found);
+  };
+  const checking = { ...context, problem };
+  const wanted = msg`[map-names-api] a map of names, as \`{ Api: { script: ./server.js } }\``;
+  const entries = mapAt(context.cluster, 'programs', checking, wanted)?.entries ?? [];
+  const programs = entries.flatMap((entry, at) => {
+    checkProgramName(entry, entries.slice(0, at), checking);
+    return readProgram(entry, checking) ?? [];
+  });
+  const served = entries.flatMap(
+    ({ value }) => (value.kind === 'map' && entryOf(value, 'workload')) || [],
+  );
+  for (const { keyAt } of served.slice(1)) report(checking, 'cluster/second-workload', {}, keyAt);
+  return isValid ? programs : undefined;
+}
+
+function readProgram({ key: name, value }: MapEntry, context: Context): ProgramPlan | undefined {
+  const type = createMapType(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)();
+  const values = type.read(value, plainContext(context));
+  if (value.kind !== 'map') return undefined;
+  const states = keysOf(value, 'states');
+  for (const state of states) checkSelectorName(state, context);
+  const described = [...keysOf(value, 'exclusive'), ...keysOf(value, 'standing')];
+  checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
+  const hosts = entryOf(context.cluster, 'hosts');
+  const known = hosts && toHostMap(hosts.value);
+  if (known?.kind === 'map')
+    checkDeclared(keysOf(value, 'hosts'), known.entries, msg`[a-host] a host`, context);
+  const written = entryOf(value, 'script')?.value;
+  const script = written && findScript(written, context);
+  if (!values) return undefined;
+  const { workload: clients, ...others } = values;
+  const plan =
+    clients &&
+    planWorkload(clients, {
+      problem: context.problem,
+      program: value,
+      findScript: (node) => findScript(node, context),
+    });
+  if (script === undefined) return undefined;
+  return { ...others, name, script, ...(plan && { workload: plan }) };
+}
+
+function keysOf(map: MapNode, key: string): readonly MapEntry[] {
+  const value = entryOf(map, key)?.value;
+  return value?.kind === 'map' ? value.entries : [];
+}
+
+function findScript(node: SourceNode, context: Context): string | undefined {
+  if (node.kind !== 'scalar') return undefined;
+  const { sources } = context;
+  const folder = sources.folderOf(node.at.file);
+  const path = resolve(folder, node.text);
+  if (sources.files.kindOf(path) !== 'file')
+    return report(context, 'cluster/no-script', { path: node.text }, node.at);
+  if (isJavaScript(path, sources.files)) return path;
+  return report(context, 'cluster/not-javascript', { path: node.text }, node.at);
+}
+
+/** Node runs a file with any name, so this is false only if the name or the first bytes show something else. */
+function isJavaScript(path: string, files: Files): boolean {
+  if (/\.[cm]?[jt]sx?$/i.test(path)) return true;
+  if (OTHER_LANGUAGES.test(path)) return false;
+  try {
+    const head = new TextDecoder().decode(files.read(path).subarray(0, HEAD_BYTES));
+    return !head.includes('\0') && !/^#!(?!.*\b(node|nodejs|tsx|bun|deno)\b)/.test(head);
+  } catch {
+    // The run reports why the file cannot be read.
+    return true;
+  }
+}
+
+/** Reports a role or state name that could not be used in a selector. */
+function checkSelectorName({ key: name, keyAt }: MapEntry, reporter: ProblemSink): void {
+  checkName(name, keyAt, reporter);
+  if (SELECTOR_KEYWORDS.includes(name.toLowerCase())) {
+    reportNameTaken(reporter, name, msg`[word-selectors] a selector keyword`, keyAt);
+  }
+}
+
+function checkProgramName(entry: MapEntry, earlier: readonly MapEntry[], context: Context): void {
+  const { key: name, keyAt } = entry;
+  const { roles, commands } = context.registry;
+  const word = name.toLowerCase();
+  checkSelectorName(entry, context);
+  const isRole =
+    roleIndex(roles).has(word) || earlier.some(({ key }) => key.toLowerCase() === word);
+  if (isRole) reportNameTaken(context, name, msg`[role] a role`, keyAt);
+  else if (commands.has(name)) reportNameTaken(context, name, msg`[command] a command`, keyAt);
+}
+
+function checkDeclared(
+  used: readonly MapEntry[],
+  known: readonly MapEntry[],
+  what: Text,
+  reporter: ProblemSink,
+): void {
+  const names = known.map(({ key }) => key);
+  for (const { key: name, keyAt } of used) {
+    if (names.includes(name)) continue;
+    const all = names.length > 0 ? msg`[there-are] there are ${formatList(names)}` : undefined;
+    report(reporter, 'cluster/undeclared', { name, what }, keyAt, didYouMean(name, names) ?? all);
+  }
+}

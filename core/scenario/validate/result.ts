@@ -1,0 +1,83 @@
+/** Parses the expected result of a command: `expect: active`, or a map keyed by output stream. */
+
+import { msg } from '../../base/errors/message.ts';
+import { MATCHER_KEYS } from '../../plugin/matchers/matcher.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { formatList, reportEmpty } from '../../plugin/values/problem.ts';
+import type { MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { t } from '../../plugin/values/types.ts';
+import { RESULT_KEYWORDS } from '../grammar/value-words.ts';
+import type { ExitMatcher, ExpectedResult, RunExpectation } from '../step-parts.ts';
+import type { Scope } from './scope.ts';
+import { readScalars } from './shape.ts';
+
+const RESULTS = Object.keys(RESULT_KEYWORDS);
+
+/** The stream that a text or matcher without a stream name refers to. */
+export type DefaultStream = 'stdout' | 'output';
+
+/** Parses an expected result: a string or matcher for the `main` stream, or a map of streams, `exit` and `took`. */
+export function readResult(
+  node: SourceNode,
+  main: DefaultStream,
+  scope: Scope,
+): ExpectedResult | undefined {
+  if (node.kind === 'map' && node.entries.length === 0) {
+    const wanted = msg`[string-matcher-map] a string, a matcher, or a map with ${formatList(RESULTS, 'or')}`;
+    return reportEmpty(scope, node.at, '`expect`', wanted);
+  }
+  const entries = node.kind === 'map' ? node.entries : [];
+  const matcherKey = entries.find(({ key }) => MATCHER_KEYS.includes(key))?.key;
+  const stream = entries.find(({ key }) => RESULTS.includes(key));
+  if (matcherKey && stream) {
+    const keys = msg`[and] \`${matcherKey}\` and \`${stream.key}\``;
+    const hint = msg`[say-stream] name the stream: \`${main}: { ${matcherKey}: … }\``;
+    return scope.report('language/both', { keys }, stream.keyAt, hint);
+  }
+  if (node.kind !== 'map' || matcherKey) {
+    const matcher = t.matcher().read(node, scope);
+    return matcher && { [main]: matcher, exit: undefined, at: node.at };
+  }
+  const expect: { -readonly [K in keyof RunExpectation]: RunExpectation[K] } = {};
+  let exit: ExitMatcher | undefined;
+  let isValid = true;
+  for (const { key, keyAt, value } of node.entries) {
+    if (key === 'exit') {
+      exit = readExit(value, scope);
+      isValid = exit !== undefined && isValid;
+    } else if (key === 'stdout' || key === 'stderr' || key === 'output' || key === 'took') {
+      const type = key === 'took' ? t.quantity(t.duration()) : t.matcher();
+      const matcher = type.read(value, scope);
+      if (matcher) expect[key] = matcher;
+      else isValid = false;
+    } else {
+      isValid = false;
+      reportUnknownResult(key, keyAt, scope);
+    }
+  }
+  return isValid ? { ...expect, exit, at: node.at } : undefined;
+}
+
+function reportUnknownResult(key: string, at: MapNode['at'], scope: Scope): void {
+  const isCheck = scope.registry.expectations.has(key);
+  const hint = isCheck
+    ? msg`[check-about-world] a check of the cluster is a separate step: \`- expect: { … }\``
+    : (didYouMean(key, [...RESULTS, ...MATCHER_KEYS]) ??
+      msg`[command-may-expected] \`expect\` of a command takes ${formatList(RESULTS)}`);
+  const where = msg`[expect-command] \`expect\` of a command`;
+  scope.report('language/unknown-key', { key, where }, at, hint);
+}
+
+export function readExit(node: SourceNode, scope: Scope): ExitMatcher | undefined {
+  if (node.kind === 'scalar' && (node.text === 'any' || node.text === 'nonzero')) return node.text;
+  const codes = readScalars(node, '`exit`', scope).map((scalar) => {
+    const code = /^\d{1,3}$/.test(scalar.text) ? Number(scalar.text) : 256;
+    if (code <= 255) return code;
+    const words = ['any', 'nonzero'];
+    const hint = words.includes(scalar.text)
+      ? msg`[stands-alone-exit] \`${scalar.text}\` stands alone: \`exit: ${scalar.text}\``
+      : didYouMean(scalar.text, words);
+    return scope.report('language/bad-exit', { text: scalar.text }, scalar.at, hint);
+  });
+  return codes.length > 0 && codes.every((code) => code !== undefined) ? codes : undefined;
+}

@@ -1,0 +1,159 @@
+/** Parses a scenario: its settings, bindings, timeline and checks. */
+
+import { msg } from '../../base/errors/message.ts';
+import { readSelector } from '../../plugin/matchers/selector.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
+import type { MapNode, Problem } from '../../plugin/values/source.ts';
+import type { LoadedCluster } from '../cluster-loader.ts';
+import type { Param } from '../expand/params.ts';
+import { SCENARIO_KEYS } from '../grammar/index.ts';
+import { SCENARIO_KEYWORDS } from '../grammar/scenario-words.ts';
+import { readKeyword } from '../grammar/word.ts';
+import type { ScenarioModel } from '../model.ts';
+import type { CheckWarning } from '../step-parts.ts';
+import { STAGES_BEFORE_RUNNING, type UptimeSetting } from '../uptime.ts';
+import { checkExercise } from './exercise.ts';
+import { type FailsSource, readFails } from './fails.ts';
+import { readNemesis } from './nemesis.ts';
+import { Scope } from './scope.ts';
+import type { ScopeContext, StepSources } from './scope-context.ts';
+import { checkKeys, entryOf, expandNamePattern, readExemptions } from './shape.ts';
+import { initialState, type Stages, stagePath, unknownStageProblem } from './stages.ts';
+import { readSteps } from './steps.ts';
+import { SURPRISES } from './surprises.ts';
+import { readWorkloads } from './workloads.ts';
+import { listWrittenKeys } from './written-keys.ts';
+
+export interface ScenarioSource {
+  readonly file: string;
+  readonly root: MapNode;
+  readonly timelineEnd: number;
+  readonly cluster: LoadedCluster;
+  /** The matrix values of this scenario, which are added to its title. */
+  readonly cell: ScenarioModel['cell'];
+  readonly axes: FailsSource['axes'];
+  readonly title: string;
+  readonly use: ScopeContext['use'];
+  readonly written: StepSources;
+  readonly params: readonly Param[];
+  /** Parameters from the command line. */
+  readonly given: ReadonlyMap<string, string>;
+  readonly values: MapNode;
+  readonly uptime: UptimeSetting | undefined;
+}
+
+/** Returns the model and adds all problems to `problems`. A model with problems must not run. */
+export function readScenario(source: ScenarioSource, problems: Problem[]): ScenarioModel {
+  const { file, root, cell, axes, use, written } = source;
+  const { model: cluster, registry, stages, tooLarge } = source.cluster;
+  const notes: CheckWarning[] = [];
+  const scope = new Scope(cluster, registry, problems, { use, written, notes, chain: [file] });
+  const read = <K extends keyof typeof SCENARIO_KEYWORDS>(key: K) =>
+    readKeyword(SCENARIO_KEYWORDS, key, root, scope);
+  checkKeys(root, SCENARIO_KEYS, msg`[scenario] a scenario`, scope, (key) =>
+    ['hosts', 'conf', 'plugins', 'network', 'disk'].includes(key)
+      ? msg`[belongs-cluster-cluster] it belongs to the cluster: \`cluster: { extends: …, ${key}: … }\``
+      : undefined,
+  );
+  checkSelectors(source, scope);
+  const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
+  const beginning = readStart(root, stages, scope);
+  if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
+  // From an earlier stage, the timeline may set the daemons up itself.
+  if (stagePath(beginning.start, stages)?.some(({ name, at }) => name === 'running' && !at)) {
+    for (const problem of source.cluster.warnings)
+      if (SURPRISES.includes(problem.code)) notes.push({ check: 'cluster', problem });
+  }
+  const uptime = readUptime(source, beginning.start, scope);
+  const bindings = read('let') ?? [];
+  const workloads = readWorkloads(root, scope);
+  // Continuous checks see only names bound before the timeline; final checks see all names.
+  const always = read('always') ?? [];
+  const never = read('never') ?? [];
+  const whenever = read('whenever');
+  const sometimes = read('sometimes') ?? [];
+  const timelineEntry = entryOf(root, 'timeline');
+  const timeline = timelineEntry ? readSteps(timelineEntry.value, scope, '`timeline`') : [];
+  const without = readDisabledInvariants(root, scope);
+  checkExercise(root, timeline, scope);
+  const eventually = read('eventually') ?? [];
+  const silencedNotes = [...source.cluster.without].filter((code) => code.startsWith('check/'));
+  return {
+    file,
+    name: `${name}${source.title}`,
+    at: (entryOf(root, 'name') ?? root.entries[0])?.keyAt ?? root.at,
+    clusterAt: entryOf(root, 'cluster')?.keyAt,
+    note: read('note'),
+    tags: read('tags') ?? [],
+    cell,
+    params: Object.fromEntries(source.given),
+    seed: read('seed') ?? DEFAULT_SEED,
+    skip: read('skip'),
+    cluster,
+    writtenKeys: listWrittenKeys(source.cluster.origins),
+    ...beginning,
+    ...(uptime && { uptime }),
+    bindings,
+    workloads,
+    timeline,
+    timelineLines: { first: timeline[0]?.firstLine ?? 1, last: source.timelineEnd },
+    always,
+    never,
+    ...(whenever && { whenever }),
+    eventually,
+    sometimes,
+    seedLimits: read('over-seeds') ?? [],
+    without,
+    nemesis: readNemesis(root, scope),
+    exercise: read('exercise'),
+    fails: readFails({ root, steps: timeline, eventually, without, cell, axes }, scope),
+    ...(notes.length > 0 && { notes }),
+    ...(silencedNotes.length > 0 && { silencedNotes }),
+  };
+}
+
+const DEFAULT_SEED = 1;
+
+/** Validates parameters of type `selector`. Unlike other parameters, they need the cluster's hosts. */
+function checkSelectors({ params, values }: ScenarioSource, scope: Scope): void {
+  for (const { name, type } of params) {
+    const value = entryOf(values, name)?.value;
+    if (type === 'selector' && value) readSelector(value, scope);
+  }
+}
+
+/** The stage at which the timeline begins; default: `running`. */
+function readStart(root: MapNode, stages: Stages, scope: Scope) {
+  const node = scope.scalarAt(root, 'start', msg`[name-stage] the name of a stage`);
+  const start = node?.text ?? 'running';
+  const path = stagePath(start, stages);
+  if (path) return { start, ...initialState(path) };
+  // An invalid stage definition has already been reported.
+  if (node && !stages.has(start)) scope.problem(unknownStageProblem(start, stages, node.at));
+  return { start, image: 'configured' as const, setup: [] };
+}
+
+/** In order of precedence: `--uptime`, the scenario, the cluster, the configuration file. */
+function readUptime(
+  { root, cluster, uptime: setting }: ScenarioSource,
+  start: string,
+  scope: Scope,
+): ScenarioModel['uptime'] {
+  const own = readKeyword(SCENARIO_KEYWORDS, 'uptime', root, scope);
+  if (STAGES_BEFORE_RUNNING.includes(start)) {
+    if (own?.max) scope.report('cluster/not-running', { start }, entryOf(root, 'uptime')!.keyAt);
+    return undefined;
+  }
+  return setting?.overrides ? setting.range : (own ?? cluster.model.uptime ?? setting?.range);
+}
+
+function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['without'] {
+  const names = [...scope.registry.invariants.keys()];
+  const exceptions = readExemptions(root, 'invariant', 'zookeeper/agreement', scope);
+  return exceptions.flatMap(({ name: { text, at }, because }) => {
+    const matching = expandNamePattern(text, names);
+    if (matching.length > 0) return matching.map((invariant) => ({ invariant, because }));
+    const hint = unknownNameHint(text, names, 'invariants');
+    return scope.report('language/unknown-invariant', { name: text }, at, hint) ?? [];
+  });
+}

@@ -1,0 +1,337 @@
+/** Tracks the names that are bound at a point of a scenario, and collects problems. */
+
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { type Facts, type Message, msg, type Text } from '../../base/errors/message.ts';
+import type { ErrorCode } from '../../base/errors/table.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { WorkloadDefinition } from '../../plugin/declarations/workload.ts';
+import { type Entries, type Registry, roleIndex } from '../../plugin/loading/registry.ts';
+import { SELECTOR_KEYWORDS, type Selector } from '../../plugin/matchers/selector.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
+import { problem, reportWrongShape, warning } from '../../plugin/values/problem.ts';
+import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/values/source.ts';
+import type { BoundKind, ReadContext } from '../../plugin/values/types.ts';
+import type { ClusterModel } from '../cluster-model.ts';
+import type { StepBase, Titled } from '../step-parts.ts';
+import {
+  emptyScopeContext,
+  type OpenTerminal,
+  type ScopeContext,
+  type StepsFile,
+} from './scope-context.ts';
+import { asList, checkName, entryOf, formatOneLine, reportNameTaken } from './shape.ts';
+
+/** The name of a host's default terminal. */
+const MAIN_TERMINAL = 'main';
+
+export class Scope implements ReadContext {
+  readonly hosts: readonly string[];
+  readonly roles: ReadContext['roles'];
+  private readonly context: ScopeContext;
+  readonly #names: Map<string, BoundKind>;
+  #captured = new Map<string, string>();
+  /** The names that the current step captures. They are bound only after that step. */
+  readonly #pending = new Map<string, { readonly wildcard: string; readonly at: Span }>();
+  readonly #boundHere = new Map<string, Span>();
+  readonly #usedTerminals = new Map<string, Span>();
+  #capturing = true;
+  /** Names that are bound elsewhere but not available here, with the reason. */
+  #outOfScope = new Map<string, Text>();
+
+  constructor(
+    readonly cluster: ClusterModel,
+    readonly registry: Registry,
+    private readonly problems: Problem[],
+    context: Partial<ScopeContext> = {},
+    names: Iterable<readonly [string, BoundKind]> = [],
+  ) {
+    this.hosts = cluster.hosts.map((host) => host.name);
+    this.roles = roleIndex(registry.roles);
+    this.context = { ...emptyScopeContext(), ...context };
+    this.#names = new Map(names);
+  }
+
+  get terminals(): ReadonlySet<string> {
+    return new Set(this.context.terminals.keys());
+  }
+
+  get bound(): ReadonlySet<string> {
+    return new Set(this.#names.keys());
+  }
+
+  boundKind(name: string): BoundKind | undefined {
+    return this.#names.get(name);
+  }
+
+  problem(problem: Problem): void {
+    this.problems.push(problem);
+  }
+
+  report(...args: Parameters<typeof problem>): undefined {
+    this.problems.push(problem(...args));
+  }
+
+  note(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text, isMinor = false): void {
+    const found = warning(code, facts, node.at, hint);
+    this.context.notes.push({
+      check: formatOneLine(node),
+      problem: found,
+      ...(isMinor && { isMinor }),
+    });
+  }
+
+  /** Calls `read`, and drops the notes with these codes that it gives. */
+  withoutNotes<T>(codes: readonly string[], read: () => T): T {
+    const { notes } = this.context;
+    const before = notes.length;
+    const value = read();
+    notes.push(...notes.splice(before).filter(({ problem }) => !codes.includes(problem.code)));
+    return value;
+  }
+
+  absent(name: string): Text | undefined {
+    return this.#outOfScope.get(name);
+  }
+
+  hideNamesOf(inner: Scope, why: Text): void {
+    for (const name of inner.#names.keys()) {
+      if (!this.#names.has(name)) this.#outOfScope.set(name, why);
+    }
+  }
+
+  /** Creates a scope for a branch of `parallel`. It inherits existing names; new names stay local. */
+  branch(): Scope {
+    return this.#inner(this.#names);
+  }
+
+  /** Creates a scope for a loop iteration. It inherits existing names and the loop values; new names stay local. */
+  inLoop(values: ReadonlyMap<string, SourceNode>): Scope {
+    return this.#inner(this.#names, { loops: new Map([...this.context.loops, ...values]) });
+  }
+
+  /** Creates a scope for a file included with `use`. It inherits only `names`. */
+  inFile(file: string, names: readonly string[]): Scope {
+    const seen = [...this.#names].filter(([name]) => names.includes(name));
+    return this.#inner(seen, { chain: [...this.context.chain, file], loops: new Map() });
+  }
+
+  #inner(names: Iterable<[string, BoundKind]>, changes?: Partial<ScopeContext>): Scope {
+    const context = { ...this.context, ...changes };
+    const inner = new Scope(this.cluster, this.registry, this.problems, context, names);
+    inner.#captured = new Map(this.#captured);
+    inner.#outOfScope = new Map(this.#outOfScope);
+    return inner;
+  }
+
+  get workloads(): Map<string, WorkloadDefinition> {
+    return this.context.workloads;
+  }
+
+  recordSource(step: StepBase, map: MapNode): void {
+    this.context.written.set(step, this.#mapWithHosts(map));
+  }
+
+  use(path: ScalarNode): StepsFile | undefined {
+    return this.context.use(path, this.context.chain, this);
+  }
+
+  loopValue(name: string, usedIn?: SourceNode): SourceNode | undefined {
+    const passed = usedIn?.kind === 'scalar' ? usedIn.loopValue : undefined;
+    const value = passed ?? this.context.loops.get(name);
+    // In `each: { master: [master] }`, the value is not the variable.
+    if (value && usedIn && asList(value).includes(usedIn)) return undefined;
+    if (value && usedIn) this.context.loopUses.add(usedIn);
+    return value;
+  }
+
+  /** Formats a value that has been read, with `host: m1` in place of the `host: h` of a loop. */
+  readonly format = (node: SourceNode): string => formatOneLine(this.#withHosts(node));
+
+  /** Builds a title with {@link format}, and keeps the one from the file if that differs. */
+  titled(build: (format: (node: SourceNode) => string) => string): Titled {
+    const [title, writtenTitle] = [build(this.format), build(formatOneLine)];
+    return title === writtenTitle ? { title } : { title, writtenTitle };
+  }
+
+  #withHosts(node: SourceNode): SourceNode {
+    if (node.kind === 'map') return this.#mapWithHosts(node);
+    if (node.kind === 'list')
+      return { ...node, items: node.items.map((item) => this.#withHosts(item)) };
+    const value = this.context.loopUses.has(node) && this.loopValue(node.text.trim(), node);
+    return value ? this.#withHosts(value) : node;
+  }
+
+  #mapWithHosts(map: MapNode): MapNode {
+    const entries = map.entries.map((entry) => ({ ...entry, value: this.#withHosts(entry.value) }));
+    return { ...map, entries };
+  }
+
+  isFreeForLoop(name: string, at: Span): boolean {
+    return this.#isFree(name, false, at, true);
+  }
+
+  get problemCount(): number {
+    return this.problems.length;
+  }
+
+  /** Whether the step limit allows more steps. If false, the error has already been reported. */
+  get hasStepBudget(): boolean {
+    return this.context.budget.steps > 0;
+  }
+
+  countStep(at: Span): boolean {
+    if (!this.hasStepBudget) return false;
+    this.context.budget.steps--;
+    if (this.hasStepBudget) return true;
+    const what = msg`[timeline] the timeline`;
+    const parameters = { what, count: msg`[too-many] too many`, things: 'steps' };
+    this.report('language/too-many', { ...parameters, limit: SIZE_LIMITS.steps.most }, at);
+    return false;
+  }
+
+  join(branches: readonly Scope[]): void {
+    const bound = new Set<string>();
+    for (const branch of branches) {
+      for (const [name, at] of branch.#boundHere) {
+        if (bound.has(name)) {
+          const what = msg`[something-another-branch] something in another branch`;
+          reportNameTaken(this, name, what, at);
+        }
+        bound.add(name);
+        this.#boundHere.set(name, at);
+        this.#names.set(name, branch.#names.get(name)!);
+        const wildcard = branch.#captured.get(name);
+        if (wildcard !== undefined) this.#captured.set(name, wildcard);
+      }
+    }
+    this.keepTerminalsApart(branches);
+  }
+
+  /** Reports a named terminal that several scopes use, since their steps run at the same time. */
+  keepTerminalsApart(branches: readonly Scope[]): void {
+    const used = new Set<string>();
+    for (const branch of branches) {
+      for (const [name, at] of branch.#usedTerminals) {
+        if (used.has(name)) this.report('language/shared-terminal', { name }, at);
+        used.add(name);
+        this.#usedTerminals.set(name, at);
+      }
+    }
+  }
+
+  terminal(name: string): OpenTerminal | undefined {
+    return this.context.terminals.get(name);
+  }
+
+  /** Registers a named terminal on first use. Returns false after reporting an invalid name. */
+  openTerminal(name: string, host: Selector | undefined, at: Span): boolean {
+    if (name === MAIN_TERMINAL) {
+      const what = msg`[terminal-every-host] the terminal that every host has`;
+      return reportNameTaken(this, name, what, at);
+    }
+    if (!this.bind(name, 'terminal', at)) return false;
+    this.context.terminals.set(name, { host });
+    this.#usedTerminals.set(name, at);
+    return true;
+  }
+
+  useTerminal(name: string, at: Span): void {
+    this.#usedTerminals.set(name, at);
+  }
+
+  /** `<int as token>`: registers a capture, which is bound when the step ends. */
+  capture(name: string, wildcard: string, at: Span): boolean {
+    if (!this.#capturing) {
+      this.report('language/no-capture', { name }, at);
+      return false;
+    }
+    if (this.#pending.has(name)) {
+      return reportNameTaken(this, name, msg`[capture-step] a capture of this step`, at);
+    }
+    if (!this.#isFree(name, this.#captured.get(name) === wildcard, at)) return false;
+    this.#pending.set(name, { wildcard, at });
+    return true;
+  }
+
+  bindCaptures(): void {
+    for (const [name, { wildcard, at }] of this.#pending) {
+      this.#names.set(name, 'text');
+      this.#captured.set(name, wildcard);
+      this.#boundHere.set(name, at);
+    }
+    this.#pending.clear();
+  }
+
+  /** Calls `read` with captures forbidden. Used for checks that may match many times or never, so have no one value. */
+  withoutCaptures<T>(read: () => T): T {
+    const before = this.#capturing;
+    this.#capturing = false;
+    const value = read();
+    this.#capturing = before;
+    return value;
+  }
+
+  /** Binds a name. `let` may redefine a name from an earlier `let`; `as` cannot redefine any name. */
+  bind(name: string, kind: BoundKind, at: Span): boolean {
+    const isBinding = kind === 'selector' || kind === 'text';
+    if (!this.#isFree(name, isBinding && !this.#captured.has(name), at, isBinding)) return false;
+    this.#names.set(name, kind);
+    this.#boundHere.set(name, at);
+    return true;
+  }
+
+  /** A variable may hide the alias of a role, such as `master`, since the role keeps its own name. */
+  #isFree(name: string, rebindable: boolean, at: Span, isVariable = false): boolean {
+    if (!checkName(name, at, this)) return false;
+    const what = this.#describeOwner(name, rebindable, isVariable);
+    return what === undefined || reportNameTaken(this, name, what, at);
+  }
+
+  #describeOwner(name: string, rebindable: boolean, isVariable: boolean): Text | undefined {
+    if (this.hosts.includes(name)) return msg`[a-host] a host`;
+    if (SELECTOR_KEYWORDS.includes(name)) return msg`[word-selectors] a selector keyword`;
+    if (name === 'params' || name === 'matrix') return msg`[word-language] a keyword`;
+    const role = this.roles.get(name.toLowerCase())?.role;
+    if (isVariable ? role === name : role !== undefined) return msg`[role] a role`;
+    if (this.context.loops.has(name)) return msg`[value-each] a value of \`each\``;
+    const kind = this.#names.get(name);
+    if (kind === undefined) return undefined;
+    const isBinding = kind === 'selector' || kind === 'text';
+    if (rebindable && isBinding) return undefined;
+    if (kind === 'terminal') return msg`[terminal] a terminal`;
+    const wildcard = this.#captured.get(name);
+    if (wildcard !== undefined)
+      return msg`[what-captured] what \`<${wildcard} as ${name}>\` captured`;
+    if (kind === 'workload') return msg`[workload] a workload`;
+    return isBinding
+      ? msg`[binding-let] a binding of \`let\``
+      : msg`[earlier-step] an earlier step`;
+  }
+
+  /** Returns `node` if it is a scalar. Otherwise reports that `wanted` was expected, and returns undefined. */
+  scalar(node: SourceNode, what: string, wanted = msg`[string] a string`): ScalarNode | undefined {
+    return node.kind === 'scalar' ? node : reportWrongShape(this, node, what, wanted);
+  }
+
+  /** Like `scalar`, for the value of `key`. Undefined if the key is missing. */
+  scalarAt(map: MapNode, key: string, wanted?: Message): ScalarNode | undefined {
+    const node = entryOf(map, key)?.value;
+    return node && this.scalar(node, `\`${key}\``, wanted);
+  }
+
+  textAt(map: MapNode, key: string): string | undefined {
+    return this.scalarAt(map, key, msg`[text] a text`)?.text.trim();
+  }
+
+  /** Looks up a definition by name, or reports `code`. `things` is the plural noun used when listing valid names. */
+  lookUp<D>(entries: Entries<D>, { text, at }: ScalarNode, code: ErrorCode, things: string) {
+    const found = entries.get(text);
+    if (found) return found.definition;
+    return this.report(
+      code,
+      { name: text },
+      at,
+      unknownNameHint(text, [...entries.keys()], things),
+    );
+  }
+}

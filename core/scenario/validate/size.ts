@@ -1,0 +1,65 @@
+/** Refuses a cluster that is too large to simulate, before the work whose cost grows with it. */
+
+import { SIZE_LIMITS } from '../../base/errors/limits.ts';
+import { msg } from '../../base/errors/message.ts';
+import type { HostPlan } from '../../plugin/declarations/define.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { problem } from '../../plugin/values/problem.ts';
+import type { MapNode, Problem } from '../../plugin/values/source.ts';
+import type { ConfOrigins } from './origins.ts';
+import { entryOf } from './shape.ts';
+
+/** Ends the loading of a cluster. */
+export class ClusterTooLarge {
+  constructor(readonly problem: Problem) {}
+}
+
+type HostFiles = Pick<HostPlan, 'name' | 'conf'>;
+
+interface SizeContext {
+  readonly registry: Registry;
+  readonly root: MapNode;
+  readonly origins: ConfOrigins;
+}
+
+/**
+ * @param hasRoles false if no host has `roles`. Each is then a server by default, which {@link findUnstartableEnsemble} judges.
+ * @throws {@link ClusterTooLarge} if the files of this host list more servers than an ensemble may have
+ */
+export function checkEnsembleSize(host: HostFiles, hasRoles: boolean, context: SizeContext): void {
+  const found = findLargeEnsemble(host, context);
+  if (found && (found.isWritten || hasRoles)) throw new ClusterTooLarge(found.problem);
+}
+
+/** Returns the problem of a scenario that installs the configuration. One that starts `bare` may use the hosts otherwise. */
+export function findUnstartableEnsemble(
+  hosts: readonly HostFiles[],
+  context: SizeContext,
+): Problem | undefined {
+  if (hosts.length <= SIZE_LIMITS.ensemble.most) return undefined;
+  for (const host of hosts) {
+    const found = findLargeEnsemble(host, context);
+    if (found) return found.problem;
+  }
+  return undefined;
+}
+
+function findLargeEnsemble(
+  { name: host, conf }: HostFiles,
+  { registry, root, origins }: SizeContext,
+): { readonly problem: Problem; readonly isWritten: boolean } | undefined {
+  const limit = SIZE_LIMITS.ensemble.most;
+  for (const name of Object.keys(conf)) {
+    const listed = registry.configurationFiles.get(name)?.definition.ensemble?.(conf);
+    if (!listed || listed.keys.length <= limit) continue;
+    const ofFile = origins.get(host)?.get(listed.file);
+    const origin = ofFile?.get(listed.keys[limit]!) ?? ofFile?.get('');
+    const facts = { count: listed.keys.length, limit };
+    if (origin?.kind === 'written')
+      return { problem: problem('cluster/too-many-servers', facts, origin.at), isWritten: true };
+    const hint = msg`[fewer-servers] Give the role to a few hosts, such as 3 or 5. If no host has \`roles\`, each runs a server.`;
+    const at = entryOf(root, 'hosts')?.keyAt ?? root.at;
+    return { problem: problem('cluster/too-many-servers', facts, at, hint), isWritten: false };
+  }
+  return undefined;
+}

@@ -1,0 +1,169 @@
+/**
+ * Stages at which a timeline can begin: `bare` is a fresh machine, `configured` adds the plugins'
+ * disk images, and setup steps lead to `formatted` and `running`. Clusters can add or redefine stages.
+ */
+
+import { msg } from '../../base/errors/message.ts';
+import type { PluginDefinition } from '../../plugin/declarations/define.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { rootPluginOf } from '../../plugin/loading/reserved.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { collectInto, formatList, problem } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, Problem, Span } from '../../plugin/values/source.ts';
+import { syntheticSpan, toSourceNode } from '../load/plain.ts';
+import type { ClusterModel, ScenarioModel, Step } from '../model.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
+import { Scope } from './scope.ts';
+import type { ScopeContext, StepSources } from './scope-context.ts';
+import { checkKeys, checkName, entryOf, expectMap, mapAt } from './shape.ts';
+import { defaultStartSteps, sortByDependencies } from './start-roles.ts';
+import { readSteps } from './steps.ts';
+
+export interface Stage {
+  readonly name: string;
+  /** The preceding stage. Undefined for `bare`, and for the built-in `configured`, which starts from disk images. */
+  readonly from: string | undefined;
+  readonly steps: readonly Step[];
+  /** The location in the cluster file; undefined for stages of plugins. */
+  readonly at: Span | undefined;
+}
+
+export type Stages = ReadonlyMap<string, Stage>;
+
+/** Built-in stage -> its predecessor. This is the default `from` if a cluster redefines the stage. */
+const PREVIOUS_STAGE: Readonly<Record<string, string>> = {
+  configured: 'bare',
+  formatted: 'configured',
+  running: 'formatted',
+};
+
+export interface StagesSource {
+  readonly root: MapNode;
+  readonly cluster: ClusterModel;
+  readonly registry: Registry;
+  readonly use: ScopeContext['use'];
+  readonly written: StepSources;
+  /** The plugins' steps can never run, and would take long to compute. */
+  readonly isBareOnly: boolean;
+}
+
+/** Returns all stages of a cluster. Invalid ones are reported and omitted. */
+export function readStages(source: StagesSource, problems: Problem[]): Stages {
+  const stages = new Map(builtInStages(source, problems).map((stage) => [stage.name, stage]));
+  const wanted = msg`[map-loaded-from] a map, as \`{ loaded: { from: running, steps: [{ wait: 1s }] } }\``;
+  const map = mapAt(source.root, 'stages', collectInto(problems), wanted);
+  const own = (map?.entries ?? []).flatMap((entry) => readStage(entry, source, problems) ?? []);
+  for (const { stage } of own) stages.set(stage.name, stage);
+  for (const { stage, fromAt } of own) {
+    const why = checkReachable(stages, stage, fromAt);
+    if (why) problems.push(why);
+  }
+  return stages;
+}
+
+function builtInStages(source: StagesSource, problems: Problem[]): Stage[] {
+  const bare: Stage = { name: 'bare', from: undefined, steps: [], at: undefined };
+  const configured: Stage = { ...bare, name: 'configured' };
+  const byPlugins = (name: 'formatted' | 'running'): Stage => ({
+    name,
+    from: PREVIOUS_STAGE[name],
+    steps: source.isBareOnly ? [] : pluginSteps(name, source, problems),
+    at: undefined,
+  });
+  return [bare, configured, byPlugins('formatted'), byPlugins('running')];
+}
+
+/** Collects the plugins' steps for a stage, in dependency order. */
+function pluginSteps(
+  stage: 'formatted' | 'running',
+  { cluster, registry, written }: StagesSource,
+  problems: Problem[],
+): Step[] {
+  const scope = new Scope(cluster, registry, problems, { written });
+  return sortByDependencies(registry.plugins).flatMap((plugin: PluginDefinition) => {
+    const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
+    const { hosts } = cluster;
+    const own = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
+    const steps = own ?? defaults;
+    const node = toSourceNode(steps, pluginSpan(rootPluginOf(plugin.name)));
+    return readSteps(node, scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
+  });
+}
+
+/** Returns a synthetic source location for the steps that a plugin contributes to a stage. */
+export function pluginSpan(name: string): Span {
+  return syntheticSpan(`(plugin ${name})`);
+}
+
+export function isPluginSpan({ file }: Span): boolean {
+  return file.startsWith('(plugin ');
+}
+
+const KEYS = ['from', 'steps'];
+
+function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
+  const { key: name, keyAt: at, value } = entry;
+  const { cluster, registry, use, written } = source;
+  const scope = new Scope(cluster, registry, problems, { use, written, chain: [at.file] });
+  if (name === 'bare') return scope.report('cluster/fixed-stage', { name }, at);
+  if (!checkName(name, at, scope)) return undefined;
+  const before = PREVIOUS_STAGE[name] ?? 'running';
+  const what = msg`[stage] stage \`${name}\``;
+  if (value.kind === 'list') {
+    const steps = readSteps(value, scope, what);
+    return { stage: { name, from: before, steps, at }, fromAt: at };
+  }
+  const wanted = msg`[list-steps-map] a list of steps, or a map with \`from\` and \`steps\``;
+  const map = expectMap(value, what, scope, wanted);
+  if (!map) return undefined;
+  checkKeys(map, KEYS, msg`[a-stage] a stage`, scope);
+  const from = scope.scalarAt(map, 'from', msg`[name-stage] the name of a stage`);
+  const body = entryOf(map, 'steps');
+  if (!body) {
+    const parameters = { where: what, key: 'steps', example: '[{ wait: 1s }]' };
+    return scope.report('language/missing-key', parameters, at);
+  }
+  const steps = readSteps(body.value, scope);
+  return { stage: { name, from: from?.text ?? before, steps, at }, fromAt: from?.at ?? at };
+}
+
+/** Returns why a stage cannot be reached: an unknown name or a cycle. */
+function checkReachable(stages: Stages, stage: Stage, at: Span): Problem | undefined {
+  const chain = [stage.name];
+  for (let from = stage.from; from !== undefined; from = stages.get(from)?.from) {
+    if (!stages.has(from)) {
+      // Report an unknown name only for the stage that refers to it directly.
+      return chain.length > 1 ? undefined : unknownStageProblem(from, stages, at);
+    }
+    if (from === stage.name) {
+      return problem('cluster/cyclic-stages', { chain: [...chain, from].join(' → ') }, at);
+    }
+    if (chain.includes(from)) return undefined;
+    chain.push(from);
+  }
+  return undefined;
+}
+
+export function unknownStageProblem(name: string, stages: Stages, at: Span): Problem {
+  const names = [...stages.keys()];
+  const hint = didYouMean(name, names) ?? msg`[stages] the stages are ${formatList(names)}`;
+  return problem('cluster/unknown-stage', { name }, at, hint);
+}
+
+/** Returns the stages up to `name`, first to last; undefined if it cannot be reached. */
+export function stagePath(name: string, stages: Stages): readonly Stage[] | undefined {
+  const path: Stage[] = [];
+  for (let next: string | undefined = name; next !== undefined; ) {
+    const stage: Stage | undefined = stages.get(next);
+    if (!stage || path.includes(stage)) return undefined;
+    path.unshift(stage);
+    next = stage.from;
+  }
+  return path;
+}
+
+/** Returns the disk images at time zero, and the steps that lead to the stage. */
+export function initialState(path: readonly Stage[]): Pick<ScenarioModel, 'image' | 'setup'> {
+  const image = path[0]?.name === 'bare' ? 'bare' : 'configured';
+  return { image, setup: path.flatMap(({ steps }) => steps) };
+}

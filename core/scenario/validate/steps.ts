@@ -1,0 +1,208 @@
+/** Parses steps: finds the verb, checks the keys, and calls the parser of the verb. */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { didYouMean } from '../../plugin/values/names.ts';
+import { formatList, reportWrongShape } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
+import { readKeyword, readKeywords } from '../grammar/word.ts';
+import { WRONG_KEY_HINTS } from '../grammar/wrong-keys.ts';
+import type { Step } from '../model.ts';
+import type { StepBase } from '../step-parts.ts';
+import { COMMON_STEP_KEYS } from '../verbs/common.ts';
+import type { StepParseInput, VerbDefinition } from '../verbs/define-verb.ts';
+import {
+  isVerb,
+  MODIFIERS,
+  VERB_NAMES,
+  type Verb,
+  verbDefinition,
+  verbModifiers,
+} from '../verbs/index.ts';
+import type { Scope } from './scope.ts';
+import { entryOf, expectMap, formatOneLine } from './shape.ts';
+import { isLoop, type RawStep, readLoop } from './step-loop.ts';
+
+/** Parses a list of steps. Each can use the names bound by earlier steps. Invalid steps are reported and omitted. */
+export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'): Step[] {
+  if (node.kind !== 'list') {
+    const hint =
+      node.kind === 'map' ? msg`[begin-each-step] begin each step with \`- \`` : undefined;
+    return reportWrongShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
+  }
+  return node.items.flatMap((item) => (scope.countStep(item.at) && readStep(item, scope)) || []);
+}
+
+export function readStep(node: SourceNode, scope: Scope): Step | undefined {
+  const [, glued, rest] = (node.kind === 'scalar' && /^([a-z]+):(\S.*)$/.exec(node.text)) || [];
+  if (glued !== undefined && isVerb(glued)) {
+    const why = msg`[space-missing-after] a space is missing after the colon`;
+    const hint = msg`[write-key-value] write \`${glued}: ${rest}\``;
+    return scope.report('yaml/syntax', { why }, node.at, hint);
+  }
+  const wanted = msg`[map-host-run] a map, as \`{ host: m1, run: jps }\``;
+  const map = expectMap(node, msg`[step] a step`, scope, wanted);
+  if (!map) return undefined;
+  const skip = entryOf(map, 'skip');
+  if (!skip) return readMap(map, scope);
+  const inner = scope.branch();
+  const step = readMap(map, inner);
+  const why = msg`[step-binds-line] the step that binds it, in line ${skip.keyAt.line}, is skipped`;
+  scope.hideNamesOf(inner, why);
+  return step;
+}
+
+function readMap(map: MapNode, scope: Scope): Step | undefined {
+  const verbs = map.entries.filter(({ key }) => isVerb(key));
+  // In a `run` or `type` step, `expect` is not a second verb but the expected output.
+  const prints = verbs.some(({ key }) => key === 'run' || key === 'type');
+  const own = verbs.filter(({ key }) => !(key === 'expect' && prints));
+  const [verb, second] = own;
+  if (second) {
+    const written = own.map(({ key }) => key);
+    const hint = twoVerbsHint(written);
+    return scope.report('language/two-verbs', { verbs: formatList(written) }, second.keyAt, hint);
+  }
+  if (!verb) {
+    return reportMissingVerb(map, scope);
+  }
+  const name = verb.key as Verb;
+  const definition = verbDefinition(name);
+  const hasUnknownKeys = checkKeys(map, verb, scope);
+  checkCombinations(verb, map, definition, scope);
+  const base = readBase(verb, map, scope);
+  const read = isLoop(map)
+    ? readLoop({ verb, map, base }, scope, readVerb)
+    : readVerb({ verb, map, base }, scope);
+  scope.bindCaptures();
+  // Bind the `as` name only after parsing the step, so that a step cannot refer to itself.
+  const handle = entryOf(map, 'as')?.value;
+  if (base.as !== undefined) scope.bind(base.as, definition.handle ?? 'step', handle!.at);
+  // Read `lesson` last, since its checks can use the names that the step binds.
+  const lesson = readKeyword(COMMON_STEP_KEYS, 'lesson', map, scope);
+  const step = read && lesson ? { ...read, lesson } : read;
+  if (step) scope.recordSource(step, map);
+  return hasUnknownKeys ? undefined : step;
+}
+
+function readVerb({ verb, map, base }: RawStep, scope: Scope): Step | undefined {
+  const name = verb.key as Verb;
+  const { takes, beside, read } = verbDefinition(name);
+  const options = faultOptions(verb, scope) ?? [];
+  const source: StepParseInput = {
+    beside: readKeywords(beside, map, scope),
+    value: typeof takes === 'object' ? takes.read(verb.value, scope, `\`${name}\``) : undefined,
+    others: map.entries.filter(({ key }) => options.includes(key) || !isStepKey(key)),
+    verb,
+    map,
+    base,
+    readSteps,
+    readStep,
+  };
+  const own = read(source, scope);
+  // Only now is it known which words of the value are hosts of a loop.
+  const titled = takes !== 'steps' && scope.titled((format) => `${name}: ${format(verb.value)}`);
+  return own && ({ ...base, ...titled, verb: name, ...own } as Step);
+}
+
+function isStepKey(key: string): boolean {
+  return isVerb(key) || Object.hasOwn(MODIFIERS, key);
+}
+
+function twoVerbsHint(verbs: readonly string[]): Text | undefined {
+  if (verbs.includes('expect') && verbs.includes('wait')) {
+    return msg`[wait-until-something] to wait until something holds, write \`expect:\` with \`within:\``;
+  }
+  if (verbs.includes('steps') && verbs.includes('parallel')) {
+    return msg`[put-steps-one] put \`- steps:\` as one branch into \`parallel:\``;
+  }
+  return undefined;
+}
+
+/** Returns the option names of the step's fault. Undefined for another verb, or an unknown fault. */
+function faultOptions({ key, value }: MapEntry, scope: Scope): readonly string[] | undefined {
+  if (key !== 'fault' || value.kind !== 'scalar') return undefined;
+  const fault = scope.registry.faults.get(value.text);
+  return fault && Object.keys(fault.definition.options);
+}
+
+/** Handles a step without a verb: reports its unknown keys if it has any, otherwise the missing verb. */
+function reportMissingVerb(map: MapNode, scope: Scope): undefined {
+  const unknown = map.entries.filter(({ key }) => !isStepKey(key));
+  for (const { key, keyAt } of unknown) {
+    const hint = scope.registry.faults.has(key)
+      ? msg`[write-fault-options] write \`fault: ${key}\`, with its options beside it`
+      : wrongKeyHint(key, [...VERB_NAMES, ...Object.keys(MODIFIERS)]);
+    scope.report('language/unknown-key', { key, where: msg`[step] a step` }, keyAt, hint);
+  }
+  if (unknown.length > 0) return;
+  const at = map.entries[0]?.keyAt ?? map.at;
+  scope.report('language/no-verb', { verbs: formatList(VERB_NAMES, 'or', 20) }, at);
+}
+
+/** Reports keys that the verb does not allow. Returns true if there were any. */
+function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
+  const verb = entry.key as Verb;
+  const options = faultOptions(entry, scope);
+  const beside = [...Object.keys(verbModifiers(verb)), ...(options ?? [])];
+  // For a fault, report only step keywords. The fault validates the remaining keys as its options.
+  const reported = map.entries
+    .filter(({ key }) => key !== verb && !beside.includes(key))
+    .filter(({ key }) => verb !== 'fault' || (options && isStepKey(key)));
+  for (const { key, keyAt } of reported) {
+    if (Object.hasOwn(MODIFIERS, key)) {
+      const owners = formatList(
+        VERB_NAMES.filter((name) => Object.hasOwn(verbModifiers(name), key)),
+      );
+      const hint = options?.length
+        ? msg`[fault-takes] this fault takes ${formatList(options)}`
+        : verbDefinition(verb).instead?.[key];
+      scope.report('language/misplaced', { key, verb: `\`${verb}\``, owners }, keyAt, hint);
+      continue;
+    }
+    const hint =
+      wrongKeyHint(key, [verb, ...beside, ...VERB_NAMES]) ??
+      msg`[takes] \`${verb}\` takes ${formatList(beside, 'and', 20)}`;
+    scope.report('language/unknown-key', { key, where: `\`${verb}\`` }, keyAt, hint);
+  }
+  return reported.length > 0;
+}
+
+function wrongKeyHint(key: string, candidates: readonly string[]): Text | undefined {
+  return Object.hasOwn(WRONG_KEY_HINTS, key) ? WRONG_KEY_HINTS[key] : didYouMean(key, candidates);
+}
+
+function checkCombinations(
+  verb: MapEntry,
+  map: MapNode,
+  { beside, choice }: VerbDefinition,
+  scope: Scope,
+): void {
+  for (const [key, { needs }] of Object.entries(beside)) {
+    const lone = needs === undefined || entryOf(map, needs) ? undefined : entryOf(map, key);
+    if (lone) scope.report('language/needs', { key, other: `\`${needs}\`` }, lone.keyAt);
+  }
+  if (!choice) return;
+  const given = choice.of.flatMap((key) => entryOf(map, key) ?? []);
+  if (given[1]) {
+    const keys = formatList(given.map(({ key }) => key));
+    scope.report('language/both', { keys }, given[1].keyAt, choice.hint);
+  }
+  if (given.length === 0 && choice.needed !== undefined) {
+    const parameters = { key: verb.key, other: formatList(choice.of, 'or') };
+    scope.report('language/needs', parameters, verb.keyAt, choice.needed);
+  }
+}
+
+function readBase(verb: MapEntry, map: MapNode, scope: Scope): StepBase {
+  const isGroup = verbDefinition(verb.key as Verb).takes === 'steps';
+  const { lesson: _, ...words } = COMMON_STEP_KEYS;
+  const { at: notBefore, shows = [], ...common } = readKeywords(words, map, scope);
+  return {
+    at: verb.keyAt,
+    firstLine: map.entries[0]?.keyAt.line ?? verb.keyAt.line,
+    title: isGroup ? verb.key : `${verb.key}: ${formatOneLine(verb.value)}`,
+    notBefore,
+    shows,
+    ...common,
+  };
+}

@@ -1,0 +1,88 @@
+/** Collects warnings for a cluster, except those that it disables under `without`. */
+
+import { WARNINGS } from '../../base/errors/warnings.ts';
+import type { Advice } from '../../plugin/declarations/advice.ts';
+import type { ClusterPlan } from '../../plugin/declarations/define.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { unknownNameHint } from '../../plugin/values/names.ts';
+import { type ProblemSink, report, warning } from '../../plugin/values/problem.ts';
+import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
+import type { ConfReporter } from './conf-layers.ts';
+import { locateConfErrors } from './invalid-conf-value.ts';
+import type { ConfOrigins } from './origins.ts';
+import { findPortConflicts } from './ports.ts';
+import { entryOf, expandNamePattern, readExemptions } from './shape.ts';
+
+export class Warnings implements ConfReporter {
+  /** The warnings that the cluster disables. */
+  readonly without: Set<string>;
+  /** The collected warnings, keyed by location and text so that a file shared by several hosts warns only once. */
+  readonly #found = new Map<string, Problem>();
+
+  constructor(
+    private readonly root: MapNode,
+    private readonly registry: Registry,
+    private readonly reporter: ProblemSink,
+  ) {
+    this.without = new Set(this.#readWithout());
+  }
+
+  get found(): readonly Problem[] {
+    return [...this.#found.values()];
+  }
+
+  problem(problem: Problem): void {
+    this.reporter.problem(problem);
+  }
+
+  warning(problem: Problem): void {
+    if (this.without.has(problem.code)) return;
+    const { file, line, column } = problem.at;
+    this.#found.set([problem.code, file, line, column, problem.message].join(' '), problem);
+  }
+
+  disable(code: string): void {
+    this.without.add(code);
+  }
+
+  advise(cluster: ClusterPlan, origins: ConfOrigins): void {
+    for (const host of cluster.hosts) {
+      const shared = locateConfErrors([host], ([plan]) => findPortConflicts(plan!, this.registry));
+      for (const { port, who, at } of shared) {
+        this.warning(warning('cluster/port-twice', { port, who }, this.placeOf(at, origins)));
+      }
+    }
+    for (const [code, { definition }] of this.registry.advice) {
+      const { hosts } = cluster;
+      const found = locateConfErrors(hosts, (hosts) => [
+        ...definition.check({ ...cluster, hosts }),
+      ]);
+      for (const { reason, mode = '', fix, cure, at } of found) {
+        const hint = fix ?? cure ?? this.registry.failureModes.get(mode)?.definition.fix;
+        this.warning({ code, message: reason, at: this.placeOf(at, origins), hint });
+      }
+    }
+  }
+
+  /** Returns the most precise known location: the key, the line, the file, or the cluster. */
+  placeOf(at: Advice['at'], origins: ConfOrigins): Span {
+    const anywhere = entryOf(this.root, 'hosts')?.keyAt ?? this.root.at;
+    const file = at && origins.get(at.host)?.get(at.file);
+    const key = at?.key === undefined ? undefined : file?.get(at.key);
+    if (key?.kind === 'written') return key.at;
+    const whole = file?.get('');
+    if (whole?.kind !== 'written') return anywhere;
+    return at?.line === undefined ? whole.at : (whole.placeAt?.(at.line) ?? whole.at);
+  }
+
+  #readWithout(): string[] {
+    const names = [...Object.keys(WARNINGS), ...this.registry.advice.keys()];
+    return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
+      const matching = expandNamePattern(name.text, names);
+      if (matching.length > 0) return matching;
+      const hint = unknownNameHint(name.text, names, 'warnings');
+      report(this, 'cluster/unknown-warning', { name: name.text }, name.at, hint);
+      return [];
+    });
+  }
+}

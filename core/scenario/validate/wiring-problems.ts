@@ -1,0 +1,76 @@
+/** Reports why the daemons of a cluster by roles cannot be those of its `roles:`, at the line that causes it. */
+
+import { groupBy } from '../../base/util/lists.ts';
+import type { HostPlan } from '../../plugin/declarations/define.ts';
+import type { KeyConflict, MissingRole } from '../../plugin/declarations/wiring.ts';
+import { formatList, report, warning } from '../../plugin/values/problem.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import type { ConfReporter } from './conf-layers.ts';
+import type { HostSource } from './hosts.ts';
+import type { HostFiles, Setting, WrittenSetting } from './wired-files.ts';
+
+/** A setting of the user that starts a daemon which `roles:` lacks, or keeps one off that it has. */
+export interface Misplacement {
+  readonly cause: WrittenSetting;
+  readonly role: string;
+  readonly host: string;
+  readonly isExtra: boolean;
+}
+
+export class WiringProblems {
+  hasErrors = false;
+  readonly #reported = new Set<Span>();
+
+  constructor(
+    private readonly hosts: readonly HostSource[],
+    private readonly reporter: ConfReporter,
+    private readonly anywhere: Span,
+  ) {}
+
+  missing({ role, neededBy, host, why, isOptional }: MissingRole): void {
+    const claims = this.hosts.flatMap(({ name, claims }) => (!host || name === host ? claims : []));
+    const at = claims.find((claim) => claim.role === neededBy)?.node.at ?? this.anywhere;
+    if (isOptional) this.reporter.warning(warning('cluster/role-advised', { role, why }, at));
+    else if (host) report(this.reporter, 'cluster/role-needed-here', { role, host, why }, at);
+    else report(this.reporter, 'cluster/role-needed', { role, why }, at);
+    this.hasErrors ||= !isOptional;
+  }
+
+  conflict({ key, role }: KeyConflict, files: readonly HostFiles[]): void {
+    const own = files.flatMap(({ written }) => written).find((setting) => setting.key === key);
+    const having = this.hosts.filter(({ claims }) => claims.some((claim) => claim.role === role));
+    const facts = { key, role, hosts: formatList(having.map(({ name }) => name)) };
+    report(this.reporter, 'cluster/key-against-roles', facts, own?.at ?? this.anywhere);
+    this.hasErrors = true;
+  }
+
+  /** Reports each setting once, with the first daemon that it misplaces. */
+  misplaced(all: readonly Misplacement[]): void {
+    for (const group of groupBy(all, ({ cause }) => JSON.stringify(cause.at))) {
+      const { cause, role, isExtra } = group.find((one) => !one.isExtra) ?? group[0]!;
+      if (this.#reported.has(cause.at)) continue;
+      this.#reported.add(cause.at);
+      const alike = group.filter((one) => one.role === role && one.isExtra === isExtra);
+      const hosts = formatList(alike.map(({ host }) => host));
+      const code = isExtra ? 'cluster/key-adds-daemon' : 'cluster/key-drops-daemon';
+      report(this.reporter, code, { name: cause.key || cause.file, role, hosts }, cause.at);
+      this.hasErrors = true;
+    }
+  }
+
+  /** For a role that files place: they describe one such daemon on a host. */
+  repeated(role: string, { name: host, index }: HostPlan): void {
+    const [, second] = this.hosts[index - 1]!.claims.filter((claim) => claim.role === role);
+    if (second) report(this.reporter, 'cluster/role-twice', { role, host }, second.node.at);
+  }
+
+  /** Warns of each whole file that gets keys, since the cluster then differs from one with that file alone. */
+  completed(files: HostFiles, added: readonly Setting[]): void {
+    for (const settings of groupBy(added, ({ file }) => file)) {
+      const name = settings[0]!.file;
+      const at = files.wholeFileAt(name);
+      const keys = formatList(settings.map(({ key }) => key));
+      if (at) this.reporter.warning(warning('cluster/file-as-keys', { name, keys }, at));
+    }
+  }
+}

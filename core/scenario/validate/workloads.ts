@@ -1,0 +1,73 @@
+/**
+ * Parses `workloads: { writer: { workload: zookeeper/counters, host: c1, every: 100ms } }`.
+ * Selectors (`host: writer`), measures (`writer.p99`) and `wait` refer to a workload by its name.
+ */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { mapValues } from '../../base/util/records.ts';
+import { convertDurationToMillis } from '../../plugin/keys/conf-reader.ts';
+import { readSelector } from '../../plugin/matchers/selector.ts';
+import { readOptions } from '../../plugin/values/options.ts';
+import { formatList } from '../../plugin/values/problem.ts';
+import type { MapEntry, MapNode, Span } from '../../plugin/values/source.ts';
+import { PACE_OPTIONS } from '../grammar/scenario-words.ts';
+import type { WorkloadModel } from '../model.ts';
+import type { Scope } from './scope.ts';
+import { entryOf, expectMap, mapAt } from './shape.ts';
+
+const WANTED = msg`[map-workloads-name] a map of workloads by name, as \`{ writer: { workload: plugin/name, host: m1 } }\``;
+
+/** Parses workloads. Invalid ones are reported and omitted, but their names are still bound. */
+export function readWorkloads(root: MapNode, scope: Scope): WorkloadModel[] {
+  const map = mapAt(root, 'workloads', scope, WANTED);
+  return (map?.entries ?? []).flatMap((entry) => readWorkload(entry, scope) ?? []);
+}
+
+function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadModel | undefined {
+  const owner = msg`[the-workload] the workload \`${key}\``;
+  const wanted = msg`[map-workload-plugin] a map, as \`{ workload: plugin/name, host: m1 }\``;
+  const map = expectMap(value, owner, scope, wanted);
+  const found = map && readKind(map, keyAt, owner, scope);
+  if (!scope.bind(key, 'workload', keyAt) || !map || !found) return undefined;
+  scope.workloads.set(key, found.definition);
+  const hostEntry = entryOf(map, 'host');
+  if (!hostEntry) {
+    scope.report('language/missing-key', { where: owner, key: 'host', example: 'm1' }, keyAt);
+  }
+  const hosts = hostEntry && readSelector(hostEntry.value, scope);
+  const entries = map.entries.filter((entry) => entry.key !== 'workload' && entry.key !== 'host');
+  const source = { owner: `\`${found.name}\``, entries, at: keyAt, beside: ['workload', 'host'] };
+  const { definition } = found;
+  const all = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
+  if (!hosts || !all) return undefined;
+  const { 'slow-after': slowAfter, ...values } = all;
+  const known = definition.fromCluster?.(values as never, scope.cluster) ?? {};
+  const options = mapValues({ ...known, ...values }, (value, name) =>
+    convertDurationToMillis(definition.options[name], value),
+  );
+  return {
+    name: key,
+    workload: found.name,
+    hosts,
+    options,
+    ...(slowAfter && { slowAfter }),
+    at: keyAt,
+  };
+}
+
+function readKind(map: MapNode, at: Span, owner: Text, scope: Scope) {
+  const { workloads } = scope.registry;
+  if (!entryOf(map, 'workload')) {
+    const names = [...workloads.keys()];
+    const known =
+      names.length === 0
+        ? msg`[no-loaded-plugin] no loaded plugin has any`
+        : msg`[there-are] there are ${formatList(names)}`;
+    const parameters = { where: owner, key: 'workload', example: names[0] ?? 'plugin/name' };
+    return scope.report('language/missing-key', parameters, at, known);
+  }
+  const name = scope.scalarAt(map, 'workload', msg`[name-workload] the name of a workload`);
+  if (!name) return undefined;
+  const definition = scope.lookUp(workloads, name, 'language/unknown-workload', 'workloads');
+  return definition && { name: name.text, definition };
+}

@@ -1,0 +1,33 @@
+/** A probable mistake in a plugin's code that a run has met. It is stored as a trace annotation, and not hashed. */
+
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { Lane } from '../kernel/lane.ts';
+
+export interface Mistake {
+  /** The code of the note, such as `check/unknown-option`. */
+  readonly code: WarningCode;
+  /** The facts of the warning's message. */
+  readonly facts: Readonly<Record<string, string>>;
+  /** A name that the code has used, and the valid ones, from which the note suggests the nearest. */
+  readonly spelling?: { readonly given: string; readonly known: readonly string[] };
+  /** The note only informs, and `--strict` accepts it, unless `spelling` shows what was meant. */
+  readonly isMinor?: boolean;
+}
+
+export interface ProgramMistake extends Mistake {
+  readonly program: string;
+}
+
+/** A script needed a program or feature that the simulation lacks. It counts only if a daemon started the script. */
+export const SCRIPT_INCOMPLETE = 'check/script-incomplete' satisfies WarningCode;
+
+export const MISTAKE_TAG = 'mistake';
+
+export function annotateMistake(lane: Lane, mistake: ProgramMistake): void {
+  const words = [MISTAKE_TAG, JSON.stringify(mistake)];
+  lane.annotateOnce(words.join(' '), words);
+}
+
+export function fromMistakeAnnotation([, mistake]: readonly string[]): ProgramMistake {
+  return JSON.parse(mistake!);
+}

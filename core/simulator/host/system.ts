@@ -1,0 +1,694 @@
+/**
+ * The system interface of a program on a simulated host, similar to a POSIX process: clocks, sockets, disk and
+ * child processes, but nothing of the real machine. Performance-critical programs are event-driven (handlers,
+ * `timer`). Other daemons and commands are `async` (`await sys.sleep(…)`).
+ * Times are in milliseconds unless the name says otherwise. The kernel counts microseconds, so
+ * fractions are exact down to 0.001.
+ * Guarantees: one event wakes one process; a killed process never resumes; a failed call throws a
+ * {@link SystemError} with the errno of Linux.
+ */
+
+import type { Text } from '../../base/errors/message.ts';
+import type { PlainValue } from '../kernel/plain-value.ts';
+import type { CappedTime } from './capped.ts';
+import type { Caveat } from './caveat.ts';
+import type { Shown } from './diagram.ts';
+import type { Mistake } from './mistakes.ts';
+import type { Published } from './published.ts';
+import type { Release } from './release.ts';
+
+const STRERROR = {
+  EACCES: 'Permission denied',
+  EBADF: 'Bad file descriptor',
+  EADDRINUSE: 'Address already in use',
+  EADDRNOTAVAIL: 'Cannot assign requested address',
+  ECHILD: 'No child processes',
+  ECONNREFUSED: 'Connection refused',
+  ECONNRESET: 'Connection reset by peer',
+  EEXIST: 'File exists',
+  EHOSTUNREACH: 'No route to host',
+  EINVAL: 'Invalid argument',
+  EIO: 'Input/output error',
+  EISDIR: 'Is a directory',
+  ENOENT: 'No such file or directory',
+  ENOEXEC: 'Exec format error',
+  ENOSPC: 'No space left on device',
+  ENOTDIR: 'Not a directory',
+  ENOTEMPTY: 'Directory not empty',
+  ENOTFOUND: 'Name or service not known',
+  EPERM: 'Operation not permitted',
+  EPIPE: 'Broken pipe',
+  ESRCH: 'No such process',
+  ETIMEDOUT: 'Connection timed out',
+};
+
+/** The Linux errno values that the simulation uses. */
+export type Errno = keyof typeof STRERROR;
+
+/** The text of Linux's `strerror` for each {@link Errno}. `ENOTFOUND` has the resolver's text. */
+export const ERRNO_TEXT: Readonly<Record<Errno, string>> = STRERROR;
+
+/**
+ * An expected failure of a program. If uncaught, it ends the process with exit code 1 and its
+ * message on stderr. Any other uncaught error is a defect and ends the run. It has no stack trace:
+ * programs expect such errors, and capturing a trace takes longer than most calls.
+ */
+export class ProgramError extends Error {
+  constructor(message: string) {
+    const { stackTraceLimit } = Error;
+    // Subclasses are thrown too often for a stack. A program throws this class itself to end.
+    if (new.target !== ProgramError) Error.stackTraceLimit = 0;
+    super(message);
+    Error.stackTraceLimit = stackTraceLimit;
+    this.name = 'ProgramError';
+  }
+}
+
+/** An error of the simulated system. `code` is the errno, `subject` a path, address or pid. */
+export class SystemError extends ProgramError {
+  constructor(
+    readonly code: Errno,
+    readonly subject: string,
+  ) {
+    super(`${subject}: ${ERRNO_TEXT[code]}`);
+    this.name = 'SystemError';
+  }
+}
+
+/** A program could not write its output to the file to which that is redirected. */
+export class OutputError extends SystemError {
+  constructor(code: Errno) {
+    super(code, 'write error');
+  }
+}
+
+export interface HostIdentity {
+  /** The name in the cluster file. */
+  readonly name: string;
+  /** IPv4 address, e.g. `192.168.0.2`. */
+  readonly address: string;
+}
+
+export interface Clock {
+  /** `CLOCK_REALTIME` in whole milliseconds since 1970, with the offset and rate of this host. */
+  wall(): number;
+  /** `CLOCK_MONOTONIC` in milliseconds since boot (fractional), with the rate error, no offset. */
+  monotonic(): number;
+  /** `settimeofday`: sets the wall clock. Timers are not affected. @throws SystemError EPERM */
+  set(wallMs: number): void;
+}
+
+export interface Timer {
+  /** Idempotent. A cancelled timer never fires. */
+  cancel(): void;
+}
+
+/** The peer that a time-out waits for: a connection, `host`, `host:port`, or a session id. */
+export type AwaitedPeer = Connection | string;
+
+/** Marks a timer as a *time-out*. Its expiry is traced, so that failure reports can name it as a cause. */
+export interface TimerOrigin {
+  /** What the timer waits for: `no packet from the leader`. */
+  readonly label: Text;
+  /** The configuration key that sets the delay: `syncLimit * tickTime`. */
+  readonly key?: string;
+  /** The total time-out that the key configures, if this timer covers only part of it. 0 means no limit. */
+  readonly limitMs?: number;
+  /** The peers that the timer waits for. Failure reports look for a fault that explains their silence. */
+  readonly awaits?: AwaitedPeer | readonly AwaitedPeer[];
+  /** The wait goes on after this timer, so its expiry is not traced. */
+  readonly isInterim?: boolean;
+}
+
+export interface Random {
+  /** An integer from `min` to `max`, inclusive. */
+  int(min: number, max: number): number;
+  /** True with a probability of `ppm` parts per million. */
+  chance(ppm: number): boolean;
+  pick<T>(items: readonly T[]): T;
+  /** Returns a shuffled copy. */
+  shuffle<T>(items: readonly T[]): T[];
+  bytes(length: number): Uint8Array;
+}
+
+/**
+ * A named Java thread. It runs its tasks in order, each in a separate event. A task that returns a
+ * promise blocks the thread until the promise settles.
+ */
+export interface Thread {
+  run(task: () => void | Promise<void>): void;
+  /** Number of waiting tasks, without the running one. */
+  readonly queued: number;
+}
+
+/** A fair, non-reentrant lock. It wakes waiters in order, each in a separate event. */
+export interface Lock {
+  /** Waits until the caller holds the lock. */
+  acquire(): Promise<void>;
+  /** Passes the lock to the next waiter. */
+  release(): void;
+  /** Whether the lock is held. */
+  readonly held: boolean;
+}
+
+// --- network -------------------------------------------------------------------------------
+
+export interface SocketAddress {
+  /** The name of the host. */
+  readonly host: string;
+  /** Its IPv4 address. */
+  readonly address: string;
+  /** The TCP port. */
+  readonly port: number;
+}
+
+/**
+ * One end of a TCP connection. Set the handlers immediately. Data arrives in order, exactly once,
+ * and never after `onError` or `onEnd`.
+ */
+export interface Connection {
+  /** This end. */
+  readonly local: SocketAddress;
+  /** The other end. */
+  readonly remote: SocketAddress;
+  /** The connection state. Accepted connections start as `open`. */
+  readonly state: 'connecting' | 'open' | 'closed';
+  /** Bytes accepted by {@link write} but not yet sent. */
+  readonly pendingBytes: number;
+  /** Called when the handshake is complete (outgoing connections only). */
+  onOpen: (() => void) | undefined;
+  onData: ((bytes: Uint8Array) => void) | undefined;
+  /** Called when the peer has closed its side: no more data follows. */
+  onEnd: (() => void) | undefined;
+  /** The connection failed: refused, reset, timed out or unreachable. `onEnd` is not called. */
+  onError: ((error: SystemError) => void) | undefined;
+  /** Called when `pendingBytes` returns to 0. */
+  onDrain: (() => void) | undefined;
+  /** Queues all data without blocking. Strings are encoded as UTF-8. Do not modify the array afterwards. */
+  write(data: Uint8Array | string): void;
+  /** `close(2)`: sends the written data, then end of stream. No more handlers are called. */
+  close(): void;
+  /** `close(2)` with SO_LINGER 0: the peer gets a reset. No more handlers are called. */
+  reset(): void;
+  /** Stops the delivery of data to `onData` until {@link resume} (back-pressure). */
+  pause(): void;
+  /** Resumes the delivery of data after {@link pause}. */
+  resume(): void;
+}
+
+/** A call to a server, as faults such as `lose-answer` choose it. */
+export interface RemoteCall {
+  /** `zookeeper`, `hadoop`, `rpc`, or another key of a plugin's `calls`. */
+  readonly protocol: string;
+  /** The name of the method, such as `setData`. */
+  readonly method: string;
+  /** The paths or keys that the call names. */
+  paths(): readonly string[];
+  /** The result of `sys.callOrigin()` when the program made the call. A fault with `in` needs it. */
+  readonly origin?: CallOrigin | undefined;
+}
+
+/** Where your code makes a call. */
+export type CallOrigin = {
+  /** The innermost line, such as `server.ts:131`. Empty if it is unknown. */
+  readonly place: string;
+  /** The named functions that make or await the call, innermost first. */
+  readonly functions: readonly string[];
+};
+
+export interface Listener {
+  /** The bound port. If `listen` was given 0, this is the port that was chosen. */
+  readonly port: number;
+  /** Accepts no more connections. */
+  close(): void;
+}
+
+export interface Network {
+  /** Port 0 selects a free port. @throws SystemError EADDRINUSE, EADDRNOTAVAIL, ENOTFOUND */
+  listen(port: number, accept: (connection: Connection) => void, options?: ListenOptions): Listener;
+  /**
+   * Starts to connect and returns immediately. `host` is a name in `/etc/hosts` or an address. An
+   * unknown name fails with ENOTFOUND through `onError`.
+   */
+  connect(host: string, port: number, options?: ConnectOptions): Connection;
+  /** Looks up a host name in `/etc/hosts`. A JVM caches the result. @throws SystemError ENOTFOUND */
+  resolve(host: string): string;
+  /** The TCP sockets of this host, by local port: listening ones first, then connections. */
+  sockets(): readonly SocketInfo[];
+  /** Pids of the processes with a socket on this local port (`/proc/net/tcp`), ascending. */
+  holders(port: number): readonly number[];
+}
+
+export interface SocketInfo {
+  /** The state, as `netstat` prints it. */
+  readonly state: 'LISTEN' | 'ESTABLISHED';
+  readonly local: { readonly address: string; readonly port: number };
+  /** Undefined while listening. */
+  readonly remote: { readonly address: string; readonly port: number } | undefined;
+  /** The process that owns the socket. */
+  readonly pid: number;
+  /** Limit of connections not yet accepted; 0 for connections. */
+  readonly backlog: number;
+}
+
+export interface ListenOptions {
+  /** The address to listen on (name or IPv4 address). Default: all addresses of the host. */
+  readonly address?: string;
+  /** Limit of connections not yet accepted by the process. Default: 50, as in Java. */
+  readonly backlog?: number;
+}
+
+export interface ConnectOptions {
+  /** Time until the connection fails with ETIMEDOUT. Default: about 127 s, as on Linux. */
+  readonly timeoutMs?: number;
+  /** The configuration key that sets `timeoutMs`, for the trace. */
+  readonly timeoutKey?: string;
+  /** Skips the look-up of `host` and uses this earlier result. `address` is undefined if that look-up failed. */
+  readonly resolved?: { readonly address: string | undefined };
+}
+
+// --- disk ----------------------------------------------------------------------------------
+
+export interface FileStat {
+  /** For a symbolic link, the kind of its target. */
+  readonly kind: 'file' | 'directory';
+  /** In bytes. */
+  readonly size: number;
+  /** Wall clock of the host, milliseconds. */
+  readonly modifiedMs: number;
+  /** Whether the file is executable. */
+  readonly executable: boolean;
+  /** The name of the owning user. */
+  readonly owner: string;
+  /** The name of the owning group. */
+  readonly group: string;
+  /** Permission bits, as `0o644`. */
+  readonly mode: number;
+}
+
+export interface SymbolicLink {
+  /** Absolute, or relative to the directory of the link. */
+  readonly target: string;
+  /** Wall clock of the host, milliseconds. */
+  readonly modifiedMs: number;
+}
+
+/**
+ * The host's file system. Paths are absolute. Reads and writes use the page cache and take no time.
+ * `fsync` and `rename` wait in the disk's single queue and complete in a new event, so a crash can interrupt them.
+ * Both take a callback or return a promise. `kill -9` loses no written data; power loss keeps only a prefix of the
+ * unsynced writes.
+ */
+export interface Disk {
+  exists(path: string): boolean;
+  /** @throws SystemError ENOENT, ENOTDIR */
+  stat(path: string): FileStat;
+  /** Returns the names, sorted by code unit. @throws SystemError ENOENT, ENOTDIR */
+  list(path: string): string[];
+  /** Returns a copy of the file, or of a part of it. @throws SystemError ENOENT, EISDIR */
+  read(path: string, offset?: number, length?: number): Uint8Array;
+  readText(path: string): string;
+  /** Creates or truncates a file. @throws SystemError ENOENT (no such directory), EISDIR, ENOSPC */
+  write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): void;
+  /** Creates the file if missing. A full disk accepts what fits, then throws ENOSPC. */
+  append(path: string, content: Uint8Array | string): void;
+  /** Truncates the file to `size`, or extends it with zeros. */
+  truncate(path: string, size: number): void;
+  /** @throws SystemError EPERM if the file belongs to another user */
+  chmod(path: string, mode: number): void;
+  /** Only root may change the owner. @throws SystemError EPERM */
+  chown(path: string, owner: string, group: string): void;
+  mkdir(path: string, options?: { parents?: boolean }): void;
+  /** Creates a symbolic link. All calls except `remove` and `rename` follow it. @throws SystemError EEXIST */
+  symlink(target: string, path: string): void;
+  /** Returns the symbolic link at this path, or undefined if the path is not a link. */
+  readLink(path: string): SymbolicLink | undefined;
+  /** @throws SystemError ENOENT, ENOTEMPTY, EISDIR */
+  remove(path: string, options?: { recursive?: boolean }): void;
+  /**
+   * If it fails, the writes that it should have synced stay readable, but never reach the disk, whatever a later `fsync`
+   * says. After a power loss, the file then has old data or zeros in their place, also before later writes.
+   * @throws SystemError EIO
+   */
+  fsync(path: string): Promise<void>;
+  fsync(path: string, done: (error?: SystemError) => void): void;
+  /** Like `fsync`, but also writes what an earlier, failed `fsync` has dropped. It needs no free space. */
+  resync(path: string, done: (error?: SystemError) => void): void;
+  /** Opens a file for writing, and creates it if it is missing. @throws SystemError EACCES, ENOENT, EISDIR */
+  open(path: string): FileHandle;
+  /** Atomic. Replaces the target, and is durable when it completes. */
+  rename(from: string, to: string): Promise<void>;
+  rename(from: string, to: string, done: (error?: SystemError) => void): void;
+  /** Returns the free space on the disk. Pass `path` to account for a fault that fills only one directory. */
+  freeBytes(path?: string): number;
+  /** The size of the file system, including free space. */
+  totalBytes(): number;
+}
+
+/**
+ * An open file. Permissions are checked only when it is opened, and it stays the same file if somebody renames or
+ * removes it. A removed file keeps its space until it is closed, which the end of the process does too.
+ */
+export interface FileHandle {
+  /** Replaces the content. @throws SystemError ENOSPC */
+  write(content: Uint8Array | string): void;
+  /** A full disk accepts what fits, then throws ENOSPC. */
+  append(content: Uint8Array | string): void;
+  truncate(size: number): void;
+  /** Waits until what was written is on the disk. */
+  fsync(): Promise<void>;
+  fsync(done: (error?: SystemError) => void): void;
+  /** Any later call but `close` throws EBADF. */
+  close(): void;
+}
+
+// --- processes -----------------------------------------------------------------------------
+
+/** The name of a signal, without `SIG`. */
+export type Signal = 'TERM' | 'KILL' | 'INT' | 'HUP' | 'STOP' | 'CONT';
+
+export interface ExitStatus {
+  /** 128 + n after signal n, as in a shell. */
+  readonly code: number;
+  /** The signal that terminated the process, if any. */
+  readonly signal?: Signal;
+}
+
+export interface ProcessInfo {
+  /** The id of the process. */
+  readonly pid: number;
+  /** The pid of the parent process. */
+  readonly ppid: number;
+  /** Program name, e.g. `QuorumPeerMain`, `bash`, `cat`. */
+  readonly program: string;
+  /** True if `jps` lists it (as `program`). */
+  readonly jvm: boolean;
+  /** The command line. */
+  readonly argv: readonly string[];
+  /** `java` and its options, if the process was started with them. */
+  readonly java?: readonly string[];
+  /** True while the process is suspended by SIGSTOP. */
+  readonly stopped: boolean;
+  /** The user that the process runs as. */
+  readonly user: string;
+}
+
+export interface OutputStream {
+  write(text: string | Uint8Array): void;
+  /** Set by a program whose output never ends, such as `tail -f`. */
+  endless?: boolean;
+}
+
+export interface InputStream {
+  /** Returns the next line without its newline, or `undefined` at end of input. */
+  readLine(): Promise<string | undefined>;
+  /** Reads until end of input. */
+  readAll(): Promise<Uint8Array>;
+  /** Waits for data, and returns what has arrived. Empty at end of input. */
+  readSome(): Promise<Uint8Array>;
+  /** Like {@link readAll}, but if the input is endless, returns the data that has arrived so far. */
+  readReady(): Promise<Uint8Array>;
+  /** True if this is a pipe whose writer never finishes, such as `tail -f`. */
+  readonly endless: boolean;
+  /** True for a terminal, false for files and pipes. */
+  readonly interactive: boolean;
+}
+
+/** The target of a child's stream: inherited, none, a file, or a pipe. */
+export type StreamTarget =
+  | 'inherit'
+  | 'null'
+  | { readonly file: string; readonly append: boolean }
+  | { readonly pipe: Pipe }
+  | { readonly collect: (text: Uint8Array) => void }
+  /** The same target as the other stream (`2>&1`). */
+  | 'stdout'
+  | 'stderr';
+
+export type StreamSource =
+  | 'inherit'
+  | 'null'
+  | { readonly file: string }
+  | { readonly text: string | Uint8Array }
+  | { readonly pipe: Pipe };
+
+/** A byte pipe between two processes of a host, created by {@link System.pipe}. */
+export interface Pipe {
+  /** Whether its input is typed by a person. */
+  readonly interactive: boolean;
+}
+
+export interface SpawnOptions {
+  /** Default: the environment of the parent. */
+  readonly env?: ReadonlyMap<string, string>;
+  /** Default: the directory of the parent. */
+  readonly cwd?: string;
+  /** The source of its standard input. */
+  readonly stdin?: StreamSource;
+  /** The target of its standard output. */
+  readonly stdout?: StreamTarget;
+  /** The target of its standard error. */
+  readonly stderr?: StreamTarget;
+  /** The user to run the child as. Only a privileged process (root or setuid) may choose another user. */
+  readonly user?: string;
+  /**
+   * The `java` command and its options, as `ps` shows them before the main class. The options have no effect, except
+   * for some system properties.
+   */
+  readonly java?: readonly string[];
+  /** The child survives its parent and its terminal (`nohup … &`, setsid). */
+  readonly detached?: boolean;
+  /** While the child lives, it gets all signals for its parent, also SIGKILL, as after `exec`. */
+  readonly takesSignals?: boolean;
+  /** Collects the programs and features that the child or its descendants needed, but that the host lacks. */
+  readonly missing?: Set<string>;
+}
+
+export interface Child {
+  /** The child's process id. */
+  readonly pid: number;
+  /** Resolves when the child has exited. */
+  readonly exited: Promise<ExitStatus>;
+}
+
+export interface System {
+  /** The host on which the process runs. */
+  readonly host: HostIdentity;
+  /** The id of this process. */
+  readonly pid: number;
+  /** The pid of the parent process. */
+  readonly ppid: number;
+  /** The name of the user that runs this process. */
+  readonly user: string;
+  /** `argv[0]` is the command as called, e.g. `/root/zookeeper-3.8.4/bin/zkServer.sh`. */
+  readonly argv: readonly string[];
+  /** The environment. Children inherit it. */
+  readonly env: Map<string, string>;
+  /** The working directory, as an absolute path. Assign to it to change directory. */
+  cwd: string;
+
+  /** The clocks of the host. */
+  readonly clock: Clock;
+  /** Sockets and name resolution. */
+  readonly net: Network;
+  /** The file system of the host. */
+  readonly disk: Disk;
+  /** Standard input. */
+  readonly stdin: InputStream;
+  /** Standard output. */
+  readonly stdout: OutputStream;
+  /** Standard error. */
+  readonly stderr: OutputStream;
+
+  /** Sleeps for `ms`, or until `until` settles. For `origin`, see {@link timer}. */
+  sleep(ms: number, until?: PromiseLike<unknown>, origin?: TimerOrigin): Promise<void>;
+  /** One-shot timer. Pass `origin` for time-outs, but not for ticks and heartbeats. */
+  timer(delayMs: number, fire: () => void, origin?: TimerOrigin): Timer;
+  /** Runs `task` in a new event at the current time, after the events already due. */
+  soon(task: () => void): void;
+  /** Creates a promise that the simulator schedules. Use it to `await` a callback-based API. */
+  promise<T>(
+    start: (resolve: (value: T) => void, reject: (error: Error) => void) => void,
+  ): Promise<T>;
+  /** Returns a promise that never settles, for the `main` of an event-driven daemon. */
+  forever(): Promise<never>;
+  /** The random stream for this host, program and label. The same label gives the same stream. */
+  random(label: string): Random;
+  thread(name: string): Thread;
+  lock(name: string): Lock;
+
+  /** Writes a line to stdout. */
+  print(text: string): void;
+  /** Writes a line to stderr and returns `code`: `return sys.fail(3, 'no leader')`. */
+  fail(code: number, text: string): number;
+  /** Writes the usage of the command to stderr and returns 2. */
+  usage(): number;
+  /**
+   * Reads a configuration file of the plugin from this disk, with the declared defaults. Durations
+   * are in milliseconds. @throws ProgramError
+   */
+  conf(file: string): Readonly<Record<string, unknown>>;
+
+  /**
+   * Adds an event to the trace. `kind` is an event of the plugin, or the full name `plugin/event`.
+   * The plugin declares the data. `awaits` names the peers that did not respond, such as `m1:8485`.
+   * Failure reports look for a fault on those peers.
+   */
+  observe(kind: string, data?: TraceData, awaits?: readonly string[]): void;
+  /**
+   * Notes in the result that the run has reached a known bug, or something that is not modelled. It
+   * changes neither the verdict nor the trace, except with `isRefused`. Each name is listed once.
+   */
+  caveat(caveat: Caveat): void;
+  /**
+   * Notes that the program gives up because the limit that this key sets, such as a count of retries, is used up.
+   * `run --why` then tries a higher value. A timer with a `key` needs no note. It changes neither the verdict nor the trace.
+   */
+  ranOut(key: string, amount: number): void;
+  /**
+   * Notes in the result that this program got another time than it asked for. The ZooKeeper client does so for
+   * its sessions. It changes neither the verdict nor the trace.
+   */
+  reportCapped(capped: CappedTime): void;
+  /**
+   * Notes in the result that this program has called a client wrongly. The ZooKeeper client does so for options
+   * that it does not know. It does not change the trace, but can fail `--strict`.
+   */
+  reportMistake(mistake: Mistake): void;
+  /**
+   * Adds a message or a lock to the browser's diagram of the hosts. It changes neither the verdict nor
+   * the trace. Use it for a few important messages, such as votes.
+   */
+  show(shown: Shown): void;
+  /**
+   * Reports that this command has deleted a path in a store such as `hdfs`. Invariants get it as the `deletion` of an
+   * event, and can so tell a fresh start from a loss. Files on the host's disk need no report.
+   */
+  reportDeletion(store: string, path: string): void;
+  /**
+   * Sets the role's state, until the next call or the end of the process. `rank` orders candidates
+   * in a selector (the leader of the highest epoch wins).
+   */
+  state(name: string, rank?: number): void;
+  /**
+   * Tells `cluster: led` and `cluster: whole` the values with which the daemon runs. Fields that are left out keep their
+   * values. It does not change the trace.
+   */
+  publish(values: Published): void;
+  /** Registers a read-only view for probes, such as `znode`. `read` runs between events, and may only read the clock and the disk. */
+  expose(view: string, read: (argument: string) => TraceValue): void;
+  /** Registers a command that faults can send, such as `expire-session`. The handler runs in a separate event. */
+  onCommand(name: string, handler: (argument: TraceValue) => void): void;
+  /** Returns the `origin` for a {@link RemoteCall}. Undefined in a built-in program. */
+  callOrigin(): CallOrigin | undefined;
+  /** A client calls this just before it writes a request to an open connection, which a fault may then reset or hold. */
+  beginCall(call: RemoteCall, connection: Connection): void;
+  /** A client calls this when it reads a successful answer. If false, a fault has lost the answer, and `onError` follows. */
+  endCall(call: RemoteCall, connection: Connection): boolean;
+  /** Whether a plugin's fault has enabled the named fault injection hook of this role. */
+  hook(name: string): boolean;
+  /** How [the release](docs/reference/releases.md) of this program differs from the modelled one. */
+  readonly release: Release;
+
+  /** For a shell, the terminal that it is attached to. Undefined for other programs. */
+  readonly terminal: Terminal | undefined;
+
+  onSignal(signal: 'TERM' | 'INT' | 'HUP', handler: () => void): void;
+  /** When the process resumes after SIGSTOP, calls `handler` with the pause's length before any other code. */
+  onPause(handler: (pausedMs: number) => void): void;
+  /** Terminates this process. Never returns. */
+  exit(code: number): never;
+  /**
+   * Starts a child. `argv[0]` is a path, or a name that is looked up in the `PATH` of the child's
+   * environment. @throws SystemError ENOENT, EACCES, ENOEXEC
+   */
+  spawn(argv: readonly string[], options?: SpawnOptions): Child;
+  /** Starts a simulated program by name, as `java …` or a script does. */
+  spawnProgram(program: string, argv: readonly string[], options?: SpawnOptions): Child;
+  /** Creates a pipe for the streams of children. */
+  pipe(): Pipe;
+  /** @throws SystemError ESRCH */
+  kill(pid: number, signal: Signal): void;
+  /** The processes of this host. */
+  processes(): ProcessInfo[];
+}
+
+/** A command line typed into a terminal. */
+export interface TypedLine {
+  /** Identifies the line in the events of its output and end. */
+  readonly id: number;
+  /** One or more lines. Execution stops at the first line that fails. */
+  readonly text: string;
+  /** The `stdin` of the step. */
+  readonly stdin: string | undefined;
+  /** The `env` of the step. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The `dir` of the step. */
+  readonly dir: string | undefined;
+}
+
+/** The terminal, as seen by its shell. */
+export interface Terminal {
+  /** The name that steps give as `terminal`. */
+  readonly name: string;
+  /** Waits for the next line that is typed. */
+  next(): Promise<TypedLine>;
+  /** Reports that one of the line's commands is starting. `prompt` and `text` are echoed before its output. */
+  typed(line: TypedLine, prompt: string, text: string): void;
+  /** Reports that the command line has finished. `prompt` is the next prompt to display. */
+  ended(line: TypedLine, exitCode: number, prompt: string): void;
+  /** In a parallel branch: the snapshot from which the shell must start. */
+  readonly copiedFrom?: object | undefined;
+  /** Lets parallel branches copy the shell's state, and merge their changes back into it. */
+  shareState?(state: { snapshot(): object; applyChanges(from: object, to: object): void }): void;
+  /** Waits for a job of another copy of the shell. Undefined if that process has ended. */
+  exitOf?(pid: number): Promise<ExitStatus> | undefined;
+}
+
+/** A value in a trace event: plain data with a canonical encoding. */
+export type TraceValue = PlainValue;
+
+/** The fields of an event. */
+export type TraceData = Readonly<Record<string, TraceValue>>;
+
+/** A program for a host: a daemon (`role`) or a command. */
+export interface Program {
+  /** The name by which it is started. */
+  readonly name: string;
+  /** Whether it is a daemon or a command. */
+  readonly kind: 'role' | 'command';
+  /** True if `jps` lists it. */
+  readonly jvm: boolean;
+  /** Whether it caches name look-ups as a JVM does. Default: `jvm`. */
+  readonly cachesDns?: boolean;
+  /** For a program that stands for a script and its JVM: the variables whose words the script passes to `java`. */
+  readonly javaVariables?: readonly string[];
+  /** The start-up time before `main` runs. Each process draws a random value from this range. */
+  readonly startup: { readonly minMs: number; readonly maxMs: number };
+  /** True if it may start processes as any user, like `sudo`. */
+  readonly setuid?: boolean;
+  /** The plugin that defines the program. Its name prefixes the program's events. */
+  readonly plugin?: string;
+  /** True if a failure report names the line of an error that it does not catch. */
+  readonly keepsCallSites?: boolean;
+  /** Finds the current call in the user's code. Built-in programs have none. */
+  readonly callOrigin?: (() => CallOrigin) | undefined;
+  /** The release of the software that it simulates. */
+  readonly release?: Release;
+  /** The synopsis that `sys.usage` prints. */
+  readonly usage?: string;
+  /** Reads a plugin's configuration file. `read` returns a file's text. @throws ProgramError */
+  readonly conf?: (
+    file: string,
+    read: (path: string) => string | undefined,
+  ) => Readonly<Record<string, unknown>>;
+  /**
+   * Runs in its own process. Returns the exit code, or a promise of it (undefined is 0). It may
+   * throw only {@link ProgramError}, which prints its message to stderr and exits with code 1. Any
+   * other error is a bug and ends the run.
+   */
+  main(
+    sys: System,
+    args: readonly string[],
+  ): Promise<number | undefined | void> | number | undefined | void;
+}

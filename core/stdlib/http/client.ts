@@ -1,0 +1,122 @@
+/** An HTTP client for simulated programs. It opens a new connection for each request. */
+
+import type { Text } from '../../base/errors/message.ts';
+import {
+  ProgramError,
+  type RemoteCall,
+  type System,
+  type SystemError,
+  type Timer,
+} from '../../simulator/host/system.ts';
+import { type HttpMessage, MessageReader, writeMessage } from './message.ts';
+
+export interface HttpTarget {
+  readonly host: string;
+  readonly port: number;
+  /** Path and query. */
+  readonly path: string;
+}
+
+export interface HttpCall {
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array;
+  /** False if the response has no body, as for HEAD. */
+  readonly hasAnswerBody?: boolean;
+  /** The overall time-out, from connecting to the end of the response. */
+  readonly timeoutMs?: number;
+  /** The connect time-out. Defaults to Linux's TCP connect time-out. */
+  readonly connectTimeoutMs?: number;
+  /** The maximum time without receiving data. */
+  readonly readTimeoutMs?: number;
+  /** The label under which failure reports show `timeoutMs`. */
+  readonly timeoutLabel?: Text;
+  /** The configuration key that sets these time-outs. Failure reports cite it. */
+  readonly timeoutKey?: string;
+  /** Names the request for faults at a call. */
+  readonly call?: RemoteCall | undefined;
+  readonly onOpen?: () => void;
+  /** Called with the head of a `100 Continue` response. If set, the request body is sent only after that response. */
+  readonly onContinue?: (head: string) => void;
+}
+
+export interface HttpResult extends HttpMessage {
+  readonly status: number;
+  readonly reason: string;
+}
+
+/** The request got no response. `error` is undefined after a time-out or an orderly close. */
+export class HttpFailure extends ProgramError {
+  constructor(
+    readonly kind: 'not connected' | 'reset' | 'closed' | 'late',
+    readonly error?: SystemError,
+  ) {
+    super(kind);
+  }
+}
+
+/** Returns the value of the `Host` header, which omits port 80. */
+export function hostHeader({ host, port }: HttpTarget): string {
+  return port === 80 ? host : `${host}:${port}`;
+}
+
+/** Sends a request and waits for the answer. @throws HttpFailure */
+export function exchange(sys: System, target: HttpTarget, request: HttpCall): Promise<HttpResult> {
+  const { method, headers, body = new Uint8Array(0), hasAnswerBody = method !== 'HEAD' } = request;
+  const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey, timeoutLabel } = request;
+  return sys.promise((resolve, reject) => {
+    const connection = sys.net.connect(target.host, target.port, {
+      ...(connectTimeoutMs ? { timeoutMs: connectTimeoutMs } : {}),
+      ...(timeoutKey !== undefined && { timeoutKey }),
+    });
+    const reader = new MessageReader({ hasBodies: hasAnswerBody });
+    let isOpen = false;
+    let readTimer: Timer | undefined;
+    const end = () => {
+      deadline?.cancel();
+      readTimer?.cancel();
+      connection.close();
+    };
+    const fail = (kind: HttpFailure['kind'], error?: SystemError) => {
+      end();
+      reject(new HttpFailure(kind, error));
+    };
+    const timeOut = () => fail('late');
+    const originOf = (label: Text) => ({
+      label,
+      awaits: connection,
+      ...(timeoutKey && { key: timeoutKey }),
+    });
+    const origin = timeoutLabel === undefined ? undefined : originOf(timeoutLabel);
+    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
+    const waitForBytes = () => {
+      readTimer?.cancel();
+      if (!readTimeoutMs) return;
+      const label = `no answer from http://${hostHeader(target)}`;
+      readTimer = sys.timer(readTimeoutMs, timeOut, originOf(label));
+    };
+    connection.onOpen = () => {
+      isOpen = true;
+      request.onOpen?.();
+      if (request.call) sys.beginCall(request.call, connection);
+      const first = request.onContinue ? new Uint8Array(0) : body;
+      connection.write(writeMessage(`${method} ${target.path} HTTP/1.1`, headers, first));
+      waitForBytes();
+    };
+    connection.onData = (bytes) => {
+      let message = reader.push(bytes);
+      if (message !== undefined && /^\S+ 100 /.test(message.first)) {
+        request.onContinue?.(message.head);
+        connection.write(body);
+        message = reader.push(new Uint8Array(0));
+      }
+      if (message === undefined) return waitForBytes();
+      const [, status = '0', ...reason] = message.first.split(' ');
+      if (request.call && status.startsWith('2') && !sys.endCall(request.call, connection)) return;
+      end();
+      resolve({ ...message, status: Number(status), reason: reason.join(' ') });
+    };
+    connection.onEnd = () => fail('closed');
+    connection.onError = (error) => fail(isOpen ? 'reset' : 'not connected', error);
+  });
+}

@@ -1,0 +1,155 @@
+/** Encodes and parses HTTP/1.1 messages. */
+
+import { concatBytes } from '../../simulator/host/streams.ts';
+import { encodeUtf8 } from '../../simulator/kernel/utf8.ts';
+
+export interface HttpMessage {
+  /** First line, headers and the blank line, unmodified. */
+  readonly head: string;
+  /** The request line or status line. */
+  readonly first: string;
+  /** Keys are in lower case. */
+  readonly headers: ReadonlyMap<string, string>;
+  readonly body: Uint8Array;
+}
+
+const decoder = new TextDecoder();
+const BLANK_LINE = [13, 10, 13, 10];
+const LINE_FEED = 10;
+const LINE_END_BYTES = 2;
+
+/** Serializes a message with exactly the given headers. The caller must include `Content-Length`. */
+export function writeMessage(
+  first: string,
+  headers: Readonly<Record<string, string>>,
+  body: Uint8Array,
+): Uint8Array {
+  let head = `${first}\r\n`;
+  for (const name of Object.keys(headers)) head += `${name}: ${headers[name]}\r\n`;
+  return concatBytes([encodeUtf8(`${head}\r\n`), body]);
+}
+
+/** Encodes a message with `Content-Length` and `Connection: close`. */
+export function encodeMessage(
+  first: string,
+  headers: Readonly<Record<string, string>>,
+  body: Uint8Array,
+): Uint8Array {
+  const length = String(body.length);
+  return writeMessage(first, { ...headers, 'Content-Length': length, Connection: 'close' }, body);
+}
+
+type Headers = HttpMessage['headers'];
+
+interface MessageReaderOptions {
+  /** Set to false when reading responses to HEAD, which have no body despite their `Content-Length`. */
+  readonly hasBodies?: boolean;
+  /** Called when the head has arrived but the body is still incomplete. */
+  readonly onHead?: (headers: Headers) => void;
+}
+
+export class MessageReader {
+  private chunks: Uint8Array[] = [];
+  private length = 0;
+  /** The offset at which the search for the end of the head resumes. */
+  private searched = 0;
+  /** The parsed head of the current message, and the offset of its body. */
+  private head: (Omit<HttpMessage, 'body'> & { readonly end: number }) | undefined;
+
+  constructor(private readonly options: MessageReaderOptions = {}) {}
+
+  /** The bytes received so far of a message with an incomplete head. */
+  get unfinished(): Uint8Array {
+    return this.head === undefined ? this.all() : new Uint8Array(0);
+  }
+
+  /** Buffers `bytes`, and returns the next complete message, if any. Push an empty array to drain further messages. */
+  push(bytes: Uint8Array): HttpMessage | undefined {
+    this.chunks.push(bytes);
+    this.length += bytes.length;
+    const known = this.head;
+    this.head ??= this.readHead();
+    if (!this.head) return undefined;
+    const { head, first, headers, end } = this.head;
+    const content = this.options.hasBodies === false ? NO_BODY : this.readBody(headers, end);
+    if (!content) {
+      if (!known) this.options.onHead?.(headers);
+      return undefined;
+    }
+    const rest = end + content.size;
+    this.chunks = [this.all().slice(rest)];
+    this.length -= rest;
+    this.searched = 0;
+    this.head = undefined;
+    return { head, first, headers, body: content.body };
+  }
+
+  private readBody(headers: Headers, start: number): Content | undefined {
+    if (headers.get('transfer-encoding')?.toLowerCase() === 'chunked') {
+      // A chunked body ends with a line feed, so skip parsing after a packet that does not.
+      return this.chunks.at(-1)?.at(-1) === LINE_FEED ? joinChunks(this.all(), start) : undefined;
+    }
+    const size = sizeOf(headers);
+    if (this.length < start + size) return undefined;
+    return { size, body: this.all().slice(start, start + size) };
+  }
+
+  private readHead(): MessageReader['head'] {
+    const bytes = this.all();
+    const blank = blankLine(bytes, this.searched);
+    this.searched = Math.max(0, bytes.length - BLANK_LINE.length + 1);
+    if (blank < 0) return undefined;
+    const end = blank + BLANK_LINE.length;
+    const all = decoder.decode(bytes.subarray(0, end));
+    const [first = '', ...lines] = all.slice(0, -BLANK_LINE.length).split('\r\n');
+    const headers = new Map<string, string>();
+    for (const line of lines) {
+      const colon = line.indexOf(':');
+      headers.set(line.slice(0, colon).toLowerCase(), line.slice(colon + 1).trim());
+    }
+    return { head: all, first, headers, end };
+  }
+
+  private all(): Uint8Array {
+    if (this.chunks.length !== 1) this.chunks = [concatBytes(this.chunks)];
+    return this.chunks[0]!;
+  }
+}
+
+function blankLine(bytes: Uint8Array, from: number): number {
+  let at = bytes.indexOf(BLANK_LINE[0]!, from);
+  while (at >= 0 && !BLANK_LINE.every((byte, i) => bytes[at + i] === byte)) {
+    at = bytes.indexOf(BLANK_LINE[0]!, at + 1);
+  }
+  return at;
+}
+
+interface Content {
+  readonly body: Uint8Array;
+  /** The size of the body on the wire, including chunk headers. */
+  readonly size: number;
+}
+
+const NO_BODY: Content = { body: new Uint8Array(0), size: 0 };
+
+/** Decodes a body with `Transfer-Encoding: chunked`. Returns undefined until all chunks have arrived. */
+function joinChunks(bytes: Uint8Array, start: number): Content | undefined {
+  const parts: Uint8Array[] = [];
+  for (let at = start; ; ) {
+    const line = bytes.indexOf(LINE_FEED, at);
+    if (line < 0) return undefined;
+    const size = Number.parseInt(decoder.decode(bytes.subarray(at, line)), 16) || 0;
+    const from = line + 1;
+    const end = from + size + LINE_END_BYTES;
+    if (bytes.length < end) return undefined;
+    if (size === 0) return { body: concatBytes(parts), size: end - start };
+    parts.push(bytes.subarray(from, from + size));
+    at = end;
+  }
+}
+
+/** Returns the `Content-Length`, or 0 if it is invalid. The following bytes then count as a new message. */
+function sizeOf(headers: Headers): number {
+  const declared = headers.get('content-length') ?? '';
+  return /^\d+$/.test(declared) ? Number(declared) : 0;
+}

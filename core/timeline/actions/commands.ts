@@ -1,0 +1,222 @@
+/** Types commands into the terminals of hosts and collects their output. */
+
+import type { CommandResult, Rewrite, ScreenPart } from '../../scenario/result.ts';
+import { originalTerminal, type TerminalInput } from '../../simulator/host/control.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { TimelineHost } from '../timeline.ts';
+
+export interface TypedCommand {
+  readonly id: number;
+  readonly host: string;
+  readonly terminal: string;
+  readonly text: string;
+  readonly startedAt: number;
+  readonly output: ScreenPart[];
+  /** Whether the output starts on the same line as a prompt, in which case its first newline is hidden. */
+  readonly behindPrompt: boolean;
+  /** The unmodelled features that the command's processes, or any daemon, rejected while the command ran. */
+  readonly refused: Set<string>;
+  /** Set while a program waits for keyboard input. */
+  waits: InputWait | undefined;
+  /** The exit code. Set once the command has exited and the shell is ready for the next line. */
+  exit: number | undefined;
+  endedAt: number;
+  /** The event at which the command exited or began to wait for input. */
+  ended: EventRef | undefined;
+  /** Whether the host had no power when the command was typed, or lost it before the command ended. */
+  lostPower: boolean;
+  /** In a named terminal: the state after each change, for a step whose window opened before it began. */
+  readonly history: CommandState[];
+}
+
+export interface CommandState extends Pick<TypedCommand, 'output' | 'waits' | 'exit'> {
+  readonly time: number;
+}
+
+export interface InputWait {
+  readonly program: string;
+  readonly prompt: string;
+}
+
+/** The input, environment and working directory for one command line. */
+export interface CommandOptions {
+  readonly stdin?: string | undefined;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly dir?: string | undefined;
+}
+
+export const MAIN_TERMINAL = 'main';
+/** How long a command may run if its step sets no limit. It is longer than the usual retries of Hadoop's clients. */
+export const PATIENCE_US = 3_600_000_000;
+
+export class Commands {
+  private readonly typed = new Map<number, TypedCommand>();
+  private nextId = 1;
+
+  constructor(
+    private readonly timeline: TimelineHost,
+    view: { isPowered(host: string): boolean },
+    /** With `-u`: collects the updates for transcripts whose output differs. */
+    readonly rewrites?: Rewrite[],
+  ) {
+    timeline.on(EVENT_KIND.output, ({ data }) => {
+      const command = this.typed.get(data.id as number);
+      if (!command) return;
+      appendOutput(command.output, data as unknown as ScreenPart);
+      this.remember(command);
+    });
+    timeline.on(EVENT_KIND.waits, (record) => {
+      const command = this.typed.get(record.data.id as number);
+      if (!command) return;
+      const prompt = textIn(command.output).split('\n').at(-1) ?? '';
+      command.waits = { program: record.data.program as string, prompt };
+      settle(command, record);
+      this.remember(command);
+    });
+    timeline.on(EVENT_KIND.lineEnded, (record) => {
+      const command = this.typed.get(record.data.id as number);
+      if (!command) return;
+      command.exit = record.data.code as number;
+      command.lostPower = !view.isPowered(command.host);
+      settle(command, record);
+      this.remember(command);
+    });
+    timeline.on(EVENT_KIND.refused, (record) => this.noteRefusal(record));
+  }
+
+  private remember({ terminal, history, output, waits, exit }: TypedCommand): void {
+    if (originalTerminal(terminal) === MAIN_TERMINAL) return;
+    history.push({ time: this.timeline.now, output: [...output], waits, exit });
+  }
+
+  /** Adds an unmodelled feature to the command running in the event's terminal, or to all running commands. */
+  private noteRefusal({ lane, data }: TraceRecord): void {
+    for (const command of this.typed.values()) {
+      if (command.exit !== undefined) continue;
+      const isOwn =
+        data.terminal === command.terminal && lane === this.timeline.laneOf(command.host);
+      if (isOwn || data.terminal === '') command.refused.add(data.name as string);
+    }
+  }
+
+  type(host: string, text: string, terminal = MAIN_TERMINAL, options: CommandOptions = {}) {
+    const { stdin = null, env = {}, dir = null } = options;
+    const id = this.nextId++;
+    this.timeline.send(host, { verb: 'type', terminal, id, text, stdin, env, dir });
+    return this.begin({ id, host, terminal, text });
+  }
+
+  input(host: string, terminal: string, input: TerminalInput): TypedCommand {
+    const id = this.nextId++;
+    this.timeline.send(host, { verb: 'input', terminal, id, input });
+    return this.begin({ id, host, terminal, text: 'line' in input ? input.line : input.key });
+  }
+
+  /** Starts a new record that collects any further output of the earlier command `before`. */
+  listen(before: TypedCommand): TypedCommand {
+    const { id, host, terminal, waits, exit, lostPower } = before;
+    const prompt = waits?.prompt ?? '';
+    const behindPrompt = prompt !== '' && textIn(before.output).endsWith(prompt);
+    const still = before.behindPrompt && before.output.length === 0;
+    const next = this.begin({ id, host, terminal, text: '' }, behindPrompt || still);
+    Object.assign(next, { waits, exit, lostPower, endedAt: this.timeline.now });
+    this.remember(next);
+    return next;
+  }
+
+  private begin(
+    identity: Pick<TypedCommand, 'id' | 'host' | 'terminal' | 'text'>,
+    behindPrompt = false,
+  ): TypedCommand {
+    const command: TypedCommand = {
+      ...identity,
+      startedAt: this.timeline.now,
+      output: [],
+      behindPrompt,
+      refused: new Set(),
+      waits: undefined,
+      exit: undefined,
+      endedAt: 0,
+      ended: undefined,
+      lostPower: false,
+      history: [],
+    };
+    this.typed.set(command.id, command);
+    return command;
+  }
+}
+
+const SETTLING_KINDS: ReadonlySet<string> = new Set([EVENT_KIND.lineEnded, EVENT_KIND.waits]);
+
+/** Resolves with true when the command exits or waits for keyboard input, or with undefined at the deadline. */
+export function untilExitOrPrompt(
+  timeline: TimelineHost,
+  command: TypedCommand,
+  deadline?: number,
+) {
+  const settled = () => (command.exit !== undefined || command.waits ? true : undefined);
+  return timeline.until(settled, deadline, SETTLING_KINDS);
+}
+
+function settle(command: TypedCommand, { time, lane, sequence }: TraceRecord): void {
+  command.endedAt = time;
+  command.ended = { lane, sequence };
+}
+
+function appendOutput(output: ScreenPart[], part: ScreenPart): void {
+  const last = output.at(-1);
+  if (part.stream === 'typed') {
+    output.push({ stream: 'typed', prompt: part.prompt, text: part.text });
+  } else if (last?.stream === part.stream) {
+    output[output.length - 1] = { ...last, text: last.text + part.text };
+  } else output.push({ stream: part.stream, text: part.text });
+}
+
+/** Returns a command's output, minus any pending input prompt and the newline that follows an answered prompt. */
+export function visibleOutput(command: TypedCommand, stream?: 'stdout' | 'stderr'): string {
+  return textIn(visibleParts(command), stream);
+}
+
+function textIn(parts: readonly ScreenPart[], stream?: string): string {
+  return parts
+    .filter((part) => (stream ? part.stream === stream : part.stream !== 'typed'))
+    .map(({ text }) => text)
+    .join('');
+}
+
+function visibleParts({ output, waits, behindPrompt }: TypedCommand): ScreenPart[] {
+  const parts = [...output];
+  const cut = (at: number, change: (text: string) => string) => {
+    const part = parts[at];
+    if (part && part.stream !== 'typed') parts[at] = { ...part, text: change(part.text) };
+  };
+  const prompt = waits?.prompt ?? '';
+  if (prompt !== '' && parts.at(-1)?.text.endsWith(prompt)) {
+    cut(parts.length - 1, (text) => text.slice(0, -prompt.length));
+  }
+  if (behindPrompt) cut(0, (text) => text.replace(/^\n/, ''));
+  return parts.filter((part) => part.stream === 'typed' || part.text !== '');
+}
+
+/** Builds the result for reports. `before` has earlier output of the terminal, which is prepended. */
+export function commandResult(
+  command: TypedCommand,
+  attempts: number,
+  before?: TypedCommand,
+): CommandResult {
+  const { host, text } = command;
+  const terminal = originalTerminal(command.terminal);
+  return {
+    host,
+    terminal: terminal === MAIN_TERMINAL ? undefined : terminal,
+    prompt: `root@${host}:~# `,
+    text,
+    output: [...(before ? visibleParts(before) : []), ...visibleParts(command)],
+    exit: command.exit,
+    ...(command.refused.size > 0 && { notModelled: [...command.refused] }),
+    startMs: command.startedAt / 1_000,
+    endMs: command.endedAt / 1_000,
+    attempts,
+  };
+}

@@ -1,0 +1,183 @@
+/** Injects a fault by sending control messages to hosts. If the fault has a trigger, they take effect when it fires. */
+
+import { msg } from '../../base/errors/message.ts';
+import type { FaultWorld, ProcessHandle, ProcessView } from '../../plugin/declarations/define.ts';
+import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
+import type { CallFault } from '../../simulator/host/call-faults.ts';
+import type { HostCommand } from '../../simulator/host/control.ts';
+import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { AddressChange } from '../../simulator/host/network/address-change.ts';
+import type { LinkRule } from '../../simulator/host/network/links.ts';
+import type { Signal, TraceValue } from '../../simulator/host/system.ts';
+import type { BoundNames } from '../view/names.ts';
+import { type RoleSelector, SelectionError } from '../view/selection.ts';
+import { StepWorld, type WorldSources } from '../view/step-view.ts';
+
+export type SendControl = (host: string, control: HostCommand) => void;
+
+export class FaultInjector extends StepWorld implements FaultWorld {
+  readonly touched = new Set<string>();
+  /** The daemons to start again when they have ended. */
+  readonly restarted: ProcessView[] = [];
+  /** The hosts to shut down. */
+  readonly rebooted: string[] = [];
+  private readonly handles = new Map<string, ProcessHandle>();
+
+  constructor(
+    sources: WorldSources,
+    names: BoundNames,
+    readonly id: string,
+    private readonly deliver: SendControl,
+  ) {
+    super(sources, names, id);
+    sources.alterations.touchedBy.set(id, this.touched);
+  }
+
+  /** Selects one process. The result is cached, so that healing the fault reaches the same process. */
+  process(role: string, host: Selector): ProcessHandle {
+    const key = `${role} ${JSON.stringify(host)}`;
+    const known = this.handles.get(key);
+    if (known) return known;
+    const words = { quantifier: 'one', state: undefined, role, group: undefined } as const;
+    const [found, another] = this.findTargets({ kind: 'role', ...words }, host);
+    if (!found || another) {
+      const hosts = this.hosts(host).join(', ');
+      throw new SelectionError(
+        msg`[fault-takes-one] \`${describeSelector(host)}\` is ${hosts}; this fault takes one host`,
+      );
+    }
+    const handle = {
+      ...found,
+      hook: (name: string, open: boolean) => this.hook(found, name, open),
+    };
+    this.handles.set(key, handle);
+    return handle;
+  }
+
+  signal(process: ProcessView, signal: Signal): void {
+    const { paused } = this.sources.alterations;
+    const target = `${process.host} ${process.pid}`;
+    if (signal === 'STOP') {
+      // A command may have resumed the process, and so have ended the earlier pauses.
+      if (!process.stopped) paused.forget(target);
+      paused.hold(target, this.id, true);
+    } else if (signal === 'CONT' && !paused.release(target, this.id)) return;
+    this.sendTo(process.host, { verb: 'signal', pid: process.pid, signal });
+  }
+
+  restart(process: ProcessView): void {
+    const host = this.cluster.hosts.find(({ name }) => name === process.host)!;
+    if (!this.sources.members.installedOn(host).includes(process.program))
+      throw new SelectionError(
+        msg`[no-daemon-to-restart] ${process.program} is no daemon of ${process.host}, so only a command can start it`,
+      );
+    this.signal(process, 'TERM');
+    this.restarted.push(process);
+  }
+
+  power(host: string, on: boolean, tears = false): void {
+    const { poweredOff } = this.sources.alterations;
+    if (!on) poweredOff.hold(host, this.id, true);
+    else if (!poweredOff.release(host, this.id)) return;
+    this.sendTo(host, { verb: 'power', on, ...(tears && { tears }) });
+  }
+
+  reboot(host: string): void {
+    this.sources.alterations.poweredOff.hold(host, this.id, true);
+    this.touched.add(host);
+    this.rebooted.push(host);
+  }
+
+  writeBack(host: string): void {
+    this.sendTo(host, { verb: 'write-back' });
+  }
+
+  link(rule: LinkRule): void {
+    this.sources.alterations.addRule(rule, this.id);
+    this.broadcast({ verb: 'link', rule });
+    for (const host of [...rule.from, ...rule.to]) this.touched.add(host);
+  }
+
+  unlink(id: string): void {
+    this.sources.alterations.removeRule(id);
+    this.broadcast({ verb: 'unlink', id });
+  }
+
+  setAddress(host: string, address?: string): void {
+    this.announce(this.sources.alterations.addresses.assign(this.cluster, host, address));
+  }
+
+  setResolvable(host: string, isResolvable: boolean): void {
+    const { addresses } = this.sources.alterations;
+    this.announce(addresses.setResolvable(this.cluster, host, this.id, isResolvable));
+  }
+
+  private announce(change: AddressChange): void {
+    this.touched.add(change.host);
+    this.broadcast({ verb: 'address', change });
+  }
+
+  disk(host: string, fault: DiskFault | undefined, directory?: string): void {
+    const { disks } = this.sources.alterations;
+    const target = host + (directory ?? '');
+    if (fault) disks.hold(target, this.id, fault);
+    const isRepaired = !fault && disks.release(target, this.id);
+    const place = { ...(directory && { directory }), ...(!isRepaired && { id: this.id }) };
+    this.sendTo(host, { verb: 'disk', fault: fault ?? null, ...place });
+  }
+
+  clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void {
+    const { alterations } = this.sources;
+    const { offsetMs = null, ratePpm = null } = change;
+    alterations.shiftClock(host, this.id, offsetMs ?? 0);
+    if (ratePpm === 0) alterations.clockRatesPpm.release(host, this.id);
+    else if (ratePpm !== null) alterations.clockRatesPpm.hold(host, this.id, ratePpm);
+    const rate = ratePpm === 0 ? alterations.clockOf(host).ratePpm : ratePpm;
+    this.sendTo(host, { verb: 'clock', offsetMs, ratePpm: rate });
+  }
+
+  hook(process: ProcessView, name: string, open: boolean): void {
+    this.sendTo(process.host, { verb: 'hook', pid: process.pid, name, open });
+  }
+
+  hookRole(program: string, name: string, open: boolean): void {
+    for (const host of this.hostNames) {
+      this.sendTo(host, { verb: 'program-hook', program, name, open });
+    }
+  }
+
+  command(process: ProcessView, name: string, argument: TraceValue): void {
+    this.sendTo(process.host, { verb: 'command', pid: process.pid, name, argument });
+  }
+
+  interceptCall(host: string, fault: CallFault): void {
+    this.sendTo(host, { verb: 'arm-call', id: this.id, fault });
+  }
+
+  releaseCall(): void {
+    this.broadcast({ verb: 'disarm', id: this.id });
+  }
+
+  /** Leaves out the hosts whose daemon is down already, unless that holds for all. */
+  protected override hostsToSearch(
+    process: RoleSelector,
+    hosts: readonly string[],
+  ): readonly string[] {
+    const { view, members } = this.sources;
+    const isDown = (name: string) =>
+      members
+        .installedOn(this.cluster.hosts.find((host) => host.name === name)!)
+        .includes(process.role) && !view.running(process.role).some(({ host }) => host === name);
+    const left = hosts.filter((name) => !isDown(name));
+    return left.length > 0 ? left : hosts;
+  }
+
+  private broadcast(control: HostCommand): void {
+    for (const host of this.hostNames) this.deliver(host, control);
+  }
+
+  private sendTo(host: string, control: HostCommand): void {
+    this.touched.add(host);
+    this.deliver(host, control);
+  }
+}

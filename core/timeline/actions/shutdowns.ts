@@ -1,0 +1,182 @@
+/** Shuts hosts down in order, for `fault: reboot` and for commands such as `reboot`. */
+
+import { msg, render } from '../../base/errors/message.ts';
+import type { ProcessView } from '../../plugin/declarations/define.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import { type CaveatResult, STOP_ORDER } from '../../scenario/result.ts';
+import { sortByDependencies } from '../../scenario/validate/start-roles.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { Signal } from '../../simulator/host/system.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import type { FaultState } from '../view/fault-state.ts';
+import type { BoundNames, StepHandle } from '../view/names.ts';
+
+/** How long a host is off in a reboot, unless the fault has `for`. */
+export const REBOOT_US = 60_000_000;
+/** The default of systemd's `TimeoutStopSec`. */
+export const STOP_TIMEOUT_US = 90_000_000;
+/** Lets the command that asked for the shutdown return, also through ssh. */
+const RETURN_US = 100_000;
+/** The kind of event that `reboot`, `shutdown` and their kin emit. */
+export const SHUTDOWN_ASKED = 'linux/shutdown-asked';
+
+type ShutdownContext = RunContext & {
+  readonly alterations: FaultState;
+  readonly names: BoundNames;
+  readonly currentAt: Span;
+};
+
+export class Shutdowns {
+  /** Host -> its shutdown, from the first signal until it is off. */
+  private readonly running = new Map<string, Promise<void>>();
+  /** Host -> the command whose time has not come yet, and the place of its step. */
+  private readonly scheduled = new Map<string, { record: TraceRecord; at: Span }>();
+  /** The shutdowns that commands have asked for at once. */
+  private readonly immediate = new Set<Promise<void>>();
+  /** Host -> how often it has lost power. */
+  private readonly losses = new Map<string, number>();
+  private commandCount = 0;
+  /** Host -> when the daemons of several systems were first stopped there in order. */
+  private readonly orderedAtUs = new Map<string, number>();
+
+  constructor(private readonly context: ShutdownContext) {
+    const { timeline, view } = context;
+    timeline.on(SHUTDOWN_ASKED, (record) => this.asked(view.hostOf(record.lane), record));
+    timeline.on(EVENT_KIND.poweredOff, ({ lane }) => {
+      const host = view.hostOf(lane);
+      this.scheduled.delete(host);
+      this.losses.set(host, (this.losses.get(host) ?? 0) + 1);
+    });
+  }
+
+  get caveats(): CaveatResult[] {
+    const [firstUs] = this.orderedAtUs.values();
+    if (firstUs === undefined) return [];
+    const text = msg`[stop-order-assumed] A reboot stops each system before those it depends on. systemd stops units in parallel unless they are ordered.`;
+    const place = {
+      program: 'systemd',
+      hosts: [...this.orderedAtUs.keys()],
+      atMs: firstUs / 1_000,
+    };
+    return [render({ kind: 'not-modelled' as const, name: STOP_ORDER, text, ...place })];
+  }
+
+  isGoingDown(host: string): boolean {
+    return this.running.has(host);
+  }
+
+  /** Resolves when the hosts that were told to go down now are off. Undefined if there are none. */
+  untilCommandsDone(): Promise<unknown> | undefined {
+    return this.immediate.size > 0 ? Promise.all(this.immediate) : undefined;
+  }
+
+  /** Resolves when the host is off. It boots at once if no fault holds it any more by then. */
+  shutDown(host: string, isForced = false): Promise<void> {
+    const shutdown = this.running.get(host) ?? this.stopAndSwitchOff(host, isForced);
+    this.running.set(host, shutdown);
+    return shutdown;
+  }
+
+  /** At the end of a run: a shutdown that is still to come has tested nothing. */
+  noteThoseToCome(): void {
+    for (const [host, { at }] of this.scheduled) {
+      if (this.isGoingDown(host)) continue;
+      const noted = { title: 'shutdown', at };
+      this.context.notes.add('check/shutdown-never-began', { host }, noted, []);
+    }
+  }
+
+  private asked(host: string, record: TraceRecord): void {
+    const delayUs = Number(record.data.ms) * 1_000;
+    this.scheduled.delete(host);
+    if (record.data.action === 'cancel') return;
+    this.scheduled.set(host, { record, at: this.context.currentAt });
+    const shutdown = this.obey(host, record, delayUs);
+    if (delayUs > 0) return;
+    this.immediate.add(shutdown);
+    void shutdown.then(() => this.immediate.delete(shutdown));
+  }
+
+  private async obey(host: string, record: TraceRecord, delayUs: number): Promise<void> {
+    const { timeline, alterations, names } = this.context;
+    const isForced = record.data.force === true;
+    await timeline.sleepUntil(timeline.now + delayUs + (isForced ? 0 : RETURN_US));
+    if (this.scheduled.get(host)?.record !== record) return;
+    const id = `shutdown ${++this.commandCount}`;
+    const handle: StepHandle = { endedAt: undefined };
+    const switchOn = () => {
+      if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+      handle.endedAt = timeline.now;
+      if (alterations.poweredOff.release(host, id))
+        timeline.send(host, { verb: 'power', on: true });
+    };
+    // Like a lasting fault, so that `heal: all` switches the host on.
+    handle.heal = switchOn;
+    names.setHandle(`\0${id}`, handle);
+    alterations.poweredOff.hold(host, id, true);
+    await this.shutDown(host, isForced);
+    if (record.data.action === 'reboot') timeline.lane.at(timeline.now + REBOOT_US, switchOn);
+  }
+
+  private async stopAndSwitchOff(host: string, isForced: boolean): Promise<void> {
+    const { timeline, view, alterations } = this.context;
+    const { cause } = timeline.lane;
+    const losses = this.losses.get(host);
+    const isUp = () => this.losses.get(host) === losses && view.isPowered(host);
+    if (!isForced && !this.orderedAtUs.has(host) && this.runsSeveralSystems(host))
+      this.orderedAtUs.set(host, timeline.now);
+    for (const isDue of isForced ? [] : this.stopOrder()) {
+      if (isUp()) await this.stopProcesses(host, isDue);
+      // Reports lead from each end to the step, and not to the process that ended before.
+      timeline.lane.cause = cause;
+    }
+    if (isUp()) {
+      timeline.send(host, { verb: 'write-back' });
+      timeline.send(host, { verb: 'power', on: false });
+    }
+    await timeline.until(() => (isUp() ? undefined : true));
+    await timeline.sleepUntil(timeline.now + timeline.roundTripUs);
+    this.running.delete(host);
+    if (alterations.poweredOff.inForce(host).length === 0)
+      timeline.send(host, { verb: 'power', on: true });
+  }
+
+  private runsSeveralSystems(host: string): boolean {
+    const { view, registry, scenario } = this.context;
+    const { roles } = scenario.cluster.hosts.find(({ name }) => name === host)!;
+    const running = roles.filter((role) => view.running(role, host).length > 0);
+    return new Set(running.map((role) => registry.roles.get(role)?.plugin)).size > 1;
+  }
+
+  /** First sshd, so that nobody logs in; then one system after another, those on top first; then all the rest. */
+  private stopOrder(): ((process: ProcessView) => boolean)[] {
+    const plugins = sortByDependencies(this.context.registry.plugins).toReversed();
+    const services = plugins.flatMap(({ services = [] }) => services);
+    const groups = [services, ...plugins.map(({ roles = {} }) => Object.keys(roles))];
+    const isIn = (group: readonly string[]) => (process: ProcessView) =>
+      group.includes(process.program);
+    return [...groups.map(isIn), () => true];
+  }
+
+  private async stopProcesses(host: string, isDue: (process: ProcessView) => boolean) {
+    const { timeline, view, registry } = this.context;
+    const due = view.processes().filter((process) => process.host === host && isDue(process));
+    const left = () =>
+      due.filter(({ program, pid }) =>
+        view.running(program).some((other) => other.host === host && other.pid === pid),
+      );
+    const isDone = () => (left().length === 0 ? true : undefined);
+    const send = ({ pid }: ProcessView, signal: Signal) =>
+      timeline.send(host, { verb: 'signal', pid, signal });
+    for (const process of due) {
+      send(process, 'TERM');
+      if (process.stopped) send(process, 'CONT');
+      // A shell ignores SIGTERM, and ends with its session.
+      if (!registry.roles.has(process.program)) send(process, 'HUP');
+    }
+    if (await timeline.until(isDone, timeline.now + STOP_TIMEOUT_US)) return;
+    for (const process of left()) send(process, 'KILL');
+    await timeline.until(isDone);
+  }
+}

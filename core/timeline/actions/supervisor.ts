@@ -1,0 +1,222 @@
+/** Restarts daemons that are down: for `heal`, and for clusters with `systemd` or `restart-policies`. */
+
+import { getOrCreate } from '../../base/util/maps.ts';
+import type { HostPlan } from '../../plugin/cluster-plan.ts';
+import type { ProcessView } from '../../plugin/declarations/define.ts';
+import type { Systemd } from '../../scenario/cluster-model.ts';
+import { sortByDependencies, startCommand } from '../../scenario/validate/start-roles.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import type { Members } from '../view/members.ts';
+import type { WorldSources } from '../view/step-view.ts';
+import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
+import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
+import { type Shutdowns, STOP_TIMEOUT_US } from './shutdowns.ts';
+import { hasUnit } from './systemd-units.ts';
+
+export const SUPERVISOR_TERMINAL = 'init';
+/** The kind of event that `systemctl` emits. */
+const UNIT_CONTROLLED = 'linux/unit-controlled';
+/** Microseconds to wait after a start command, which may return before its daemon is visible. */
+const START_DELAY_US = 50_000;
+/** The signals and exit codes that systemd does not count as a failure; 143 is a JVM after SIGTERM. */
+const CLEAN_EXITS: readonly unknown[] = ['TERM', 'INT', 'HUP', 0, 143];
+
+/** The start command that has not ended in time, if there is one. */
+export type HungStart = TypedCommand | undefined;
+
+interface RestartRule {
+  /** Microseconds between a daemon's exit and its restart. */
+  readonly after: number;
+  /** The supervisor gives up after this many starts within `window` microseconds. */
+  readonly maxStarts: number;
+  readonly window: number;
+}
+
+/** systemd's defaults for `StartLimitBurst` and `StartLimitIntervalSec`. */
+const START_LIMIT = { maxStarts: 5, window: 10_000_000 };
+const AFTER_HEALING: RestartRule = {
+  after: 5_000_000,
+  maxStarts: 5,
+  window: Number.POSITIVE_INFINITY,
+};
+
+export class Supervisor {
+  /** Host -> the tail of its queue of start commands. */
+  private readonly queues = new Map<string, Promise<unknown>>();
+  /** `m1 NameNode` -> the times of its restarts. */
+  private readonly restarts = new Map<string, readonly number[]>();
+  /** The units, as `m1 NameNode`, that `systemctl` has stopped or is restarting. */
+  private readonly stopped = new Set<string>();
+  /** Unit -> whether it starts at boot, if `systemctl` has changed that. */
+  private readonly enabled = new Map<string, boolean>();
+  /** By `m1 NameNode`. */
+  private readonly containers = new Map<string, ContainerRestarts>();
+  private isHealing = false;
+  private systemd: Systemd | undefined;
+
+  constructor(
+    private readonly context: RunContext & {
+      readonly commands: Commands;
+      readonly shutdowns: Shutdowns;
+      readonly worldSources: WorldSources;
+    },
+  ) {}
+
+  /** Starts supervising. Called once the cluster has started, so that nothing is restarted during the setup. */
+  begin(): void {
+    const { timeline, scenario, mode } = this.context;
+    this.systemd = scenario.cluster.systemd;
+    const times = mode.appliesRestartTimes ? (scenario.cluster.restartTimes ?? {}) : {};
+    for (const [program, time] of Object.entries(times)) {
+      for (const { name } of scenario.cluster.hosts)
+        timeline.send(name, { verb: 'startup', program, ...time });
+    }
+    timeline.on(EVENT_KIND.exited, (record) => this.ended(record));
+    this.members.onReturn = (host, role) => {
+      if (this.isHealing) this.start(host, (name) => name === role);
+    };
+    if (!this.systemd) return;
+    timeline.on(UNIT_CONTROLLED, (record) => this.unitControlled(record));
+    timeline.on(EVENT_KIND.started, (record) => {
+      this.stopped.delete(`${this.hostOf(record)?.name} ${record.data.program}`);
+    });
+    timeline.on(EVENT_KIND.booted, (record) => {
+      const host = this.hostOf(record);
+      if (!host) return;
+      const isEnabled = (role: string) =>
+        hasUnit(this.systemd, host, role) &&
+        (this.enabled.get(`${host.name} ${role}`) ?? this.systemd!.enabled);
+      if (host.roles.some(isEnabled)) this.start(host, isEnabled);
+    });
+  }
+
+  private unitControlled(record: TraceRecord): void {
+    const { role, action } = record.data;
+    const key = `${this.hostOf(record)?.name} ${role}`;
+    if (action === 'enable' || action === 'disable') this.enabled.set(key, action === 'enable');
+    else if (action !== 'start') this.stopped.add(key);
+  }
+
+  /** Starts the daemons that are down, optionally limited to `roles`. Resolves when all start commands have exited. */
+  async startAll(roles?: readonly string[]): Promise<HungStart> {
+    const isWanted = (role: string) => roles?.includes(role) ?? true;
+    const { hosts } = this.context.scenario.cluster;
+    const starts = await Promise.all(
+      hosts.map((host) => this.start(host, (role) => isWanted(role) && this.isHealed(host, role))),
+    );
+    return starts.find(Boolean);
+  }
+
+  private get members(): Members {
+    return this.context.worldSources.members;
+  }
+
+  /** A decommissioned daemon stays down, unless a start is the way to bring it back. */
+  private isHealed(host: HostPlan, role: string): boolean {
+    const membership = this.context.registry.roles.get(role)?.definition.membership;
+    return membership?.returnsByStart === true || !this.members.hasLeft(host, role);
+  }
+
+  /** Starts a daemon again that has got SIGTERM. Kills it first if it does not end. */
+  async restart({ host, program, pid }: ProcessView): Promise<HungStart> {
+    const { timeline, view, scenario } = this.context;
+    const isGone = () =>
+      view.running(program, host).some((other) => other.pid === pid) ? undefined : true;
+    if (!(await timeline.until(isGone, timeline.now + STOP_TIMEOUT_US))) {
+      timeline.send(host, { verb: 'signal', pid, signal: 'KILL' });
+      await timeline.until(isGone);
+    }
+    return this.start(
+      scenario.cluster.hosts.find(({ name }) => name === host)!,
+      (role) => role === program,
+    );
+  }
+
+  /** Turns on or off the restarts after `heal: everything`, when daemons exit on finding that they were replaced. */
+  keepRunning(isOn: boolean): void {
+    this.isHealing = isOn;
+    if (isOn) this.restarts.clear();
+  }
+
+  private ended(record: TraceRecord): void {
+    const host = this.hostOf(record);
+    const role = String(record.data.program);
+    if (!host || !this.members.installedOn(host).includes(role)) return;
+    if (this.context.shutdowns.isGoingDown(host.name)) return;
+    this.restartContainer(host, role, record);
+    const rule = this.ruleFor(host, role, record);
+    if (!rule) return;
+    const { timeline } = this.context;
+    const key = `${host.name} ${role}`;
+    const recent = (this.restarts.get(key) ?? []).filter((at) => timeline.now - at < rule.window);
+    if (recent.length >= rule.maxStarts) return;
+    this.restarts.set(key, [...recent, timeline.now]);
+    void timeline.sleepUntil(timeline.now + rule.after).then(() => {
+      const isWanted = rule === AFTER_HEALING ? this.isHealing : !this.stopped.has(key);
+      if (isWanted) this.start(host, (name) => name === role);
+    });
+  }
+
+  private restartContainer(host: HostPlan, role: string, { data }: TraceRecord): void {
+    const { timeline, scenario } = this.context;
+    const policy = restartPolicyOf(scenario.cluster.restartPolicies, host.name, role);
+    if (!policy) return;
+    const restarts = getOrCreate(
+      this.containers,
+      `${host.name} ${role}`,
+      () => new ContainerRestarts(policy),
+    );
+    const atUs = restarts.nextStartUs(data.signal || data.code, timeline.now);
+    if (atUs === undefined) return;
+    void timeline.sleepUntil(atUs).then(() => this.start(host, (name) => name === role));
+  }
+
+  private ruleFor(host: HostPlan, role: string, { data }: TraceRecord): RestartRule | undefined {
+    const { systemd } = this;
+    if (data.signal === 'POWER') return undefined;
+    if (systemd && hasUnit(systemd, host, role) && !this.stopped.has(`${host.name} ${role}`)) {
+      const hasFailed = !CLEAN_EXITS.includes(data.signal || data.code);
+      if (systemd.restart === 'always' || (systemd.restart === 'on-failure' && hasFailed))
+        return { ...START_LIMIT, after: systemd.after };
+    }
+    return this.isHealing && this.isHealed(host, role) ? AFTER_HEALING : undefined;
+  }
+
+  private start(host: HostPlan, isWanted = (_role: string) => true): Promise<HungStart> {
+    const { timeline, registry, view, commands, shutdowns } = this.context;
+    const roles = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
+      Object.entries(roles),
+    );
+    const installed = this.members.installedOn(host);
+    const isMissing = (role: string) =>
+      view.running(role, host.name).length <
+      installed.filter((candidate) => candidate === role).length;
+    const startInOrder = async (before: Promise<unknown> | undefined) => {
+      await Promise.all([before, timeline.sleepUntil(timeline.now)]);
+      for (const [role, definition] of roles.filter(([name]) => isWanted(name))) {
+        for (const _ of installed.filter((candidate) => candidate === role)) {
+          const isUp = view.isPowered(host.name) && !shutdowns.isGoingDown(host.name);
+          if (!isUp || !isMissing(role)) break;
+          const command = commands.type(
+            host.name,
+            startCommand(role, definition),
+            SUPERVISOR_TERMINAL,
+          );
+          const deadline = timeline.now + PATIENCE_US;
+          if (!(await untilExitOrPrompt(timeline, command, deadline))) return command;
+          await timeline.sleepUntil(timeline.now + START_DELAY_US);
+        }
+      }
+      return undefined;
+    };
+    const queue = startInOrder(this.queues.get(host.name));
+    this.queues.set(host.name, queue);
+    return queue;
+  }
+
+  private hostOf({ lane }: TraceRecord): HostPlan | undefined {
+    return this.context.scenario.cluster.hosts[lane - 1];
+  }
+}

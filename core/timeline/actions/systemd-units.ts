@@ -1,0 +1,43 @@
+/** The systemd units of a host's daemons, which `systemctl` controls and the supervisor restarts. */
+
+import type { HostPlan } from '../../plugin/cluster-plan.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import type { Systemd } from '../../scenario/cluster-model.ts';
+import { startCommand } from '../../scenario/validate/start-roles.ts';
+import type { FileTree } from '../../simulator/host/image.ts';
+
+const UNITS = '/etc/systemd/system';
+
+export function hasUnit(systemd: Systemd | undefined, host: HostPlan, role: string): boolean {
+  if (!systemd || !host.roles.includes(role)) return false;
+  return (systemd.hosts?.includes(host.name) ?? true) && (systemd.roles?.includes(role) ?? true);
+}
+
+/** Returns a unit file for each role, plus an entry in `multi-user.target.wants` for each enabled unit. */
+export function unitFiles(systemd: Systemd, host: HostPlan, { roles }: Registry): FileTree {
+  const files: Record<string, FileTree[string]> = {
+    [`${UNITS}/multi-user.target.wants`]: { directory: true },
+  };
+  for (const role of host.roles.filter((name) => hasUnit(systemd, host, name))) {
+    const { definition } = roles.get(role)!;
+    const start = startCommand(role, definition);
+    // Prefer the start script's subcommand as the unit name: `master` in `hbase-daemon.sh start master`.
+    const subcommand = /\bstart (\w+)$/.exec(start)?.slice(1) ?? [];
+    const names = [role.toLowerCase(), ...(definition.aliases ?? []), ...subcommand];
+    const unit = `${names.at(-1)}.service`;
+    if (systemd.enabled) files[`${UNITS}/multi-user.target.wants/${unit}`] = '';
+    files[`${UNITS}/${unit}`] = `[Unit]
+Description=${role}
+
+[Service]
+Type=forking
+ExecStart=${start}
+X-Role=${role}
+X-Names=${[...new Set(names)].join(' ')}
+
+[Install]
+WantedBy=multi-user.target
+`;
+  }
+  return files;
+}

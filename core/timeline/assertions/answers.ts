@@ -1,0 +1,41 @@
+/** What may count as an answer: of a server, only one that a client could get; of a check, only a verdict. */
+
+import { msg, render } from '../../base/errors/message.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { Verdict } from '../../plugin/matchers/world.ts';
+import type { TraceValue } from '../../simulator/host/system.ts';
+import type { WorldView } from '../view/cluster-view.ts';
+import type { WatchedProbe } from '../view/probe-monitor.ts';
+
+/** Calls `check` without the answers of paused processes. If those were the only ones, nobody can tell. */
+export function askServers(
+  questions: readonly WatchedProbe[],
+  view: Pick<WorldView, 'isAnyPaused' | 'running'>,
+  check: (answers: readonly TraceValue[]) => Verdict<Truth>,
+): Verdict<Truth> {
+  const isPaused = ({ host, probe }: WatchedProbe) =>
+    probe.kind === 'view' && view.isAnyPaused && view.running(probe.program, host)[0]?.stopped;
+  const paused = new Set(questions.filter(isPaused));
+  const answers = questions.map((question) => (paused.has(question) ? null : question.answer));
+  if (paused.size === 0 || answers.some((answer) => answer !== null)) return check(answers);
+  const hosts = [...paused].map(({ host }) => host).join(', ');
+  const saw = msg`[paused-unknown] the server on ${hosts} is paused, so nobody can tell`;
+  return render({ holds: 'unknown' as const, saw, absent: 'no server answered' });
+}
+
+/** A plugin in plain JavaScript may return anything. Taken as false, that would satisfy `never`. @throws QuorateError */
+export function properVerdict(check: string, verdict: Verdict<Truth>): Verdict<Truth> {
+  const holds: unknown = verdict?.holds;
+  if (typeof holds === 'boolean' || holds === 'unknown') return verdict;
+  if (holds === 0 || holds === 1) return { ...verdict, holds: holds === 1 };
+  throw new QuorateError('plugin/bad-verdict', { check, got: describeReturned(verdict) });
+}
+
+function describeReturned(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return `\`${String(value)}\``;
+  if ('then' in value) return 'a promise';
+  if (!('holds' in value)) return 'an object without `holds`';
+  const { holds } = value;
+  return `\`holds\` of the type ${Array.isArray(holds) ? 'array' : typeof holds}`;
+}

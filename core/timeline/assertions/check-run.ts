@@ -1,0 +1,372 @@
+/** Evaluates a step's checks, and evaluates each again only when something that it has read has changed. */
+
+import { type Facts, messageAt, render } from '../../base/errors/message.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import { every, not, some, type Truth } from '../../base/util/truth.ts';
+import type {
+  BoundValues,
+  ExpectationDefinition,
+  Options,
+  Probe,
+  Verdict,
+} from '../../plugin/declarations/define.ts';
+import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
+import { bindMatchers, combineVerdicts, describedBy } from '../../plugin/matchers/verdict.ts';
+import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
+import type { Values } from '../../plugin/values/types.ts';
+import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
+import { failingLevel, STRICT_LEVELS } from '../../scenario/strict-levels.ts';
+import type { EventRef } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import { UnknownHolders } from '../view/holders.ts';
+import type { ProbeWatcher, WatchedProbe } from '../view/probe-monitor.ts';
+import type { Reads } from '../view/reads.ts';
+import { SelectionError } from '../view/selection.ts';
+import type { StepWorld } from '../view/step-view.ts';
+import { askServers, properVerdict } from './answers.ts';
+import { eventKindsReadByChecks, hasChangingSelector, pluginPartOf } from './check-needs.ts';
+import type { DoubtfulCheck } from './notes.ts';
+
+interface PreparedCheck {
+  readonly definition: ExpectationDefinition;
+  readonly world: StepWorld;
+  /** The options, with placeholders filled in when the step began. */
+  readonly options: BoundValues<Options>;
+  probes: readonly Probe[];
+  /** Those of `probes`, and then those of `furtherProbes`. */
+  questions: readonly WatchedProbe[];
+  furtherProbes?: readonly Probe[];
+  /** Set while a selector of a check that follows the cluster finds nothing. */
+  unselected?: Verdict<Truth> | undefined;
+  verdict?: Verdict<Truth>;
+  /** True for a `cluster: serving` that the servers satisfy, so that clients decide it. */
+  isUpToClients?: boolean;
+  /** What `verdict` and `furtherProbes` were computed from. */
+  readonly reads: Readonly<Record<'verdict' | 'further', Reads>>;
+}
+
+export interface CheckRunOptions {
+  /** If set, the queries leave the trace as it is, and the checks get no notes. */
+  readonly onQuietAnswer?: () => void;
+  /** The checks are judged over a time, so a host that the seed picks cannot stand for the others. */
+  readonly isWatched?: boolean;
+  /** Selectors such as `leader Role` follow the cluster, instead of keeping their first hosts. */
+  readonly follows?: boolean;
+}
+
+const COMBINATORS = {
+  all: every,
+  any: some,
+  not: (truths: readonly Truth[]) => not(every(truths)),
+};
+
+type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes' | 'clientEvidence'> & {
+  readonly questions: Pick<ProbeWatcher, 'ask' | 'forget'>;
+};
+
+export class CheckRun {
+  /** Whether `reselect` can change anything. */
+  readonly follows: boolean;
+  private readonly prepared = new Map<Leaf, PreparedCheck>();
+  /** What the selectors and `probes` were computed from. */
+  private readonly selectionReads: Reads;
+  /** The verdict of all checks, until one of them is evaluated again. */
+  private last: Verdict<Truth> | undefined;
+  /** `ready`, until a query or its answer changes. */
+  private isReady: boolean | undefined;
+  private isJudged = false;
+
+  /** Resolves the selectors, and sends each host its queries. @throws SelectionError, PlaceholderNumberError */
+  constructor(
+    private readonly context: CheckContext,
+    readonly checks: readonly Check[],
+    readonly world: StepWorld,
+    private readonly settings: CheckRunOptions = {},
+  ) {
+    const { registry } = context;
+    const { tracker } = context.view;
+    this.selectionReads = tracker.reads();
+    this.follows = settings.follows === true && hasChangingSelector(checks);
+    for (const leaf of leaves(checks)) {
+      const filled = expandOptionPlaceholders(leaf.options as Values<Options>, world.names.text);
+      const { definition, plugin } = registry.expectations.get(leaf.expectation)!;
+      const options = bindMatchers(definition.options, filled, world);
+      const kinds = [...eventKindsReadByChecks(registry, [leaf])];
+      const own = world.forPlugin(plugin, 0, {
+        name: leaf.expectation,
+        kinds: new Set(kinds.filter((kind) => registry.events.has(kind))),
+        onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
+      });
+      const reads = { verdict: tracker.reads(), further: tracker.reads() };
+      // A user's check may also depend on its closures, unless it says that it does not.
+      if (!definition.tracked && !BUILT_IN_PLUGINS.includes(plugin))
+        for (const one of [this.selectionReads, reads.verdict, reads.further]) one.close();
+      this.prepared.set(leaf, {
+        definition,
+        world: own,
+        options,
+        probes: [],
+        questions: [],
+        reads,
+      });
+    }
+    this.ask();
+  }
+
+  get isSelectionCurrent(): boolean {
+    return this.selectionReads.areCurrent;
+  }
+
+  /** Resolves the selectors again, and returns whether they have found other hosts. */
+  reselect(): boolean {
+    if (this.isSelectionCurrent) return false;
+    const before = this.world.selection;
+    this.selectionReads.track(() => {
+      for (const check of this.prepared.values()) {
+        check.world.reselect();
+        this.invalidate(check);
+      }
+      this.ask();
+    });
+    return this.world.selection !== before;
+  }
+
+  get readsMeasure(): boolean {
+    return [...this.prepared.keys()].some(({ expectation }) => expectation === 'measure');
+  }
+
+  /** Whether all checks read files or logs, which cannot change while their host has no power. */
+  get readsOnlyDisks(): boolean {
+    return [...this.prepared.values()].every(
+      ({ probes }) => probes.length > 0 && probes.every(({ kind }) => kind !== 'view'),
+    );
+  }
+
+  /** The pairs of a check and a host on which it held in the last evaluation. */
+  get holdsOn(): string[] {
+    return [...this.prepared.values()].flatMap(({ verdict }, at) =>
+      (verdict?.holdsOn ?? []).map((host) => `${at} ${host}`),
+    );
+  }
+
+  get restsOnLogLine(): boolean {
+    return [...this.prepared.values()].some(({ verdict }) => verdict?.restsOnLogLine);
+  }
+
+  get asksHosts(): boolean {
+    return [...this.prepared.values()].some(({ questions }) => questions.length > 0);
+  }
+
+  /** Whether every query sent to a host has been answered at least once. */
+  get ready(): boolean {
+    this.isReady ??= [...this.prepared.values()].every(({ questions }) =>
+      questions.every(({ answered }) => answered),
+    );
+    return this.isReady;
+  }
+
+  /** Sends the queries that follow from the latest answers, in place of those that followed from earlier ones. */
+  askFurther(): void {
+    const { questions } = this.context;
+    for (const check of this.prepared.values()) {
+      const { definition, options, world, reads, furtherProbes = [] } = check;
+      if (!definition.furtherProbes || check.unselected) continue;
+      if (reads.further.areCurrent) continue;
+      const first = check.questions.slice(0, check.probes.length);
+      if (!first.every(({ answered }) => answered)) continue;
+      const answers = first.map(({ answer }) => answer);
+      const probes = reads.further.track(() =>
+        definition.furtherProbes!(options, world, answers, check.probes),
+      );
+      if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
+      for (const question of check.questions.slice(first.length)) questions.forget(question);
+      check.furtherProbes = probes;
+      check.questions = [...first, ...this.send(check, probes)];
+    }
+  }
+
+  /**
+   * Returns the verdict of all checks together; all must hold. Its `saw` describes the failed checks. It is the same
+   * object for as long as no check has to be evaluated again.
+   */
+  evaluate(): Verdict<Truth> {
+    for (const [leaf, check] of this.prepared)
+      if (!check.reads.verdict.areCurrent) this.evaluateLeaf(leaf, check);
+    if (this.last) return this.last;
+    this.last = combineVerdicts(this.checks.map((check) => this.verdictOf(check)));
+    if (!this.settings.onQuietAnswer && !this.isJudged)
+      this.context.clientEvidence.rely(this, this.checkThatClientsDecide());
+    return this.last;
+  }
+
+  /** Later evaluations only describe the verdict, and need no evidence. */
+  endJudging(): void {
+    this.isJudged = true;
+    this.context.clientEvidence.release(this);
+  }
+
+  /** Finds a `cluster: serving` whose clients can change the verdict of all checks. */
+  private checkThatClientsDecide(): Leaf | undefined {
+    const [leaf] = [...this.prepared].find(([, { isUpToClients }]) => isUpToClients) ?? [];
+    if (!leaf) return undefined;
+    const truthIf = (canWrite: boolean) =>
+      this.truthWith(({ isUpToClients, verdict }) => (isUpToClients ? canWrite : verdict!.holds));
+    return truthIf(true) === truthIf(false) ? undefined : leaf;
+  }
+
+  /** Evaluates the first answers of the hosts, of which only `powered` had power when they were asked. */
+  evaluateFirstAnswers(powered: readonly string[]): Truth {
+    const truthOf = (check: Check): Truth => {
+      if (check.kind !== 'check') return COMBINATORS[check.kind](check.checks.map(truthOf));
+      const { definition, options, world, questions, probes } = this.prepared.get(check)!;
+      const earlier = Object.create(world, {
+        isPowered: { value: (host: string) => powered.includes(host) },
+      });
+      const answers = questions.map(({ firstAnswer = null }) => firstAnswer);
+      return verdictFrom(check, () => definition.check(options, earlier, answers, probes)).holds;
+    };
+    return every(this.checks.map(truthOf));
+  }
+
+  /** The first check of the last evaluation that has a doubt, if the doubts change the result of all checks. */
+  get doubt(): DoubtfulCheck | undefined {
+    // The doubts of a higher strict level must not change what a lower level finds.
+    for (const level of STRICT_LEVELS) {
+      const doubtful = this.doubtAt(level);
+      if (doubtful) return doubtful;
+    }
+    return this.doubtAt(Number.POSITIVE_INFINITY);
+  }
+
+  private doubtAt(level: number): DoubtfulCheck | undefined {
+    for (const [check, { verdict }] of this.prepared) {
+      if (!verdict?.doubt || failingLevel(verdict.doubt) > level) continue;
+      const meant = this.truthWith((one) => {
+        const { holds, doubt } = one.verdict!;
+        return doubt && failingLevel(doubt) <= level ? doubt.meant : holds;
+      });
+      return meant === this.last?.holds ? undefined : { check, doubt: verdict.doubt };
+    }
+    return undefined;
+  }
+
+  /** The values that `<… as name>` has matched. */
+  get captured(): Readonly<Record<string, string>> {
+    return this.world.captured;
+  }
+
+  get failing(): Check | undefined {
+    this.evaluate();
+    return this.checks.find((check) => this.verdictOf(check).holds !== true);
+  }
+
+  close(): void {
+    this.endJudging();
+    this.selectionReads.close();
+    for (const { questions, reads } of this.prepared.values()) {
+      for (const question of questions) this.context.questions.forget(question);
+      reads.verdict.close();
+      reads.further.close();
+    }
+  }
+
+  private ask(): void {
+    const { questions } = this.context;
+    const asked = [...this.prepared.values()].map((check) => {
+      const { definition, options, world } = check;
+      check.unselected = undefined;
+      try {
+        for (const selector of definition.selectors?.(options) ?? [])
+          if (selector) world.hosts(selector);
+        return { check, probes: definition.probes?.(options, world) ?? [] };
+      } catch (error) {
+        check.unselected = this.whileUnselected(error);
+        return { check, probes: [] };
+      }
+    });
+    for (const { check, probes } of asked) {
+      if (JSON.stringify(probes) === JSON.stringify(check.probes)) continue;
+      for (const question of check.questions) questions.forget(question);
+      check.probes = probes;
+      check.furtherProbes = [];
+      check.questions = this.send(check, probes);
+    }
+  }
+
+  private send(check: PreparedCheck, probes: readonly Probe[]): WatchedProbe[] {
+    const { onQuietAnswer } = this.settings;
+    const onChange = () => this.invalidate(check);
+    onChange();
+    return probes.map((probe) => this.context.questions.ask(probe, onQuietAnswer, onChange));
+  }
+
+  /** The selectors, the queries or the answers of a check have changed. */
+  private invalidate({ reads }: PreparedCheck): void {
+    reads.verdict.invalidate();
+    reads.further.invalidate();
+    this.isReady = undefined;
+  }
+
+  /** A selector that follows the cluster may find nothing for a while, as `leader` in an election. @throws error */
+  private whileUnselected(error: unknown): Verdict<Truth> {
+    if (!this.follows || !(error instanceof SelectionError)) throw error;
+    return render({ holds: 'unknown' as const, saw: messageAt(error, 'message') });
+  }
+
+  private noteUnclear(leaf: Leaf, code: WarningCode, facts: Facts): void {
+    const { onQuietAnswer, isWatched } = this.settings;
+    const matters = code === 'check/random-hosts' ? isWatched : !this.follows;
+    if (matters && !onQuietAnswer) this.context.notes.add(code, facts, leaf, [leaf]);
+  }
+
+  private verdictOf(check: Check): Verdict<Truth> {
+    if (check.kind === 'check') return this.prepared.get(check)!.verdict!;
+    const verdicts = check.checks.map((inner) => this.verdictOf(inner));
+    if (check.kind === 'all') return combineVerdicts(verdicts);
+    const holds = COMBINATORS[check.kind](verdicts.map((verdict) => verdict.holds));
+    return describedBy(verdicts, holds);
+  }
+
+  /** The truth of all checks, if each had this value. */
+  private truthWith(truthOfLeaf: (check: PreparedCheck) => Truth): Truth {
+    const truthOf = (check: Check): Truth =>
+      check.kind === 'check'
+        ? truthOfLeaf(this.prepared.get(check)!)
+        : COMBINATORS[check.kind](check.checks.map(truthOf));
+    return every(this.checks.map(truthOf));
+  }
+
+  private evaluateLeaf(leaf: Leaf, check: PreparedCheck): void {
+    const { definition, world, options, questions, probes, reads } = check;
+    const evaluate = () =>
+      check.unselected ??
+      askServers(questions, this.context.view, (answers) =>
+        verdictFrom(leaf, () => definition.check(options, world, answers, probes)),
+      );
+    this.last = undefined;
+    try {
+      check.verdict = reads.verdict.track(() => {
+        const verdict = evaluate();
+        check.isUpToClients =
+          verdict.holds === true &&
+          pluginPartOf({ expectation: leaf.expectation, options }) === 'writes';
+        return (check.isUpToClients && this.context.clientEvidence.objection) || verdict;
+      });
+    } catch (error) {
+      check.verdict = this.whileUnselected(error);
+    }
+  }
+}
+
+function verdictFrom({ expectation }: Leaf, check: () => Verdict<Truth>): Verdict<Truth> {
+  try {
+    return properVerdict(expectation, check());
+  } catch (error) {
+    if (!(error instanceof UnknownHolders)) throw error;
+    return render({ holds: 'unknown' as const, saw: messageAt(error, 'message') });
+  }
+}
+
+export function evidenceEvents({ evidence = [] }: Verdict<Truth>): EventRef[] {
+  return evidence.map(({ hostIndex, sequence }) => ({ lane: hostIndex, sequence }));
+}

@@ -1,0 +1,210 @@
+/** Compares the output of a command with the expectation of a step. */
+
+import { concat, msg, type Text, term } from '../../base/errors/message.ts';
+import { matcherToMessage, matchValue } from '../../plugin/matchers/match.ts';
+import type { Matcher } from '../../plugin/matchers/matcher.ts';
+import { MAX_SHOWN_LINES, NearestLine, requiredParts } from '../../plugin/matchers/nearest-line.ts';
+import { trimmedLines } from '../../plugin/matchers/pattern.ts';
+import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import { expectsRefusalIn } from '../../scenario/expected-refusal.ts';
+import { NOT_MODELLED_FAILURE } from '../../scenario/fails.ts';
+import type { ExitMatcher, ExpectedResult } from '../../scenario/step-parts.ts';
+import { formatPlainSeconds, formatSeconds } from '../../simulator/kernel/time.ts';
+import { type TypedCommand, visibleOutput } from '../actions/commands.ts';
+import { StepFailure } from '../outcome.ts';
+import type { Window } from '../temporal/within.ts';
+import type { BoundNames, StepHandle } from '../view/names.ts';
+import type { Attempts } from './attempts.ts';
+import { describeMiss, type Miss } from './missed-window.ts';
+
+export interface Mismatch {
+  /** The location of the expectation; default: the step. */
+  readonly at?: Span | undefined;
+  readonly message: Text;
+  readonly expected: Text;
+  readonly actual: Text;
+  readonly nearest?: Text;
+  readonly hint?: Text;
+}
+
+/** Returns how the command's result differs from `result`, if at all. `exit` is the default expected exit code. */
+export function compareResult(
+  command: TypedCommand,
+  result: ExpectedResult,
+  names: BoundNames,
+  exit: ExitMatcher = [0],
+): Mismatch | undefined {
+  const wrong = compareExit(command, result, exit) ?? silenceMismatch(command, result);
+  if (wrong) return wrong;
+  const took = command.endedAt - command.startedAt;
+  const captured: Record<string, string> = {};
+  for (const what of ['stdout', 'stderr', 'output', 'took'] as const) {
+    const matcher = result[what];
+    if (!matcher) continue;
+    const stream = what === 'stdout' || what === 'stderr' ? what : undefined;
+    const seen = what === 'took' ? took : visibleOutput(command, stream);
+    const captures = matchValue(matcher, seen, names.text);
+    if (captures) Object.assign(captured, captures);
+    else {
+      return {
+        at: result.at,
+        message:
+          what === 'took'
+            ? describeDuration(took, matcher)
+            : msg`[not-expected] ${what} does not match`,
+        expected: matcherToMessage(matcher),
+        actual: what === 'took' ? formatSeconds(took) : String(seen).trimEnd(),
+        ...nearestLine(matcher, String(seen), names),
+      };
+    }
+  }
+  if (failedOnlyAsUnmodelled(command, result)) return refusalMismatch(command);
+  names.bindCaptures(captured);
+  return undefined;
+}
+
+function describeDuration(tookUs: number, matcher: Matcher): Text {
+  const took = formatPlainSeconds(tookUs);
+  return matcher.kind === 'quantity' && tookUs > matcher.max
+    ? msg`[took-too-long] the command took ${took}; the limit is ${formatPlainSeconds(matcher.max)}`
+    : msg`[took-otherwise] the command took ${took}; expected ${matcherToMessage(matcher)}`;
+}
+
+function nearestLine(matcher: Matcher, text: string, names: BoundNames): Pick<Mismatch, 'nearest'> {
+  const lines = trimmedLines(text);
+  const missing = requiredParts(matcher).find(
+    (part) => !matchValue({ kind: 'contains', parts: [part] }, text, names.text),
+  );
+  if (missing === undefined || lines.length <= MAX_SHOWN_LINES) return {};
+  const nearest = new NearestLine(expandPlaceholders(missing, names.text));
+  for (const line of lines) nearest.add(line);
+  return {
+    nearest:
+      nearest.description ??
+      msg`[no-near-line] none of ${lines.length} lines is like ${JSON.stringify(missing)}`,
+  };
+}
+
+/** A host without power gives no answer, so it satisfies neither `exit: nonzero` nor a matcher of its output. */
+function silenceMismatch(command: TypedCommand, result: ExpectedResult): Mismatch | undefined {
+  if (!command.lostPower) return undefined;
+  const readsOutput = result.stdout ?? result.stderr ?? result.output;
+  const isSilent = readsOutput !== undefined && visibleOutput(command) === '';
+  return result.exit === 'nonzero' || isSilent ? noPowerMismatch(command) : undefined;
+}
+
+export function noPowerMismatch(command: TypedCommand): Mismatch {
+  return {
+    message: msg`[no-power-no-result] ${command.host} has no power, so nobody can tell what the command would do`,
+    expected: msg`[answer-of-host] an answer of ${command.host}`,
+    actual: withOutput(msg`[no-answer] no answer`, command),
+    hint: msg`[expect-power-event] Run the command on a host that has power, or write \`exit: any\` if it may be cut off.`,
+  };
+}
+
+/** Whether the step expects a failure, but the command only failed because it is not modelled. */
+function failedOnlyAsUnmodelled(command: TypedCommand, result: ExpectedResult): boolean {
+  const expectsFailure = result.exit !== undefined && result.exit !== 'any' && command.exit !== 0;
+  return expectsFailure && command.refused.size > 0 && !expectsRefusalIn(result);
+}
+
+function refusalMismatch(command: TypedCommand): Mismatch {
+  return {
+    message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit code proves nothing`,
+    expected: msg`[failure-real-software] a failure that the real software has too`,
+    actual: withOutput(msg`[exit] exit ${command.exit}`, command),
+    hint: msg`[use-command-modelled] Use a command that is modelled, or expect the words \`not modelled\` in its output.`,
+  };
+}
+
+function compareExit(
+  command: TypedCommand,
+  result: ExpectedResult,
+  otherwise: ExitMatcher,
+): Mismatch | undefined {
+  const exit = result.exit ?? otherwise;
+  // The shell stops at the first line that fails, so that is the last one typed.
+  const typed = command.text.includes('\n')
+    ? command.output.findLast(({ stream }) => stream === 'typed')
+    : undefined;
+  const [first = ''] = (typed ?? command).text.split('\n');
+  const about = first === '' ? msg`[failure-program] the program` : first;
+  const expected = msg`[exit] exit ${typeof exit === 'string' ? exit : exit.join(' or ')}`;
+  if (command.exit !== undefined) {
+    if (exitHolds(exit, command.exit)) return undefined;
+    const actual = withOutput(msg`[exit] exit ${command.exit}`, command);
+    return { message: msg`[ended] ${about} exited with status ${command.exit}`, expected, actual };
+  }
+  if (result.exit === undefined || result.exit === 'any') return undefined;
+  const message = msg`[failure-not-ended] ${about} has not ended`;
+  const waits = msg`[waits-for-keyboard] ${command.waits?.program ?? 'it'} waits for the keyboard`;
+  return { at: result.at, message, expected, actual: withOutput(waits, command) };
+}
+
+function withOutput(firstLine: Text, command: TypedCommand): Text {
+  return concat`${firstLine}${`\n${visibleOutput(command)}`.trimEnd()}`;
+}
+
+function exitHolds(exit: ExitMatcher, code: number): boolean {
+  if (exit === 'any') return true;
+  return exit === 'nonzero' ? code !== 0 : exit.includes(code);
+}
+
+export function mismatchFailure(
+  command: TypedCommand,
+  attempts: number,
+  { message, at, ...texts }: Mismatch,
+  looks?: Attempts,
+): StepFailure {
+  return new StepFailure(message, {
+    ...texts,
+    comparable: true,
+    attempts,
+    looks: looks?.summary,
+    about: command.ended,
+    // Tag a command that hit an unmodelled feature, so that its failure cannot satisfy the scenario's `fails`.
+    ...(command.refused.size > 0 && { by: NOT_MODELLED_FAILURE }),
+    ...(at && { at }),
+  });
+}
+
+/** Builds the failure for a command whose result was as expected, but not inside its window. */
+export function missedWindowFailure(
+  command: TypedCommand,
+  attempts: number,
+  miss: Miss,
+  window: Window,
+): StepFailure {
+  const after = (time: number) => formatSeconds(time - window.start);
+  const seen = { actual: visibleOutput(command), about: command.ended };
+  if (miss.kind === 'early') {
+    const message = msg`[so-after-sooner] it matched after ${after(miss.at)}, sooner than ${after(window.earliest)}`;
+    return new StepFailure(message, seen);
+  }
+  if (
+    miss.kind === 'unobserved' &&
+    (miss.before <= window.deadline || command.startedAt > window.deadline)
+  ) {
+    const hint = msg`[move-command-earlier] A command is observed only while its step runs. Move the step up, put it into \`parallel\`, or use a check.`;
+    return new StepFailure(describeMiss(miss, window), { ...seen, hint });
+  }
+  return mismatchFailure(command, attempts, {
+    message: msg`[came-too-late] it came too late`,
+    expected: msg`[within] within ${after(window.deadline)}`,
+    actual: term('later'),
+  });
+}
+
+export function commandHandle(command: TypedCommand): StepHandle {
+  return {
+    endedAt: command.endedAt,
+    typedAt: command.startedAt,
+    command: {
+      stdout: visibleOutput(command, 'stdout'),
+      stderr: visibleOutput(command, 'stderr'),
+      output: visibleOutput(command),
+      exit: command.exit ?? -1,
+    },
+  };
+}

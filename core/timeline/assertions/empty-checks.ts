@@ -1,0 +1,231 @@
+/**
+ * Finds the checks that were true from before the last fault or command on, and so prove nothing about it. Each such
+ * action starts a recording of the checks that come next. These recordings leave the trace as it is.
+ */
+
+import { isDaemonRole } from '../../plugin/loading/registry.ts';
+import { findFixStep } from '../../scenario/exercise.ts';
+import { allSteps, type Step } from '../../scenario/model.ts';
+import type { Check } from '../../scenario/step-parts.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { isStepError, type StepScope } from '../outcome.ts';
+import type { RunContext } from '../run-context.ts';
+import { isTrueUntil } from '../temporal/throughout.ts';
+import type { BoundNames } from '../view/names.ts';
+import { checksOf, namesUsedBy } from './check-needs.ts';
+import { CheckRun } from './check-run.ts';
+import type { Severity } from './notes.ts';
+import { Recording } from './recording.ts';
+import { isAction, StepOrder } from './step-order.ts';
+
+const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];
+/** More checks after one action are not watched, since each costs time at every event. */
+const MOST_WATCHED = 20;
+const INFORMS: Severity = { isMinor: true };
+const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-lists' };
+
+/** A step, or a rule of `whenever`. */
+type Owner = object;
+
+interface Earlier {
+  readonly recording: Recording;
+  readonly openedAt: number;
+  /** The values of the names in the checks. */
+  readonly names: string;
+}
+
+interface Watched {
+  readonly checks: readonly Check[];
+  readonly names: BoundNames;
+  /** Events from before the recording do not count. */
+  readonly isFromNow: boolean;
+  readonly follows?: boolean;
+}
+
+export class EmptyChecks {
+  private readonly order: StepOrder;
+  /** The early checks if every round of every loop ran. Strict level 1 knows only these. */
+  private readonly writtenEarlyChecks: readonly Step[];
+  private readonly faultHandles: ReadonlySet<string | undefined>;
+  /** The names around each running group. The steps of a used file do not see them, but the steps after it do. */
+  private readonly outerNames = new Map<Step, BoundNames>();
+  /** The running steps that began, and the handles of the groups that ended, while the last action was a fault. */
+  private readonly afterFault = new Set<Step | string>();
+  private isLastActionFault = false;
+  private readonly earlier = new Map<Owner, Earlier>();
+  private readonly rules = new Map<Owner, Watched>();
+  /** When the last action began. Actions that follow each other count as one, but harm after none begins anew. */
+  private actionAt: number | undefined;
+  private readonly actionAtOf = new Map<string, number | undefined>();
+  /** What the last step did. A command harms if a daemon ends while it runs. */
+  private previous: 'harm' | 'command' | 'nothing' = 'nothing';
+  private daemonEndedAt = -1;
+
+  constructor(private readonly context: RunContext) {
+    const { scenario, timeline, registry } = context;
+    const final = scenario.eventually.flatMap(({ steps }) => steps);
+    // Of the final checks, only one with a time limit can be vacuous.
+    const waitsAtEnd = allSteps(final).some((step) => step.verb === 'expect' && step.within);
+    this.order = new StepOrder([...scenario.timeline, ...(waitsAtEnd ? final : [])]);
+    this.writtenEarlyChecks = this.earlyChecks;
+    const faults = allSteps(scenario.timeline).filter(({ verb }) => verb === 'fault');
+    this.faultHandles = new Set(faults.map(({ as }) => as));
+    timeline.on(EVENT_KIND.exited, ({ data }) => {
+      if (isDaemonRole(registry, String(data.program))) this.daemonEndedAt = timeline.now;
+    });
+  }
+
+  /** The steps after the last fault, if all of them check at once and nothing is checked later. */
+  get earlyChecks(): readonly Step[] {
+    return this.context.scenario.eventually.length === 0 ? this.order.immediateLastChecks() : [];
+  }
+
+  /** Called when a group knows which of its steps will run. */
+  selects(group: Step<'steps'>, selected: readonly Step[]): void {
+    this.order.select(group, selected);
+  }
+
+  begins(step: Step, { names }: StepScope): void {
+    const { timeline } = this.context.scenario;
+    if (
+      this.context.scenario.exercise &&
+      step === timeline[findFixStep(timeline.map(({ as }) => as))]
+    )
+      this.watchGoals(names);
+    if ('steps' in step) this.outerNames.set(step, names);
+    if (this.isLastActionFault) this.afterFault.add(step);
+    if (!this.order.has(step) || !isAction(step)) return;
+    const isHarm = step.verb === 'fault';
+    if (this.previous === 'nothing' || (isHarm && this.previous === 'command'))
+      this.actionAt = this.context.timeline.now;
+    const scopes = [names, ...[...this.outerNames.values()].reverse()];
+    for (const next of this.waitingAfter(step)) {
+      const checks = checksOf(next);
+      const known = scopes.find((one) => this.namesIn(checks, one));
+      if (known) this.watch(next, { checks, names: known, isFromNow: !!next.within?.since });
+    }
+    for (const [rule, watched] of this.rules) this.watch(rule, watched);
+  }
+
+  ends(step: Step, beganAt: number): void {
+    if (this.order.has(step)) {
+      if (!PASSIVE.includes(step.verb)) this.isLastActionFault = step.verb === 'fault';
+      const isHarm = step.verb === 'fault' || this.daemonEndedAt > beganAt;
+      if (isAction(step) && isHarm && this.previous === 'command') this.actionAt = beganAt;
+      this.previous = !isAction(step) ? 'nothing' : isHarm ? 'harm' : 'command';
+    }
+    if (step.as !== undefined) {
+      this.actionAtOf.set(step.as, this.actionAt);
+      if ('steps' in step && this.isLastActionFault) this.afterFault.add(step.as);
+      else this.afterFault.delete(step.as);
+    }
+    this.afterFault.delete(step);
+    this.outerNames.delete(step);
+    // The rounds that did not run may have been watched too.
+    for (const ended of allSteps([step])) this.forget(ended);
+  }
+
+  /** Watches the `then` of a rule anew at each action, until `forget`. */
+  watchRule(rule: Owner, checks: readonly Check[], names: BoundNames): void {
+    this.rules.set(rule, { checks, names, isFromNow: true, follows: true });
+  }
+
+  forget(owner: Owner): void {
+    this.earlier.get(owner)?.recording.close();
+    this.earlier.delete(owner);
+    this.rules.delete(owner);
+  }
+
+  /** Whether the checks of `run` were true from before the last action, or that of the step `since`, until `time`. */
+  wasTrueThroughout(owner: Owner, run: CheckRun, time: number, since?: string): boolean {
+    const earlier = this.earlier.get(owner);
+    const actionAt = since === undefined ? this.actionAt : this.actionAtOf.get(since);
+    if (!earlier || actionAt === undefined || earlier.openedAt > actionAt) return false;
+    const { world, checks } = earlier.recording.run;
+    const isSame =
+      earlier.names === this.namesIn(checks, run.world.names) &&
+      world.selection === run.world.selection;
+    return isSame && isTrueUntil(earlier.recording.signal, time);
+  }
+
+  /**
+   * Rates a vacuous check with `within`. If all that it claims is a recovery from a fault, it has passed before the
+   * fault took effect. After a command, or with `for`, `within` merely allows time that may not be needed.
+   */
+  severityOfHeld(step: Step<'expect'>, { position }: StepScope): Severity {
+    if (step.throughout !== undefined) return INFORMS;
+    const since = step.within?.since;
+    if (since !== undefined) {
+      if (this.faultHandles.has(since)) return {};
+      return this.afterFault.has(since) ? HELD_ACROSS_LISTS : INFORMS;
+    }
+    const before = position?.steps.slice(0, position.index) ?? [];
+    const previous = before.findLast(({ verb }) => !PASSIVE.includes(verb));
+    if (previous?.verb === 'fault') return {};
+    // A command in its own list counts for more than a fault in a parallel branch.
+    if (previous && this.order.has(previous)) return INFORMS;
+    return this.afterFault.has(step) ? HELD_ACROSS_LISTS : INFORMS;
+  }
+
+  severityOfEarly(step: Step): Severity {
+    return this.writtenEarlyChecks.includes(step) ? {} : { rule: 'check/too-soon:across-lists' };
+  }
+
+  private waitingAfter(action: Step): Step<'expect'>[] {
+    const { earlyChecks } = this;
+    return this.order
+      .checksAfter(action)
+      .filter((step) => step.within !== undefined || earlyChecks.includes(step))
+      .slice(0, MOST_WATCHED);
+  }
+
+  /** Keeps a recording that is still true, since it covers the later start too. */
+  private watch(owner: Owner, watched: Watched): void {
+    const known = this.earlier.get(owner)?.recording;
+    if (known && !known.hasFailed && known.samples.every(({ truth }) => truth === true)) return;
+    known?.close();
+    const recording = this.record(watched, (holds) => !holds);
+    const names = this.namesIn(watched.checks, watched.names)!;
+    if (recording)
+      this.earlier.set(owner, { recording, names, openedAt: this.context.timeline.now });
+  }
+
+  /** A goal that holds before the fix gives points to an empty answer. */
+  private watchGoals(names: BoundNames): void {
+    for (const { points, steps } of this.context.scenario.eventually) {
+      const checks = steps.flatMap(checksOf);
+      const isOfChecks = steps.every((step) => checksOf(step).length > 0);
+      if (points === 0 || !isOfChecks || !this.namesIn(checks, names)) continue;
+      this.record({ checks, names, isFromNow: false }, (holds) => {
+        if (holds) this.context.notes.add('check/goal-already-met', {}, steps[0]!, checks);
+        return true;
+      });
+    }
+  }
+
+  /** Returns undefined if a selector finds nothing yet. The step itself reports that, if it is still so then. */
+  private record(watched: Watched, isOver: (holds: boolean) => boolean): Recording | undefined {
+    const { context } = this;
+    const { checks, names, isFromNow, follows = false } = watched;
+    const world = context.world({ names: names.branch() }, 'earlier', context.startedAt);
+    world.isQuiet = true;
+    if (isFromNow) world.windowStart = context.timeline.now;
+    try {
+      const onQuietAnswer = () => recording.sample();
+      const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });
+      const recording: Recording = new Recording(context.timeline, run, {
+        onSample: ({ holds }) => isOver(holds === true) && recording.close(),
+      });
+      recording.sample();
+      return recording;
+    } catch (error) {
+      if (isStepError(error)) return undefined;
+      throw error;
+    }
+  }
+
+  /** Returns the values of the names that the checks use, or undefined if one is not bound. */
+  private namesIn(checks: readonly Check[], names: BoundNames): string | undefined {
+    return names.valuesOf(namesUsedBy(this.context.registry, checks));
+  }
+}

@@ -1,0 +1,162 @@
+/** Checks made after the timeline: every fault trigger has fired, and `eventually` and `sometimes` hold. */
+
+import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
+import { describeMatcher } from '../../plugin/matchers/match.ts';
+import { labelsOf } from '../../scenario/fails.ts';
+import type { Goal, Step } from '../../scenario/model.ts';
+import type { Sighting } from '../../scenario/result.ts';
+import { translatableTitle } from '../../scenario/step-parts.ts';
+import { EXAMINER_TERMINAL } from '../../simulator/host/control.ts';
+import { type FailureDraft, isStepError, StepFailure, type StepScope } from '../outcome.ts';
+import { openGroup } from '../steps/group.ts';
+import type { StepContext } from '../steps/step-context.ts';
+import type { StepHandle } from '../view/names.ts';
+import type { CheckNotes } from './notes.ts';
+
+/** Fails the run if a fault is still waiting for its trigger. `healed` limits this to the faults that a step ends. */
+export function failOnUntriggeredFault(context: StepContext, healed?: readonly StepHandle[]): void {
+  for (const { step, path, handle } of context.armed.values()) {
+    if (healed && (step.orSkip || !healed.includes(handle))) continue;
+    const place = describeTrigger(step);
+    if (step.orSkip) {
+      const why = `it never struck: ${place}`;
+      context.timeline.lane.emit('timeline/skipped', { fault: step.fault, why });
+      continue;
+    }
+    const message = msg`[fault-had-no-effect] the fault \`${step.fault}\` had no effect: what it waited for (${place}) never came`;
+    context.failed(new StepFailure(message, { kind: 'fault' }), step.at, path);
+    return;
+  }
+}
+
+/** `heal: everything` also ends the faults that still wait for their trigger, and these have tested nothing. */
+export function noteUntriggeredFaults({ armed, notes }: StepContext): void {
+  for (const { step } of armed.values()) noteIfUntriggered(notes, step, true);
+}
+
+/** One round, cell or seed in which the fault fires takes the note back. */
+export function noteIfUntriggered(
+  notes: CheckNotes,
+  step: Step<'fault'>,
+  isUntriggered: boolean,
+): void {
+  if (step.orSkip) return;
+  const facts = { fault: step.fault, trigger: describeTrigger(step) };
+  notes.addIfEmpty(isUntriggered, 'check/fault-never-fired', facts, step, [], { isMinor: true });
+}
+
+function describeTrigger({ armed }: Step<'fault'>): Text {
+  const { when, subject, nth, fields = {}, isAtCall } = armed!;
+  const what =
+    'call' in subject ? msg`[call] the call \`${subject.call}\`` : `\`${subject.event}\``;
+  const moment = isAtCall ? what : concat`${term(when)} ${what}`;
+  const filters = Object.entries(fields).map(
+    ([name, matcher]) => `, ${name}: ${describeMatcher(matcher)}`,
+  );
+  return concat`${moment}${filters.join('')}${nth > 1 ? msg`[number] , number ${nth}` : ''}`;
+}
+
+/** The path of all steps of `eventually`. */
+export const GOALS_PATH = 'end';
+
+/** The terminal for `eventually` goals. No step can name it, so a step's `cd` or alias cannot affect the goals. */
+const TERMINAL = '_eventually';
+
+interface FinalStep {
+  readonly step: Step;
+  readonly scope: StepScope;
+  /** The names of the step, and of the groups and the goal around it. */
+  readonly labels: readonly string[];
+}
+
+export async function checkEventually(context: StepContext): Promise<void> {
+  const errors: unknown[] = [];
+  const check = async (final: FinalStep) => {
+    if (errors.length > 0) return checkAfterFailure(context, final);
+    try {
+      await runFinalStep(context, final, check, 'runStep');
+    } catch (error) {
+      context.failed(error, final.step.at, GOALS_PATH);
+      if (!context.setAsideIfKnown(final.labels)) errors.push(error);
+    }
+  };
+  for (const goal of context.scenario.eventually)
+    for (const final of stepsOfGoal(context, goal, false)) await check(final);
+  if (errors.length > 0) throw errors[0];
+}
+
+/** These checks only add to the report. They are no steps of the result, which ends at its first failure. */
+async function checkAfterFailure(context: StepContext, final: FinalStep): Promise<void> {
+  const { step } = final;
+  if (step.skip !== undefined || context.timeline.endedAt !== undefined) return;
+  try {
+    await runFinalStep(
+      context,
+      final,
+      (inner) => checkAfterFailure(context, inner),
+      'runUnrecorded',
+    );
+  } catch (error) {
+    if (!isStepError(error)) return context.timeline.end();
+    const { expected, actual, nearest = actual } = error instanceof StepFailure ? error.draft : {};
+    const [title, message] = [translatableTitle(step), messageAt(error, 'message')];
+    context.otherFailures.push(render({ title, at: step.at, message, expected, actual: nearest }));
+    const { fails } = context.scenario;
+    if (fails?.by === 'expectation' && fails.step === undefined)
+      context.notes.add('check/hidden-failure', { check: title }, step, []);
+  }
+}
+
+export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
+  const check = (final: FinalStep): Promise<void> => runFinalStep(context, final, check, 'runStep');
+  for (const final of stepsOfGoal(context, goal, byHand)) await check(final);
+}
+
+function stepsOfGoal(context: StepContext, goal: Goal, byHand: boolean): FinalStep[] {
+  const scope = goalScope(context, byHand);
+  return goal.steps.map((step) => ({ step, scope, labels: [goal, step].flatMap(labelsOf) }));
+}
+
+/** Hands each step of a group to `checkInner`, so that a failure in a shared file does not skip the rest of it. */
+async function runFinalStep(
+  context: StepContext,
+  { step, scope, labels }: FinalStep,
+  checkInner: (inner: FinalStep) => Promise<void>,
+  run: 'runStep' | 'runUnrecorded',
+): Promise<void> {
+  if (step.verb !== 'steps' || step.skip !== undefined) {
+    await context[run](step, scope);
+    return;
+  }
+  const { steps, names } = openGroup({ context, step, scope });
+  for (const inner of steps)
+    await checkInner({
+      step: inner,
+      scope: { ...scope, names },
+      labels: [...labels, ...labelsOf(inner)],
+    });
+  if (step.as !== undefined) scope.names.setHandle(step.as, { endedAt: context.timeline.now });
+}
+
+function goalScope({ names, scenario }: StepContext, byHand: boolean): StepScope {
+  const terminal = scenario.exercise ? EXAMINER_TERMINAL : TERMINAL;
+  return { names, path: GOALS_PATH, depth: 0, setup: false, byHand, terminal };
+}
+
+/** Returns a failure if a `sometimes` check never held. The failure is not recorded in the trace. */
+export function sometimesFailure(
+  sightings: readonly Sighting[],
+  time: number,
+): FailureDraft | undefined {
+  const missed = sightings.find(({ seenMs }) => seenMs === undefined);
+  if (!missed) return undefined;
+  return {
+    kind: 'sometimes',
+    message: msg`[never-so] it never held: ${missed.check}`,
+    at: missed.at,
+    expected: msg`[failure-once] once: ${missed.check}`,
+    actual: messageAt(missed, 'saw'),
+    exit: 1,
+    time,
+  };
+}

@@ -1,0 +1,133 @@
+/** Notes the background jobs that outlive a run. A trial run waits for them instead, and fails at their first harm. */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import { formatDuration } from '../../plugin/values/duration.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import type { Step } from '../../scenario/model.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { SHUTDOWN_ASKED } from '../actions/shutdowns.ts';
+import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
+import type { StepContext } from '../steps/step-context.ts';
+import { BackgroundJobs } from '../view/background-jobs.ts';
+import { ifSelected } from '../view/selection.ts';
+import { GOALS_PATH } from './final-checks.ts';
+import { Monitor } from './monitor.ts';
+import { isAction } from './step-order.ts';
+
+export const JOB_RUNNING = 'check/job-running';
+/** The second run waits at most this long for a sleeping job. */
+export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
+/** A job that keeps working for this long without harm, such as a polling loop, counts as harmless. */
+const WATCH_US = 16 * 60 * 1_000_000;
+/** How long the last command of a job may need to take effect, as when a daemon handles SIGTERM. */
+const EFFECT_US = 30_000_000;
+/** A program that has run for this long is at work, and the checks may rely on it. */
+const CLIENT_AGE_US = 100_000;
+/** The exit statuses after SIGHUP, SIGINT, SIGKILL and SIGTERM. */
+const SIGNAL_STATUSES: readonly unknown[] = [129, 130, 137, 143];
+
+interface PassedCheck {
+  readonly step: Step<'expect' | 'run'>;
+  readonly scope: StepScope;
+}
+
+export class JobHarm {
+  private readonly jobs: BackgroundJobs;
+  /** The checks since the last action. The commands of `eventually` are checks too. */
+  private lastChecks: PassedCheck[] = [];
+
+  constructor(private readonly context: StepContext & { readonly currentAt: Span }) {
+    this.jobs = new BackgroundJobs(context.timeline, () => context.currentAt);
+  }
+
+  stepPassed(step: Step, scope: StepScope): void {
+    if (step.verb === 'run' && scope.path === GOALS_PATH) this.lastChecks.push({ step, scope });
+    else if (isAction(step)) this.lastChecks = [];
+    else if (step.verb === 'expect' && !step.screen) this.lastChecks.push({ step, scope });
+  }
+
+  noteRunningJobs(): void {
+    const { notes, view } = this.context;
+    for (const { lane, at } of this.jobs.pending) {
+      const noted = { title: 'background job', at };
+      notes.add(JOB_RUNNING, { host: view.hostOf(lane) }, noted, [], { isMinor: true });
+    }
+  }
+
+  async awaitJobs(): Promise<void> {
+    const { context } = this;
+    const { always, never } = context.scenario;
+    this.failOnDisruption();
+    // Checks about a client, such as one that holds a lock, become false when it ends. That is no harm.
+    if (this.jobs.hasClientSince(context.timeline.now - CLIENT_AGE_US)) return this.untilJobsEnd();
+    ifSelected(() => new Monitor(context, { always, never }, context.names));
+    const held = await this.thoseThatHold(this.lastChecks);
+    await this.untilJobsEnd();
+    // After the long wait for an endless job, time alone may have changed a check.
+    if (this.jobs.pending.length > 0) return;
+    const stillHeld = await this.thoseThatHold(held);
+    const broken = held.find((check) => !stillHeld.includes(check));
+    if (broken) this.fail(msg`[job-breaks-check] \`${broken.step.title}\` no longer holds`);
+  }
+
+  private async untilJobsEnd(): Promise<void> {
+    const { jobs } = this;
+    const { timeline } = this.context;
+    const exits = new Set([EVENT_KIND.exited]);
+    const until = async (isDone: () => boolean, deadline: number) => {
+      await timeline.until(() => isDone() || undefined, deadline, exits);
+      await timeline.sleepUntil(timeline.now + EFFECT_US);
+    };
+    const began = timeline.now;
+    await until(() => jobs.pending.length === 0, began + WATCH_US);
+    const { timers } = jobs;
+    const haveExpired = () => !jobs.timers.some((timer) => timers.includes(timer));
+    if (timers.length > 0) await until(haveExpired, began + LONGEST_JOB_SLEEP_US);
+    if (haveExpired()) return;
+    const time = formatDuration(LONGEST_JOB_SLEEP_US);
+    this.fail(msg`[job-still-sleeps] it is still asleep after ${time}, so its effect is unknown`);
+  }
+
+  private failOnDisruption(): void {
+    const { timeline, view, scenario, worldSources } = this.context;
+    const isDaemon = (lane: number, program: string) =>
+      worldSources.members.daemonsOn(scenario.cluster.hosts[lane - 1]!).includes(program);
+    timeline.on(SHUTDOWN_ASKED, ({ lane, data }) => {
+      if (data.action !== 'cancel')
+        this.fail(msg`[job-shuts-down] ${view.hostOf(lane)} shuts down`);
+    });
+    timeline.on(EVENT_KIND.exited, ({ lane, data }) => {
+      const program = String(data.program);
+      if (SIGNAL_STATUSES.includes(data.code) && isDaemon(lane, program))
+        this.fail(msg`[job-ends-daemon] the ${program} on ${view.hostOf(lane)} is terminated`);
+    });
+    timeline.on(EVENT_KIND.stopped, (record) => {
+      const { host, process } = view.event(record);
+      if (isDaemon(record.lane, process))
+        this.fail(msg`[job-pauses-daemon] the ${process} on ${host} is paused`);
+    });
+    timeline.on(EVENT_KIND.refused, ({ data: { harm } }) => {
+      if (harm)
+        this.fail(msg`[job-runs-refused] it runs \`${String(harm)}\`, which is not modelled`);
+    });
+  }
+
+  private async thoseThatHold(checks: readonly PassedCheck[]): Promise<PassedCheck[]> {
+    const holding: PassedCheck[] = [];
+    for (const check of checks) {
+      try {
+        const once = { ...check.step, within: undefined, throughout: undefined };
+        await this.context.runUnrecorded(once, check.scope);
+        holding.push(check);
+      } catch (error) {
+        if (!isStepError(error)) throw error;
+      }
+    }
+    return holding;
+  }
+
+  private fail(harm: Text): void {
+    const { context, jobs } = this;
+    context.failed(new StepFailure(harm), jobs.lastActive?.at ?? context.scenario.at, undefined);
+  }
+}

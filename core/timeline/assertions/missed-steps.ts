@@ -1,0 +1,17 @@
+/** The steps of a saved finding are optional, so that it passes once its bug is fixed. Notes if it passes without one. */
+
+import type { Step } from '../../scenario/model.ts';
+import type { StepContext } from '../steps/step-context.ts';
+
+/** Notes only the first such step, since the later ones depend on it. */
+export function noteMissedStep({ scenario, steps, missedFaults, notes }: StepContext): void {
+  const { cluster, timeline } = scenario;
+  if (cluster.findingFormat !== 2) return;
+  const isMissed = (step: Step, at: number) => {
+    if (step.verb === 'fault') return missedFaults.has(step);
+    const timesFault = step.verb === 'wait' && timeline[at + 1]?.verb === 'fault';
+    return timesFault && steps.some(({ path, skipped }) => path === `${at + 1}` && skipped);
+  };
+  const missed = timeline.find(isMissed);
+  if (missed) notes.add('check/finding-diverged', {}, missed, [], { isMinor: true });
+}

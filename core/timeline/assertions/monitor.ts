@@ -1,0 +1,185 @@
+/** Watches `always`, `never`, `sometimes` and `whenever` for a timeline or a group. */
+
+import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { Verdict } from '../../plugin/matchers/world.ts';
+import { WATCH_WORDS, type Watches, type WatchWord } from '../../scenario/monitors.ts';
+import type { Sighting } from '../../scenario/result.ts';
+import { type Check, leaves } from '../../scenario/step-parts.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import type { EventRef } from '../../simulator/kernel/trace.ts';
+import type { Signal } from '../temporal/signal.ts';
+import { always, never, sometimes, type Throughout } from '../temporal/throughout.ts';
+import type { BoundNames } from '../view/names.ts';
+import { CheckRun, evidenceEvents } from './check-run.ts';
+import { Recording } from './recording.ts';
+import { isSubjectNamedElsewhere } from './subjects.ts';
+import { type WatchContext, WheneverWatch } from './whenever.ts';
+
+type Word = Exclude<WatchWord, 'whenever'>;
+
+const WORDS = WATCH_WORDS.filter((word) => word !== 'whenever');
+const JUDGES = { always, never };
+
+interface Watch {
+  readonly word: Word;
+  readonly check: Check;
+  readonly recording: Recording;
+  /** Describes the check's subject for as long as it has never existed. Undefined once it has been found. */
+  absent: string | undefined;
+  saw: Text;
+  /** The verdict from which `absent` and `saw` were taken. */
+  verdict?: Verdict<Truth>;
+  /** The hosts that had power when the watch began. */
+  readonly powered: readonly string[];
+}
+
+export class Monitor {
+  private readonly watches: readonly Watch[];
+  private readonly rules: readonly WheneverWatch[];
+
+  /** Resolves the selectors, and takes the first samples. `group` is the path of the group. @throws SelectionError */
+  constructor(
+    private readonly context: WatchContext,
+    watched: Watches,
+    names: BoundNames,
+    private readonly group?: string,
+  ) {
+    // A later `let` must not change what is watched.
+    const own = names.branch();
+    this.watches = WORDS.flatMap((word) =>
+      (watched[word] ?? []).map((check) => this.open(word, check, own)),
+    );
+    for (const { recording } of this.watches) recording.sample();
+    this.rules = (watched.whenever ?? []).map(
+      (rule) => new WheneverWatch(context, rule, own, group),
+    );
+  }
+
+  /** Waits for the answers that are due, and judges each whole signal, but for those of measures. */
+  async close(): Promise<void> {
+    const { timeline } = this.context;
+    const { rules, watches } = this;
+    const recordings = [
+      ...watches.map(({ recording }) => recording),
+      ...rules.map(({ condition }) => condition),
+    ];
+    // A host reports a changed file or view right after the event that ended the last step.
+    if (recordings.some(({ run }) => run.asksHosts)) await timeline.sleepUntil(timeline.now + 1);
+    for (const recording of recordings) await recording.begun();
+    // Windows that open during this wait get their answer too. Later ones could go on for ever.
+    await Promise.all(rules.map((rule) => rule.answered()));
+    await Promise.all(rules.map((rule) => rule.close()));
+    for (const watch of watches) if (!watch.recording.run.readsMeasure) this.finish(watch);
+  }
+
+  /** Judges the watched measures. Call it after the workloads have stopped, since only then some have their value. */
+  closeMeasures(): void {
+    for (const watch of this.watches) {
+      const { word, recording } = watch;
+      if (!recording.run.readsMeasure) continue;
+      recording.sampleLast();
+      if (word !== 'sometimes' && recording.truth === 'unknown')
+        this.report(watch, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
+      this.finish(watch);
+    }
+  }
+
+  get sightings(): Sighting[] {
+    return this.watches
+      .filter(({ word }) => word === 'sometimes')
+      .map(({ check, recording, saw }) => {
+        const seenAt = sometimes(recording.signal);
+        const seenMs = seenAt === undefined ? undefined : seenAt / 1_000;
+        return render({ check: check.title, at: check.at, seenMs, saw });
+      });
+  }
+
+  private open(word: Word, check: Check, names: BoundNames): Watch {
+    const { context } = this;
+    const world = context.world({ names }, 'monitor', context.timeline.now);
+    if (word !== 'sometimes') world.measuring = 'so far';
+    const run = new CheckRun(context, [check], world, { isWatched: true });
+    const recording = new Recording(context.timeline, run, {
+      onSample: (verdict, record) => this.onSample(watch, verdict, record),
+      onError: (error) => context.failed(error, check.at, undefined),
+    });
+    const powered = world.hostNames.filter((host) => world.isPowered(host));
+    const watch: Watch = { word, check, recording, powered, absent: 'nothing happened', saw: '' };
+    return watch;
+  }
+
+  private onSample(watch: Watch, verdict: Verdict<Truth>, about: EventRef | undefined): void {
+    const { word, recording } = watch;
+    const isNew = verdict !== watch.verdict;
+    watch.verdict = verdict;
+    if (isNew && watch.absent !== undefined) watch.absent = verdict.absent;
+    if (word === 'sometimes') {
+      if (isNew) watch.saw = messageAt(verdict, 'saw');
+      if (verdict.holds === true) recording.stop();
+      return;
+    }
+    // Only this value can break the signal, and judging all of it after each event would be slow.
+    if (verdict.holds === (word === 'never'))
+      this.report(watch, JUDGES[word](recording.signal), about);
+  }
+
+  private finish(watch: Watch): void {
+    const { word, recording } = watch;
+    recording.sample();
+    if (word === 'sometimes') {
+      const seenAt = sometimes(recording.signal);
+      if (seenAt !== undefined) this.context.notes.addDoubt(recording.doubtIn(seenAt, seenAt));
+    } else {
+      this.report(watch, JUDGES[word](signalOf(watch)));
+      if (this.context.timeline.endedAt === undefined) this.addNotes(watch);
+    }
+    recording.close();
+  }
+
+  private addNotes({ word, check, recording, absent }: Watch): void {
+    const { notes, scenario } = this.context;
+    const noted = { title: `${word}: ${check.title}`, at: check.at };
+    notes.addUnknown(recording, noted, [check]);
+    notes.addDoubt(recording.doubtIn());
+    const isEmpty = absent !== undefined && !isSubjectNamedElsewhere(check, scenario);
+    // The name of an event cannot be misspelt, and that none happened is the point of forbidding it.
+    const isMinor = leaves([check]).every(({ expectation }) => expectation === 'event');
+    notes.addIfEmpty(isEmpty, 'check/nothing-to-check', { why: absent ?? '' }, noted, [check], {
+      isMinor,
+    });
+  }
+
+  private report({ word, check, recording }: Watch, result: Throughout, about?: EventRef): void {
+    const { context } = this;
+    if (result.kind === 'held') return;
+    const verdict = recording.run.evaluate();
+    context.fail({
+      kind: word,
+      group: this.group,
+      message: describeFailure(word, check, result),
+      at: check.at,
+      expected: concat`${term(word)} ${check.title}`,
+      actual: messageAt(verdict, 'saw'),
+      evidence: evidenceEvents(verdict).slice(-2),
+      about,
+    });
+  }
+}
+
+/** If the first step cuts the power of a host, its first answer is already out of date when it arrives. */
+function signalOf({ recording, powered }: Watch): Signal {
+  const { signal, run } = recording;
+  const [first] = signal.samples;
+  if (first?.truth !== 'unknown' || !run.readsOnlyDisks) return signal;
+  const opening = { time: first.time, truth: run.evaluateFirstAnswers(powered) };
+  return { ...signal, samples: [opening, ...signal.samples] };
+}
+
+function describeFailure(word: Word, { title }: Check, result: Throughout): Text {
+  if (result.kind === 'unobserved')
+    return msg`[unknown-until-end] from ${formatSeconds(result.since)} until the end, nobody could tell whether ${title}`;
+  return word === 'always'
+    ? msg`[no-longer-holds] an \`always\` check became false: ${title}`
+    : msg`[happened] a \`never\` check became true: ${title}`;
+}

@@ -1,0 +1,98 @@
+/** Collects the notes about checks that passed without proving what they seem to say. */
+
+import type { Facts } from '../../base/errors/message.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { Doubt } from '../../plugin/matchers/world.ts';
+import { warning } from '../../plugin/values/problem.ts';
+import type { Span } from '../../plugin/values/source.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { VacuousCheck } from '../../scenario/result.ts';
+import { type Check, leaves } from '../../scenario/step-parts.ts';
+import { moreSevere, noteKey, toNote } from '../../scenario/strict.ts';
+import type { StrictRule } from '../../scenario/strict-levels.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import type { Signal } from '../temporal/signal.ts';
+import { isBrieflyUnknown, unknownTime } from '../temporal/throughout.ts';
+
+/** How a note departs from the strict level of its code. */
+export interface Severity {
+  readonly isMinor?: boolean;
+  readonly rule?: StrictRule;
+}
+
+/** A check whose verdict follows its letter, but probably not what its author meant. */
+export interface DoubtfulCheck {
+  readonly check: Check;
+  readonly doubt: Doubt;
+}
+
+/** The step, rule or check at whose line a note is shown. */
+export interface Noted {
+  readonly title: string;
+  readonly at: Span;
+}
+
+interface Recorded {
+  readonly signal: Signal;
+  readonly run: { readonly readsOnlyDisks: boolean };
+}
+
+export class CheckNotes {
+  /** By code and place, so that a loop gives each note once. */
+  private readonly found = new Map<string, VacuousCheck>();
+  private readonly exercisedKeys = new Set<string>();
+
+  constructor(private readonly scenario: ScenarioModel) {
+    for (const { check, problem, isMinor } of scenario.notes ?? [])
+      this.keep({ ...toNote(check, problem), ...(isMinor && { isMinor }) });
+  }
+
+  get all(): VacuousCheck[] {
+    return [...this.found].flatMap(([key, note]) => (this.exercisedKeys.has(key) ? [] : note));
+  }
+
+  get exercised(): string[] {
+    return [...this.exercisedKeys];
+  }
+
+  /** Adds a note, unless one of the `checks` that it is about has an excuse for it. */
+  add(
+    code: WarningCode,
+    facts: Facts,
+    noted: Noted,
+    checks: readonly Check[],
+    { isMinor, rule }: Severity = {},
+  ): void {
+    if (leaves(checks).some(({ excused }) => excused?.includes(code))) return;
+    const note = toNote(noted.title, warning(code, facts, noted.at));
+    this.keep({ ...note, ...(isMinor && { isMinor }), ...(rule && { rule }) });
+  }
+
+  /** Records whether a check was empty this time. One round, cell or seed in which it was not makes it a proper check. */
+  addIfEmpty(isEmpty: boolean, ...note: Parameters<CheckNotes['add']>): void {
+    const [code, , { at }] = note;
+    if (isEmpty) this.add(...note);
+    else this.exercisedKeys.add(noteKey({ code, at }));
+  }
+
+  /** Notes for how long nobody could tell whether a watched check held. */
+  addUnknown({ signal, run }: Recorded, noted: Noted, checks: readonly Check[]): void {
+    const unknownUs = unknownTime(signal);
+    if (unknownUs === 0) return;
+    const isMinor = run.readsOnlyDisks || isBrieflyUnknown(signal);
+    this.add('check/unknown', { time: formatSeconds(unknownUs) }, noted, checks, { isMinor });
+  }
+
+  addDoubt(doubtful: DoubtfulCheck | undefined): void {
+    if (!doubtful) return;
+    const { check, doubt } = doubtful;
+    this.add(doubt.code, doubt.facts, check, [check], doubt);
+  }
+
+  private keep(note: VacuousCheck): void {
+    const key = noteKey(note);
+    const known = this.found.get(key);
+    if (this.scenario.silencedNotes?.includes(note.code!)) return;
+    this.found.set(key, known ? moreSevere(known, note) : note);
+  }
+}

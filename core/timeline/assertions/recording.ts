@@ -1,0 +1,156 @@
+/** Records the signal of a check: samples it after each event, fault and heal. The read tracker keeps that cheap. */
+
+import type { Truth } from '../../base/util/truth.ts';
+import type { Verdict } from '../../plugin/matchers/world.ts';
+import { failingLevel } from '../../scenario/strict-levels.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { Sample, Signal } from '../temporal/signal.ts';
+import { type Decision, type Window, within } from '../temporal/within.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { CheckRun } from './check-run.ts';
+import type { DoubtfulCheck } from './notes.ts';
+
+const TICK_US = 100_000;
+
+interface RecordedSample extends Sample {
+  readonly doubt: DoubtfulCheck | undefined;
+}
+
+export interface RecordingOptions {
+  /** The time of the first sample, although hosts need a round trip to answer. Default: when they have answered. */
+  readonly from?: number | undefined;
+  /** Called after each evaluation. `record` is the event that prompted it. */
+  readonly onSample?: (verdict: Verdict<Truth>, record: TraceRecord | undefined) => void;
+  /** Called when the selectors have found other hosts, before the next sample. */
+  readonly onReselect?: () => void;
+  /** Called if the check throws, for example because a selector finds nothing. Default: `decide` throws. */
+  readonly onError?: (error: unknown) => void;
+}
+
+export class Recording {
+  /** Only the samples that differ from the one before. */
+  readonly samples: RecordedSample[] = [];
+  private error: unknown;
+  private isStopped = false;
+  private isTickDue = false;
+  private readonly unwatch: () => void;
+
+  /** Takes no sample yet, so that the callbacks can refer to the recording. Call `sample` next. */
+  constructor(
+    private readonly timeline: TimelineHost,
+    readonly run: CheckRun,
+    private readonly options: RecordingOptions = {},
+  ) {
+    this.unwatch = timeline.watch((record) => {
+      this.sample(record);
+      // The events of a leader's death must still be judged with that leader.
+      if (run.follows && !run.isSelectionCurrent)
+        timeline.lane.afterMessagesFrom(record?.lane ?? 0, () => this.reselect());
+    });
+  }
+
+  get signal(): Signal {
+    return { samples: this.samples, until: this.timeline.now };
+  }
+
+  get truth(): Truth | undefined {
+    return this.samples.at(-1)?.truth;
+  }
+
+  get hasFailed(): boolean {
+    return this.error !== undefined;
+  }
+
+  sample(record?: TraceRecord): void {
+    if (this.isStopped) return;
+    const { samples, options } = this;
+    try {
+      this.run.world.time.wasRead = false;
+      this.run.askFurther();
+      if (!this.run.ready) return;
+      const verdict = this.run.evaluate();
+      const { doubt } = this.run;
+      const last = samples.at(-1);
+      const isSameDoubt =
+        last?.doubt?.check === doubt?.check &&
+        last?.doubt?.doubt.code === doubt?.doubt.code &&
+        last?.doubt?.doubt.rule === doubt?.doubt.rule;
+      if (last?.truth !== verdict.holds || !isSameDoubt) {
+        const time = (last ? undefined : options.from) ?? this.timeline.now;
+        samples.push({ time, truth: verdict.holds, doubt });
+      }
+      options.onSample?.(verdict, record);
+      if (this.run.world.time.wasRead) this.tick();
+    } catch (error) {
+      this.error = error;
+      this.close();
+      options.onError?.(error);
+    }
+  }
+
+  /** Takes the sample that ends a watch. An outage that goes on then satisfies no limit. */
+  sampleLast(): void {
+    this.run.world.measuring = 'last';
+    this.sample();
+  }
+
+  /** Resolves once the signal has a first sample. @throws what the check threw */
+  async begun(): Promise<void> {
+    this.sample();
+    await this.timeline.until(() => (this.samples.length > 0 || this.isStopped ? true : undefined));
+    if (this.error) throw this.error;
+  }
+
+  /** Waits until the signal decides the window. Call it after `begun`. @throws what the check threw */
+  async decide(window: Window): Promise<Decision> {
+    for (;;) {
+      if (this.error) throw this.error;
+      const decision = within(this.signal, window);
+      if (decision.kind !== 'undecided') return decision;
+      if (this.isStopped) return { kind: 'unobserved', before: this.timeline.now };
+      const { length } = this.samples;
+      const hasChanged = () => (this.samples.length > length || this.error ? true : undefined);
+      if (!(await this.timeline.until(hasChanged, decision.next))) this.sample();
+    }
+  }
+
+  /** Returns a check that decided the signal by its letter only in this period: the first of the lowest strict level. */
+  doubtIn(from = 0, to = Number.POSITIVE_INFINITY): DoubtfulCheck | undefined {
+    const first = this.samples.findLastIndex(({ time }) => time <= from);
+    const doubts = this.samples.flatMap(({ time, doubt }, at) =>
+      doubt && at >= first && time <= to ? doubt : [],
+    );
+    return doubts.sort((a, b) => failingLevel(a.doubt) - failingLevel(b.doubt))[0];
+  }
+
+  /** Takes no more samples. */
+  stop(): void {
+    this.isStopped = true;
+    this.run.endJudging();
+    this.unwatch();
+  }
+
+  /** Also ends the queries to hosts. */
+  close(): void {
+    this.stop();
+    this.run.close();
+  }
+
+  private reselect(): void {
+    if (this.isStopped || !this.run.reselect()) return;
+    this.options.onReselect?.();
+    this.timeline.changed();
+  }
+
+  /** A check that reads the clock can change without any event. */
+  private tick(): void {
+    const { timeline } = this;
+    if (this.isTickDue) return;
+    this.isTickDue = true;
+    timeline.lane.at(timeline.now + TICK_US, () => {
+      this.isTickDue = false;
+      this.sample();
+      timeline.pollWaiters();
+    });
+  }
+}

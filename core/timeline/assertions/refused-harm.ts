@@ -1,0 +1,103 @@
+/** Notes a harmful command of the timeline that was refused, whatever became of its exit code. */
+
+import {
+  faultsInstead,
+  HARMFUL_COMMANDS,
+  type Harm,
+  possibleHarmOf,
+} from '../../plugin/harmful-commands.ts';
+import { acceptsRefusal, HARM_REFUSED } from '../../scenario/harmful-steps.ts';
+import type { Step } from '../../scenario/model.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { CheckNotes, Severity } from './notes.ts';
+
+/** The step during which a process or its ancestor began, or `daemon` if one of those has started it. */
+type Origin = Step | 'daemon';
+
+/** A refusal whose note waits for the host's next program, which may do the same thing instead. */
+interface PendingRefusal {
+  readonly fallbacks: readonly string[];
+  addNote(): void;
+}
+
+const UNCERTAIN: Severity = { rule: 'check/harm-refused:uncertain' };
+
+export class RefusedHarm {
+  /** By lane and pid. */
+  private readonly origins = new Map<string, Origin>();
+  /** By lane and pid. */
+  private readonly possibleHarms = new Map<string, Harm>();
+  /** The steps of the timeline that have typed something, oldest first. */
+  private readonly typed: { readonly step: Step; readonly text: string; isRunning: boolean }[] = [];
+  /** By lane. */
+  private readonly pending = new Map<number, PendingRefusal>();
+
+  constructor(timeline: TimelineHost, notes: CheckNotes) {
+    timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
+    timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
+      const harm = possibleHarmOf(String(data.program), (data.argv as string[]).slice(1));
+      if (harm) this.possibleHarms.set(`${lane} ${pid}`, harm);
+      if (data.program !== 'sudo') this.settle(lane, String(data.program));
+    });
+    timeline.on(EVENT_KIND.exited, ({ lane, pid }) => {
+      this.origins.delete(`${lane} ${pid}`);
+      this.possibleHarms.delete(`${lane} ${pid}`);
+    });
+    timeline.on(EVENT_KIND.refused, ({ lane, pid, data }) => {
+      const command = String(data.harm ?? this.possibleHarms.get(`${lane} ${pid}`)?.command);
+      const harm = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
+      if (!harm) return;
+      const severity = data.harm ? {} : UNCERTAIN;
+      const origin = this.origins.get(`${lane} ${pid}`);
+      const step = this.stepBehind(command, String(data.terminal), origin);
+      if (!step || acceptsRefusal(step)) return;
+      const addNote = () =>
+        notes.add(HARM_REFUSED, { command, instead: faultsInstead(harm) }, step, [], severity);
+      const { fallbacks } = harm;
+      this.settle(lane);
+      if (fallbacks && this.typed.some(({ isRunning }) => isRunning))
+        this.pending.set(lane, { fallbacks, addNote });
+      else addNote();
+    });
+  }
+
+  /** Returns a function to call when the step has ended. */
+  begins(step: Step): () => void {
+    const text = 'text' in step ? step.text : step.title;
+    const entry = { step, text, isRunning: true };
+    this.typed.push(entry);
+    return () => {
+      entry.isRunning = false;
+      for (const lane of this.pending.keys()) this.settle(lane);
+    };
+  }
+
+  private settle(lane: number, nextProgram = ''): void {
+    const refusal = this.pending.get(lane);
+    this.pending.delete(lane);
+    if (refusal && !refusal.fallbacks.includes(nextProgram)) refusal.addNote();
+  }
+
+  private recordOrigin({ lane, pid, data }: TraceRecord): void {
+    // sshd outlives the step that starts it, and also lets fencers in.
+    if (data.program === 'sshd') return;
+    const ofParent = this.origins.get(`${lane} ${data.ppid}`);
+    const running = this.typed.findLast(({ isRunning }) => isRunning)?.step;
+    const origin = data.role === true ? 'daemon' : (ofParent ?? running);
+    if (origin) this.origins.set(`${lane} ${pid}`, origin);
+  }
+
+  /** The command of a daemon, such as a fencer, only gets the usual note. One that came through ssh has no terminal. */
+  private stepBehind(command: string, terminal: string, origin?: Origin): Step | undefined {
+    if (terminal === SUPERVISOR_TERMINAL || origin === 'daemon') return undefined;
+    const running = this.typed.filter(({ isRunning }) => isRunning);
+    const naming = (running.length > 0 ? running : this.typed).findLast(({ text }) =>
+      text.includes(command),
+    );
+    const typed = naming ?? running.at(-1);
+    return typed?.step ?? (terminal === '' ? origin : this.typed.at(-1)?.step);
+  }
+}

@@ -1,0 +1,109 @@
+/** The steps of a timeline in the order in which they run, regardless of groups, shared files and loops. */
+
+import { unique } from '../../base/util/lists.ts';
+import { allSteps, type Step } from '../../scenario/model.ts';
+
+const ACTIONS: readonly Step['verb'][] = [
+  'fault',
+  'heal',
+  'accept-loss',
+  'run',
+  'type',
+  'transcript',
+  'write',
+  'configure',
+];
+
+export function isAction({ verb }: Step): boolean {
+  return ACTIONS.includes(verb);
+}
+
+export class StepOrder {
+  private steps: readonly Step[] = [];
+  private places: ReadonlyMap<Step, number> = new Map();
+  /** The groups that have yet to select their steps (loops over a selector, and `choose`), each with its first step. */
+  private readonly undecided = new Map<Step<'steps'>, Step | undefined>();
+  /** The handle of each group that has one, with the steps of that group. */
+  private readonly namedGroups: { readonly handle: string; readonly steps: Set<Step> }[] = [];
+
+  constructor(timeline: readonly Step[]) {
+    this.setSteps(flatten(timeline));
+    for (const step of allSteps(timeline)) {
+      if (step.verb === 'steps' && (step.over ?? step.choose) !== undefined)
+        this.undecided.set(step, flatten(step.steps)[0]);
+      if ('steps' in step && step.as !== undefined)
+        this.namedGroups.push({ handle: step.as, steps: new Set(flatten(step.steps)) });
+    }
+  }
+
+  has(step: Step): boolean {
+    return this.places.has(step);
+  }
+
+  /** Replaces the steps that a group might run with those that it has selected. */
+  select(group: Step<'steps'>, selected: readonly Step[]): void {
+    const first = this.undecided.get(group);
+    const place = first && this.places.get(first);
+    this.undecided.delete(group);
+    if (place === undefined) return;
+    const after = this.steps.slice(place + flatten(group.steps).length);
+    this.setSteps([...this.steps.slice(0, place), ...flatten(selected), ...after]);
+  }
+
+  /** The steps after the last fault, if all of them check at once. */
+  immediateLastChecks(): Step[] {
+    const isImmediate = (step: Step) =>
+      step.verb === 'expect' && !step.screen && !step.within && step.throughout === undefined;
+    const last = this.steps.findLastIndex((step) => !isImmediate(step));
+    return this.steps[last]?.verb === 'fault' ? this.steps.slice(last + 1) : [];
+  }
+
+  /** The checks between this run of actions and the next, and later ones whose `since` names a step up to there. */
+  checksAfter(action: Step): Step<'expect'>[] {
+    const { steps } = this;
+    const place = this.places.get(action)!;
+    let first = place;
+    while (steps[first] && isAction(steps[first]!)) first++;
+    const next = untilAction(steps, first);
+    const end = first + next.length;
+    const handles = steps.slice(place, end).flatMap((step) => this.handlesOf(step));
+    const adjacent = new Set([...next, ...this.possibleStarts(steps.slice(place + 1, end + 1))]);
+    const candidates = handles.length > 0 ? steps.slice(first) : [];
+    return unique([...adjacent, ...candidates]).filter((step): step is Step<'expect'> => {
+      if (step.verb !== 'expect' || step.screen) return false;
+      const since = step.within?.since;
+      return since === undefined ? adjacent.has(step) : handles.includes(since);
+    });
+  }
+
+  /** Any round of an undecided group may come first. Returns the leading steps of each, for groups that begin at `steps`. */
+  private possibleStarts(steps: readonly Step[]): Step[] {
+    return [...this.undecided]
+      .filter(([, first]) => first && steps.includes(first))
+      .flatMap(([group]) => group.steps.flatMap((round) => untilAction(flatten([round]), 0)));
+  }
+
+  private handlesOf(step: Step): string[] {
+    const ofGroups = this.namedGroups.flatMap(({ handle, steps }) =>
+      steps.has(step) ? handle : [],
+    );
+    return step.as === undefined ? ofGroups : [step.as, ...ofGroups];
+  }
+
+  private setSteps(steps: readonly Step[]): void {
+    this.steps = steps;
+    this.places = new Map(steps.map((step, at) => [step, at]));
+  }
+}
+
+function flatten(steps: readonly Step[]): Step[] {
+  return allSteps(steps).filter(
+    (step) => !('steps' in step) && step.verb !== 'let' && step.skip === undefined,
+  );
+}
+
+function untilAction(steps: readonly Step[], from: number): Step[] {
+  let end = from;
+  while (steps[end] && !isAction(steps[end]!)) end++;
+  return steps.slice(from, end);
+}

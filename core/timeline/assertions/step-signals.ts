@@ -1,0 +1,193 @@
+/**
+ * Opens the signal of each `expect` and `wait` at the earliest moment that the step refers to. With `since`, that is
+ * before the step begins, so the steps in between cannot change its verdict.
+ */
+
+import { memoize } from '../../base/util/maps.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { Verdict } from '../../plugin/matchers/world.ts';
+import type { Step } from '../../scenario/model.ts';
+import { allSteps } from '../../scenario/model.ts';
+import { SECOND } from '../../simulator/kernel/time.ts';
+import { PATIENCE_US } from '../actions/commands.ts';
+import { isStepError, type StepScope } from '../outcome.ts';
+import type { RunContext } from '../run-context.ts';
+import { type Decision, type Window, windowFrom } from '../temporal/within.ts';
+import type { BoundNames } from '../view/names.ts';
+import { Attempts } from './attempts.ts';
+import { checksOf, namesUsedBy } from './check-needs.ts';
+import { CheckRun } from './check-run.ts';
+import { Recording } from './recording.ts';
+
+type CheckingStep = Step<'expect' | 'wait'>;
+
+export interface StepSignal {
+  readonly recording: Recording;
+  readonly attempts: Attempts;
+  /** Resolves once the signal decides the step. Rejects if a check throws. */
+  readonly decided: Promise<{ readonly window: Window; readonly decision: Decision }>;
+}
+
+export class StepSignals {
+  /** The signals of steps that have not begun. `key` has the values of the names with which each was opened. */
+  private readonly early = new Map<Step, { readonly key: string; readonly signal: StepSignal }>();
+  private readonly begun = new WeakSet<Step>();
+  private readonly stepsWithSince = new WeakMap<readonly Step[], readonly CheckingStep[]>();
+
+  constructor(private readonly context: RunContext) {}
+
+  /** Opens the signals of later steps whose `since` has come. A step that begins at this instant opens its own. */
+  openAhead(scope: StepScope): void {
+    const isDue = ({ within }: CheckingStep) => scope.names.timeOf(within!.since!) !== undefined;
+    if (!this.ahead(scope).some(isDue)) return;
+    const { lane } = this.context.timeline;
+    const names = scope.names.branch();
+    lane.at(lane.now, () => {
+      lane.markWoken();
+      for (const step of this.ahead(scope)) this.openEarly(step, names);
+    });
+  }
+
+  /** Returns the signal of a step that begins now. `since` is the time that its `since` names. @throws SelectionError */
+  take(step: CheckingStep, { names, path }: StepScope, since: number | undefined): StepSignal {
+    this.begun.add(step);
+    const early = this.early.get(step);
+    this.early.delete(step);
+    if (early && early.key === this.keyOf(step, names) && !early.signal.recording.hasFailed)
+      return step.within!.min > 0 ? this.withStepBegin(early.signal) : early.signal;
+    early?.signal.recording.close();
+    return this.open(step, names, path, since);
+  }
+
+  /** Stops recording for the steps of a finished list, of which `skip` or `choose` may have left some out. */
+  closeAll(steps: readonly Step[]): void {
+    for (const step of this.withSince(steps)) {
+      this.early.get(step)?.signal.recording.close();
+      this.early.delete(step);
+    }
+  }
+
+  /** Judges a signal again that seemed to be early, now that it is known when its step begins. */
+  private withStepBegin(signal: StepSignal): StepSignal {
+    const stepBegan = this.context.timeline.now;
+    const decided = signal.decided.then((first) =>
+      first.decision.kind === 'early'
+        ? judge(signal.recording, { ...first.window, stepBegan })
+        : first,
+    );
+    return { ...signal, decided };
+  }
+
+  private openEarly(step: CheckingStep, names: BoundNames): void {
+    const key = this.keyOf(step, names);
+    const known = this.early.get(step);
+    if (key === undefined || (known?.key === key && !known.signal.recording.hasFailed)) return;
+    known?.signal.recording.close();
+    this.early.delete(step);
+    const since = names.timeOf(step.within!.since!);
+    // A selector that finds nothing yet is tried again after the next step.
+    const signal = ignoringStepErrors(() => this.open(step, names, labelOf(step), since));
+    if (!signal) return;
+    signal.decided.catch(() => {});
+    this.early.set(step, { key, signal });
+  }
+
+  private open(step: CheckingStep, names: BoundNames, label: string, since?: number): StepSignal {
+    const { context } = this;
+    const { timeline } = context;
+    const checks = checksOf(step);
+    const lasts = step.verb === 'expect' ? step.throughout : undefined;
+    // Events from before the timeline never count, so that an election during the setup cannot satisfy a check.
+    const world = context.world({ names }, label, context.startedAt);
+    if (lasts !== undefined) world.measuring = 'so far';
+    world.windowStart = this.firstEventTime(step, names, since);
+    const run = new CheckRun(context, checks, world, { isWatched: lasts !== undefined });
+    const attempts = new Attempts('looked');
+    // The effect of the step that `since` names becomes visible after one round trip.
+    const isFromStart = since !== undefined && timeline.now <= since + timeline.roundTripUs;
+    const sawOf = memoize((verdict: Verdict<Truth>) => verdict.saw);
+    const recording = new Recording(timeline, run, {
+      from: isFromStart ? since : undefined,
+      onSample: (verdict) => step.within && attempts.record(timeline.now, () => sawOf(verdict)),
+    });
+    const decide = async () => {
+      await recording.begun();
+      const limits = step.within ?? (step.verb === 'wait' ? longestWait(context) : undefined);
+      return judge(recording, windowFrom(since ?? timeline.now, limits, lasts));
+    };
+    return { recording, attempts, decided: decide() };
+  }
+
+  /** The time from which the step counts events. What a command causes often happens before the command ends. */
+  private firstEventTime(step: CheckingStep, names: BoundNames, since?: number): number {
+    const { timeline, startedAt } = this.context;
+    if (step.verb === 'wait') return since ?? timeline.now + 1;
+    if (since === undefined) return startedAt;
+    const isDeadlineOnly = step.within!.min === 0 && step.throughout === undefined;
+    return (isDeadlineOnly ? names.handle(step.within!.since!)?.typedAt : undefined) ?? since;
+  }
+
+  /** Returns the values of all names that the step uses, or undefined if one is not bound yet. */
+  private keyOf(step: CheckingStep, names: BoundNames): string | undefined {
+    const since = names.timeOf(step.within!.since!);
+    const values = names.valuesOf(namesUsedBy(this.context.registry, checksOf(step)));
+    return since === undefined || values === undefined ? undefined : `${since} ${values}`;
+  }
+
+  /** The steps with `since` that have not begun, and can see the names of this scope. */
+  private ahead({ position }: StepScope): CheckingStep[] {
+    const found: CheckingStep[] = [];
+    for (let list = position; list; list = list.outer) found.push(...this.withSince(list.steps));
+    return found.filter((step) => !this.begun.has(step));
+  }
+
+  private withSince(steps: readonly Step[]): readonly CheckingStep[] {
+    let found = this.stepsWithSince.get(steps);
+    if (found) return found;
+    found = allSteps(steps)
+      .filter(isChecking)
+      .filter(({ within, skip }) => within?.since !== undefined && skip === undefined);
+    this.stepsWithSince.set(steps, found);
+    return found;
+  }
+}
+
+/**
+ * The limit of a `wait` without `within`. Some events take hours, so it may use the rest of the run, but then fails
+ * as a step. With less than an hour left, the limit of the run is to blame, and comes first.
+ */
+export function longestWait({ timeline, scenario, mode, uptimeUs }: RunContext) {
+  if (!mode.endsWithTimeline) return { min: 0, max: Number.POSITIVE_INFINITY };
+  const leftUs = scenario.cluster.limits.time + uptimeUs - timeline.now;
+  return { min: 0, max: Math.max(PATIENCE_US, Math.floor(leftUs / SECOND - 1) * SECOND) };
+}
+
+async function judge(recording: Recording, window: Window): StepSignal['decided'] {
+  const decision = await recording.decide(window);
+  if (decision.kind !== 'held' || window.lasts === 0 || !recording.run.readsMeasure)
+    return { window, decision };
+  recording.sampleLast();
+  return {
+    window,
+    decision: recording.truth === true ? decision : { kind: 'late', at: undefined },
+  };
+}
+
+function isChecking(step: Step): step is CheckingStep {
+  return checksOf(step).length > 0;
+}
+
+/** Seeds the random choices of a signal that opens before its step has a path. */
+function labelOf({ at }: Step): string {
+  return `line/${at.line}`;
+}
+
+/** The step itself reports such an error, if it still occurs when the step begins. */
+function ignoringStepErrors<T>(open: () => T): T | undefined {
+  try {
+    return open();
+  } catch (error) {
+    if (isStepError(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,122 @@
+/** `whenever`: each time one check becomes true, a window opens in which another must become true. */
+
+import { messageAt, msg } from '../../base/errors/message.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type { Verdict } from '../../plugin/matchers/world.ts';
+import type { Whenever } from '../../scenario/step-parts.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import { windowFrom } from '../temporal/within.ts';
+import type { BoundNames } from '../view/names.ts';
+import type { StepWorld } from '../view/step-view.ts';
+import { CheckRun, evidenceEvents } from './check-run.ts';
+import type { EmptyChecks } from './empty-checks.ts';
+import { describeMiss } from './missed-window.ts';
+import { Recording } from './recording.ts';
+
+export type WatchContext = RunContext & { readonly emptyChecks: EmptyChecks };
+
+const FOLLOWING = { isWatched: true, follows: true };
+
+export class WheneverWatch {
+  readonly condition: Recording;
+  private readonly world: StepWorld;
+  private readonly answers: Promise<void>[] = [];
+  /** Undefined while the condition does not hold. */
+  private holdsOn: readonly string[] | undefined;
+  private verdict: Verdict<Truth> | undefined;
+
+  /** `group` is the path of the group that has the rule. @throws SelectionError */
+  constructor(
+    private readonly context: WatchContext,
+    private readonly rule: Whenever,
+    private readonly names: BoundNames,
+    private readonly group: string | undefined,
+  ) {
+    const { timeline } = context;
+    this.world = context.world({ names }, 'whenever', timeline.now);
+    this.world.measuring = 'so far';
+    const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
+    this.condition = new Recording(timeline, run, {
+      onSample: (verdict, record) => this.onCondition(verdict, record),
+      // What a host did before it became the leader is not what the leader did.
+      onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
+      onError: (error) => context.failed(error, rule.at, undefined),
+    });
+    context.emptyChecks.watchRule(this, rule.answer, names);
+    this.condition.sample();
+  }
+
+  /** Waits for the answers that are due now. */
+  answered(): Promise<unknown> {
+    return Promise.all(this.answers);
+  }
+
+  /** Stops watching the condition, and waits for the answers that are still due. */
+  async close(): Promise<void> {
+    const { condition, rule, answers } = this;
+    const { notes } = this.context;
+    condition.sample();
+    condition.close();
+    notes.addIfEmpty(answers.length === 0, 'check/never-triggered', {}, rule, rule.when);
+    notes.addUnknown(condition, rule, rule.when);
+    notes.addDoubt(condition.doubtIn());
+    await this.answered();
+    this.context.emptyChecks.forget(this);
+  }
+
+  private onCondition(verdict: Verdict<Truth>, record: TraceRecord | undefined): void {
+    if (verdict === this.verdict) return;
+    this.verdict = verdict;
+    const before = this.holdsOn && new Set(this.holdsOn);
+    this.holdsOn = verdict.holds === true ? this.condition.run.holdsOn : undefined;
+    if (!this.holdsOn || (before && this.holdsOn.every((host) => before.has(host)))) return;
+    const { context, rule } = this;
+    const time = record?.time ?? context.timeline.now;
+    const answer = this.answer(time).catch((error) => context.failed(error, rule.at, undefined));
+    this.answers.push(answer);
+    // Count events anew, so that each further event opens a window of its own.
+    this.world.countFrom(time + 1);
+    this.condition.sample();
+  }
+
+  private async answer(time: number): Promise<void> {
+    const { context, rule } = this;
+    const { timeline } = context;
+    const world = context.world({ names: this.names }, `whenever/${this.answers.length}`, time);
+    // Hosts that change at the same instant report one after another. An answer must hold after all of them.
+    await timeline.sleepUntil(timeline.now + 1);
+    const run = new CheckRun(context, rule.answer, world, FOLLOWING);
+    const recording = new Recording(timeline, run, { from: time });
+    await recording.begun();
+    const window = windowFrom(time, rule.within);
+    const decision = await recording.decide(window);
+    if (decision.kind === 'held') {
+      const { notes, emptyChecks } = context;
+      const doubt = recording.doubtIn(decision.at, decision.at);
+      const isEmpty =
+        decision.at === time && emptyChecks.wasTrueThroughout(this, run, timeline.now);
+      // The rule has fired and its claim is true, so the note only informs.
+      const isMinor = true;
+      if (doubt) notes.addDoubt(doubt);
+      else notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, rule, rule.answer, { isMinor });
+      // A new line may still follow within the window, so this note only informs too.
+      if (decision.at === time && run.restsOnLogLine)
+        notes.add('check/old-line', {}, rule, rule.answer, { isMinor });
+      return recording.close();
+    }
+    const verdict = run.evaluate();
+    const titles = (checks: Whenever['when']) => checks.map(({ title }) => title).join('\n');
+    context.fail({
+      kind: 'whenever',
+      group: this.group,
+      message: msg`[whenever-missed] \`${titles(rule.when)}\` became true at ${formatSeconds(time)}, and then: ${describeMiss(decision, window)}`,
+      at: (run.failing ?? rule).at,
+      expected: titles(rule.answer),
+      actual: messageAt(verdict, 'saw'),
+      evidence: evidenceEvents(verdict),
+      violations: verdict.violations,
+    });
+  }
+}

@@ -1,0 +1,98 @@
+/** The result of a step: its data, or a failure with the expected and actual values. */
+
+import { type Text, TranslatableError } from '../base/errors/message.ts';
+import type { Violation } from '../plugin/matchers/world.ts';
+import { PlaceholderNumberError } from '../plugin/values/bound-options.ts';
+import type { Span } from '../plugin/values/source.ts';
+import type { Step } from '../scenario/model.ts';
+import type { CommandResult, LookSummary, ShownOperation } from '../scenario/result.ts';
+import type { EventRef } from '../simulator/kernel/trace.ts';
+import type { BoundNames } from './view/names.ts';
+import { SelectionError } from './view/selection.ts';
+
+/** A failure before its causes are determined from the trace. */
+export interface FailureDraft {
+  readonly kind: string;
+  /** The name that `fails` matches, if it differs from the kind. */
+  readonly by?: string;
+  readonly message: Text;
+  readonly at: Span;
+  readonly step?: string | undefined;
+  /** The path of the group whose `always`, `never` or `whenever` has failed. */
+  readonly group?: string | undefined;
+  readonly expected?: Text | undefined;
+  readonly actual?: Text | undefined;
+  readonly nearest?: Text;
+  readonly comparable?: boolean;
+  readonly attempts?: number;
+  readonly looks?: LookSummary | undefined;
+  readonly isFinal?: boolean | undefined;
+  readonly remark?: Text | undefined;
+  readonly violations?: readonly Violation[] | undefined;
+  readonly evidence?: readonly EventRef[] | undefined;
+  readonly history?: readonly ShownOperation[];
+  /** The event that caused the failure, and the starting point of the cause analysis. */
+  readonly about?: EventRef | undefined;
+  readonly exit: 1 | 2 | 3;
+  readonly hint?: Text | undefined;
+  readonly detail?: string | undefined;
+  readonly time: number;
+}
+
+/** A failure draft in which the time defaults to now, and the exit code to 1. */
+export type FailureReason = Omit<FailureDraft, 'exit' | 'time'> & Partial<FailureDraft>;
+
+export class StepFailure extends TranslatableError {
+  commands: readonly CommandResult[] = [];
+
+  constructor(
+    message: Text,
+    readonly draft: Partial<FailureDraft> = {},
+  ) {
+    super(message);
+  }
+}
+
+/** Whether the error is an expected kind of step failure, as opposed to a bug. */
+export function isStepError(error: unknown): error is Error {
+  return [StepFailure, SelectionError, PlaceholderNumberError].some(
+    (type) => error instanceof type,
+  );
+}
+
+/** The place of a step in its list. `outer` is the place of the group, if later steps see the group's names. */
+export interface StepPosition {
+  readonly steps: readonly Step[];
+  readonly index: number;
+  readonly outer: StepPosition | undefined;
+}
+
+export interface StepScope {
+  readonly position?: StepPosition | undefined;
+  readonly names: BoundNames;
+  readonly path: string;
+  readonly depth: number;
+  readonly setup: boolean;
+  /** True if the step runs concurrently with others: in a branch of `parallel`, or requested by an external client. */
+  readonly beside?: boolean;
+  /** True for a step that was entered interactively. The failure of such a step does not end the run. */
+  readonly byHand?: boolean;
+  /** The terminal for commands that name none. Default: the main terminal of the host. */
+  readonly terminal?: string;
+  /** In a branch of `parallel`: opens or finds the branch's copy of that terminal. */
+  readonly branchTerminal?: (host: string) => string;
+  /** True if an external client requested the step. A fault without effect then does not fail the run. */
+  readonly outside?: boolean;
+}
+
+export interface StepOutcome {
+  readonly commands?: readonly CommandResult[];
+  /** The hosts selected by a fault, or by `write`. */
+  readonly hosts?: readonly string[];
+  /** The hosts that a fault affects. */
+  readonly hit?: readonly string[];
+  /** For a step with `since`: how long after that time it was satisfied. */
+  readonly heldAfterUs?: number | undefined;
+  /** Why a step with `if possible` was skipped. */
+  readonly skipped?: Text;
+}

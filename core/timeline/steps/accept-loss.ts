@@ -1,0 +1,34 @@
+/** `accept-loss`: lets the invariants of a plugin begin again, while its daemons are down. */
+
+import { msg } from '../../base/errors/message.ts';
+import { StepFailure } from '../outcome.ts';
+import type { RunningStep } from './step-context.ts';
+
+/** A stop script returns when it has sent its signal, and the daemon may need a moment more. */
+const ENDING_US = 5_000_000;
+
+export async function runAcceptLoss({ context, step, scope }: RunningStep<'accept-loss'>) {
+  const { timeline } = context;
+  const world = context.world(scope, scope.path);
+  const losers = step.losers.map((selector) => {
+    const named = world.hostsOfLoop(selector);
+    // An ensemble or a nameservice has one history, so it cannot begin again in part.
+    const groups = world.groupsOf(selector.role).map(({ hosts }) => hosts);
+    const peers = groups.filter((hosts) => hosts.some((host) => named.includes(host))).flat();
+    const mustStop = (host: string) => peers.includes(host) || world.isAmong(selector, host);
+    return { role: selector.role, named, mustStop };
+  });
+  const running = () =>
+    losers.flatMap(({ role, mustStop }) =>
+      world.processes(role).filter(({ host }) => mustStop(host)),
+    );
+  await timeline.until(() => running().length === 0 || undefined, timeline.now + ENDING_US);
+  // A daemon that runs on has the old history, which new invariants would take for a violation.
+  const [left] = running();
+  if (left) {
+    const message = msg`[loser-still-runs] ${left.program} still runs on ${left.host}`;
+    const hint = msg`[accept-loss-when-stopped] Put \`accept-loss\` after all of them have stopped, and before they start again.`;
+    throw new StepFailure(message, { hint });
+  }
+  for (const { role, named } of losers) context.onLossAccepted(role, named);
+}

@@ -1,0 +1,116 @@
+/** `expect`: its checks must hold now, become true in time (`within`), or stay true (`for`). */
+
+import { messageAt, msg, type Text } from '../../base/errors/message.ts';
+import { failingLevel } from '../../scenario/strict-levels.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import { evidenceEvents } from '../assertions/check-run.ts';
+import { describeMiss, type Miss } from '../assertions/missed-window.ts';
+import type { Recording } from '../assertions/recording.ts';
+import type { StepSignal } from '../assertions/step-signals.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { type Decision, type Window, within } from '../temporal/within.ts';
+import type { RunningStep } from './step-context.ts';
+import { heldAt, sinceTime } from './within.ts';
+
+type Held = Extract<Decision, { kind: 'held' }>;
+
+export async function runExpect(running: RunningStep<'expect'>): Promise<StepOutcome> {
+  const { context, step, scope } = running;
+  const signal = context.signals.take(step, scope, sinceTime(running));
+  const { recording } = signal;
+  const beganAt = context.timeline.now;
+  try {
+    const { window, decision } = await signal.decided;
+    if (decision.kind !== 'held') throw failure(running, signal, decision, window);
+    // It may have held before this step began. Later steps rely on it, so use the time that is left to see it again.
+    const holds = () => (recording.truth === true ? true : undefined);
+    if (decision.at < beganAt && context.timeline.now < window.deadline)
+      await context.timeline.until(holds, window.deadline);
+    if (!scope.setup) addNotes(running, recording, decision, window);
+    scope.names.bindCaptures(recording.run.captured);
+    return heldAt(running, decision.at);
+  } finally {
+    recording.close();
+  }
+}
+
+function addNotes(
+  running: RunningStep<'expect'>,
+  recording: Recording,
+  held: Held,
+  window: Window,
+): void {
+  const {
+    context: { notes },
+    step,
+  } = running;
+  const { at, unknownUs } = held;
+  const doubtful = recording.doubtIn(at, at + window.lasts);
+  notes.addDoubt(doubtful);
+  // One note is enough, provided that it fails every strict level.
+  if (!doubtful || failingLevel(doubtful.doubt) > 1)
+    noteIfVacuous(running, recording, held, window);
+  if (unknownUs === 0) return;
+  const isMinor = 2 * unknownUs < step.within!.min;
+  notes.add('check/unknown', { time: formatSeconds(unknownUs) }, step, step.checks, { isMinor });
+}
+
+function noteIfVacuous(
+  { context, step, scope }: RunningStep<'expect'>,
+  recording: Recording,
+  { at }: Held,
+  { start, lasts }: Window,
+): void {
+  const { notes, emptyChecks } = context;
+  const { checks, within } = step;
+  const isEmpty =
+    at === start && emptyChecks.wasTrueThroughout(step, recording.run, at + lasts, within?.since);
+  const heldOnlyAtFirst = at === start && lasts === 0 && recording.truth !== true;
+  if (heldOnlyAtFirst && !isEmpty) notes.add('check/held-only-at-first', {}, step, checks);
+  else if (within) {
+    const severity = emptyChecks.severityOfHeld(step, scope);
+    notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, step, checks, severity);
+  } else if (emptyChecks.earlyChecks.includes(step)) {
+    // They count as one check: if one of them has seen the fault, none came too soon.
+    for (const noted of isEmpty ? [step] : emptyChecks.earlyChecks)
+      notes.addIfEmpty(
+        isEmpty,
+        'check/too-soon',
+        {},
+        noted,
+        checks,
+        emptyChecks.severityOfEarly(noted),
+      );
+  }
+}
+
+function failure(
+  { step }: RunningStep<'expect'>,
+  { recording, attempts }: StepSignal,
+  miss: Miss,
+  window: Window,
+): StepFailure {
+  const { run } = recording;
+  const verdict = run.evaluate();
+  // If the step began late, the signal may have become true since its deadline.
+  const latest = within(recording.signal, window);
+  const cameLate = latest.kind === 'late' && latest.at !== undefined;
+  // The causes must explain the miss: why the check is not true, or why it became true when it did.
+  const isExplained = cameLate ? verdict.holds === true : verdict.holds !== true;
+  return new StepFailure(describeMiss(latest.kind === 'late' ? latest : miss, window), {
+    expected: step.checks.map(({ title }) => title).join('\n'),
+    actual: messageAt(verdict, 'saw'),
+    looks: miss.kind === 'broken' ? undefined : attempts.summary,
+    isFinal: verdict.isFinal,
+    ...(run.failing && { at: run.failing.at }),
+    ...(isExplained && { evidence: evidenceEvents(verdict), violations: verdict.violations }),
+    hint: hintFor(miss, window),
+  });
+}
+
+function hintFor(miss: Miss, { start }: Window): Text | undefined {
+  if (miss.kind === 'unobserved')
+    return msg`[bind-names-earlier] A check is observed once its names are bound and its selectors find something. Bind them earlier, or leave out \`since\`.`;
+  if (miss.kind !== 'early' || miss.at > start) return undefined;
+  return msg`[held-from-start] It held from the start of the window. If it becomes false first, add \`for\`, so that only a time in which it stays true counts.`;
+}

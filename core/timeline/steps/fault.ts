@@ -1,0 +1,220 @@
+/** `fault`: injects a fault. The step fails if the fault would have no effect in the current state. */
+
+import { createMessage, msg, type Text } from '../../base/errors/message.ts';
+import { unique } from '../../base/util/lists.ts';
+import { mapValues } from '../../base/util/records.ts';
+import { type FaultDefinition, faultLasts } from '../../plugin/declarations/define.ts';
+import { withHostsResolved } from '../../plugin/matchers/host-matcher.ts';
+import { bindMatchers } from '../../plugin/matchers/verdict.ts';
+import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
+import type { Step } from '../../scenario/model.ts';
+import type { HostCommand } from '../../simulator/host/control.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { encodeEventFilter } from '../actions/event-filter.ts';
+import { FaultInjector } from '../actions/fault-injector.ts';
+import { REBOOT_US } from '../actions/shutdowns.ts';
+import type { HungStart } from '../actions/supervisor.ts';
+import { noteIfUntriggered } from '../assertions/final-checks.ts';
+import { noteSkippedMembers } from '../assertions/skipped-members.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { affectedHosts } from '../view/affected-hosts.ts';
+import type { StepHandle } from '../view/names.ts';
+import { SelectionError } from '../view/selection.ts';
+import { failOnHungStart } from './hanging.ts';
+import type { RunningStep, StepContext } from './step-context.ts';
+
+export async function runFault(running: RunningStep<'fault'>): Promise<StepOutcome> {
+  const { context, step, scope } = running;
+  try {
+    const id = context.nextFaultId(step.as ?? step.fault);
+    const hosts = await inject(running, id);
+    return { hosts, hit: unique(affectedHosts(id, context.worldSources)) };
+  } catch (error) {
+    const hasNoEffect = error instanceof StepFailure || error instanceof SelectionError;
+    if (!step.orSkip || !hasNoEffect) throw error;
+    const { lane } = context.timeline;
+    context.missedFaults.add(step);
+    lane.emit('timeline/skipped', { fault: step.fault, why: error.message });
+    const handle = { endedAt: lane.now, wasSkipped: true, heal: () => {} };
+    if (step.as !== undefined) scope.names.setHandle(step.as, handle);
+    return { skipped: error.message };
+  }
+}
+
+async function inject(running: RunningStep<'fault'>, id: string): Promise<readonly string[]> {
+  const { context, step, scope } = running;
+  const { definition, plugin } = context.registry.faults.get(step.fault)!;
+  const { timeline } = context;
+  const send = (host: string, control: HostCommand) => timeline.send(host, control);
+  const injector = new FaultInjector(context.worldSources, scope.names, id, send).forPlugin(plugin);
+  const options = boundOptions(step, definition, injector);
+  const noEffectReason = definition.noEffect?.(injector, options);
+  if (noEffectReason !== undefined) {
+    const message = msg`[fault-would-no] the fault \`${step.fault}\` would have no effect: ${noEffectReason}`;
+    throw new StepFailure(message, { kind: 'fault' });
+  }
+  const lasts = faultLasts(definition);
+  const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
+  const end = () => definition.end?.(injector, options);
+  if (lasts) {
+    handle.heal = () => {
+      if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+      handle.endedAt = timeline.now;
+      context.alterations.active.delete(id);
+      timeline.lane.emit('timeline/healed', { id, fault: step.fault });
+      // A fault that has not fired has nothing to undo, except that a call must no longer be awaited.
+      if (handle.beganAt !== undefined || step.armed?.isAtCall) end();
+      context.effects.ended(id);
+      timeline.changed();
+    };
+  }
+  // Store the handle only after the targets are resolved, so that a failed injection cannot be healed.
+  const keepHandle = () => {
+    if (step.as !== undefined) scope.names.setHandle(step.as, handle);
+    else if (lasts) scope.names.setHandle(`\0${id}`, handle);
+  };
+  if (step.armed) {
+    const hosts = arm(running, definition, { id, handle, end });
+    keepHandle();
+    return hosts;
+  }
+  handle.beganAt = timeline.now;
+  timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts });
+  definition.begin(injector, options);
+  keepHandle();
+  trackFault(running, id, handle);
+  if (!scope.outside) context.effects.began(id, step, scope.path, options);
+  recordFault(running, injector);
+  timeline.changed();
+  if (injector.rebooted.length > 0) await shutDown(running, injector, handle);
+  await untilEffectVisible(context);
+  if (injector.restarted.length > 0)
+    await failOnHungStart(context, await startAgain(context, injector));
+  return injector.targetHosts();
+}
+
+async function shutDown(
+  { context, step }: RunningStep<'fault'>,
+  { rebooted }: FaultInjector,
+  { heal }: StepHandle,
+): Promise<void> {
+  const { timeline, shutdowns } = context;
+  await Promise.all(rebooted.map((host) => shutdowns.shutDown(host)));
+  if (heal && step.lasts === undefined) timeline.lane.at(timeline.now + REBOOT_US, heal);
+}
+
+async function startAgain(
+  { supervisor }: StepContext,
+  { restarted }: FaultInjector,
+): Promise<HungStart> {
+  const starts = await Promise.all(restarted.map((process) => supervisor.restart(process)));
+  return starts.find(Boolean);
+}
+
+/** Waits for one round trip to the hosts, so that the effects of the last command sent to them become visible. */
+export function untilEffectVisible({ timeline }: StepContext): Promise<void> {
+  return timeline.sleepUntil(timeline.now + timeline.roundTripUs);
+}
+
+function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: FaultInjector) {
+  return bindMatchers(
+    definition.options,
+    expandOptionPlaceholders(step.options, world.names.text),
+    world,
+  );
+}
+
+/** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */
+function trackFault({ context, step }: RunningStep<'fault'>, id: string, handle: StepHandle): void {
+  const { timeline, alterations } = context;
+  if (!handle.heal) {
+    handle.endedAt = timeline.now;
+    return;
+  }
+  alterations.active.set(id, { title: faultTitle(step), beganAt: timeline.now });
+  if (step.lasts !== undefined) timeline.lane.at(timeline.now + step.lasts, handle.heal);
+}
+
+function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {
+  // A fault of processes could not have hit a dead one.
+  if (injector.targetPrograms().length === 0) noteSkippedMembers(context.notes, injector, step);
+  context.alterations.record(injector.id, {
+    name: step.fault,
+    title: faultTitle(step),
+    path: scope.path,
+    hosts: injector.targetHosts(),
+    programs: injector.targetPrograms(),
+  });
+}
+
+function faultTitle({ title, messages }: Step<'fault'>): Text {
+  const text = title.replace(/^fault: /, '');
+  return messages?.title ? createMessage('timeline/fault', messages.title.facts, text) : text;
+}
+
+/** Installs the trigger on the first affected host. Other hosts get the fault once the timeline sees it fire. */
+function arm(
+  running: RunningStep<'fault'>,
+  definition: FaultDefinition,
+  { id, handle, end }: { id: string; handle: StepHandle; end(): void },
+): readonly string[] {
+  const { context, step, scope } = running;
+  const { timeline } = context;
+  const { when, subject, nth, fields, isAtCall } = step.armed!;
+  const { plugin } = context.registry.faults.get(step.fault)!;
+  const planned: { host: string; control: HostCommand }[] = [];
+  const planner = new FaultInjector(context.worldSources, scope.names, id, (host, control) =>
+    planned.push({ host, control }),
+  ).forPlugin(plugin);
+  const options = boundOptions(step, definition, planner);
+  const matchers = fields && mapValues(fields, (matcher) => withHostsResolved(matcher, planner));
+  definition.begin(planner, options);
+  // Checks and other faults must not see its changes before the trigger has fired.
+  const restoreChanges = context.alterations.suspend(id);
+  const [place] = planner.touched;
+  if (place === undefined)
+    throw new StepFailure(msg`[touches-no-host] it touches no host where it could be armed`);
+  const target = planned.find(({ host, control }) => host === place && 'pid' in control);
+  const pid = target && 'pid' in target.control ? { pid: target.control.pid } : {};
+  const own = planned.filter(({ host }) => host === place).map(({ control }) => control);
+  const others = planned.filter(({ host }) => host !== place);
+  const disarm = () => {
+    if (context.armed.delete(id)) timeline.send(place, { verb: 'disarm', id });
+  };
+  context.armed.set(id, { step, path: scope.path, handle, disarm });
+  context.missedFaults.add(step);
+  recordFault(running, planner);
+  const { heal } = handle;
+  if (heal) {
+    handle.heal = () => {
+      disarm();
+      heal();
+    };
+  }
+  const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
+  const filter = matchers && { filter: encodeEventFilter(matchers, scope.names.text) };
+  if (isAtCall) for (const control of own) timeline.send(place, control);
+  else
+    timeline.send(place, {
+      verb: 'arm',
+      trap: { id, ...pid, ...trigger, ...filter, actions: own },
+    });
+  timeline.on(EVENT_KIND.fired, ({ data }) => {
+    if (data.id !== id) return;
+    context.missedFaults.delete(step);
+    noteIfUntriggered(context.notes, step, false);
+    // The fault may have been healed while this event was in transit.
+    if (handle.endedAt !== undefined) return isAtCall ? undefined : end();
+    context.armed.delete(id);
+    handle.beganAt = timeline.now;
+    if (!scope.outside) context.effects.began(id, step, scope.path, options);
+    for (const { host, control } of others) timeline.send(host, control);
+    trackFault(running, id, handle);
+    restoreChanges();
+    void startAgain(context, planner);
+    if (planner.rebooted.length > 0) void shutDown(running, planner, handle);
+    timeline.changed();
+    void untilEffectVisible(context).then(() => context.signals.openAhead(scope));
+  });
+  return planner.targetHosts();
+}

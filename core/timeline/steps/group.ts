@@ -1,0 +1,64 @@
+/** `steps` and `parallel`: groups of steps. */
+
+import { inBatches } from '../../scenario/batches.ts';
+import type { Step } from '../../scenario/model.ts';
+import { RandomStream } from '../../simulator/kernel/random.ts';
+import { Monitor } from '../assertions/monitor.ts';
+import type { RunningStep } from './step-context.ts';
+
+export async function runGroup({ context, step, scope }: RunningStep<'steps'>): Promise<void> {
+  const { steps, names } = openGroup({ context, step, scope });
+  const monitor = new Monitor(context, step, scope.names, scope.path);
+  context.monitors.push(monitor);
+  // Steps outside the group cannot use its names, unless these are open.
+  const position = step.names === 'open' ? scope.position : undefined;
+  await context.runSteps(steps, { ...scope, names, position, depth: scope.depth + 1 });
+  await monitor.close();
+  monitor.closeMeasures();
+}
+
+/** Returns the steps that a group runs this time, and the names that they see. */
+export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
+  const hosts = step.over && context.world(scope, scope.path).hostsOfLoop(step.over);
+  const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
+  const steps = hosts
+    ? roundsFor(hosts, step)
+    : chosen(step, new RandomStream(context.worldSources.seed, `timeline/${scope.path}`));
+  context.emptyChecks.selects(step, steps);
+  return { steps, names };
+}
+
+function roundsFor(hosts: readonly string[], { steps, batch }: Step<'steps'>): readonly Step[] {
+  const rounds = hosts.flatMap((host) =>
+    steps.filter((round) => round.verb === 'steps' && round.forHost === host),
+  );
+  return batch === undefined ? rounds : inBatches(rounds, batch);
+}
+
+/** If the group has `choose: n`, picks n of its steps at random and keeps their order. Otherwise returns all steps. */
+function chosen({ steps, choose }: Step<'steps'>, random: RandomStream): readonly Step[] {
+  if (choose === undefined) return steps;
+  const some = new Set(random.shuffle(steps).slice(0, choose));
+  return steps.filter((step) => some.has(step));
+}
+
+/** Starts all branches at the same time, so that a `wait` in one branch cannot miss an event caused by another. */
+export async function runParallel(running: RunningStep<'parallel'>): Promise<void> {
+  const { context, step, scope } = running;
+  const names = step.steps.map(() => scope.names.branch());
+  const shells = context.shells.fork(scope);
+  const branches = step.steps.map((branch, at) =>
+    context.runStep(branch, {
+      ...scope,
+      names: names[at]!,
+      position: { steps: [branch], index: 0, outer: scope.position },
+      beside: true,
+      branchTerminal: (host) => shells.terminalOn(host, at),
+      path: `${scope.path}.${at + 1}`,
+      depth: scope.depth + 1,
+    }),
+  );
+  await Promise.all(branches);
+  shells.join();
+  scope.names.join(names);
+}

@@ -1,0 +1,89 @@
+/** How long a step waits for a command, and the failure of one that does not end. */
+
+import { concat, joinTexts, msg, type Text } from '../../base/errors/message.ts';
+import { compact } from '../../base/util/lists.ts';
+import type { WaitingProgram } from '../../simulator/host/waiting.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import {
+  PATIENCE_US,
+  type TypedCommand,
+  untilExitOrPrompt,
+  visibleOutput,
+} from '../actions/commands.ts';
+import type { HungStart } from '../actions/supervisor.ts';
+import { StepFailure } from '../outcome.ts';
+import type { Window } from '../temporal/within.ts';
+import type { RunningStep, StepContext } from './step-context.ts';
+
+/** A command may run this long past its deadline, because its own error explains the failure best. */
+const OVERRUN_US = 600_000_000;
+const MAX_PROGRAMS = 3;
+
+type CommandStep = RunningStep<'run' | 'type' | 'transcript'>;
+
+/** Waits until the command exits or reads the keyboard. @throws StepFailure if it does neither in time */
+export async function untilSettled(
+  running: CommandStep,
+  command: TypedCommand,
+  window?: Window,
+): Promise<void> {
+  const allowedUs = window ? window.deadline - window.start : patienceUs(running);
+  const deadline = window
+    ? Math.max(window.deadline, command.startedAt) + OVERRUN_US
+    : command.startedAt + allowedUs;
+  if (await untilExitOrPrompt(running.context.timeline, command, deadline)) return;
+  throw await notEnded(running.context, command, allowedUs, window ? undefined : hintFor(running));
+}
+
+/** For steps that start daemons. @throws StepFailure */
+export async function failOnHungStart(context: StepContext, command: HungStart): Promise<void> {
+  if (!command) return;
+  const hint = msg`[start-hangs] A fault such as a hung disk can block the start on ${command.host}. End it first, or give it \`for\`.`;
+  throw await notEnded(context, command, PATIENCE_US, hint);
+}
+
+async function notEnded(
+  context: StepContext,
+  command: TypedCommand,
+  allowedUs: number,
+  hint: Text | undefined,
+): Promise<StepFailure> {
+  // The shell stops at the line that hangs, so that is the last one typed.
+  const { text } = command.output.findLast(({ stream }) => stream === 'typed') ?? command;
+  const what = msg`[failure-not-ended] ${text.split('\n')[0]} has not ended`;
+  const waits = (await askWaiting(context, command)).slice(0, MAX_PROGRAMS).map(describeWaiting);
+  return new StepFailure(msg`[timed-out] ${what} within ${formatSeconds(allowedUs)}`, {
+    actual: joinTexts(compact([...waits, visibleOutput(command).trimEnd()]), '\n'),
+    ...(hint && { hint }),
+  });
+}
+
+function patienceUs({ step, scope }: CommandStep): number {
+  // Somebody who runs a command by hand can end it.
+  if (step.verb === 'run' && (scope.byHand || scope.outside)) return Infinity;
+  const took = step.verb === 'transcript' ? undefined : step.result.took;
+  if (took?.kind !== 'quantity') return PATIENCE_US;
+  return PATIENCE_US + (Number.isFinite(took.max) ? took.max : took.min);
+}
+
+async function askWaiting(context: StepContext, { host, terminal }: TypedCommand) {
+  const { questions, timeline } = context;
+  const question = questions.ask({ kind: 'waiting', host, terminal });
+  await timeline.until(() => question.answered || undefined);
+  questions.forget(question);
+  return (question.firstAnswer ?? []) as readonly WaitingProgram[];
+}
+
+function describeWaiting({ command, isPaused, peers, keys }: WaitingProgram): Text {
+  if (isPaused) return msg`[waits-for-paused] it waits for \`${command}\`, which is paused`;
+  const connected =
+    peers.length > 0 ? msg`[waits-with-peers] , which has a connection to ${peers.join(', ')}` : '';
+  const limits = keys.length > 0 ? ` (${keys.join(', ')})` : '';
+  return concat`${msg`[waits-for-program] it waits for \`${command}\``}${connected}${limits}`;
+}
+
+function hintFor({ step }: CommandStep): Text {
+  return step.verb === 'transcript'
+    ? msg`[pasted-runs-on] To give it more time, move it into a \`run\` step with \`within\`.`
+    : msg`[typed-runs-on] It has neither ended nor asked for input. End the line with \`&\` to leave it running, or give it more time with \`within\`.`;
+}

@@ -1,0 +1,43 @@
+/** `heal`: ends faults, and starts the daemons that are down. */
+
+import { msg } from '../../base/errors/message.ts';
+import { failOnUntriggeredFault, noteUntriggeredFaults } from '../assertions/final-checks.ts';
+import { StepFailure } from '../outcome.ts';
+import type { BoundNames, StepHandle } from '../view/names.ts';
+import { untilEffectVisible } from './fault.ts';
+import { failOnHungStart } from './hanging.ts';
+import type { RunningStep } from './step-context.ts';
+
+export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Promise<void> {
+  const { handle, word } = step;
+  const { supervisor } = context;
+  const isEverything = word === 'everything';
+  if (word === 'daemons') void supervisor.startAll(step.roles);
+  else {
+    const faults = word === undefined ? [lastingFault(handle, scope.names)] : scope.names.healable;
+    if (word === 'all' && faults.length === 0 && !step.orSkip)
+      throw new StepFailure(msg`[failure-no-fault-lasts] no fault is active`, {
+        hint: msg`[heal-starts-nothing] A kill or a stop is over at once. \`heal: daemons\` starts the daemons that are down.`,
+      });
+    const isByPerson = scope.byHand || scope.outside;
+    if (!isEverything && !isByPerson) failOnUntriggeredFault(context, faults);
+    if (isEverything && !isByPerson) noteUntriggeredFaults(context);
+    for (const fault of faults) fault.heal?.();
+  }
+  if (isEverything) for (const { disarm } of context.armed.values()) disarm();
+  await untilEffectVisible(context);
+  if (!isEverything) return;
+  supervisor.keepRunning(true);
+  await failOnHungStart(context, await supervisor.startAll());
+}
+
+function lastingFault(name: string, names: BoundNames): StepHandle {
+  const handle = names.handle(name);
+  if (!handle?.heal)
+    throw new StepFailure(msg`[is-no-fault-that] \`${name}\` is not a lasting fault`);
+  // Reject healing a fault that has ended, unless `if possible` skipped it, which also marks it as ended.
+  if (handle.endedAt !== undefined && !handle.wasSkipped) {
+    throw new StepFailure(msg`[already-ended] \`${name}\` has already ended`, { kind: 'fault' });
+  }
+  return handle;
+}

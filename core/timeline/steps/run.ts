@@ -1,0 +1,102 @@
+/** `run`: runs a command in a host's terminal. With `within`, retries the command until its result matches. */
+
+import { msg } from '../../base/errors/message.ts';
+import { mapValues } from '../../base/util/records.ts';
+import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { CommandResult } from '../../scenario/result.ts';
+import { defaultTerminal } from '../actions/branch-shells.ts';
+import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
+import { commandHandle, compareResult } from '../assertions/compare-result.ts';
+import { selectHosts } from '../assertions/skipped-members.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { untilSettled } from './hanging.ts';
+import { Retries } from './retries.ts';
+import type { RunningStep } from './step-context.ts';
+import { heldAt, windowOf } from './within.ts';
+
+interface HostRun {
+  readonly host: string;
+  readonly retries: Retries;
+}
+
+export async function runCommand(running: RunningStep<'run'>): Promise<StepOutcome> {
+  const { context, step } = running;
+  const window = windowOf(running);
+  const runs = selectHosts(running).map((host) => ({
+    host,
+    retries: new Retries(context.timeline, window, step.within?.every ?? 0),
+  }));
+  const results: CommandResult[] = [];
+  try {
+    if (step.atOnce) await Promise.all(runs.map((run) => runInTurn(running, [run], results)));
+    else await runInTurn(running, runs, results);
+  } catch (error) {
+    if (error instanceof StepFailure) error.commands = results;
+    throw error;
+  }
+  const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
+  return { commands: results, ...heldAt(running, endedAt) };
+}
+
+/** Finishes one host after another. With an earliest time the hosts take turns, since each must be observed. */
+async function runInTurn(
+  running: RunningStep<'run'>,
+  runs: readonly HostRun[],
+  results: CommandResult[],
+): Promise<void> {
+  const { timeline } = running.context;
+  const takesTurns = Boolean(running.step.within?.min);
+  const pending = [...runs];
+  while (pending.length > 0) {
+    if (takesTurns) pending.sort((a, b) => a.retries.dueAt - b.retries.dueAt);
+    const run = pending[0]!;
+    if (run.retries.count > 0) await timeline.sleepUntil(run.retries.dueAt);
+    if (await attempt(running, run, pending.length, results)) pending.shift();
+  }
+}
+
+/** Types the command once, and returns whether the host is done. @throws StepFailure */
+async function attempt(
+  running: RunningStep<'run'>,
+  { host, retries }: HostRun,
+  hostsLeft: number,
+  results: CommandResult[],
+): Promise<boolean> {
+  const { context, step, scope } = running;
+  const { text, options } = fillCommand(running);
+  const command = context.commands.type(host, text, defaultTerminal(scope, host), options);
+  const earlier = retries.count;
+  try {
+    await untilSettled(running, command, retries.window);
+    if (command.exit === undefined) throw inputWaitFailure(command);
+    const mismatch = compareResult(command, step.result, scope.names);
+    if (!retries.isDone(command, mismatch, hostsLeft)) return false;
+  } catch (error) {
+    results.push(commandResult(command, earlier));
+    throw error;
+  }
+  results.push(commandResult(command, earlier));
+  if (step.as !== undefined) scope.names.setHandle(step.as, commandHandle(command));
+  return true;
+}
+
+/** Returns the command line of a step and its options, with their placeholders filled in. */
+export function fillCommand({ context, step, scope }: RunningStep<'run'>) {
+  const fill = (text: string) => expandPlaceholders(text, scope.names.text);
+  // Keep an exercise's scripted commands out of the shell history, which would reveal how the cluster was broken.
+  const isSecret = context.scenario.exercise !== undefined && !scope.byHand && !scope.setup;
+  const env = mapValues(isSecret ? { ...step.env, HISTSIZE: '0' } : step.env, fill);
+  const stdin = step.stdin && fill(step.stdin);
+  return { text: fill(step.text).trimEnd(), options: { stdin, env, dir: step.dir } };
+}
+
+/** Builds the failure for a program that waits for input in the default terminal, where no step can type. */
+function inputWaitFailure(command: TypedCommand): StepFailure {
+  const message = msg`[waits-keyboard-nobody] \`${command.waits?.program}\` waits for the keyboard, and nobody types`;
+  return new StepFailure(message, {
+    kind: 'terminal',
+    actual: visibleOutput(command).trimEnd(),
+    about: command.ended,
+    hint: msg`[give-stdin-open] Give it \`stdin:\`, or open it in a \`terminal:\` and \`type:\` there: a text, or \`^C\` to end it.`,
+  });
+}

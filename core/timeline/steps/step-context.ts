@@ -1,0 +1,59 @@
+/** The parts of a run that its steps can use. */
+
+import type { Step } from '../../scenario/model.ts';
+import type { OtherFailure, StepResult } from '../../scenario/result.ts';
+import type { Binding } from '../../scenario/step-parts.ts';
+import type { BranchShells } from '../actions/branch-shells.ts';
+import type { Commands } from '../actions/commands.ts';
+import type { FileEdits } from '../actions/edits.ts';
+import type { Shutdowns } from '../actions/shutdowns.ts';
+import type { Supervisor } from '../actions/supervisor.ts';
+import type { FaultEffectChecker } from '../assertions/effects.ts';
+import type { EmptyChecks } from '../assertions/empty-checks.ts';
+import type { Monitor } from '../assertions/monitor.ts';
+import type { StepSignals } from '../assertions/step-signals.ts';
+import type { StepOutcome, StepScope } from '../outcome.ts';
+import type { RunContext } from '../run-context.ts';
+import type { FaultState } from '../view/fault-state.ts';
+import type { BoundNames, StepHandle } from '../view/names.ts';
+import type { WorldSources } from '../view/step-view.ts';
+
+export interface RunningStep<V extends Step['verb'] = Step['verb']> {
+  readonly context: StepContext;
+  readonly step: Step<V>;
+  readonly scope: StepScope;
+}
+
+/** A fault step that is waiting for its trigger, a system call or an event. */
+export interface ArmedStep {
+  readonly step: Step<'fault'>;
+  readonly path: string;
+  readonly handle: StepHandle;
+  disarm(): void;
+}
+
+export interface StepContext extends RunContext {
+  readonly commands: Commands;
+  readonly shells: BranchShells;
+  readonly edits: FileEdits;
+  readonly supervisor: Supervisor;
+  readonly shutdowns: Shutdowns;
+  readonly alterations: FaultState;
+  readonly signals: StepSignals;
+  readonly emptyChecks: EmptyChecks;
+  readonly effects: FaultEffectChecker;
+  /** All monitors so far, including closed ones. */
+  readonly monitors: Monitor[];
+  readonly steps: readonly StepResult[];
+  readonly otherFailures: OtherFailure[];
+  readonly worldSources: WorldSources;
+  readonly armed: Map<string, ArmedStep>;
+  /** Called when a final check with these names has failed. If `fails` names it, the run goes on. */
+  setAsideIfKnown(labels: readonly string[]): boolean;
+  nextFaultId(name: string): string;
+  bind(bindings: readonly Binding[], names: BoundNames): Promise<void>;
+  runSteps(steps: readonly Step[], scope: StepScope): Promise<void>;
+  runStep(step: Step, scope: StepScope): Promise<StepOutcome>;
+  /** Runs a step that gets no result, and whose failure does not fail the run. */
+  runUnrecorded(step: Step, scope: StepScope): Promise<void>;
+}

@@ -1,0 +1,147 @@
+/**
+ * `transcript`: types the commands of a pasted session and compares the output, but not exit codes.
+ * If a program waits for input, the transcript's text after the program's prompt is sent as that input.
+ */
+
+import { msg } from '../../base/errors/message.ts';
+import { matchText, trimmedLines } from '../../plugin/matchers/pattern.ts';
+import { firstDifference, updateExpectedScreen } from '../../plugin/matchers/screen-text.ts';
+import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { CommandResult } from '../../scenario/result.ts';
+import type { PastedCommand, PastedLine } from '../../scenario/verbs/transcript.ts';
+import { defaultTerminal } from '../actions/branch-shells.ts';
+import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
+import { mismatchFailure, noPowerMismatch } from '../assertions/compare-result.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { untilSettled } from './hanging.ts';
+import type { RunningStep } from './step-context.ts';
+
+export async function runTranscript(running: RunningStep<'transcript'>): Promise<StepOutcome> {
+  const commands: CommandResult[] = [];
+  const run: TranscriptRun = { ...running, commands };
+  try {
+    for (const pasted of running.step.commands)
+      if (pasted.text !== '') await runPasted(pasted, run);
+  } catch (error) {
+    if (error instanceof StepFailure) error.commands = commands;
+    throw error;
+  }
+  return { commands };
+}
+
+interface TranscriptRun extends RunningStep<'transcript'> {
+  readonly commands: CommandResult[];
+}
+
+interface TypedLine {
+  readonly command: TypedCommand;
+  readonly at: PastedLine['at'];
+}
+
+async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<void> {
+  const { commands } = run.context;
+  const { host } = pasted;
+  const text = expandPlaceholders(pasted.text, run.scope.names.text);
+  const terminal = defaultTerminal(run.scope, host);
+  const first = { command: commands.type(host, text, terminal), at: pasted.typedUntil };
+  let typed: TypedLine = first;
+  let left = pasted.output;
+  for (;;) {
+    await settled(typed.command, run);
+    if (typed === first) checkStepDirectory(pasted, first.command);
+    const { waits } = typed.command;
+    if (typed.command.exit !== undefined || !waits) break;
+    const prompt = waits.prompt.trimEnd();
+    const next = prompt === '' ? -1 : left.findIndex((line) => line.text.startsWith(prompt));
+    if (next < 0) throw inputWaitFailure(typed, waits.program, waits.prompt);
+    compare(typed, left.slice(0, next), run);
+    const { text: line, at } = left[next]!;
+    const answer = expandPlaceholders(line.slice(prompt.length).trim(), run.scope.names.text);
+    typed = { command: commands.input(host, terminal, { line: answer }), at };
+    left = left.slice(next + 1);
+  }
+  compare(typed, left, run);
+}
+
+async function settled(command: TypedCommand, run: TranscriptRun): Promise<void> {
+  try {
+    await untilSettled(run, command);
+  } finally {
+    run.commands.push(commandResult(command, 0));
+  }
+  if (command.lostPower && visibleOutput(command) === '')
+    throw mismatchFailure(command, 1, noPowerMismatch(command));
+}
+
+function compare(
+  { command, at }: TypedLine,
+  pasted: readonly PastedLine[],
+  run: TranscriptRun,
+): void {
+  const { context, step, scope } = run;
+  const expected = pasted.map(({ text }) => text);
+  const seen = visibleOutput(command);
+  const captures = matchText(expected.join('\n'), seen, scope.names.text);
+  if (captures) return scope.names.bindCaptures(captures);
+  if (context.commands.rewrites && step.rewritable) {
+    const blank = expected.length - trimmedLines(expected.join('\n')).length;
+    const fresh = updateExpectedScreen(expected, seen, scope.names.text);
+    // Preserve the blank lines that the transcript has before the next prompt.
+    const after = [...fresh, ...Array<string>(blank).fill('')];
+    const { file, line, column } = at;
+    context.commands.rewrites.push({ file, line, indent: column - 1, before: expected, after });
+    const now = matchText(after.join('\n'), seen, scope.names.text);
+    return scope.names.bindCaptures(now ?? {});
+  }
+  const wrong = firstDifference(expected, seen, scope.names.text) ?? 0;
+  const [title = ''] = command.text.split('\n');
+  const location = pasted[Math.min(wrong, pasted.length - 1)]?.at ?? at;
+  const message = msg`[screen-not-pasted] the screen of \`${title}\` on ${command.host} is not as pasted`;
+  throw new StepFailure(message, {
+    at: location,
+    expected: expected.join('\n').trimEnd(),
+    actual: seen.trimEnd(),
+    comparable: true,
+    about: command.ended,
+    hint: step.rewritable
+      ? msg`[change-block-quorate] Change the block; \`quorate run -u\` writes what the screen shows.`
+      : msg`[change-text-below] Change the text; below \`|\`, \`quorate run -u\` writes what the screen shows.`,
+  });
+}
+
+/** Checks that the pasted prompt shows the shell's current directory, since commands may depend on it. */
+function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedCommand): void {
+  const part = output.find(({ stream }) => stream === 'typed');
+  const prompt = part?.stream === 'typed' ? part.prompt : '';
+  const real = /:(\S*?)[#$] $/.exec(prompt)?.[1];
+  const { directory } = pasted;
+  if (real === undefined || directory === '' || isSameDirectory(directory, real)) return;
+  const message = msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`;
+  const hint = msg`[go-first-cd] Go there first, with \`cd ${directory}\`.`;
+  throw new StepFailure(message, { at: pasted.at, expected: directory, actual: real, hint });
+}
+
+/** Whether a pasted prompt's directory (`~`, a path, or just a base name) matches the shell's actual directory. */
+function isSameDirectory(pasted: string, real: string): boolean {
+  const whole = real.replace(/^~/, '/root');
+  if (pasted.startsWith('~') || pasted.startsWith('/')) {
+    return pasted.replace(/^~/, '/root').replace(/(.)\/$/, '$1') === whole;
+  }
+  return whole.split('/').at(-1) === pasted;
+}
+
+function inputWaitFailure(
+  { command, at }: TypedLine,
+  program: string,
+  prompt: string,
+): StepFailure {
+  const behind = prompt.trim() === '' ? '' : msg`[behind] , behind \`${prompt.trim()}\``;
+  const message = msg`[waits-keyboard-nothing] \`${program}\` waits for the keyboard${behind}, and nothing is typed`;
+  return new StepFailure(message, {
+    kind: 'terminal',
+    at,
+    actual: visibleOutput(command).trimEnd(),
+    about: command.ended,
+    hint: msg`[paste-what-typed] Paste what was typed to it as well, up to its end.`,
+  });
+}

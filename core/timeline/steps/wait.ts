@@ -1,0 +1,69 @@
+/** `wait`: waits for a duration, an event, or the end of a fault or step. */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import type { Step } from '../../scenario/model.ts';
+import { formatSeconds } from '../../simulator/kernel/time.ts';
+import { describeMiss } from '../assertions/missed-window.ts';
+import { longestWait } from '../assertions/step-signals.ts';
+import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { type Decision, type Window, windowFrom, within } from '../temporal/within.ts';
+import { untilEffectVisible } from './fault.ts';
+import type { RunningStep } from './step-context.ts';
+import { heldAt, sinceTime } from './within.ts';
+
+export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome | void> {
+  const { context, step, scope } = running;
+  const { timeline } = context;
+  const { until } = step;
+  if ('duration' in until) return timeline.sleepUntil(timeline.now + until.duration);
+  if ('handle' in until) return waitForEnd(running, until.handle);
+  const { recording, decided } = context.signals.take(step, scope, sinceTime(running));
+  try {
+    const { window, decision } = await decided;
+    if (decision.kind === 'held') {
+      scope.names.bindCaptures(recording.run.captured);
+      return heldAt(running, decision.at);
+    }
+    return missed(
+      msg`[did-not-happen] ${until.event.title} did not happen`,
+      step,
+      decision,
+      window,
+    );
+  } finally {
+    recording.close();
+  }
+}
+
+async function waitForEnd(running: RunningStep<'wait'>, name: string): Promise<StepOutcome | void> {
+  const { context, step, scope } = running;
+  const { timeline } = context;
+  const window = windowFrom(
+    sinceTime(running) ?? timeline.now,
+    step.within ?? longestWait(context),
+  );
+  const endedAt = await timeline.until(() => scope.names.handle(name)?.endedAt, window.deadline);
+  const ended = endedAt === undefined ? [] : [{ time: endedAt, truth: true }];
+  const signal = { samples: [{ time: 0, truth: false }, ...ended], until: timeline.now };
+  const decision = within(signal, window) as Decision;
+  if (decision.kind !== 'held')
+    return missed(msg`[has-not-ended] \`${name}\` has not ended`, step, decision, window);
+  await untilEffectVisible(context);
+  return heldAt(running, decision.at);
+}
+
+function missed(
+  what: Text,
+  { orSkip }: Step<'wait'>,
+  miss: Exclude<Decision, { kind: 'held' }>,
+  window: Window,
+): StepOutcome {
+  if (miss.kind === 'early') {
+    const after = formatSeconds(miss.at - window.start);
+    throw new StepFailure(msg`[came-after-too] it came after ${after}, too soon`);
+  }
+  if (miss.kind === 'unobserved') throw new StepFailure(describeMiss(miss, window));
+  const why = msg`[timed-out] ${what} within ${formatSeconds(window.deadline - window.start)}`;
+  if (orSkip) return { skipped: why };
+  throw new StepFailure(why, { attempts: 1 });
+}

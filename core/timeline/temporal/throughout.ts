@@ -1,0 +1,58 @@
+/** `always`, `never` and `sometimes`. Their window is the whole signal. */
+
+import type { Micros } from '../../scenario/cluster-model.ts';
+import { negated, type Signal, stretches } from './signal.ts';
+
+export type Throughout =
+  /** `unknownUs`: for so long in all, nobody could tell. */
+  | { readonly kind: 'held'; readonly unknownUs: Micros }
+  | { readonly kind: 'broken'; readonly at: Micros }
+  /** Nobody could tell from `since` until the end. */
+  | { readonly kind: 'unobserved'; readonly since: Micros };
+
+/** What must always hold must be seen to hold at the end, since an outage that lasts would hide its loss. */
+export function always(signal: Signal): Throughout {
+  const all = stretches(signal, 0);
+  const broken = all.find(({ truth }) => truth === false);
+  if (broken) return { kind: 'broken', at: broken.from };
+  const last = all.at(-1);
+  if (last?.truth !== true) return { kind: 'unobserved', since: last?.from ?? signal.until };
+  return { kind: 'held', unknownUs: unknownTime(signal) };
+}
+
+/** Unlike `always`, it may end unknown, as when the host of a forbidden log line loses power. */
+export function never(signal: Signal): Throughout {
+  const opposite = always(negated(signal));
+  const wasSeen = signal.samples.some(({ truth }) => truth === false);
+  if (opposite.kind !== 'unobserved' || !wasSeen) return opposite;
+  return { kind: 'held', unknownUs: unknownTime(signal) };
+}
+
+/** Returns when the signal was first true. */
+export function sometimes({ samples }: Signal): Micros | undefined {
+  return samples.find(({ truth }) => truth === true)?.time;
+}
+
+export function unknownTime(signal: Signal): Micros {
+  const unknown = stretches(signal, 0).filter(({ truth }) => truth === 'unknown');
+  return unknown.reduce((sum, { from, to }) => sum + to - from, 0);
+}
+
+/** The longest time that an ordinary failover leaves a check unknown. */
+const BRIEF_US = 30_000_000;
+
+/** Whether the signal was known for most of its time, or is known again after a brief time. */
+export function isBrieflyUnknown(signal: Signal): boolean {
+  const { samples, until } = signal;
+  const unknownUs = unknownTime(signal);
+  const isKnownAgain = samples.at(-1)?.truth !== 'unknown';
+  return (
+    2 * unknownUs < until - (samples[0]?.time ?? until) || (isKnownAgain && unknownUs <= BRIEF_US)
+  );
+}
+
+/** Whether the signal was true from its first sample until after `time`. */
+export function isTrueUntil({ samples }: Signal, time: Micros): boolean {
+  const end = samples.find(({ truth }) => truth !== true);
+  return samples[0]?.truth === true && (end === undefined || end.time > time);
+}

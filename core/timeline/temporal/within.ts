@@ -1,0 +1,82 @@
+/** `within`, `since` and `for`. A plain `expect`, `eventually`, `wait` and the answer of `whenever` are special cases. */
+
+import type { Micros } from '../../scenario/cluster-model.ts';
+import { type Signal, type Stretch, stretches } from './signal.ts';
+
+/** A check must become true between `earliest` and `deadline`, both inclusive, and then stay true for `lasts`. */
+export interface Window {
+  /** The start of the step, or the time that `since` names. */
+  readonly start: Micros;
+  readonly earliest: Micros;
+  readonly deadline: Micros;
+  readonly lasts: Micros;
+  /** When the step began, if that was after `start`. */
+  readonly stepBegan?: Micros;
+}
+
+/** Without limits, the window is one instant. */
+export function windowFrom(
+  start: Micros,
+  { min, max }: { readonly min: Micros; readonly max: Micros } = { min: 0, max: 0 },
+  lasts: Micros = 0,
+): Window {
+  return { start, earliest: start + min, deadline: start + max, lasts };
+}
+
+export type Decision =
+  /** `unknownUs`: for so long before `at`, nobody could tell whether it was already true, which `earliest` forbids. */
+  | { readonly kind: 'held'; readonly at: Micros; readonly unknownUs: Micros }
+  | { readonly kind: 'early'; readonly at: Micros }
+  /** `at` is set if it became true after the deadline. */
+  | { readonly kind: 'late'; readonly at: Micros | undefined }
+  /** It became true in time, but only for `heldUs`. */
+  | { readonly kind: 'broken'; readonly heldUs: Micros }
+  /** The verdict depends on the time before `before`, when the signal begins. */
+  | { readonly kind: 'unobserved'; readonly before: Micros };
+
+/** No decision yet. Ask again when the signal changes, and at `next` even if it does not. */
+export interface Undecided {
+  readonly kind: 'undecided';
+  readonly next: Micros;
+}
+
+export function within(signal: Signal, window: Window): Decision | Undecided {
+  const { start, earliest, deadline, lasts } = window;
+  const all = withoutEarlierTruth(stretches(signal, start), window);
+  const inTime = all.filter(({ truth, from }) => truth === true && from <= deadline);
+  const stable = inTime.find(({ from, to, isLast }) => lasts === 0 || isLast || to > from + lasts);
+  if (stable) {
+    const end = stable.from + lasts;
+    return signal.until < end ? { kind: 'undecided', next: end } : decideStart(stable, all, window);
+  }
+  if (signal.until < deadline) {
+    // A measure can grow without any event, so look once more just before each bound.
+    return { kind: 'undecided', next: signal.until < earliest - 1 ? earliest - 1 : deadline };
+  }
+  const last = inTime.at(-1);
+  if (last) return { kind: 'broken', heldUs: last.to - last.from };
+  const before = all[0]?.from ?? signal.until;
+  if (all.length === 0 || before > deadline) return { kind: 'unobserved', before };
+  return { kind: 'late', at: all.find(({ truth }) => truth === true)?.from };
+}
+
+/** What was true when the window opened, and was seen to be false before the step began, has not come early. */
+function withoutEarlierTruth(all: Stretch[], { start, earliest, stepBegan }: Window): Stretch[] {
+  if (earliest === start || stepBegan === undefined || all[0]?.truth !== true) return all;
+  const fall = all.find(({ truth }) => truth === false);
+  if (!fall || fall.from > stepBegan) return all;
+  return [{ ...fall, from: all[0].from }, ...all.slice(all.indexOf(fall) + 1)];
+}
+
+/** Compares the start of the stretch that satisfies the check with the earliest time. */
+function decideStart(stable: Stretch, all: readonly Stretch[], window: Window): Decision {
+  const { start, earliest } = window;
+  const at = stable.from;
+  if (at < earliest) return { kind: 'early', at };
+  if (earliest === start) return { kind: 'held', at, unknownUs: 0 };
+  const previous = all[all.indexOf(stable) - 1];
+  if (!previous) return { kind: 'unobserved', before: at };
+  const isOpen = previous.truth === 'unknown' && previous.from < earliest;
+  const unobservedUs = Math.min(all[0]!.from, earliest) - start;
+  return { kind: 'held', at, unknownUs: unobservedUs + (isOpen ? earliest - previous.from : 0) };
+}

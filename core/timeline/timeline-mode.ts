@@ -1,0 +1,30 @@
+/** What a timeline needs to know about the mode of its run: simulated, real, served or interactive. */
+
+import type { Step } from '../scenario/model.ts';
+import type { StepScope } from './outcome.ts';
+
+export interface TimelineMode {
+  /** False if the run goes on until it is stopped. It then has no time limit, and its monitors stay open. */
+  readonly endsWithTimeline: boolean;
+  /** How late a step with `at` may begin. */
+  readonly slackUs: number;
+  /** Whether to note checks that already held before the last action. This needs checks without slack. */
+  readonly findsEmptyChecks: boolean;
+  /** Whether the cluster's `restart-times` can be imposed on its daemons. */
+  readonly appliesRestartTimes: boolean;
+}
+
+/** Returns the path of the next step. Steps that a user types are numbered too. */
+export type NextPath = () => string;
+
+/** The points at which a mode can act or pause, in the order in which the timeline reaches them. */
+export interface TimelineHooks {
+  afterSetup?(): void;
+  afterWorkloadsStart?(): void;
+  /** `path` is the step's position in the file. */
+  beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
+  onStepBegin?(step: Step, scope: StepScope): void;
+  onStepFailure?(step: Step, scope: StepScope, error: Error): Promise<void>;
+  afterLastStep?(scope: StepScope, nextPath: NextPath): Promise<void>;
+  afterFinalChecks?(): Promise<void>;
+}

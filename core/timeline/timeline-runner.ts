@@ -1,0 +1,456 @@
+/** Runs the timeline and monitors `always`, `never` and invariants. Ends at the first failure. */
+
+import { english, messageAt, msg, type Text } from '../base/errors/message.ts';
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import type { Registry } from '../plugin/loading/registry.ts';
+import { BUILT_IN_PLUGINS } from '../plugin/loading/reserved.ts';
+import type { Selector } from '../plugin/matchers/selector.ts';
+import { PlaceholderNumberError } from '../plugin/values/bound-options.ts';
+import { expandPlaceholders } from '../plugin/values/placeholders.ts';
+import type { Span } from '../plugin/values/source.ts';
+import type { ScenarioModel, Step } from '../scenario/model.ts';
+import { watchedChecks } from '../scenario/monitors.ts';
+import type { OtherFailure, Sighting, StepResult } from '../scenario/result.ts';
+import { translatableTitle } from '../scenario/step-parts.ts';
+import { pickUptimeUs } from '../scenario/uptime.ts';
+import { sortByDependencies } from '../scenario/validate/start-roles.ts';
+import { BranchShells } from './actions/branch-shells.ts';
+import { Commands } from './actions/commands.ts';
+import { FileEdits } from './actions/edits.ts';
+import { Shutdowns } from './actions/shutdowns.ts';
+import { Supervisor } from './actions/supervisor.ts';
+import { Terminals } from './actions/terminals.ts';
+import {
+  collectChecks,
+  eventKindsForFaults,
+  eventKindsReadByChecks,
+} from './assertions/check-needs.ts';
+import { ClientEvidence } from './assertions/client-evidence.ts';
+import { FaultEffectChecker } from './assertions/effects.ts';
+import { EmptyChecks } from './assertions/empty-checks.ts';
+import { type FailedSteps, isNamedBy, NO_STEPS } from './assertions/expected-failure.ts';
+import { checkEventually, failOnUntriggeredFault, GOALS_PATH } from './assertions/final-checks.ts';
+import { JobHarm } from './assertions/job-harm.ts';
+import { noteMissedStep } from './assertions/missed-steps.ts';
+import { Monitor } from './assertions/monitor.ts';
+import { CheckNotes } from './assertions/notes.ts';
+import { RefusedHarm } from './assertions/refused-harm.ts';
+import { noteSkippedMembers } from './assertions/skipped-members.ts';
+import { StepSignals } from './assertions/step-signals.ts';
+import {
+  type FailureDraft,
+  type FailureReason,
+  isStepError,
+  StepFailure,
+  type StepOutcome,
+  type StepScope,
+} from './outcome.ts';
+import { StepTracker } from './step-tracker.ts';
+import { idleStep } from './steps/idle.ts';
+import { dispatchStep } from './steps/index.ts';
+import type { ArmedStep, StepContext } from './steps/step-context.ts';
+import { describeTimeLimit } from './steps/within.ts';
+import type { TimelineHost } from './timeline.ts';
+import type { TimelineHooks, TimelineMode } from './timeline-mode.ts';
+import { tracedMessage } from './traced-message.ts';
+import type { WorldView } from './view/cluster-view.ts';
+import { FaultState } from './view/fault-state.ts';
+import { HolderWatcher } from './view/holders.ts';
+import { Members } from './view/members.ts';
+import { BoundNames } from './view/names.ts';
+import { ProbeWatcher } from './view/probe-monitor.ts';
+import { StepWorld, type WorldSources } from './view/step-view.ts';
+import { Measures } from './workloads/measures.ts';
+import { Workloads } from './workloads/workloads.ts';
+
+const TYPING_VERBS: readonly Step['verb'][] = ['run', 'type', 'transcript'];
+/** Steps that may stop a daemon on purpose. They turn off the automatic restarts after `heal: everything`. */
+const DISRUPTIVE_VERBS: readonly Step['verb'][] = ['fault', ...TYPING_VERBS];
+
+export interface TimelineOptions {
+  readonly seed: number;
+  /** If a transcript's expected output differs, report an update for the file instead of a failure. */
+  readonly update?: boolean;
+  readonly keepStates?: boolean;
+  readonly keepOutages?: boolean;
+  readonly onStep: (step: StepResult) => void;
+}
+
+export class TimelineRunner implements StepContext {
+  readonly questions: ProbeWatcher;
+  readonly commands: Commands;
+  readonly terminals: Terminals;
+  readonly shells: BranchShells;
+  readonly edits: FileEdits;
+  readonly shutdowns: Shutdowns;
+  readonly alterations: FaultState;
+  readonly supervisor = new Supervisor(this);
+  readonly effects = new FaultEffectChecker(this);
+  readonly signals = new StepSignals(this);
+  readonly notes: CheckNotes;
+  readonly clientEvidence: ClientEvidence;
+  readonly emptyChecks: EmptyChecks;
+  readonly names = new BoundNames();
+  readonly workloads: Workloads;
+  readonly measures: Measures;
+  readonly stepTracker = new StepTracker();
+  readonly monitors: Monitor[] = [];
+  readonly missedFaults = new Set<Step>();
+  /** The faults that are still waiting for their trigger, by id. */
+  readonly armed = new Map<string, ArmedStep>();
+  readonly steps: StepResult[] = [];
+  failure: FailureDraft | undefined;
+  /** The checks of `eventually` that failed after the one in `failure`. */
+  readonly otherFailures: OtherFailure[] = [];
+  failedIn: FailedSteps = NO_STEPS;
+  readonly uptimeUs: number;
+  /** The final check that `fails` names. It becomes the run's failure only if nothing else fails. */
+  private knownFailure: { failure: FailureDraft; failedIn: FailedSteps } | undefined;
+  startedAt = 0;
+  current: Text = '';
+  currentAt: Span;
+  hooks: TimelineHooks = {};
+  readonly worldSources: WorldSources;
+  onLossAccepted: StepContext['onLossAccepted'] = () => {};
+  private readonly refusedHarm: RefusedHarm;
+  private readonly jobHarm: JobHarm;
+  private faults = 0;
+
+  constructor(
+    readonly timeline: TimelineHost,
+    readonly view: WorldView,
+    readonly registry: Registry,
+    readonly scenario: ScenarioModel,
+    readonly mode: TimelineMode,
+    private readonly options: TimelineOptions,
+  ) {
+    this.currentAt = scenario.at;
+    this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
+    this.alterations = new FaultState(view.tracker.part('faults'));
+    this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
+    this.notes = new CheckNotes(scenario);
+    this.refusedHarm = new RefusedHarm(timeline, this.notes);
+    this.jobHarm = new JobHarm(this);
+    this.emptyChecks = new EmptyChecks(this);
+    const ofRoles = [...registry.roles.values()].flatMap(
+      (role) => role.definition.quorum?.kinds ?? [],
+    );
+    const recordedKinds = new Set([...ofRoles, ...eventKindsForFaults(registry)]);
+    const roles = new Map([...registry.roles].map(([name, role]) => [name, role.definition]));
+    const userRoles = [...registry.roles].filter(
+      ([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin),
+    );
+    const placed = scenario.cluster.hosts.flatMap((host) => host.roles);
+    this.questions = new ProbeWatcher(timeline);
+    this.worldSources = {
+      recordedKinds,
+      timeline,
+      view,
+      alterations: this.alterations,
+      cluster: scenario.cluster,
+      workloads: (name) => this.workloads.processes(name, view.processes()),
+      measure: (name, within, names) => this.measures.check(name, within, names),
+      roles,
+      userRoles: new Set(userRoles.map(([name]) => name)),
+      members: new Members(timeline, view, scenario.cluster, roles),
+      systems: sortByDependencies(registry.plugins)
+        .filter(({ name }) => placed.some((role) => registry.roles.get(role)?.plugin === name))
+        .map(({ name, writes, redundancy }) => ({ name, writes, redundancy })),
+      holders: new HolderWatcher(timeline, view.tracker.part('holders'), this.questions),
+      seed: options.seed,
+    };
+    this.commands = new Commands(timeline, view, options.update ? [] : undefined);
+    this.terminals = new Terminals(this.commands);
+    this.shells = new BranchShells(timeline);
+    this.edits = new FileEdits(timeline);
+    this.shutdowns = new Shutdowns(this);
+    this.workloads = new Workloads(this, options.keepOutages);
+    this.measures = new Measures(this, this.workloads);
+    // Record these event kinds from the start, since a later check may refer to earlier events.
+    const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
+    for (const kind of [...kinds, ...recordedKinds]) view.keep(timeline, kind);
+  }
+
+  get sightings(): Sighting[] {
+    return this.monitors.flatMap((monitor) => monitor.sightings);
+  }
+
+  async run(): Promise<void> {
+    const { scenario, timeline, names } = this;
+    let { at } = scenario;
+    try {
+      const setup = { names: new BoundNames(), path: '0', depth: 0, setup: true };
+      await this.runSteps(scenario.setup, setup);
+      const { bindings, workloads, eventually } = scenario;
+      const parts = [bindings, workloads, scenario.timeline, watchedChecks(scenario), eventually];
+      const asking = this.followHolders(parts);
+      if (asking) await asking;
+      this.supervisor.begin();
+      const idle = idleStep(scenario, this.uptimeUs);
+      if (idle) await this.runStep(idle, { ...setup, path: `0.${scenario.setup.length + 1}` });
+      this.startedAt = timeline.now;
+      this.hooks.afterSetup?.();
+      for (const binding of bindings) {
+        at = binding.at;
+        await this.bind([binding], names);
+      }
+      at = scenario.at;
+      await this.workloads.start();
+      this.hooks.afterWorkloadsStart?.();
+      const monitor = new Monitor(this, scenario, names);
+      this.monitors.push(monitor);
+      await this.runSteps(scenario.timeline, { names, path: '', depth: 0, setup: false });
+      await this.finish(monitor);
+    } catch (error) {
+      this.failed(error, at, undefined);
+    }
+    timeline.end();
+  }
+
+  /** The one end of a timeline. If the run goes on after it, so does its monitor. */
+  private async finish(monitor: Monitor): Promise<void> {
+    const { endsWithTimeline } = this.mode;
+    if (endsWithTimeline) await monitor.close();
+    failOnUntriggeredFault(this);
+    if (this.failure) return;
+    await this.workloads.stop(endsWithTimeline);
+    if (endsWithTimeline) monitor.closeMeasures();
+    this.effects.allEnded();
+    if (this.failure) return;
+    noteMissedStep(this);
+    await checkEventually(this);
+    if (endsWithTimeline) this.shutdowns.noteThoseToCome();
+    if (this.scenario.awaitsJobs) await this.jobHarm.awaitJobs();
+    else if (endsWithTimeline && (!this.scenario.fails || this.knownFailure))
+      this.jobHarm.noteRunningJobs();
+    this.workloads.noteErrors();
+    this.workloads.noteUncheckedUnknowns();
+    await this.hooks.afterFinalChecks?.();
+  }
+
+  async runSteps(steps: readonly Step[], scope: StepScope): Promise<void> {
+    // Interactive steps are numbered too, so a step's path can differ from its position in the file.
+    const prefix = scope.path === '' ? '' : `${scope.path}.`;
+    let count = 0;
+    const nextPath = () => `${prefix}${++count}`;
+    for (const [at, step] of steps.entries()) {
+      await this.hooks.beforeStep?.(step, scope, nextPath, `${prefix}${at + 1}`);
+      const position = { steps, index: at, outer: scope.position };
+      await this.runStep(step, { ...scope, position, path: nextPath() });
+    }
+    this.signals.closeAll(steps);
+    if (scope.path === '') await this.hooks.afterLastStep?.(scope, nextPath);
+  }
+
+  async runStep(step: Step, scope: StepScope): Promise<StepOutcome> {
+    const { timeline } = this;
+    if (step.skip !== undefined) return this.skip(step, step.skip, scope);
+    // The steps of the timeline are known from its start.
+    const asking = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
+    if (asking) await asking;
+    if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
+    this.current = translatableTitle(step);
+    if (!scope.setup) this.currentAt = step.at;
+    const started = timeline.now;
+    this.hooks.onStepBegin?.(step, scope);
+    timeline.lane.cause = undefined;
+    timeline.lane.emit('timeline/step', { path: scope.path, title: step.title });
+    this.stepTracker.begins(scope.path, step);
+    if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
+    if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
+      this.supervisor.keepRunning(false);
+    const isTyping = TYPING_VERBS.includes(step.verb);
+    const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
+    let outcome: StepOutcome = {};
+    try {
+      outcome = (await dispatchStep({ context: this, step, scope })) ?? {};
+      // Otherwise the next check would pass on the daemons that `reboot` is about to stop.
+      const goingDown = isTyping && this.shutdowns.untilCommandsDone();
+      if (goingDown) await goingDown;
+    } catch (error) {
+      if (error instanceof StepFailure) outcome = { commands: error.commands };
+      this.report(step, scope, started, outcome, false);
+      if (error instanceof Error) await this.hooks.onStepFailure?.(step, scope, error);
+      const remark = describeTimeLimit(step, scope.names);
+      if (!scope.byHand) this.failed(error, step.at, scope.path, remark);
+      throw error;
+    } finally {
+      endTyping?.();
+    }
+    if (step.as !== undefined && !scope.names.handle(step.as)) {
+      scope.names.setHandle(step.as, { endedAt: timeline.now });
+    }
+    this.emptyChecks.ends(step, started);
+    this.jobHarm.stepPassed(step, scope);
+    this.signals.openAhead(scope);
+    this.stepTracker.ends(scope.path);
+    timeline.lane.emit('timeline/passed', { path: scope.path });
+    this.report(step, scope, started, outcome, true);
+    return outcome;
+  }
+
+  async runUnrecorded(step: Step, scope: StepScope): Promise<void> {
+    await dispatchStep({ context: this, step, scope });
+  }
+
+  private followHolders(part: unknown): Promise<void> | undefined {
+    return this.worldSources.holders.follow(part, this.world(this, 'holders'));
+  }
+
+  private skip(step: Step, why: string, scope: StepScope): StepOutcome {
+    this.timeline.lane.cause = undefined;
+    this.timeline.lane.emit('timeline/skipped', { path: scope.path, why });
+    this.report(step, scope, this.timeline.now, {}, true);
+    return {};
+  }
+
+  world(scope: { readonly names: BoundNames }, label: string, since?: number): StepWorld {
+    return new StepWorld(this.worldSources, scope.names, label, since);
+  }
+
+  nextFaultId(name: string): string {
+    return `${name}-${++this.faults}`;
+  }
+
+  async bind(bindings: ScenarioModel['bindings'], names: BoundNames): Promise<void> {
+    for (const { name, value, at } of bindings) {
+      if ('text' in value) names.bindText(name, expandPlaceholders(value.text, names.text));
+      else {
+        const world = this.world({ names }, `let/${name}`);
+        const hosts = world.hosts(value.selector);
+        noteSkippedMembers(this.notes, world, { title: `let: ${name}`, at });
+        names.bindHosts(name, hosts, this.idsOf(value.selector, hosts));
+      }
+    }
+  }
+
+  /** Returns the selected role's configured id on each host, falling back to the host name. */
+  private idsOf(selector: Selector, hosts: readonly string[]): readonly string[] {
+    const role = selector.kind === 'role' && this.registry.roles.get(selector.role)?.definition;
+    return hosts.map((name) => {
+      const plan = this.scenario.cluster.hosts.find((host) => host.name === name);
+      return (role && plan && role.id?.(plan)) || name;
+    });
+  }
+
+  fail(reason: FailureReason): void {
+    if (this.timeline.endedAt !== undefined || this.timeline.isSuspended) return;
+    if (this.failure) return this.timeline.end();
+    this.failure = { exit: 1, time: this.timeline.now, ...reason };
+    const { kind, message, step, group } = reason;
+    const owner = step ?? group;
+    this.failedIn = {
+      running: this.stepTracker.namesIn(step),
+      own: owner === undefined ? [] : this.stepTracker.namesIn(owner),
+      isStage: owner?.split('.')[0] === '0' && this.scenario.timeline.length > 0,
+    };
+    this.timeline.lane.emit('timeline/failed', { kind, message: tracedMessage(message) });
+    // The remaining checks of `eventually` are still made; `run` ends the timeline after them.
+    if (step !== GOALS_PATH || this.failure.exit !== 1) this.timeline.end();
+  }
+
+  setAsideIfKnown(labels: readonly string[]): boolean {
+    const { failure } = this;
+    if (failure?.step !== GOALS_PATH) return false;
+    this.failedIn = { running: labels, own: labels, isStage: false };
+    if (!isNamedBy(this.scenario.fails, failure, this.failedIn)) return false;
+    this.knownFailure ??= { failure, failedIn: this.failedIn };
+    this.failure = undefined;
+    this.failedIn = NO_STEPS;
+    this.stepTracker.ends(GOALS_PATH);
+    return true;
+  }
+
+  /** Called after the run's last verdict. */
+  restoreKnownFailure(): void {
+    if (this.failure || !this.knownFailure) return;
+    this.failure = this.knownFailure.failure;
+    this.failedIn = this.knownFailure.failedIn;
+  }
+
+  private async waitUntil(step: Step, moment: number): Promise<void> {
+    const time = this.startedAt + moment;
+    if (time + this.mode.slackUs < this.timeline.now) {
+      const elapsed = `${((this.timeline.now - this.startedAt) / 1e6).toFixed(3)} s`;
+      const message = msg`[already-past-since] \`at\` is already past: it is ${elapsed} since the start`;
+      throw new StepFailure(message, { at: step.at });
+    }
+    await this.timeline.sleepUntil(time);
+  }
+
+  failed(error: unknown, at: Span, step: string | undefined, remark?: Text): void {
+    if (this.failure) return;
+    const isBound = error instanceof PlaceholderNumberError;
+    if (error instanceof QuorateError) {
+      const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
+      this.fail({ kind: error.code, message, hint, at, step, exit: 3 });
+      return;
+    }
+    if (!isStepError(error)) {
+      this.failOnException(error);
+      return;
+    }
+    const draft =
+      error instanceof StepFailure ? error.draft : { kind: isBound ? 'bound-number' : 'selector' };
+    const message = messageAt(error, 'message');
+    this.fail({ kind: 'expectation', message, at, step, remark, ...draft });
+  }
+
+  failOnException(error: unknown): void {
+    const thrown = error instanceof Error ? error : new Error(String(error));
+    this.fail({
+      kind: 'machine/program-threw',
+      message: msg`[timeline-threw] the timeline threw ${thrown.name}: ${thrown.message}`,
+      at: this.scenario.at,
+      exit: 3,
+      hint: msg`[defect-quorate-plugin] This is a defect of Quorate, or of a plugin whose check or fault it is.`,
+      detail: thrown.stack,
+    });
+  }
+
+  private states(): string[] {
+    const { registry, view } = this;
+    return view
+      .processes()
+      .filter(({ jvm, program }) => jvm && registry.roles.has(program))
+      .map(({ host, program, state = 'starting' }) => `${host} ${program} ${state}`)
+      .sort();
+  }
+
+  private report(
+    step: Step,
+    scope: StepScope,
+    started: number,
+    outcome: StepOutcome,
+    passed: boolean,
+  ): void {
+    const result: StepResult = {
+      path: scope.path,
+      depth: scope.depth,
+      verb: step.verb,
+      title: step.title,
+      name: step.name,
+      note: step.note,
+      setup: scope.setup,
+      byHand: scope.byHand ?? false,
+      file: step.at.file,
+      line: step.at.line,
+      startMs: started / 1_000,
+      endMs: this.timeline.now / 1_000,
+      passed,
+      skipped: step.skip ?? (outcome.skipped && english(outcome.skipped)),
+      ...(outcome.heldAfterUs !== undefined && { heldAfterMs: outcome.heldAfterUs / 1_000 }),
+      ...(passed &&
+        step.verb === 'expect' &&
+        step.throughout && { heldForMs: step.throughout / 1_000 }),
+      ...(step.messages && { messages: step.messages }),
+      commands: outcome.commands ?? [],
+      ...((step.verb === 'write' || step.verb === 'configure') &&
+        outcome.hosts && { hosts: outcome.hosts }),
+      ...(outcome.hit?.length ? { hit: outcome.hit } : {}),
+      ...(this.options.keepStates && { states: this.states() }),
+    };
+    this.steps.push(result);
+    this.options.onStep(result);
+  }
+}

@@ -1,0 +1,187 @@
+/** Runs the timeline as a pseudo-host on lane 0. Events and commands between it and hosts take one look-ahead. */
+
+import { getOrCreate } from '../base/util/maps.ts';
+import type { Step } from '../scenario/model.ts';
+import { encodeHostCommand, type HostCommand } from '../simulator/host/control.ts';
+import type { PlainValue } from '../simulator/kernel/codec.ts';
+import type { Timeline } from '../simulator/kernel/coordinator.ts';
+import { FAILED_EVENT } from '../simulator/kernel/failure.ts';
+import { Lane } from '../simulator/kernel/lane.ts';
+import type { TraceRecord } from '../simulator/kernel/trace.ts';
+
+const LIMITS = { instant: 1_000_000, events: Number.MAX_SAFE_INTEGER };
+
+type Listener = (record: TraceRecord) => void;
+
+export type TimelineInput = readonly ['step', Step] | readonly ['stop', graceMicros?: number];
+
+interface Waiter {
+  /** The event kinds that can settle the promise; undefined means any kind. */
+  readonly kinds: ReadonlySet<string> | undefined;
+  /** Called after every event. Returns true once the promise is settled. */
+  readonly poll: () => boolean;
+}
+
+type Watcher = (record: TraceRecord | undefined) => void;
+
+export class TimelineHost implements Timeline {
+  readonly lane: Lane;
+  endedAt: number | undefined;
+  /** Set in a replay from the moment at which its clients write. */
+  isSuspended = false;
+  /** Called for each command that may change a host. */
+  onAction: () => void = () => {};
+  onInput: (input: TimelineInput) => void = () => {};
+  onQuietAnswer: (id: number, answer: PlainValue) => void = () => {};
+  private readonly listeners = new Map<string, Listener[]>();
+  private readonly watchers = new Set<Watcher>();
+  private waiters: Waiter[] = [];
+  /** While an event of a host is being observed: resolves the promises that it has settled. */
+  private settled: (() => void)[] | undefined;
+
+  constructor(
+    private readonly lanes: ReadonlyMap<string, number>,
+    lookahead: number,
+  ) {
+    this.lane = new Lane({ index: 0, name: 'the timeline', lookahead, limits: LIMITS });
+    this.lane.receive = ({ body }) => {
+      if (!Array.isArray(body)) this.observe(body as unknown as TraceRecord);
+      else if (body[0] === 'answer') this.onQuietAnswer(body[1], body[2]);
+      else this.onInput(body as unknown as TimelineInput);
+    };
+    this.listeners.set(FAILED_EVENT, []);
+  }
+
+  get now(): number {
+    return this.lane.now;
+  }
+
+  /** The time after which the effect of a command to a host is visible here, in microseconds. */
+  get roundTripUs(): number {
+    return 2 * this.lane.lookahead + 1;
+  }
+
+  observes(kind: string): boolean {
+    return this.listeners.has(kind);
+  }
+
+  /** Whoever waited for the event goes on only after the other events that its host reports for the same instant. */
+  observe(record: TraceRecord): void {
+    const settled: (() => void)[] = [];
+    this.settled = settled;
+    for (const listener of this.listeners.get(record.kind) ?? []) listener(record);
+    this.changed(record);
+    this.settled = undefined;
+    if (settled.length === 0) return;
+    this.lane.afterMessagesFrom(record.lane, () => {
+      for (const resolve of settled) resolve();
+    });
+  }
+
+  /** Registers a listener for every event of a kind. Listeners are called in order of registration. */
+  on(kind: string, listener: Listener): void {
+    getOrCreate(this.listeners, kind, () => []).push(listener);
+  }
+
+  /**
+   * Calls `watcher` after the listeners of each observed event, and after each change without an event.
+   * Returns a function that ends this.
+   */
+  watch(watcher: Watcher): () => void {
+    this.watchers.add(watcher);
+    return () => void this.watchers.delete(watcher);
+  }
+
+  laneOf(host: string): number {
+    return this.lanes.get(host)!;
+  }
+
+  send(host: string, control: HostCommand): void {
+    if (this.isSuspended) return;
+    if (control.verb !== 'probe' && control.verb !== 'unprobe') this.onAction();
+    this.deliver(host, control);
+  }
+
+  /** Leaves the hosts to themselves: no step goes on, no fault is healed and no check is sampled. */
+  suspend(): void {
+    this.isSuspended = true;
+    this.watchers.clear();
+    this.waiters = [];
+  }
+
+  /** Like `send`, but also works while the timeline is suspended. */
+  deliver(host: string, control: HostCommand): void {
+    this.lane.send(this.laneOf(host), this.now + this.lane.lookahead, encodeHostCommand(control));
+  }
+
+  /** Resolves at `time`, or immediately if that time has passed. */
+  sleepUntil(time: number): Promise<void> {
+    return this.promise((resolve) => {
+      this.lane.at(time, () => resolve(undefined));
+    });
+  }
+
+  /**
+   * Resolves when `probe` returns a value, or with `undefined` at the deadline.
+   * @param kinds the only events that can change the result of `probe`; all by default
+   */
+  until<T>(
+    probe: () => T | undefined,
+    deadline = Number.POSITIVE_INFINITY,
+    kinds?: ReadonlySet<string>,
+  ): Promise<T | undefined> {
+    const now = probe();
+    if (now !== undefined) return Promise.resolve(now);
+    return this.promise<T | undefined>((resolve) => {
+      let over = false;
+      const settle = (value: T | undefined) => {
+        over = true;
+        resolve(value);
+      };
+      const poll = () => {
+        const value = over ? undefined : probe();
+        if (value !== undefined) settle(value);
+        return over;
+      };
+      this.waiters.push({ kinds, poll });
+      if (deadline < Number.POSITIVE_INFINITY) {
+        this.lane.at(deadline, () => {
+          if (!over) settle(undefined);
+        });
+      }
+    });
+  }
+
+  /** Notifies watchers and pending `until` calls. Omit `record` after a change that had no event, such as a partition. */
+  changed(record?: TraceRecord): void {
+    for (const watcher of this.watchers) watcher(record);
+    this.pollWaiters(record);
+  }
+
+  /** Settles the pending `until` calls whose probe now has a value. */
+  pollWaiters(record?: TraceRecord): void {
+    if (this.waiters.length === 0) return;
+    const concerns = (kinds: Waiter['kinds']) => !record || !kinds || kinds.has(record.kind);
+    this.waiters = this.waiters.filter(({ kinds, poll }) => !concerns(kinds) || !poll());
+  }
+
+  end(): void {
+    if (this.endedAt !== undefined) return;
+    this.endedAt = this.now;
+    this.lane.frozen = true;
+  }
+
+  private promise<T>(start: (resolve: (value: T) => void) => void): Promise<T> {
+    return new Promise((resolve) =>
+      start((value) => {
+        const wake = () => {
+          if (this.isSuspended) return;
+          this.lane.markWoken();
+          resolve(value);
+        };
+        if (this.settled) this.settled.push(wake);
+        else wake();
+      }),
+    );
+  }
+}

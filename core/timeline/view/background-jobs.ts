@@ -1,0 +1,120 @@
+/** Tracks the processes that typed commands have left running, locally or through ssh. Daemons are not jobs. */
+
+import type { Span } from '../../plugin/values/source.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { TimelineHost } from '../timeline.ts';
+
+/** These change nothing. If a shell waits for one of them, that shell is the job. */
+const PASSIVE_PROGRAMS = ['sleep', 'tail', 'ping'];
+const SHELLS = ['bash', 'sh', 'ssh'];
+
+interface JobProcess {
+  readonly lane: number;
+  readonly program: string;
+  /** The step that started it, or that started its ancestor. */
+  readonly at: Span;
+}
+
+/** The shell of a terminal or of an ssh login, with the processes that its current command line has started. */
+type Session = Set<Tracked>;
+
+interface Tracked extends JobProcess {
+  readonly startedAt: number;
+  readonly parentKey: string;
+  readonly session: Session;
+}
+
+export class BackgroundJobs {
+  /** The job that has most recently started or ended a process. */
+  lastActive: JobProcess | undefined;
+  private readonly sessionsByTerminal = new Map<string, Session>();
+  /** This and the following collections are keyed by lane and pid. */
+  private readonly sessions = new Map<string, Session>();
+  private readonly processes = new Map<string, Tracked>();
+  private readonly sshServers = new Set<string>();
+  private readonly parentsOfDaemons = new Map<string, string>();
+
+  constructor(
+    timeline: TimelineHost,
+    private readonly currentStep: () => Span,
+  ) {
+    timeline.on(EVENT_KIND.started, (record) => this.started(record));
+    timeline.on(EVENT_KIND.exited, ({ lane, pid }) => this.exited(`${lane} ${pid}`));
+    timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) =>
+      this.sessionsByTerminal.get(`${lane} ${data.terminal}`)?.clear(),
+    );
+  }
+
+  /** The processes that may still act, oldest first. */
+  get pending(): Tracked[] {
+    const wrappers = new Set(
+      [...this.parentsOfDaemons.values()].flatMap((key) => this.ancestry(key)),
+    );
+    return this.inBackground.filter(
+      (process) => !PASSIVE_PROGRAMS.includes(process.program) && !wrappers.has(process),
+    );
+  }
+
+  /** The `sleep` processes after which a job will continue. */
+  get timers(): JobProcess[] {
+    return this.inBackground.filter(
+      ({ program, parentKey }) => program === 'sleep' && this.processes.has(parentKey),
+    );
+  }
+
+  /** Whether a program has been working since before this time, as opposed to waiting for another program. */
+  hasClientSince(time: number): boolean {
+    const parents = new Set(
+      this.inBackground.map(({ parentKey }) => this.processes.get(parentKey)),
+    );
+    return this.pending.some(
+      (process) =>
+        process.startedAt < time && !SHELLS.includes(process.program) && !parents.has(process),
+    );
+  }
+
+  private get inBackground(): Tracked[] {
+    return [...this.processes.values()].filter((process) => !isInForeground(process));
+  }
+
+  private ancestry(key: string): Tracked[] {
+    const process = this.processes.get(key);
+    return process ? [process, ...this.ancestry(process.parentKey)] : [];
+  }
+
+  private started({ lane, pid, time, data }: TraceRecord): void {
+    const [key, parentKey] = [`${lane} ${pid}`, `${lane} ${data.ppid}`];
+    const program = String(data.program);
+    if (program === 'sshd') this.sshServers.add(key);
+    else if (data.role === true) this.parentsOfDaemons.set(key, parentKey);
+    else if (data.terminal || this.sshServers.has(parentKey)) {
+      const session: Session = new Set();
+      this.sessions.set(key, session);
+      if (data.terminal) this.sessionsByTerminal.set(`${lane} ${data.terminal}`, session);
+    } else this.track(key, { lane, program, parentKey, startedAt: time });
+  }
+
+  private track(key: string, fields: Omit<Tracked, 'at' | 'session'>): void {
+    const parent = this.processes.get(fields.parentKey);
+    const session = parent?.session ?? this.sessions.get(fields.parentKey);
+    if (!session) return;
+    const process = { ...fields, session, at: parent?.at ?? this.currentStep() };
+    this.processes.set(key, process);
+    if (!parent || isInForeground(parent)) session.add(process);
+    else this.lastActive = process;
+  }
+
+  private exited(key: string): void {
+    const process = this.processes.get(key);
+    if (process && !isInForeground(process)) this.lastActive = process;
+    process?.session.delete(process);
+    this.sessions.get(key)?.clear();
+    for (const known of [this.sessions, this.processes, this.sshServers, this.parentsOfDaemons])
+      known.delete(key);
+  }
+}
+
+function isInForeground(process: Tracked): boolean {
+  return process.session.has(process);
+}

@@ -1,0 +1,85 @@
+/** Follows who holds what, for selectors such as `HRegionServer of hbase:meta`, so that they resolve at any moment. */
+
+import { msg } from '../../base/errors/message.ts';
+import type { CheckWorld, Probe } from '../../plugin/declarations/define.ts';
+import { roleSelectorsIn, type Selector } from '../../plugin/matchers/selector.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { ProbeWatcher, WatchedProbe } from './probe-monitor.ts';
+import type { TrackedPart } from './reads.ts';
+import { SelectionError } from './selection.ts';
+
+/** A step cannot select such holders, and a check that counts them is unknown. */
+export class UnknownHolders extends SelectionError {}
+
+interface Followed {
+  wasHeld: boolean;
+  readonly probes: readonly Probe[];
+  readonly questions: readonly WatchedProbe[];
+}
+
+export class HolderWatcher {
+  /** By role and subject. */
+  private readonly followed = new Map<string, Followed>();
+
+  constructor(
+    private readonly timeline: TimelineHost,
+    private readonly part: TrackedPart,
+    private readonly questions: ProbeWatcher,
+  ) {}
+
+  /** Follows the subjects of the selectors in a part of a scenario. Returns a promise if it must ask hosts first. */
+  follow(part: unknown, world: CheckWorld): Promise<void> | undefined {
+    const known = this.followed.size;
+    for (const selector of roleSelectorsIn(part)) this.followOne(selector, world);
+    if (this.followed.size === known) return undefined;
+    return this.timeline.sleepUntil(this.timeline.now + this.timeline.roundTripUs);
+  }
+
+  /** @throws UnknownHolders */
+  hostsOf(role: string, subject: string, world: CheckWorld): readonly string[] {
+    const key = `${role} ${subject}`;
+    this.part.read(key);
+    const followed = this.followed.get(key);
+    if (!followed) return [];
+    const { probes, questions, wasHeld } = followed;
+    const holders = world.roles.get(role)!.holders!;
+    const isHeard = probes.map((probe) => canAnswer(probe, role, world));
+    const answers = questions.map(({ answer }, at) => (isHeard[at] ? answer : null));
+    const why = holders.whyUnknown?.(subject, world, { answers, probes, wasHeld });
+    if (why !== undefined) throw new UnknownHolders(why);
+    if (probes.length > 0 && !isHeard.includes(true))
+      throw new UnknownHolders(msg`[holders-unobserved] no server can tell who holds ${subject}`);
+    return holders.hosts(subject, world, answers, probes);
+  }
+
+  private followOne(selector: Selector, world: CheckWorld): void {
+    if (selector.kind !== 'role' || selector.holds === undefined) return;
+    const key = `${selector.role} ${selector.holds}`;
+    if (this.followed.has(key)) return;
+    const subject = selector.holds;
+    const holders = world.roles.get(selector.role)!.holders!;
+    const probes = holders.probes(subject, world);
+    const hasHolder = () => {
+      const answers = questions.map(({ answer }) => answer);
+      return holders.hosts(subject, world, answers, probes).length > 0;
+    };
+    const onAnswer = () => {
+      if (holders.whyUnknown) followed.wasHeld ||= hasHolder();
+      this.part.changed(key);
+      this.timeline.changed();
+    };
+    const questions: WatchedProbe[] = probes.map((probe) => this.questions.ask(probe, onAnswer));
+    const followed: Followed = { probes, questions, wasHeld: false };
+    this.followed.set(key, followed);
+    this.part.changed(key);
+  }
+}
+
+/** A paused holder keeps what it had, and a dead one has nothing. What another daemon knew may be out of date. */
+function canAnswer(probe: Probe, role: string, world: CheckWorld): boolean {
+  if (probe.kind !== 'view') return world.isPowered(probe.host);
+  if (probe.program === role) return true;
+  return world
+    .processes(probe.program)
+    .some(({ host, stopped }) => host === probe.host && !stopped);
+}

@@ -1,0 +1,153 @@
+/** The daemons that belong to the cluster now: those of its file and those that have joined, without those that have left. */
+
+import { unique } from '../../base/util/lists.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
+import { allNamed } from '../../plugin/cluster-plan.ts';
+import type {
+  ClusterPlan,
+  HostPlan,
+  RoleDefinition,
+  TraceEvent,
+} from '../../plugin/declarations/define.ts';
+import type { RoleGroup } from '../../plugin/matchers/observed.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { WorldView } from './cluster-view.ts';
+import type { TrackedPart } from './reads.ts';
+import { findGroups } from './role-groups.ts';
+
+export class Members {
+  /** Host -> the roles that a command has started there. Each has its pid until it is ready, since it may be refused. */
+  private readonly joined = new Map<string, Map<string, number | 'ready'>>();
+  /** The decommissioned daemons, as `m1 DataNode`. */
+  private readonly left = new Set<string>();
+  private readonly plannedRoles: ReadonlySet<string>;
+  /** By role. Measures need them after each change of a daemon, but they rarely change. */
+  private readonly groups = new Map<string, readonly RoleGroup[]>();
+  /** `daemons` is `joined` and `left`. `groups` is by role. */
+  private readonly parts: Readonly<Record<'daemons' | 'groups', TrackedPart>>;
+  /** Called when a decommissioned daemon is taken back. */
+  onReturn: ((host: HostPlan, role: string) => void) | undefined;
+
+  constructor(
+    timeline: TimelineHost,
+    private readonly view: WorldView,
+    private readonly cluster: ClusterPlan,
+    private readonly roles: ReadonlyMap<string, RoleDefinition>,
+  ) {
+    this.parts = { daemons: view.tracker.part('daemons'), groups: view.tracker.part('groups') };
+    this.plannedRoles = new Set(cluster.hosts.flatMap((host) => host.roles));
+    const on = (kind: string, listener: (event: TraceEvent) => void) =>
+      timeline.on(kind, (record) => listener(view.event(record)));
+    on(EVENT_KIND.started, (event) => this.started(event));
+    on(EVENT_KIND.state, (event) => this.changedState(event));
+    on(EVENT_KIND.exited, (event) => this.exited(event));
+    timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
+    for (const [role, { membership }] of roles) {
+      for (const [kind, isMember] of Object.entries(membership?.on ?? {})) {
+        const hostOf = membership?.hostOf?.[kind];
+        on(kind, (event) => {
+          const hosts = hostOf ? allNamed(cluster.hosts, hostOf(event)) : cluster.hosts;
+          for (const host of hosts) this.update(role, host, isMember(event, host));
+        });
+      }
+    }
+  }
+
+  /** The roles that should run on a host now, a repeated one several times. */
+  daemonsOn(host: HostPlan): readonly string[] {
+    const all = this.installedOn(host);
+    return this.left.size === 0 ? all : all.filter((role) => !this.hasLeft(host, role));
+  }
+
+  /** Like {@link daemonsOn}, but with the decommissioned ones. */
+  installedOn({ name, roles }: HostPlan): readonly string[] {
+    this.parts.daemons.read();
+    const joined = this.joined.get(name);
+    return joined ? [...roles, ...joined.keys()] : roles;
+  }
+
+  hasLeft({ name }: HostPlan, role: string): boolean {
+    this.parts.daemons.read();
+    return this.left.has(`${name} ${role}`);
+  }
+
+  groupsOf(role: string): readonly RoleGroup[] {
+    this.parts.groups.read(role);
+    return getOrCreate(this.groups, role, () => this.findGroupsOf(role));
+  }
+
+  private forgetGroups(role: string): void {
+    this.groups.delete(role);
+    this.parts.groups.changed(role);
+  }
+
+  private findGroupsOf(role: string): RoleGroup[] {
+    const { cluster, view } = this;
+    const { group, electorate } = this.roles.get(role) ?? {};
+    const groupOf = (host: HostPlan) => (group ? group(host, cluster) : electorate?.(host));
+    const planned = cluster.hosts.filter(({ roles }) => roles.includes(role));
+    const names = unique(planned.map(groupOf));
+    const hosts = cluster.hosts
+      .filter(({ name, roles }) => roles.includes(role) || view.lastChange(role, name))
+      .map((host) => ({
+        name: host.name,
+        // The only group also has the hosts to which steps bring the role.
+        planned: names.length === 1 ? names[0] : groupOf(host),
+        published: view.lastPublished(role, host.name),
+        isMember: this.isMember(host, role),
+      }));
+    return findGroups(hosts);
+  }
+
+  private isMember(host: HostPlan, role: string): boolean {
+    const hasJoined = this.joined.get(host.name)?.get(role) === 'ready';
+    return (host.roles.includes(role) || hasJoined) && !this.hasLeft(host, role);
+  }
+
+  private started({ hostIndex, pid, process: role, data }: TraceEvent): void {
+    const host = this.cluster.hosts[hostIndex - 1];
+    const definition = this.roles.get(role);
+    if (!host || !definition || this.installedOn(host).includes(role)) return;
+    this.forgetGroups(role);
+    // Other roles come and go, such as the tasks of a job.
+    const isDaemon = this.plannedRoles.has(role) || definition.runsOn !== undefined;
+    const args = Array.isArray(data.argv) ? data.argv.slice(1).map(String) : [];
+    if (!isDaemon || !isUsualStart(definition, args)) return;
+    const joined = getOrCreate(this.joined, host.name, () => new Map());
+    joined.set(role, definition.states.length === 0 ? 'ready' : pid);
+    this.parts.daemons.changed();
+  }
+
+  private changedState({ host, pid, process: role, data }: TraceEvent): void {
+    const joined = this.joined.get(host);
+    const isReady = this.roles.get(role)?.standing?.[String(data.state)] !== 'seeks';
+    if (!isReady || joined?.get(role) !== pid) return;
+    joined.set(role, 'ready');
+    this.forgetGroups(role);
+  }
+
+  private exited({ host, pid, data }: TraceEvent): void {
+    const joined = this.joined.get(host);
+    const role = String(data.program);
+    if (joined?.get(role) !== pid) return;
+    joined.delete(role);
+    this.parts.daemons.changed();
+  }
+
+  private update(role: string, host: HostPlan, isMember: boolean | undefined): void {
+    if (isMember === undefined || isMember === !this.hasLeft(host, role)) return;
+    this.parts.daemons.changed();
+    this.forgetGroups(role);
+    if (isMember) {
+      this.left.delete(`${host.name} ${role}`);
+      this.onReturn?.(host, role);
+    } else this.left.add(`${host.name} ${role}`);
+  }
+}
+
+/** Whether `heal` would start the same thing. `hdfs namenode -format` runs the program of a role, but no daemon. */
+function isUsualStart({ startedWith }: RoleDefinition, args: readonly string[]): boolean {
+  return startedWith === undefined ? args.length === 0 : !args.some((arg) => /^-[a-z]/.test(arg));
+}

@@ -1,0 +1,167 @@
+/** The names that `let`, `as` and captures have bound in a run. Each branch of `parallel` gets a copy. */
+
+import { trimmedLines } from '../../plugin/matchers/pattern.ts';
+import type { BoundKind } from '../../plugin/values/types.ts';
+import type { NameValues } from '../../scenario/step-parts.ts';
+
+/** The result of a step with `as:`. */
+export interface StepHandle {
+  /** When the step ended, in microseconds. For a lasting fault, when the fault was healed. */
+  endedAt: number | undefined;
+  /** When a fault began. `since` counts from this time. */
+  beganAt?: number | undefined;
+  /** When a command was typed. */
+  readonly typedAt?: number;
+  readonly command?: {
+    readonly stdout: string;
+    readonly stderr: string;
+    readonly output: string;
+    readonly exit: number;
+  };
+  heal?: () => void;
+  readonly wasSkipped?: boolean;
+}
+
+export class BoundNames {
+  /** Name -> its hosts, and the configured ids of the selected role on these hosts. */
+  private hosts = new Map<string, { hosts: readonly string[]; ids: readonly string[] }>();
+  private texts = new Map<string, string>();
+  private handles = new Map<string, StepHandle>();
+  /** Grows whenever a name is bound. */
+  revision = 0;
+
+  constructor(
+    /** All faults of the run in order of their start, for `heal: all`. */
+    private readonly faults: StepHandle[] = [],
+  ) {}
+
+  /** Copies names into an inner scope: all for `closed` (a loop or `choose`), or those listed for an included file. */
+  inner(seen: 'closed' | readonly string[]): BoundNames {
+    const copy = this.branch();
+    if (seen === 'closed') return copy;
+    for (const names of [copy.hosts, copy.texts, copy.handles]) {
+      for (const name of names.keys()) if (!seen.includes(name)) names.delete(name);
+    }
+    return copy;
+  }
+
+  branch(): BoundNames {
+    const copy = new BoundNames(this.faults);
+    copy.hosts = new Map(this.hosts);
+    copy.texts = new Map(this.texts);
+    copy.handles = new Map(this.handles);
+    return copy;
+  }
+
+  bindHosts(name: string, hosts: readonly string[], ids: readonly string[] = hosts): void {
+    this.revision += 1;
+    this.texts.delete(name);
+    this.hosts.set(name, { hosts, ids });
+  }
+
+  bindText(name: string, text: string): void {
+    this.revision += 1;
+    this.hosts.delete(name);
+    this.texts.set(name, text);
+  }
+
+  bindCaptures(captures: Readonly<Record<string, string>>): void {
+    for (const [name, text] of Object.entries(captures)) this.bindText(name, text);
+  }
+
+  /** Merges the names that the finished branches have bound, in branch order. */
+  join(branches: readonly BoundNames[]): void {
+    const before = this.branch();
+    this.revision += 1;
+    for (const branch of branches) {
+      for (const [name, { hosts, ids }] of branch.hosts) {
+        if (before.hostsOf(name) !== hosts) this.bindHosts(name, hosts, ids);
+      }
+      for (const [name, text] of branch.texts) {
+        if (before.texts.get(name) !== text) this.bindText(name, text);
+      }
+      for (const [name, handle] of branch.handles) this.handles.set(name, handle);
+    }
+  }
+
+  setHandle(name: string, handle: StepHandle): void {
+    this.revision += 1;
+    this.handles.set(name, handle);
+    if (handle.heal && !this.faults.includes(handle)) this.faults.push(handle);
+  }
+
+  has(name: string): boolean {
+    return this.hosts.has(name) || this.texts.has(name) || this.handles.has(name);
+  }
+
+  /** Returns the values of these names as a text to compare, or undefined if one is not bound yet. */
+  valuesOf(names: readonly string[]): string | undefined {
+    if (!names.every((name) => this.has(name))) return undefined;
+    return JSON.stringify(names.map((name) => [this.text(name), this.text(name, 'id')]));
+  }
+
+  hostsOf(name: string): readonly string[] | undefined {
+    return this.hosts.get(name)?.hosts;
+  }
+
+  handle(name: string): StepHandle | undefined {
+    return this.handles.get(name);
+  }
+
+  /** Returns when the step with this handle ended or, for a fault, when it began. */
+  timeOf(name: string): number | undefined {
+    const handle = this.handles.get(name);
+    return handle?.beganAt ?? handle?.endedAt;
+  }
+
+  bound(): (readonly [name: string, kind: BoundKind])[] {
+    return [
+      ...[...this.hosts.keys()].map((name) => [name, 'selector'] as const),
+      ...[...this.texts.keys()].map((name) => [name, 'text'] as const),
+      ...[...this.handles]
+        .filter(([name]) => isUserName(name))
+        .map(([name, handle]) => [name, kindOf(handle)] as const),
+    ];
+  }
+
+  values(): NameValues {
+    const entries = [...this.hosts.keys(), ...this.texts.keys()].map((name) => [
+      name,
+      { text: this.text(name), id: this.text(name, 'id'), hosts: this.hostsOf(name) },
+    ]);
+    return Object.fromEntries(entries);
+  }
+
+  lasting(): string[] {
+    return [...this.handles]
+      .filter(([name, { heal, endedAt }]) => isUserName(name) && heal && endedAt === undefined)
+      .map(([name]) => name);
+  }
+
+  get healable(): StepHandle[] {
+    return this.faults.filter(({ endedAt }) => endedAt === undefined);
+  }
+
+  /** Returns the value of `${{ name.field }}`. Scenario validation has already rejected unknown names. */
+  text = (name: string, field?: string): string => {
+    const text = this.texts.get(name);
+    if (text !== undefined) return text;
+    const bound = this.hosts.get(name);
+    if (bound) return (field === 'id' ? bound.ids : bound.hosts).join(' ');
+    const command = this.handles.get(name)?.command;
+    if (!command) return '';
+    if (field === 'exit') return String(command.exit);
+    const printed = field === 'stderr' || field === 'output' ? command[field] : command.stdout;
+    return trimmedLines(printed).join('\n');
+  };
+}
+
+/** Whether the user chose the name. Faults without `as:` get internal names that start with NUL. */
+function isUserName(name: string): boolean {
+  return !name.startsWith('\0');
+}
+
+function kindOf({ command, heal }: StepHandle): BoundKind {
+  if (command) return 'run';
+  return heal ? 'fault' : 'step';
+}

@@ -1,0 +1,49 @@
+/** The ensembles, nameservices or shards of a role, by what its daemons have published. */
+
+import type { RoleGroup } from '../../plugin/matchers/observed.ts';
+import type { Published } from '../../simulator/host/published.ts';
+
+export interface GroupedHost {
+  readonly name: string;
+  /** The group of the cluster file, which counts until a daemon on the host has published another. */
+  readonly planned: string | undefined;
+  /** What the last daemon of the role on this host has published. */
+  readonly published: Published | undefined;
+  /** False for a host whose daemon is still joining, or was decommissioned. Such hosts alone are no group. */
+  readonly isMember: boolean;
+}
+
+interface Growing {
+  readonly labels: Set<string>;
+  readonly hosts: GroupedHost[];
+}
+
+/** Hosts belong together if they name the same group, or if one lists the other as a member. */
+export function findGroups(hosts: readonly GroupedHost[]): RoleGroup[] {
+  let groups: Growing[] = [];
+  for (const host of hosts) {
+    const labels = labelsOf(host);
+    const related = groups.filter((group) => labels.some((label) => group.labels.has(label)));
+    const [joined = { labels: new Set(), hosts: [] }, ...merged] = related;
+    for (const label of [...labels, ...merged.flatMap((group) => [...group.labels])])
+      joined.labels.add(label);
+    joined.hosts.push(...merged.flatMap((group) => group.hosts), host);
+    groups = related.length === 0 ? [...groups, joined] : groups.filter((g) => !merged.includes(g));
+  }
+  return groups
+    .filter((group) => group.hosts.some(({ isMember }) => isMember))
+    .map((group) => ({
+      name: nameOf(group.hosts[0]!),
+      hosts: group.hosts.map(({ name }) => name),
+    }));
+}
+
+function labelsOf(host: GroupedHost): string[] {
+  const members = host.published?.members;
+  const others = members?.map((name) => `host ${name}`) ?? [`group ${nameOf(host) ?? ''}`];
+  return [`host ${host.name}`, ...others];
+}
+
+function nameOf({ published, planned }: GroupedHost): string | undefined {
+  return published?.group ?? planned;
+}

@@ -1,0 +1,173 @@
+/** Resolves selectors to hosts and running processes. To pick one process in a state, takes the highest-ranked one. */
+
+import { concat, msg, type Text, TranslatableError } from '../../base/errors/message.ts';
+import { unique } from '../../base/util/lists.ts';
+import { setOf } from '../../base/util/maps.ts';
+import type { ProcessView } from '../../plugin/declarations/define.ts';
+import {
+  describeSelector,
+  mayIncludeDead,
+  type Quantifier,
+  type Selector,
+} from '../../plugin/matchers/selector.ts';
+import type { BoundNames } from './names.ts';
+
+export class SelectionError extends TranslatableError {
+  override readonly name = 'SelectionError';
+}
+
+export type RoleSelector = Extract<Selector, { kind: 'role' }>;
+
+export interface CheckSelection {
+  /** The hosts that should run the role, or have run it. */
+  hostsOf(selector: RoleSelector): readonly string[];
+  /** The hosts that the last fault has named. */
+  lastHit(): readonly string[];
+}
+
+export interface SelectorContext {
+  readonly hostNames: readonly string[];
+  processes(role: string): readonly ProcessView[];
+  readonly names: BoundNames;
+  isAmong(selector: Selector, host: string): boolean;
+  /** The hosts that should run the role now, whether or not it is running. */
+  membersOf(selector: RoleSelector): readonly string[];
+  /** `source` names the text in errors. @throws SelectionError */
+  hostsInText(text: string, source: string): readonly string[];
+  /** Set for a check, which must also see the hosts whose process has died. */
+  readonly ofCheck?: CheckSelection | undefined;
+  /** Shuffles the items with the random stream of this selector. */
+  shuffle<T>(selector: Selector, items: readonly T[]): readonly T[];
+}
+
+/** Returns the selected host names in cluster file order. `others` lists the hosts that `rest` excludes. */
+export function resolveHosts(
+  selector: Selector,
+  world: SelectorContext,
+  others?: readonly string[],
+): readonly string[] {
+  switch (selector.kind) {
+    case 'host':
+      return [selector.name];
+    case 'all':
+      return world.hostNames;
+    case 'rest': {
+      const excluded = new Set(others ?? world.ofCheck?.lastHit());
+      const rest = world.hostNames.filter((name) => !excluded.has(name));
+      // A check of no host would hold whatever it says.
+      if (rest.length === 0 && !others)
+        throw new SelectionError(
+          msg`[rest-is-empty] \`rest\` selects no host, since the last fault has named all of them`,
+        );
+      return rest;
+    }
+    case 'bound': {
+      const { name, field } = selector;
+      const hosts = world.names.hostsOf(name);
+      if (hosts) return hosts;
+      if (!selector.isText || !world.names.has(name))
+        throw new SelectionError(msg`[not-bound-yet] \`${name}\` is not bound yet`);
+      return world.hostsInText(world.names.text(name, field), describeSelector(selector));
+    }
+    case 'list': {
+      const named = selector.items.filter((item) => item.kind !== 'rest');
+      const hosts = named.flatMap((item) => resolveHosts(item, world));
+      const rest = named.length < selector.items.length;
+      if (named.length === 0) return resolveHosts({ kind: 'rest' }, world, others);
+      return unique(rest ? [...hosts, ...resolveHosts({ kind: 'rest' }, world, hosts)] : hosts);
+    }
+    case 'role': {
+      const own = selector.includesDead
+        ? world.membersOf(selector)
+        : (mayIncludeDead(selector) && world.ofCheck?.hostsOf(selector)) || [];
+      return own.length > 0
+        ? own
+        : unique(resolveProcesses(selector, world).map(({ host }) => host));
+    }
+  }
+}
+
+/** Returns undefined if a selector finds nothing. */
+export function ifSelected<T>(select: () => T): T | undefined {
+  try {
+    return select();
+  } catch (error) {
+    if (error instanceof SelectionError) return undefined;
+    throw error;
+  }
+}
+
+export function resolveProcesses(
+  selector: RoleSelector,
+  world: SelectorContext,
+  hosts?: readonly string[],
+): readonly ProcessView[] {
+  const found = matchingProcesses(selector, world, hosts);
+  const { quantifier } = selector;
+  const words = describeSelector(selector);
+  const where = hosts ? msg`[on-hosts]  on ${hosts.join(', ')}` : '';
+  if (quantifier === 'each' || quantifier === 'one') {
+    const wanted = concat`${words}${where}`;
+    if (found.length === 0) throw noMatchError(wanted, selector, world);
+    return quantifier === 'each' ? found : [selectOne(found, wanted, selector)];
+  }
+  // In a check, a majority is one of all members, and not one of the survivors.
+  const isOfMembers = quantifier === 'majority' && selector.state === undefined && !hosts;
+  const members = (isOfMembers && world.ofCheck?.hostsOf(selector)) || [];
+  const wanted = quantity(quantifier, Math.max(found.length, members.length));
+  if (found.length < wanted || wanted === 0) {
+    throw new SelectionError(
+      msg`[finds-only] \`${words}\` finds only ${found.length} of ${selector.role}${where}`,
+    );
+  }
+  return world.shuffle(selector, found).slice(0, wanted);
+}
+
+export function matchingProcesses(
+  selector: RoleSelector,
+  world: Pick<SelectorContext, 'processes' | 'isAmong'>,
+  hosts?: readonly string[],
+): readonly ProcessView[] {
+  const { role, state } = selector;
+  return world
+    .processes(role)
+    .filter(
+      (process) =>
+        (state === undefined || process.state === state) &&
+        world.isAmong(selector, process.host) &&
+        (hosts === undefined || setOf(hosts).has(process.host)),
+    );
+}
+
+function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSelector) {
+  const highest = Math.max(...found.map(({ rank }) => rank));
+  const best = selector.state === undefined ? found : found.filter(({ rank }) => rank === highest);
+  if (best.length === 1) return best[0]!;
+  const names = best.map(({ host }) => host).join(', ');
+  throw new SelectionError(
+    msg`[finds-write-each] \`${words}\` finds ${best.length} (${names}); write \`each\`, \`any\` or a host`,
+  );
+}
+
+function noMatchError(
+  words: Text,
+  { role, holds }: RoleSelector,
+  world: SelectorContext,
+): SelectionError {
+  const all = world.processes(role);
+  if (holds !== undefined && all.length > 0)
+    return new SelectionError(
+      msg`[finds-no-holder] \`${words}\` finds nothing; no such ${role} is known to hold ${holds} now`,
+    );
+  const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
+  return new SelectionError(
+    msg`[finds-nothing] \`${words}\` finds nothing; ${all.length === 0 ? msg`[no-runs] no ${role} runs` : msg`[there-are] there are ${states}`}`,
+  );
+}
+
+function quantity(quantifier: Exclude<Quantifier, 'one' | 'each'>, of: number): number {
+  if (quantifier === 'any') return 1;
+  if (quantifier === 'majority') return Math.floor(of / 2) + 1;
+  if (quantifier === 'minority') return Math.ceil(of / 2) - 1;
+  return quantifier.count;
+}

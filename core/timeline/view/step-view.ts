@@ -1,0 +1,502 @@
+/** Implements `CheckWorld` for one step. Selectors are resolved once, except in `count` and by `reselect`. */
+
+import { concat, english, type Facts, msg, render, type Text } from '../../base/errors/message.ts';
+import { QuorateError } from '../../base/errors/quorate-error.ts';
+import type { WarningCode } from '../../base/errors/warnings.ts';
+import { unique } from '../../base/util/lists.ts';
+import { setOf } from '../../base/util/maps.ts';
+import type { Truth } from '../../base/util/truth.ts';
+import type {
+  CheckWorld,
+  ClusterPlan,
+  EventPlace,
+  HostPlan,
+  ProcessView,
+  RoleDefinition,
+  TraceEvent,
+  Verdict,
+} from '../../plugin/declarations/define.ts';
+import { BUILT_IN_PLUGINS, eventKind } from '../../plugin/loading/reserved.ts';
+import { withHostsResolved } from '../../plugin/matchers/host-matcher.ts';
+import { matchValue } from '../../plugin/matchers/match.ts';
+import type { Matcher } from '../../plugin/matchers/matcher.ts';
+import type { Measurement } from '../../plugin/matchers/measurement.ts';
+import type { RoleGroup } from '../../plugin/matchers/observed.ts';
+import { describeSelector, mayIncludeDead, type Selector } from '../../plugin/matchers/selector.ts';
+import { combineVerdicts } from '../../plugin/matchers/verdict.ts';
+import type { RunningSystem } from '../../plugin/matchers/world.ts';
+import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import { isCut, type LinkRule } from '../../simulator/host/network/links.ts';
+import type { TraceValue } from '../../simulator/host/system.ts';
+import { RandomStream } from '../../simulator/kernel/random.ts';
+import type { TimelineHost } from '../timeline.ts';
+import type { WorldView } from './cluster-view.ts';
+import type { FaultState } from './fault-state.ts';
+import type { HolderWatcher } from './holders.ts';
+import type { Members } from './members.ts';
+import type { BoundNames } from './names.ts';
+import { hostsInText } from './printed-hosts.ts';
+import type { ReadTracker } from './reads.ts';
+import {
+  type CheckSelection,
+  ifSelected,
+  matchingProcesses,
+  type RoleSelector,
+  resolveHosts,
+  resolveProcesses,
+  SelectionError,
+  type SelectorContext,
+} from './selection.ts';
+
+export interface MeasureWindow {
+  readonly during?: string | undefined;
+  readonly outside?: string | undefined;
+  readonly since?: string | undefined;
+  readonly measuring?: Measuring;
+}
+
+/**
+ * `so far`: the check will be repeated, so an outage that goes on counts with its present length. `last`: the end of
+ * such a watch, where it is only a lower bound again.
+ */
+type Measuring = 'once' | 'so far' | 'last';
+
+export interface MeasureReading {
+  readonly found: Measurement;
+  /** Whether it can change without any event, as the length of an outage does. */
+  readonly changesWithTime: boolean;
+}
+
+export interface WorldSources {
+  readonly timeline: TimelineHost;
+  readonly view: WorldView;
+  readonly members: Members;
+  readonly alterations: FaultState;
+  readonly cluster: ClusterPlan;
+  readonly roles: ReadonlyMap<string, RoleDefinition>;
+  /** The roles of the user's plugins. Their functions may read anything. */
+  readonly userRoles: ReadonlySet<string>;
+  readonly systems: readonly RunningSystem[];
+  readonly holders: HolderWatcher;
+  readonly seed: number;
+  /** The kinds of events that every run records, whatever its checks read. */
+  readonly recordedKinds: ReadonlySet<string>;
+  workloads(name: string): readonly ProcessView[] | undefined;
+  measure(name: string, within: MeasureWindow, names: BoundNames): MeasureReading;
+}
+
+/** The code of a plugin that uses the world. */
+interface Caller {
+  readonly plugin: string;
+  readonly from: number;
+  readonly check?: CallingCheck | undefined;
+}
+
+export interface CallingCheck {
+  readonly name: string;
+  /** The kinds of events that it says it reads. */
+  readonly kinds: ReadonlySet<string>;
+  /** Called if a selector does not select what it seems to. */
+  onUnclear(code: WarningCode, facts: Facts): void;
+}
+
+type Which = (event: TraceEvent) => boolean;
+
+const EVERY: Which = () => true;
+
+export class StepWorld implements CheckWorld, SelectorContext {
+  private readonly caller: Caller = { plugin: '', from: 0 };
+  readonly captured: Record<string, string> = {};
+  measuring: Measuring = 'once';
+  /** If set, resolving a selector leaves no event in the trace. */
+  isQuiet = false;
+  /** These are objects, so that the views of plugins share them. No event before `countsFrom` counts, whatever `since` names. */
+  private readonly window = { start: 0, countsFrom: 0 };
+  readonly time = { wasRead: false };
+  private readonly resolved = new Map<Selector, readonly string[]>();
+  private readonly targeted = new Map<Selector, readonly ProcessView[]>();
+  private readonly targetedOn = new Map<Selector, Selector | undefined>();
+
+  /**
+   * `label` is unique to the step, and seeds its random choices. The `events` method omits events
+   * that occurred before `since`.
+   */
+  constructor(
+    protected readonly sources: WorldSources,
+    readonly names: BoundNames,
+    private readonly label: string,
+    private readonly since = 0,
+  ) {
+    this.windowStart = since;
+  }
+
+  get now(): number {
+    this.readClock();
+    return this.sources.timeline.now;
+  }
+
+  private readClock(): void {
+    this.time.wasRead = true;
+    this.tracker.untracked();
+  }
+
+  get windowStart(): number {
+    return this.tracker.compared(() => this.window.start);
+  }
+
+  set windowStart(time: number) {
+    this.window.start = time;
+  }
+
+  /** Ignores the events before this time from now on. */
+  countFrom(time: number): void {
+    this.window.start = Math.max(this.window.start, time);
+    this.window.countsFrom = this.window.start;
+  }
+
+  private get tracker(): ReadTracker {
+    return this.sources.view.tracker;
+  }
+
+  get cluster(): ClusterPlan {
+    return this.sources.cluster;
+  }
+
+  get roles(): ReadonlyMap<string, RoleDefinition> {
+    return this.sources.roles;
+  }
+
+  get systems(): readonly RunningSystem[] {
+    const { systems } = this.sources;
+    if (
+      systems.some(
+        ({ name, writes, redundancy }) =>
+          (writes ?? redundancy) && !BUILT_IN_PLUGINS.includes(name),
+      )
+    )
+      this.tracker.untracked();
+    return systems;
+  }
+
+  get hostNames(): readonly string[] {
+    return this.sources.cluster.hosts.map(({ name }) => name);
+  }
+
+  processes(program?: string): readonly ProcessView[] {
+    const { view } = this.sources;
+    return program === undefined ? view.processes() : view.running(program);
+  }
+
+  processesOn(host: string, program: string): readonly ProcessView[] {
+    return this.sources.view.running(program, host);
+  }
+
+  groupsOf(role: string): readonly RoleGroup[] {
+    return this.sources.members.groupsOf(role);
+  }
+
+  lastChange(program: string, host?: string): EventPlace | undefined {
+    return this.sources.view.lastChange(program, host);
+  }
+
+  daemonsOn(host: HostPlan): readonly string[] {
+    return this.sources.members.daemonsOn(host);
+  }
+
+  isPowered(host: string): boolean {
+    return this.sources.view.isPowered(host);
+  }
+
+  linkRules(): readonly LinkRule[] {
+    return this.sources.alterations.rules;
+  }
+
+  reaches(from: string, to: string, port = 0): boolean {
+    const rules = this.linkRules();
+    return from === to || !(isCut(rules, from, to, port) || isCut(rules, to, from, port));
+  }
+
+  leads(process: ProcessView): boolean {
+    const { host, program, state = '', stopped } = process;
+    const { standing = {}, quorum } = this.roles.get(program) ?? {};
+    if (standing[state] !== 'leads' || stopped) return false;
+    if (quorum && this.sources.userRoles.has(program)) this.tracker.untracked();
+    return !this.isAlone(host) && (quorum?.isInReach(process, this) ?? true);
+  }
+
+  /** Whatever its quorum is, a leader needs one of the other daemons, or else one of the clients. */
+  private isAlone(host: string): boolean {
+    if (this.linkRules().length === 0) return false;
+    const others = this.cluster.hosts.filter(({ name }) => name !== host);
+    const daemons = others.filter(({ roles }) => roles.length > 0);
+    const peers = daemons.length > 0 ? daemons : others;
+    return peers.length > 0 && !peers.some(({ name }) => this.reaches(host, name));
+  }
+
+  isResolvable(host: string): boolean {
+    return this.sources.alterations.addresses.isResolvable(host);
+  }
+
+  diskFault(host: string, directory?: string): DiskFault | undefined {
+    return this.sources.alterations.diskFault(host, directory);
+  }
+
+  diskFaults(host: string): readonly DiskFault[] {
+    return this.sources.alterations.diskFaults(host);
+  }
+
+  addressOf(host: string): string {
+    return this.sources.alterations.addresses.current(this.cluster, host);
+  }
+
+  clockOf(host: string) {
+    return this.sources.alterations.clockOf(host);
+  }
+
+  eventsOfRun(kind: string): readonly TraceEvent[] {
+    const { check } = this.caller;
+    if (check && !check.kinds.has(kind) && !this.sources.recordedKinds.has(kind))
+      throw new QuorateError('plugin/unrecorded-event', { check: check.name, kind });
+    return this.sources.view.events(kind);
+  }
+
+  events(kind: string): readonly TraceEvent[] {
+    const all = this.eventsOfRun(kind);
+    if (this.since === 0) return all;
+    const first = all.findIndex(({ time }) => time >= this.since);
+    return first < 0 ? [] : all.slice(first);
+  }
+
+  /**
+   * Returns a view for one plugin's code. Its `last`, `any` and `all` methods qualify bare event kinds with
+   * the plugin's name, and ignore events before `from` (microseconds).
+   */
+  forPlugin(plugin: string, from = 0, check?: CallingCheck): this {
+    return Object.create(this, { caller: { value: { plugin, from, check } } }) as this;
+  }
+
+  last(kind: string, which: Which = EVERY): TraceEvent | undefined {
+    return this.named(kind).findLast((event) => event.time >= this.caller.from && which(event));
+  }
+
+  any(kind: string, which: Which = EVERY): boolean {
+    return this.last(kind, which) !== undefined;
+  }
+
+  all(kind: string, which: Which = EVERY): readonly TraceEvent[] {
+    return this.named(kind).filter((event) => event.time >= this.caller.from && which(event));
+  }
+
+  saw(text: Text): Verdict {
+    return render({ holds: false, saw: text, absent: english(text) });
+  }
+
+  both<H extends Truth>(...verdicts: readonly Verdict<H>[]): Verdict<H | boolean> {
+    return combineVerdicts(verdicts);
+  }
+
+  private named(kind: string): readonly TraceEvent[] {
+    return this.eventsOfRun(eventKind(this.caller.plugin, kind));
+  }
+
+  // --- selectors -------------------------------------------------------------------------------
+
+  get ofCheck(): CheckSelection | undefined {
+    const { check } = this.caller;
+    if (!check) return undefined;
+    return {
+      hostsOf: (selector) => this.hostsOfRole(selector),
+      lastHit: () => {
+        const hosts = [...this.sources.alterations.injected.values()].at(-1)?.hosts ?? [];
+        if (hosts.length === 0) check.onUnclear('check/rest-without-fault', {});
+        return hosts;
+      },
+    };
+  }
+
+  isAmong(selector: Selector, host: string): boolean {
+    if (selector.kind !== 'role') return true;
+    const { role, among, holds } = selector;
+    if (among && !setOf(among.hosts).has(host)) return false;
+    if (holds === undefined) return true;
+    if (this.sources.userRoles.has(role)) this.tracker.untracked();
+    return this.sources.holders.hostsOf(role, holds, this).includes(host);
+  }
+
+  hostsInText(text: string, source: string): readonly string[] {
+    return hostsInText(text, source, this);
+  }
+
+  /** The hosts that should run a role or have run it, dead or alive, unless it was decommissioned there. */
+  private hostsOfRole(selector: RoleSelector): string[] {
+    const { role } = selector;
+    return this.cluster.hosts
+      .filter(({ name }) => this.isAmong(selector, name))
+      .filter(({ name, roles }) => roles.includes(role) || this.lastChange(role, name))
+      .filter((host) => !this.sources.members.hasLeft(host, role))
+      .map(({ name }) => name);
+  }
+
+  /** The hosts for the rounds of `each`. A member that is down has its round too, so that it is not skipped unnoticed. */
+  hostsOfLoop(selector: Selector): readonly string[] {
+    if (selector.kind !== 'role' || !mayIncludeDead(selector)) return this.hosts(selector);
+    const members = this.membersOf(selector);
+    return members.length > 0 ? members : this.hosts(selector);
+  }
+
+  membersOf(selector: RoleSelector): readonly string[] {
+    return this.cluster.hosts
+      .filter((host) => this.daemonsOn(host).includes(selector.role))
+      .map(({ name }) => name)
+      .filter((name) => this.isAmong(selector, name));
+  }
+
+  /** Each selector that has been resolved to hosts, with those hosts. */
+  get selectedHosts(): ReadonlyMap<Selector, readonly string[]> {
+    return this.resolved;
+  }
+
+  /** All that the selectors have found, as a text to compare. */
+  get selection(): string {
+    const processes = [...this.targeted.values()].flat().map(({ host, pid }) => [host, pid]);
+    return JSON.stringify([[...this.resolved.values()], processes]);
+  }
+
+  /** Resolves the selectors again. One that finds nothing now keeps what it had: a dead leader is still the last one. */
+  reselect(): void {
+    this.tracker.compared(() => this.resolved.size + this.targeted.size);
+    this.tracker.compared(() => this.names.revision);
+    for (const selector of this.resolved.keys())
+      ifSelected(() => this.resolved.set(selector, resolveHosts(selector, this)));
+    for (const [process, host] of this.targetedOn)
+      ifSelected(() => this.targeted.set(process, this.findTargets(process, host)));
+  }
+
+  hosts(selector: Selector): readonly string[] {
+    const known = this.resolved.get(selector);
+    if (known) return known;
+    // The next evaluation finds it resolved, or else tries again.
+    this.tracker.untracked();
+    const hosts = resolveHosts(selector, this);
+    this.resolved.set(selector, hosts);
+    this.emitResolved(selector, hosts);
+    return hosts;
+  }
+
+  groups(selectors: readonly Selector[]): readonly (readonly string[])[] {
+    const named = selectors.flatMap((item) => (item.kind === 'rest' ? [] : this.hosts(item)));
+    return selectors.map((item) =>
+      item.kind === 'rest' ? resolveHosts(item, this, named) : this.hosts(item),
+    );
+  }
+
+  /** Selects processes. The result is cached, so that ending a pause resumes the process that was stopped. */
+  targets(process: Selector, host?: Selector): readonly ProcessView[] {
+    const known = this.targeted.get(process);
+    if (known) return known;
+    this.tracker.untracked();
+    const targets = this.findTargets(process, host);
+    this.targeted.set(process, targets);
+    this.targetedOn.set(process, host);
+    this.emitResolved(process, unique(targets.map((target) => target.host)));
+    return targets;
+  }
+
+  /** Returns the hosts of the selected processes or, if no process was selected, the selected hosts. */
+  targetHosts(): readonly string[] {
+    const ofProcesses = [...this.targeted.values()].flat().map(({ host }) => host);
+    return unique(ofProcesses.length > 0 ? ofProcesses : [...this.resolved.values()].flat());
+  }
+
+  targetPrograms(): readonly string[] {
+    return unique([...this.targeted.values()].flat().map(({ program }) => program));
+  }
+
+  protected findTargets(process: Selector, host?: Selector): readonly ProcessView[] {
+    const hosts = host && this.hosts(host);
+    if (process.kind === 'role') {
+      const several = hosts !== undefined && hosts.length > 1 && process.quantifier === 'one';
+      if (!several) return resolveProcesses(process, this, hosts);
+      // A rack or a site also has hosts without this role.
+      if (host?.kind === 'list' && host.name !== undefined)
+        return resolveProcesses({ ...process, quantifier: 'each' }, this, hosts);
+      return this.hostsToSearch(process, hosts).flatMap((name) =>
+        resolveProcesses(process, this, [name]),
+      );
+    }
+    // The processes of a workload are not a part of the view.
+    this.tracker.untracked();
+    const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
+    const selected = ofWorkload?.filter((view) => !hosts || hosts.includes(view.host));
+    if (selected && selected.length > 0) return selected;
+    const why = selected ? msg`[has-ended] has ended` : msg`[names-no-process] names no process`;
+    throw new SelectionError(concat`\`${describeSelector(process)}\` ${why}`);
+  }
+
+  /** Those of several named hosts that must have the process. */
+  protected hostsToSearch(_process: RoleSelector, hosts: readonly string[]): readonly string[] {
+    return hosts;
+  }
+
+  count(selector: Selector): number {
+    if (selector.kind === 'role') {
+      return matchingProcesses(selector, this).length;
+    }
+    return this.hosts(selector).filter((name) => this.isPowered(name)).length;
+  }
+
+  measure(name: string, within: MeasureWindow): Measurement {
+    const measuring = this.tracker.compared(() => this.measuring);
+    const { found, changesWithTime } = this.sources.measure(
+      name,
+      { ...within, measuring },
+      this.names,
+    );
+    if (changesWithTime) this.readClock();
+    return found;
+  }
+
+  test(matcher: Matcher, seen: TraceValue): boolean {
+    return this.testAll([[matcher, seen]]);
+  }
+
+  filled(text: string): string {
+    return expandPlaceholders(text, this.textOfName);
+  }
+
+  private readonly textOfName = (name: string, field?: string): string =>
+    this.tracker.compared(() => this.names.text(name, field));
+
+  testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean {
+    const found = [];
+    for (const [matcher, seen] of pairs) {
+      const captures = matchValue(withHostsResolved(matcher, this), seen, this.textOfName);
+      if (captures === undefined) return false;
+      found.push(captures);
+    }
+    // The last check that captures a name decides its value, so none of them can be left out.
+    if (found.some((captures) => Object.keys(captures).length > 0)) this.tracker.untracked();
+    Object.assign(this.captured, ...found);
+    return true;
+  }
+
+  endOf(name: string): number {
+    return this.tracker.compared(() =>
+      Math.max(this.window.countsFrom, this.names.timeOf(name) ?? Number.POSITIVE_INFINITY),
+    );
+  }
+
+  shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {
+    const words = describeSelector(selector);
+    if (items.length > 1) this.caller.check?.onUnclear('check/random-hosts', { selector: words });
+    const label = `timeline/${this.label}/${words}`;
+    return new RandomStream(this.sources.seed, label).shuffle(items);
+  }
+
+  private emitResolved(selector: Selector, hosts: readonly string[]): void {
+    if (selector.kind !== 'role' || this.isQuiet) return;
+    const data = { selector: describeSelector(selector), hosts: [...hosts] };
+    this.sources.timeline.lane.emit('timeline/resolved', data);
+  }
+}

@@ -1,0 +1,30 @@
+/** Keeps the clients of workloads out of each other's keys, where they would take foreign writes for losses. */
+
+import { getOrCreate } from '../../base/util/maps.ts';
+import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
+import type { WorkloadDefinition } from '../../plugin/declarations/workload.ts';
+import type { WorkloadModel } from '../../scenario/model.ts';
+
+/** The variable of the environment that has the suffix. Unlike an argument, it is not part of the trace. */
+export const KEY_SUFFIX_VARIABLE = 'QUORATE_KEY_SUFFIX';
+
+export class KeySuffixes {
+  /** By kind of workload and place: those who keep keys there, in the order of their start. */
+  private readonly owners = new Map<string, string[]>();
+
+  constructor(private readonly cluster: ClusterPlan) {}
+
+  /** The first owner of a place gets no suffix, so that its keys are those that the scenario names. */
+  assign(
+    { name, workload, options }: Pick<WorkloadModel, 'name' | 'workload' | 'options'>,
+    definition: Pick<WorkloadDefinition, 'model' | 'placeOfKeys'>,
+    host: string,
+  ): string {
+    const place = definition.placeOfKeys?.(options, host, this.cluster) ?? '';
+    const owners = getOrCreate(this.owners, `${workload} ${place}`, () => []);
+    const owner = definition.model ? name : `${name} ${host}`;
+    if (!owners.includes(owner)) owners.push(owner);
+    const position = owners.indexOf(owner) + 1;
+    return position === 1 ? '' : `_${position}`;
+  }
+}

@@ -1,0 +1,199 @@
+/** Evaluates measures of a workload (`writer.p99`) or plugin (`zookeeper.without-leader`). */
+
+import { msg, render } from '../../base/errors/message.ts';
+import { uniqueBy } from '../../base/util/lists.ts';
+import type { Period } from '../../plugin/declarations/workload.ts';
+import { eventKind } from '../../plugin/loading/reserved.ts';
+import type { Measurement } from '../../plugin/matchers/measurement.ts';
+import { toMeasurement } from '../../plugin/matchers/measurement.ts';
+import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../scenario/result.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunContext } from '../run-context.ts';
+import { PROCESS_KINDS } from '../view/cluster-view.ts';
+import type { BoundNames } from '../view/names.ts';
+import type { ReadTracker } from '../view/reads.ts';
+import type { MeasureReading, MeasureWindow } from '../view/step-view.ts';
+import { MIN_OUTAGE_US } from './subject.ts';
+import { type PeriodFilter, readMeasureResults, type Workloads } from './workloads.ts';
+
+/** The options that limit a check to a part of the run, in the order in which they count. */
+const PART_WORDS = ['since', 'during', 'outside'] as const;
+
+interface Reading {
+  readonly measure: string;
+  readonly part: string | undefined;
+  readonly found: Measurement;
+}
+
+export class Measures {
+  private readonly lastChecked = new Map<string, Reading>();
+  private readonly states = new Map<string, unknown>();
+  /** The plugins that have started a daemon or measured an event. The measures of the others are left out. */
+  private readonly activePlugins = new Set<string>();
+
+  constructor(
+    private readonly context: RunContext,
+    private readonly workloads: Workloads,
+  ) {
+    const { registry, timeline, view } = context;
+    for (const [name, { plugin, definition }] of registry.measures) {
+      const state = definition.start();
+      this.states.set(name, state);
+      for (const [key, handler] of Object.entries(definition.on)) {
+        const kind = eventKind(plugin, key);
+        const isOwn = kind.startsWith(`${plugin}/`);
+        timeline.on(kind, (record) => {
+          if (isOwn) this.activePlugins.add(plugin);
+          handler(state, view.event(record));
+        });
+      }
+    }
+    timeline.on(EVENT_KIND.started, ({ data }) => {
+      const role = registry.roles.get(String(data.program));
+      if (role) this.activePlugins.add(role.plugin);
+    });
+    const world = context.world(context, 'measures');
+    const watching = [...registry.measures]
+      .filter(([, { definition }]) => definition.onChange)
+      .map(([name, { definition }]) => ({
+        definition,
+        state: this.states.get(name),
+        reads: definition.tracked ? view.tracker.reads() : undefined,
+      }));
+    let time = 0;
+    const isOfDaemon = ({ kind, data }: TraceRecord) =>
+      PROCESS_KINDS.includes(kind) && registry.roles.has(String(data.program ?? data.role));
+    timeline.watch((record) => {
+      if (record && !isOfDaemon(record)) return;
+      // An event that was still on its way must not seem to precede a fault.
+      time = Math.max(time, record?.time ?? timeline.now);
+      for (const { definition, state, reads } of watching) {
+        if (!reads) definition.onChange!(state, world, time);
+        else if (!reads.areCurrent) reads.track(() => definition.onChange!(state, world, time));
+      }
+    });
+  }
+
+  /** Reads a measure for a check. */
+  check(measure: string, within: MeasureWindow, names: BoundNames): MeasureReading {
+    const filter = periodsOf(within, names, this.context.view.tracker);
+    const found = this.read(measure, filter, within.measuring);
+    const word = PART_WORDS.find((candidate) => within[candidate] !== undefined);
+    const part = word && `${word} ${within[word]}`;
+    this.lastChecked.set(`${measure} ${part}`, { measure, part, found });
+    return { found, changesWithTime: this.changesWithTime(measure, filter) };
+  }
+
+  private changesWithTime(name: string, filter: PeriodFilter | undefined): boolean {
+    // A plugin's measure is given the time, and an empty period may be about to grow.
+    if (this.context.registry.measures.has(name) || this.periodsIn(filter).length === 0)
+      return true;
+    return this.workloads.changesWithTime(...splitName(name));
+  }
+
+  private periodsIn(filter: PeriodFilter | undefined): readonly Period[] {
+    const whole = { from: this.context.startedAt, to: this.context.timeline.now };
+    return filter ? filter.periods(whole) : [whole];
+  }
+
+  get checked(): readonly CheckedMeasure[] {
+    const ofChecks = [...this.lastChecked.values()].map(({ measure, part, found }) => {
+      if (part === undefined) return { measure };
+      const ofPart = readMeasureResults([measure], () => found)[measure];
+      return { measure, part, ...(ofPart && { ofPart }) };
+    });
+    const ofLimits = this.context.scenario.seedLimits.map(({ measure }) => ({ measure }));
+    return uniqueBy<CheckedMeasure>(
+      [...ofChecks, ...ofLimits],
+      ({ measure, part }) => `${measure} ${part}`,
+    );
+  }
+
+  private read(
+    name: string,
+    filter?: PeriodFilter,
+    measuring: MeasureWindow['measuring'] = 'once',
+  ): Measurement {
+    const { context } = this;
+    const { now } = context.timeline;
+    const periods = this.periodsIn(filter);
+    const isWatched = measuring !== 'once';
+    const isLast = measuring === 'last';
+    if (periods.length === 0 && !isWatched)
+      return render({ missing: msg`[part-run-took] that part of the run took no time` });
+    const own = context.registry.measures.get(name)?.definition;
+    if (!own) {
+      const found = this.workloads.checked(...splitName(name), filter, isWatched);
+      if (!isWatched || 'missing' in found) return found;
+      // A workload that still runs nearly always has an operation in flight.
+      const isOpen = isLast && found.isOpen === true && found.value >= MIN_OUTAGE_US;
+      return { ...found, isOpen, isIdle: isLast && found.isIdle === true };
+    }
+    const value = own.value(this.states.get(name), periods, now);
+    const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
+    if (isWatched)
+      return {
+        ...toMeasurement(value ?? 0, own.unit),
+        ...(!isLast && { isOpen: false }),
+        evidence,
+      };
+    if (value === undefined)
+      return render({ missing: msg`[nothing-measured] nothing was measured` });
+    return { ...toMeasurement(value, own.unit), evidence };
+  }
+
+  get results(): Readonly<Record<string, MeasureResult>> {
+    const { measures, roles } = this.context.registry;
+    const withRoles = new Set([...roles.values()].map(({ plugin }) => plugin));
+    const isAbsent = (plugin: string) => withRoles.has(plugin) && !this.activePlugins.has(plugin);
+    const names = [...measures].flatMap(([name, { plugin }]) => (isAbsent(plugin) ? [] : name));
+    return readMeasureResults(names, (name) => this.read(name));
+  }
+
+  get takeovers(): readonly TakeoverResult[] {
+    const { registry, startedAt } = this.context;
+    return [...registry.measures].flatMap(([name, { definition }]) => {
+      const { takeover } = definition;
+      const last = takeover?.last(this.states.get(name));
+      if (!takeover || !last || last.from < startedAt) return [];
+      const { from, to, before, after } = last;
+      return { of: takeover.of, before, after, fromMs: from / 1_000, toMs: to / 1_000 };
+    });
+  }
+}
+
+function splitName(name: string): [workload: string, measure: string] {
+  const dot = name.indexOf('.');
+  return [name.slice(0, dot), name.slice(dot + 1)];
+}
+
+/** Returns the periods over which to compute a measure, or undefined for the whole timeline. */
+function periodsOf(
+  { during, outside, since }: MeasureWindow,
+  names: BoundNames,
+  tracker: ReadTracker,
+): PeriodFilter | undefined {
+  const timeOf = (read: () => number | undefined) =>
+    tracker.compared(read) ?? Number.POSITIVE_INFINITY;
+  if (since !== undefined) {
+    const from = timeOf(() => names.timeOf(since));
+    return { counted: 'inside', periods: (whole) => clip(whole, from, whole.to) };
+  }
+  const handle = during ?? outside;
+  if (handle === undefined) return undefined;
+  const from = timeOf(() => names.handle(handle)?.beganAt);
+  const to = timeOf(() => names.handle(handle)?.endedAt);
+  if (during !== undefined) {
+    return { counted: 'touching', periods: (whole) => clip(whole, from, to) };
+  }
+  return {
+    counted: 'inside',
+    periods: (whole) => [...clip(whole, whole.from, from), ...clip(whole, to, whole.to)],
+  };
+}
+
+function clip(whole: Period, start: number, end: number): readonly Period[] {
+  const part = { from: Math.max(whole.from, start), to: Math.min(whole.to, end) };
+  return part.from < part.to ? [part] : [];
+}

@@ -1,0 +1,303 @@
+/** Records the operations of a workload, and computes its measures. Times are in microseconds. */
+
+import { type Message, msg, type Text } from '../../base/errors/message.ts';
+import { groupBy, maxBy } from '../../base/util/lists.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
+import type { MeasureSpec, Period } from '../../plugin/declarations/workload.ts';
+import { isStandardMeasure } from '../../plugin/declarations/workload.ts';
+import type { MeasureValue } from '../../plugin/matchers/measurement.ts';
+import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
+import { messageSignature } from './error-messages.ts';
+import {
+  type LoggedOperation,
+  MIN_OUTAGE_US,
+  OperationSubject,
+  type Outage,
+  periodLength,
+} from './subject.ts';
+
+/** The periods of a run over which a measure is computed. */
+export interface MeasureExtent {
+  readonly periods: readonly Period[];
+  /** `touching` counts operations that overlap a period, `inside` only those contained in one. */
+  readonly counted: 'all' | 'touching' | 'inside';
+  readonly now: number;
+}
+
+export class OperationLog {
+  /** `source/measure` -> the event that reported the value of `lost` or of a workload-defined measure. */
+  private readonly reported = new Map<string, TraceRecord>();
+  private readonly operations = new Map<string, LoggedOperation>();
+  /** In the order of their ends. Watched measures that grow with time read it after every event. */
+  private readonly acknowledged: LoggedOperation[] = [];
+  private readonly subjects = new Map<string, OperationSubject>();
+  /** Process -> when its first operation was due. The entry is removed when that operation begins. */
+  private readonly dueAt = new Map<string, number>();
+  private readonly starts = new Map<string, EventRef>();
+
+  constructor(private readonly ownMeasures: Readonly<Record<string, MeasureSpec>> = {}) {}
+
+  /** Records the start of a workload process. `source` identifies the process within the workload. */
+  started(source: string, dueAt: number, event: EventRef): void {
+    this.starts.set(source, event);
+    this.dueAt.set(source, dueAt);
+    this.findOrAddSubject(source, '').waitFrom(dueAt);
+  }
+
+  began(source: string, name: Text, { time, lane, sequence, data }: TraceRecord): void {
+    const dueAt = this.dueAt.get(source);
+    if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
+    const subject = this.findOrAddSubject(source, name);
+    // If the client was slow to prepare, count its wait from when its first operation was due.
+    if (dueAt !== undefined) subject.waitFrom(dueAt);
+    this.operations.set(`${source}/${data.id}`, subject.begin(time, { lane, sequence }));
+  }
+
+  ended(source: string, { time, data, lane, sequence }: TraceRecord): void {
+    const operation = this.operations.get(`${source}/${data.id}`);
+    if (!operation) return;
+    operation.answer = { why: data.why as string, event: { lane, sequence } };
+    operation.subject.end(operation, data.end as LoggedOperation['end'], time);
+    if (isAcknowledged(operation)) this.acknowledged.push(operation);
+  }
+
+  /** Records a process's exit. If it failed (`gaveUp`), its clients, files or regions are in an outage from now on. */
+  exited(source: string, time: number, gaveUp: boolean): void {
+    for (const subject of this.subjects.values()) {
+      if (subject.source !== source) continue;
+      subject.abandon(time);
+      if (gaveUp) subject.waitFrom(time);
+      else subject.goneAt = time;
+    }
+  }
+
+  /** Records the value of `lost` or a workload-defined measure. Values from different hosts are summed. */
+  measured(source: string, name: string, record: TraceRecord): void {
+    this.reported.set(`${source}/${name}`, record);
+  }
+
+  subjectsOf(sources: readonly string[]): OperationSubject[] {
+    return [...this.subjects.values()].filter(({ source }) => sources.includes(source));
+  }
+
+  get verifications(): number {
+    return this.eventsOf('lost').length;
+  }
+
+  /** Returns the value of a measure, or a message that explains why it has no value. */
+  value(name: string, extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
+    if (name === 'lost') return sum(this.eventsOf(name).map(numberIn));
+    if (name === 'unserved') return this.unserved(extent).length;
+    if (name === 'longest-outage') {
+      const outage = this.longestOutage(extent);
+      if (!outage) return msg`[no-operation-started] no operation was started`;
+      // A shorter outage that goes on may still become the longest.
+      const failing = [...this.subjects.values()].filter(({ isFailing }) => isFailing);
+      const isOpen =
+        goesOn(outage, extent) ||
+        this.outagesIn(extent, failing).some(
+          (other) => goesOn(other, extent) && periodLength(other) >= MIN_OUTAGE_US,
+        );
+      return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
+    }
+    if (!isStandardMeasure(name, this.ownMeasures)) return this.ownValue(name);
+    const { periods } = extent;
+    const operations = () => this.operationsIn(extent);
+    const acknowledged = inExtent(this.acknowledged, extent);
+    switch (name) {
+      case 'ops':
+        return operations().length;
+      case 'acknowledged':
+        return acknowledged.length;
+      case 'errors':
+        return operations().filter(({ end }) => end === 'failed' || end === 'unknown').length;
+      case 'failed':
+      case 'unknown':
+        return operations().filter(({ end }) => end === name).length;
+      case 'longest-gap':
+        return periodLength(longestGap(acknowledged, periods));
+      case 'rate': {
+        const micros = sum(periods.map(periodLength));
+        return micros === 0 ? 0 : (acknowledged.length * 1_000_000) / micros;
+      }
+      default:
+        return percentile(acknowledged, name === 'max' ? 100 : Number(name.slice(1)));
+    }
+  }
+
+  outages(now: number): Outage[] {
+    return [...this.subjects.values()].flatMap((subject) => subject.outages(now, false));
+  }
+
+  /** How long the client, file or region that has waited longest for a success is waiting by now. */
+  longestWait(now: number): number {
+    const outages = [...this.subjects.values()].flatMap((subject) => subject.outages(now, true));
+    return Math.max(0, ...outages.filter(({ endedBy }) => !endedBy).map(periodLength));
+  }
+
+  /** The longest outage, clipped to the periods of the extent. */
+  longestOutage(extent: MeasureExtent, subjects = [...this.subjects.values()]): Outage | undefined {
+    return maxBy(this.outagesIn(extent, subjects), periodLength);
+  }
+
+  /**
+   * Returns the events that explain a measure's value: the first operation with each error, most frequent error
+   * last. If no operation failed, returns the operation that ended the longest wait or is still waiting.
+   */
+  evidence(name: string, extent: MeasureExtent): readonly EventRef[] {
+    if (name === 'lost' || !isStandardMeasure(name, this.ownMeasures))
+      return this.eventsOf(name).filter(numberIn).slice(0, 1);
+    if (name === 'longest-outage' || name === 'unserved') {
+      const subjects = name === 'unserved' ? this.unserved(extent) : undefined;
+      const outage = this.longestOutage(extent, subjects);
+      if (!outage) return [];
+      const answers = outageEvidence(outage);
+      const { operations, source } = outage.subject;
+      const waiting =
+        operations.find(({ end }) => end === 'open')?.begin ?? this.starts.get(source);
+      return answers.length > 0 || !waiting ? answers : [waiting];
+    }
+    const selected = this.operationsIn(extent);
+    if (name !== 'longest-gap') return firstOfEachError(selected);
+    const gap = longestGap(inExtent(this.acknowledged, extent), extent.periods);
+    const waited = selected.find(
+      ({ beganAt, endedAt = 0 }) => beganAt < gap.to && endedAt >= gap.to,
+    );
+    return answersIn(gap, selected, waited);
+  }
+
+  /** Of each subject and period: the longest outage, and the last one, which may go on. */
+  private outagesIn(
+    extent: MeasureExtent,
+    subjects: readonly OperationSubject[],
+  ): readonly Outage[] {
+    const { counted, periods, now } = extent;
+    if (counted === 'all') return subjects.flatMap((subject) => subject.outages(now, true));
+    return periods.flatMap((period) =>
+      subjects.flatMap((subject) => longestAndLast(subject.outages(now, false), period)),
+    );
+  }
+
+  private unserved(extent: MeasureExtent): OperationSubject[] {
+    return [...this.subjects.values()].filter(
+      ({ operations }) =>
+        !operations.findLast(
+          (operation) => isAcknowledged(operation) && isInExtent(operation, extent),
+        ),
+    );
+  }
+
+  private findOrAddSubject(source: string, name: Text): OperationSubject {
+    return getOrCreate(
+      this.subjects,
+      `${source}/${name}`,
+      () => new OperationSubject(source, name),
+    );
+  }
+
+  private operationsIn(extent: MeasureExtent): readonly LoggedOperation[] {
+    return inExtent([...this.operations.values()], extent);
+  }
+
+  private eventsOf(name: string): TraceRecord[] {
+    return [...this.reported].flatMap(([key, record]) =>
+      key.endsWith(`/${name}`) ? [record] : [],
+    );
+  }
+
+  private ownValue(name: string): number | Message {
+    const reports = this.eventsOf(name);
+    return reports.length === 0
+      ? msg`[never-told] it never reported its \`${name}\``
+      : sum(reports.map(numberIn));
+  }
+}
+
+function goesOn({ endedBy, to, subject }: Outage, { now }: MeasureExtent): boolean {
+  return !endedBy && !subject.wasCutShort && to >= (subject.goneAt ?? now);
+}
+
+function numberIn({ data }: TraceRecord): number {
+  return Number(data.lost ?? data.value);
+}
+
+/** The end events of the operations that explain an outage. The last one is the most relevant. */
+export function outageEvidence(outage: Outage): readonly EventRef[] {
+  return answersIn(outage, outage.subject.operations, outage.endedBy);
+}
+
+function answersIn(
+  { from, to }: Period,
+  operations: readonly LoggedOperation[],
+  otherwise: LoggedOperation | undefined,
+): readonly EventRef[] {
+  const ended = operations.filter(({ endedAt = -1 }) => from <= endedAt && endedAt <= to);
+  const answers = firstOfEachError(ended);
+  return answers.length === 0 && otherwise?.answer ? [otherwise.answer.event] : answers;
+}
+
+function firstOfEachError(operations: readonly LoggedOperation[]): readonly EventRef[] {
+  const failed = operations.flatMap(({ end, answer }) => (end !== 'acknowledged' && answer) || []);
+  const groups = groupBy(failed, ({ why }) => messageSignature(why));
+  return groups.sort((a, b) => a.length - b.length).map(([first]) => first!.event);
+}
+
+function longestAndLast(outages: readonly Outage[], period: Period): readonly Outage[] {
+  const overlap = ({ from, to }: Outage) => Math.min(to, period.to) - Math.max(from, period.from);
+  const longest = maxBy(outages, overlap);
+  return longest ? clipOutages([longest, outages.at(-1)!], period) : [];
+}
+
+function clipOutages(outages: readonly Outage[], { from, to }: Period): readonly Outage[] {
+  return outages
+    .map((outage) => ({
+      ...outage,
+      from: Math.max(outage.from, from),
+      to: Math.min(outage.to, to),
+    }))
+    .filter((outage) => outage.from <= outage.to);
+}
+
+function isAcknowledged({ end }: LoggedOperation): boolean {
+  return end === 'acknowledged';
+}
+
+function inExtent(operations: readonly LoggedOperation[], extent: MeasureExtent) {
+  if (extent.counted === 'all') return operations;
+  return operations.filter((operation) => isInExtent(operation, extent));
+}
+
+function isInExtent(operation: LoggedOperation, { periods, counted }: MeasureExtent): boolean {
+  const { beganAt, endedAt = Number.POSITIVE_INFINITY } = operation;
+  if (counted === 'all') return true;
+  return periods.some(({ from, to }) =>
+    counted === 'inside' ? beganAt >= from && endedAt <= to : beganAt <= to && endedAt >= from,
+  );
+}
+
+function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly Period[]): Period {
+  let longest = { from: 0, to: 0 };
+  for (const period of periods) {
+    let { from } = period;
+    const endGapAt = (to: number) => {
+      if (to - from > periodLength(longest)) longest = { from, to };
+      from = to;
+    };
+    for (const { endedAt = 0 } of acknowledged)
+      if (endedAt > from && endedAt < period.to) endGapAt(endedAt);
+    endGapAt(period.to);
+  }
+  return longest;
+}
+
+/** Returns a percentile of the operations' latencies, by the nearest-rank method. */
+function percentile(acknowledged: readonly LoggedOperation[], percent: number): number | Message {
+  if (acknowledged.length === 0)
+    return msg`[no-operation-acknowledged] no operation was acknowledged`;
+  const took = acknowledged.map(({ beganAt, endedAt }) => endedAt! - beganAt).sort((a, b) => a - b);
+  return took[Math.max(0, Math.ceil((took.length * percent) / 100) - 1)]!;
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,207 @@
+/** Runs a workload on its host. Records its operations in the trace, whose timestamps are free of clock skew. */
+
+import { english, messageToNotes } from '../../base/errors/message.ts';
+import type {
+  Operation,
+  Operations,
+  WorkloadDefinition,
+} from '../../plugin/declarations/workload.ts';
+import type { Values } from '../../plugin/values/types.ts';
+import type { ProcessSystem } from '../../simulator/host/process-system.ts';
+import type { Program, System, Timer } from '../../simulator/host/system.ts';
+import { KEY_SUFFIX_VARIABLE } from './key-suffixes.ts';
+
+export const STOP_COMMAND = 'stop-workload';
+
+/** Its argument says whether the pauses are longer from now on. */
+export const SLOW_COMMAND = 'slow-workload';
+const SLOW_FACTOR = 4;
+
+export const WORKLOAD_KIND = {
+  /** `{ workload }` */
+  started: 'workload/started',
+  /** Fields: `{ workload, id, what }`. If the workload has a data model, also `client`, and `input` as JSON. */
+  begun: 'workload/begun',
+  /** Fields: `{ workload, id, end, why }`, plus `output` with a model. `end`: `acknowledged`, `failed` or `unknown`. */
+  ended: 'workload/ended',
+  /** `{ workload }`: the workload has been asked to stop. */
+  stopping: 'workload/stopping',
+  /** `{ workload, lost }`. The id of the first lost operation is attached as a note. */
+  verified: 'workload/verified',
+  /** `{ workload, measure, value }`. The id of the first counted operation is attached as a note. */
+  measured: 'workload/measured',
+} as const;
+
+/** Prefixes the event note that names an operation's client, file or region, to distinguish it from host names. */
+export const SUBJECT_PREFIX = 'for ';
+
+/** Prefixes the event note that holds the id of an operation counted by a measure. */
+export const COUNTED_OPERATION_PREFIX = 'operation ';
+
+/** Prefixes the event note that names the host whose data has ended an operation of a history. */
+export const SERVER_PREFIX = 'answered by ';
+
+/** The event note of an operation that counts for no measure. */
+export const HISTORY_ONLY = 'history only';
+
+type Call = Parameters<Operations['begin']>[2];
+
+const STARTUP = { minMs: 1, maxMs: 3 };
+
+/** Wraps a workload in a program. Its arguments are the workload's name, its options, and `2/3` for host 2 of 3. */
+export function workloadProgram(name: string, definition: () => WorkloadDefinition): Program {
+  return {
+    name,
+    kind: 'command',
+    jvm: false,
+    startup: STARTUP,
+    main(sys) {
+      const [, workload = name, options = '{}', share = '1/1'] = sys.argv;
+      const [position = 1, hosts = 1] = share.split('/').map(Number);
+      const operations = new ProcessOperations(sys, workload, position, hosts);
+      sys.observe(WORKLOAD_KIND.started, { workload });
+      return definition().main(sys, JSON.parse(options) as Values<never>, operations);
+    },
+  };
+}
+
+class ProcessOperations implements Operations {
+  readonly keySuffix: string;
+  readonly stopped: Promise<void>;
+  private readonly onStop = new Set<() => void>();
+  /** Measure -> the id of the earliest operation that it counts. */
+  private readonly counted = new Map<string, number>();
+  stopping = false;
+  private isSlow = false;
+  private nextId = 1;
+  private values = 0;
+
+  constructor(
+    private readonly sys: System,
+    private readonly workload: string,
+    private readonly position: number,
+    private readonly hosts: number,
+  ) {
+    this.keySuffix = sys.env.get(KEY_SUFFIX_VARIABLE) ?? '';
+    this.stopped = sys.promise((resolve) => this.onStop.add(resolve));
+    sys.onCommand(STOP_COMMAND, () => this.stop());
+    sys.onCommand(SLOW_COMMAND, (isSlow) => {
+      this.isSlow = isSlow === true;
+    });
+  }
+
+  pause(everyMs: number): Promise<boolean> {
+    const { sys } = this;
+    if (this.stopping) return Promise.resolve(false);
+    const micros = Math.round(everyMs * 1_000);
+    const random = sys.random(`workload/${this.workload}`);
+    const ms = random.int(Math.ceil(micros / 2), Math.ceil((micros * 3) / 2)) / 1_000;
+    return sys.promise((resolve) => {
+      const end = () => {
+        timer.cancel();
+        resolve(false);
+      };
+      // A slow pause is the usual one several times, so that it ends soon when the workload must speed up.
+      const wait = (times: number): Timer =>
+        sys.timer(ms, () => {
+          if (this.isSlow && times < SLOW_FACTOR) {
+            timer = wait(times + 1);
+            return;
+          }
+          this.onStop.delete(end);
+          resolve(!this.stopping);
+        });
+      let timer = wait(1);
+      this.onStop.add(end);
+    });
+  }
+
+  uniqueValue(): number {
+    return this.position + this.hosts * this.values++;
+  }
+
+  begin(what: string, subject?: string, call?: Call): Operation {
+    // Attach the subject as a note, not a field: notes are not hashed, so old recordings keep their trace hash.
+    const notes =
+      subject === undefined
+        ? []
+        : [`${SUBJECT_PREFIX}${english(subject)}`, ...messageToNotes(subject)];
+    return this.record(what, notes, call);
+  }
+
+  beginForHistory(what: string, call?: Call): Operation {
+    return this.record(what, [HISTORY_ONLY], call);
+  }
+
+  private record(what: string, beginNotes: string[], call: Call): Operation {
+    const { sys, workload } = this;
+    const id = this.nextId++;
+    sys.observe(
+      WORKLOAD_KIND.begun,
+      { workload, id, what, ...(call && { client: `${call.client}`, input: toJson(call.input) }) },
+      beginNotes,
+    );
+    let open = true;
+    const end = (how: string, why: string, output?: unknown) => {
+      if (!open) return;
+      open = false;
+      const recorded = call && output !== undefined && { output: toJson(output) };
+      const server = call && how === 'acknowledged' && senderOfLastRead(sys);
+      const notes = server ? [`${SERVER_PREFIX}${server}`] : [];
+      sys.observe(WORKLOAD_KIND.ended, { workload, id, end: how, why, ...recorded }, notes);
+    };
+    return {
+      acknowledged: (output) => end('acknowledged', '', output),
+      failed: (why) => end('failed', why),
+      unknown: (why) => end('unknown', why),
+      countsAs: (measure) => {
+        this.counted.set(measure, Math.min(id, this.counted.get(measure) ?? id));
+      },
+    };
+  }
+
+  verified(lost: number): void {
+    if (typeof lost !== 'number')
+      throw new TypeError('verified() needs the number of lost writes, such as 0');
+    const { sys, workload } = this;
+    sys.observe(WORKLOAD_KIND.verified, { workload, lost }, this.firstCountedNote('lost'));
+  }
+
+  measure(measure: string, value: number): void {
+    const { sys, workload } = this;
+    sys.observe(
+      WORKLOAD_KIND.measured,
+      { workload, measure, value },
+      this.firstCountedNote(measure),
+    );
+  }
+
+  private firstCountedNote(measure: string): string[] {
+    const id = this.counted.get(measure);
+    return id === undefined ? [] : [`${COUNTED_OPERATION_PREFIX}${id}`];
+  }
+
+  private stop(): void {
+    if (this.stopping) return;
+    this.stopping = true;
+    this.sys.observe(WORKLOAD_KIND.stopping, { workload: this.workload });
+    for (const notify of this.onStop) notify();
+    this.onStop.clear();
+  }
+}
+
+/** Returns the host that sent the data which the process has read at this very moment, if it has. */
+function senderOfLastRead(sys: System): string | undefined {
+  const { net, lane } = (sys as ProcessSystem).machine;
+  const { lastRead } = net;
+  return lastRead?.pid === sys.pid && lastRead.time === lane.now ? lastRead.from : undefined;
+}
+
+/** Serializes to JSON. Throws for a `Map` or the like, which would become `{}` and make different responses equal. */
+function toJson(data: unknown): string {
+  return JSON.stringify(data ?? null, (_, value: unknown) => {
+    const type = Object.prototype.toString.call(value);
+    if (/ (Object|Array|String|Number|Boolean|Null|Undefined)]$/.test(type)) return value;
+    throw new TypeError(`a history records only JSON data, not ${type}`);
+  });
+}

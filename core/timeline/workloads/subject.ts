@@ -1,0 +1,125 @@
+/** Tracks the outages of one subject of a workload: a client, file or region. Times are in microseconds. */
+
+import type { Text } from '../../base/errors/message.ts';
+import type { Period } from '../../plugin/declarations/workload.ts';
+import type { EventRef } from '../../simulator/kernel/trace.ts';
+
+/** A shorter wait is not listed or charted as an outage. */
+export const MIN_OUTAGE_US = 1_000_000;
+
+export interface LoggedOperation {
+  readonly subject: OperationSubject;
+  readonly beganAt: number;
+  readonly begin: EventRef;
+  endedAt: number | undefined;
+  end: 'acknowledged' | 'failed' | 'unknown' | 'open';
+  /** The error message, if any, and the end event. */
+  answer?: { readonly why: string; readonly event: EventRef };
+}
+
+/** The period from the start of an operation until the next success on the same subject. */
+export interface Outage extends Period {
+  readonly subject: OperationSubject;
+  /** The successful operation that ended the outage. If undefined, the outage's length is a lower bound. */
+  readonly endedBy: LoggedOperation | undefined;
+}
+
+export class OperationSubject {
+  readonly operations: LoggedOperation[] = [];
+  /** When the subject's process exited normally. Undefined if the process is still running or has failed. */
+  goneAt: number | undefined;
+  private readonly ended: Outage[] = [];
+  private longest: Outage | undefined;
+  private readonly open = new Set<LoggedOperation>();
+  /** When the subject began to wait with no operation in flight: while preparing, or after a failure. */
+  private waitsSince: number | undefined;
+  private hasFailed = false;
+  /** If it was served when the timeline ended, or afterwards: the time at which its client was stopped. */
+  servedUntil: number | undefined;
+
+  /** `source` identifies the workload process. `name` is empty if the workload does not name its subjects. */
+  constructor(
+    readonly source: string,
+    readonly name: Text,
+  ) {}
+
+  /** Whether an operation has failed since the last success. */
+  get isFailing(): boolean {
+    const last = this.operations.findLast(({ end }) => end !== 'open');
+    return last !== undefined && last.end !== 'acknowledged';
+  }
+
+  /** Whether it waits only because its client was stopped, after it had been served to the end of the timeline. */
+  get wasCutShort(): boolean {
+    return (
+      this.servedUntil !== undefined &&
+      (this.operations.at(-1)?.beganAt ?? Infinity) <= this.servedUntil
+    );
+  }
+
+  /** When its current wait began, if it waits. */
+  get waitingSince(): number | undefined {
+    const [oldest] = this.open;
+    return oldest ? Math.min(oldest.beganAt, this.waitsSince ?? Infinity) : this.waitsSince;
+  }
+
+  /** Whether it waits, and that is more than a healthy operation in flight. */
+  isInTrouble(now: number): boolean {
+    const { waitingSince, longest } = this;
+    if (waitingSince === undefined) return false;
+    const usualUs = longest ? Math.max(MIN_OUTAGE_US, periodLength(longest)) : Infinity;
+    return this.hasFailed || now - waitingSince > usualUs;
+  }
+
+  /** How many of its outages have ended. */
+  get successes(): number {
+    return this.ended.length;
+  }
+
+  waitFrom(time: number): void {
+    this.waitsSince = Math.min(time, this.waitsSince ?? time);
+  }
+
+  begin(time: number, begin: EventRef): LoggedOperation {
+    const operation: LoggedOperation = {
+      subject: this,
+      beganAt: time,
+      begin,
+      endedAt: undefined,
+      end: 'open',
+    };
+    this.operations.push(operation);
+    this.open.add(operation);
+    return operation;
+  }
+
+  end(operation: LoggedOperation, end: LoggedOperation['end'], time: number): void {
+    operation.end = end;
+    operation.endedAt = time;
+    this.open.delete(operation);
+    this.waitFrom(operation.beganAt);
+    this.hasFailed ||= end !== 'acknowledged';
+    if (end !== 'acknowledged') return;
+    const outage = { subject: this, from: this.waitsSince!, to: time, endedBy: operation };
+    this.waitsSince = undefined;
+    this.ended.push(outage);
+    if (!this.longest || periodLength(outage) > periodLength(this.longest)) this.longest = outage;
+  }
+
+  /** Ends all in-flight operations with an unknown result. */
+  abandon(time: number): void {
+    for (const operation of this.open) this.end(operation, 'unknown', time);
+  }
+
+  /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */
+  outages(now: number, onlyLongest: boolean): readonly Outage[] {
+    const ended = onlyLongest ? (this.longest ? [this.longest] : []) : this.ended;
+    const to = this.goneAt ?? now;
+    const from = this.waitingSince ?? to;
+    return from < to ? [...ended, { subject: this, from, to, endedBy: undefined }] : ended;
+  }
+}
+
+export function periodLength({ from, to }: Period): number {
+  return to - from;
+}

@@ -1,0 +1,525 @@
+/** Runs workloads for the duration of the timeline, and computes their measures. */
+
+import {
+  english,
+  isMessage,
+  messageFromNotes,
+  msg,
+  render,
+  type Text,
+} from '../../base/errors/message.ts';
+import { isRecord, mapValues } from '../../base/util/records.ts';
+import type { ProcessView } from '../../plugin/declarations/define.ts';
+import {
+  isStandardMeasure,
+  type MeasureSpec,
+  type Period,
+  STANDARD_MEASURES,
+} from '../../plugin/declarations/workload.ts';
+import {
+  formatValueOrLowerBound,
+  type Measurement,
+  toMeasurement,
+} from '../../plugin/matchers/measurement.ts';
+import type { NameResolver } from '../../plugin/matchers/pattern.ts';
+import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
+import type { OutageBar } from '../../scenario/chart.ts';
+import type { WorkloadModel } from '../../scenario/model.ts';
+import type { MeasureResult, WorkloadResult } from '../../scenario/result.ts';
+import { leaves } from '../../scenario/step-parts.ts';
+import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { collectChecks } from '../assertions/check-needs.ts';
+import { StepFailure } from '../outcome.ts';
+import type { RunContext } from '../run-context.ts';
+import type { StepHandle } from '../view/names.ts';
+import type { TrackedPart } from '../view/reads.ts';
+import { KEY_SUFFIX_VARIABLE, KeySuffixes } from './key-suffixes.ts';
+import { OpenOutages, outageLimitUs } from './open-outages.ts';
+import { type MeasureExtent, OperationLog } from './operation-log.ts';
+import {
+  HISTORY_ONLY,
+  SLOW_COMMAND,
+  STOP_COMMAND,
+  SUBJECT_PREFIX,
+  WORKLOAD_KIND,
+} from './operations.ts';
+import { MIN_OUTAGE_US, type Outage, periodLength } from './subject.ts';
+
+/** How long a workload may take to exit after it is asked to stop. */
+const STOP_TIMEOUT_US = 300_000_000;
+
+/** Warn that `longest-gap` hides an outage if the outage is at least twice the gap, and longer by this margin. */
+const HIDDEN_OUTAGE_MARGIN_US = 5_000_000;
+
+/** A workload with a client that has waited this long keeps its pace, so that its own outage is measured exactly. */
+const OWN_WAIT_US = 10_000_000;
+
+const ERROR_COUNTS = ['errors', 'failed', 'unknown'];
+/** The standard measures that a dead client does not make look better. */
+const AMOUNTS_OF_WORK = ['ops', 'acknowledged', 'rate'];
+/** The standard measures that change between operations. */
+const TIMED_MEASURES = ['longest-gap', 'longest-outage', 'rate'];
+
+interface Worker {
+  readonly host: string;
+  pid?: number;
+  start?: TraceRecord;
+  exitedAt?: number;
+  /** How the process exited, if it exited before it was asked to stop. */
+  early?: Text;
+  hasEndedByItself?: boolean;
+  /** True if the process exited with 0 after it was asked to stop. */
+  hasFinished?: boolean;
+  /** The exit code, if the process ended by itself with an error. */
+  errorCode?: number;
+  /** If the process is blocked in a wait without a timeout, the event that recorded this wait. */
+  endless?: TraceRecord | undefined;
+}
+
+interface RunningWorkload {
+  readonly model: WorkloadModel;
+  readonly log: OperationLog;
+  readonly workers: readonly Worker[];
+  readonly handle: StepHandle;
+  startedAt: number;
+  stoppedAt: number | undefined;
+  isSlow?: boolean;
+  isGapChecked?: boolean;
+  isOutageChecked?: boolean;
+}
+
+export class Workloads {
+  private readonly running = new Map<string, RunningWorkload>();
+  /** By workload: all that its measures are computed from, except for the time. */
+  private readonly part: TrackedPart;
+
+  constructor(
+    private readonly context: RunContext,
+    private readonly keepsOutages = false,
+  ) {
+    this.part = context.view.tracker.part('workloads');
+    if (context.scenario.workloads.length > 0) this.listen();
+  }
+
+  /** Starts all workloads. Resolves when each is running. @throws SelectionError */
+  async start(): Promise<void> {
+    const { context } = this;
+    const { timeline, names, scenario } = context;
+    const suffixes = new KeySuffixes(scenario.cluster);
+    for (const model of scenario.workloads) {
+      const hosts = context.world({ names }, `workload/${model.name}`).hosts(model.hosts);
+      const running: RunningWorkload = {
+        model,
+        log: new OperationLog(this.ownMeasures(model)),
+        workers: hosts.map((host) => ({ host })),
+        handle: { endedAt: undefined },
+        startedAt: timeline.now,
+        stoppedAt: undefined,
+      };
+      this.running.set(model.name, running);
+      names.bindHosts(model.name, hosts);
+      names.setHandle(model.name, running.handle);
+      const options = mapValues(model.options, (value) => expandDeep(value, names.text));
+      const { definition } = context.registry.workloads.get(model.workload)!;
+      for (const [index, host] of hosts.entries()) {
+        // Pass this argument only to workloads with a data model, so that old recordings keep their traces.
+        const share = definition.model ? [`${index + 1}/${hosts.length}`] : [];
+        const argv = [model.workload, model.name, JSON.stringify(options), ...share];
+        const suffix = suffixes.assign({ ...model, options }, definition, host);
+        const env = { [KEY_SUFFIX_VARIABLE]: suffix };
+        timeline.send(host, { verb: 'start', program: model.workload, argv, env });
+      }
+    }
+    const all = [...this.running.values()].flatMap(({ workers }) => workers);
+    const hasBegun = ({ start, exitedAt }: Worker) => start !== undefined || exitedAt !== undefined;
+    await timeline.until(() => (all.every(hasBegun) ? true : undefined));
+  }
+
+  countFromNow(): void {
+    for (const running of this.running.values()) running.startedAt = this.context.timeline.now;
+  }
+
+  /** Asks all workloads to stop and waits until they exit. With `mayGoOn`, open outages get their time first. @throws StepFailure */
+  async stop(mayGoOn: boolean): Promise<void> {
+    const { timeline } = this.context;
+    if (this.running.size === 0) return;
+    timeline.lane.cause = undefined;
+    timeline.lane.emit('timeline/workloads-stop', {});
+    await Promise.all(
+      [...this.running.values()].map((running) => this.askToStop(running, mayGoOn)),
+    );
+    const open = () =>
+      [...this.running.values()].find(({ workers }) => workers.some((worker) => !worker.exitedAt));
+    const deadline = timeline.now + STOP_TIMEOUT_US;
+    const ended = await timeline.until(() => (open() ? undefined : true), deadline);
+    if (ended) return;
+    const { model, workers } = open()!;
+    const endless = workers.find((worker) => !worker.exitedAt && worker.endless)?.endless;
+    if (endless) throw stillWaits(model, endless);
+    const where = workers.filter((worker) => !worker.exitedAt).map(({ host }) => host);
+    const seconds = STOP_TIMEOUT_US / 1e6;
+    const message = msg`[workload-did-not] the workload \`${model.name}\` did not end within ${seconds} s of being asked to`;
+    throw new StepFailure(message, {
+      at: model.at,
+      violations: [{ kind: 'stuck-workload', workload: model.name }],
+      actual: msg`[still-runs] it still runs on ${where.join(', ')}`,
+      about: workers.find((worker) => !worker.exitedAt)?.start,
+    });
+  }
+
+  /** A workload that ended with an error has measured or verified only a part. */
+  noteErrors(): void {
+    for (const { model, workers } of this.running.values()) {
+      const { host, errorCode: code } = workers.find(({ errorCode }) => errorCode) ?? {};
+      if (host === undefined || code === undefined) continue;
+      this.context.notes.add(
+        'check/workload-failed',
+        { host, code },
+        { ...model, title: model.name },
+        [],
+      );
+    }
+  }
+
+  /** Who checks only `failed` probably means all errors. The check is still true, so the note only informs. */
+  noteUncheckedUnknowns(): void {
+    const { scenario, notes } = this.context;
+    const checks = leaves(collectChecks(scenario));
+    for (const [workload, running] of this.running) {
+      const checkOf = (name: string) =>
+        checks.find(({ options }) => options.measure === `${workload}.${name}`);
+      const check = checkOf('failed');
+      if (!check || checkOf('unknown') || checkOf('errors')) continue;
+      const count = Number(running.log.value('unknown', this.extentOf(running)));
+      const isMinor = true;
+      if (count > 0)
+        notes.add('check/unknown-operations', { workload, count }, check, [check], { isMinor });
+    }
+  }
+
+  private async askToStop(running: RunningWorkload, mayGoOn: boolean): Promise<void> {
+    const { timeline, scenario } = this.context;
+    const { model, log, workers } = running;
+    const limitUs = outageLimitUs(scenario, model.name);
+    if (mayGoOn && limitUs !== undefined) {
+      const living = () =>
+        log.subjectsOf(workers.filter(({ exitedAt }) => !exitedAt).map(sourceOf));
+      const outages = new OpenOutages(timeline, living, limitUs);
+      if (outages.needMoreTime) await outages.decided();
+      outages.close();
+    }
+    running.stoppedAt ??= timeline.now;
+    this.part.changed(model.name);
+    this.command(running, STOP_COMMAND, null);
+  }
+
+  private command({ workers }: RunningWorkload, name: string, argument: boolean | null): void {
+    for (const { host, pid, exitedAt } of workers) {
+      if (pid === undefined || exitedAt !== undefined) continue;
+      this.context.timeline.send(host, { verb: 'command', pid, name, argument });
+    }
+  }
+
+  /** Slows down the workloads with `slow-after` while only others wait that long, and speeds them up again. */
+  private adjustPace(): void {
+    const all = [...this.running.values()];
+    if (all.every(({ model }) => model.slowAfter === undefined)) return;
+    const waits = all.map(({ log }) => log.longestWait(this.context.timeline.now));
+    for (const [at, running] of all.entries()) {
+      const { slowAfter = Infinity } = running.model;
+      const isSlow = Math.max(...waits) > slowAfter && waits[at]! < OWN_WAIT_US;
+      if (isSlow === (running.isSlow ?? false)) continue;
+      running.isSlow = isSlow;
+      this.command(running, SLOW_COMMAND, isSlow);
+    }
+  }
+
+  /** The processes that exited by themselves, or did not stop when asked to. */
+  get failedProcesses(): readonly { readonly host: string; readonly program: string }[] {
+    return [...this.running.values()].flatMap(({ model, workers, stoppedAt }) =>
+      workers.flatMap(({ host, hasEndedByItself, exitedAt }) => {
+        const isStuck = stoppedAt !== undefined && exitedAt === undefined;
+        return isStuck || hasEndedByItself ? [{ host, program: model.workload }] : [];
+      }),
+    );
+  }
+
+  processes(name: string, all: readonly ProcessView[]): readonly ProcessView[] | undefined {
+    const workers = this.running.get(name)?.workers;
+    const isWorker = ({ host, pid }: ProcessView) =>
+      workers?.some((worker) => worker.host === host && worker.pid === pid);
+    return workers && all.filter(isWorker);
+  }
+
+  /** Returns a measure's value for a check. With `soFar`, an outage measure is 0 until the first operation begins. */
+  checked(
+    workload: string,
+    name: string,
+    cut: PeriodFilter | undefined,
+    soFar = false,
+  ): Measurement {
+    this.part.read(workload);
+    const running = this.running.get(workload);
+    if (running && name === 'longest-gap') running.isGapChecked = true;
+    const found = this.measure(workload, name, cut);
+    if (!running || !['longest-outage', 'unserved'].includes(name)) return found;
+    // A check after the first failure must not change the facts of that failure.
+    if (!this.context.failure) running.isOutageChecked = true;
+    return soFar && 'missing' in found ? { value: 0, unit: 'duration' } : found;
+  }
+
+  /** Whether a measure can change before the workload's next event. The time without a client counts too. */
+  changesWithTime(workload: string, name: string): boolean {
+    const workers = this.running.get(workload)?.workers;
+    return !workers || TIMED_MEASURES.includes(name) || workers.every(wasKilled);
+  }
+
+  private measure(workload: string, name: string, cut: PeriodFilter | undefined): Measurement {
+    const running = this.running.get(workload);
+    if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not begun` });
+    const { model, log, workers } = running;
+    // A model finds losses in the history, and the run fails if it does.
+    const hasModel = this.context.registry.workloads.get(model.workload)!.definition.model;
+    const isJudgedByModel = hasModel && workers.every(({ hasFinished }) => hasFinished);
+    if (name === 'lost' && log.verifications < workers.length && !isJudgedByModel) {
+      const early = workers.find((worker) => worker.early);
+      const why = early
+        ? msg`[ended-early-so] \`${workload}\` ended early on ${early.host} (${early.early}), so its data was not verified`
+        : msg`[not-verified-yet] \`${workload}\` has not verified yet; it does so after the last step, so check this under \`eventually\``;
+      return render({ missing: why });
+    }
+    const extent = this.extentOf(running, cut);
+    const value = log.value(name, extent);
+    if (isMessage(value)) return render({ missing: value });
+    const evidence = () =>
+      log
+        .evidence(name, this.extentOf(running, cut))
+        .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
+    const own = this.ownMeasures(model);
+    const isStandard = isStandardMeasure(name, own);
+    const spec: MeasureSpec | undefined = isStandard ? STANDARD_MEASURES[name] : own[name];
+    // Nothing can be lost unless it was acknowledged, and nothing can fail unless it was tried.
+    const basis = spec?.isHarm
+      ? 'acknowledged'
+      : isStandard && ERROR_COUNTS.includes(name) && 'ops';
+    const isIdle = value === 0 && basis !== false && log.value(basis, extent) === 0;
+    const showsTrouble = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
+    const hadNoClient = showsTrouble && this.timeWithoutClient(running, cut) >= MIN_OUTAGE_US;
+    return { ...toMeasurement(value, spec?.unit ?? 'count'), evidence, isIdle, hadNoClient };
+  }
+
+  /** For how long, within the measured periods, all processes of the workload had been killed. */
+  private timeWithoutClient(running: RunningWorkload, cut: PeriodFilter | undefined): number {
+    const { workers, startedAt, stoppedAt = this.context.timeline.now } = running;
+    if (!workers.every(wasKilled)) return 0;
+    const diedAt = Math.max(startedAt, ...workers.map(({ exitedAt = 0 }) => exitedAt));
+    const dead = { from: diedAt, to: stoppedAt };
+    const periods = cut?.periods(dead) ?? [dead];
+    return periods.reduce((total, period) => total + periodLength(period), 0);
+  }
+
+  get results(): WorkloadResult[] {
+    return [...this.running].map(([name, running]) => {
+      const { model, workers } = running;
+      const names = [...Object.keys(STANDARD_MEASURES), ...Object.keys(this.ownMeasures(model))];
+      const measures = readMeasureResults(names, (measure) =>
+        this.measure(name, measure, undefined),
+      );
+      const gapHides = this.hiddenByGap(running, measures);
+      return {
+        name,
+        workload: model.workload,
+        hosts: workers.map(({ host }) => host),
+        early: workers.flatMap(({ host, early, exitedAt }) =>
+          early === undefined ? [] : [{ host, how: english(early), atMs: (exitedAt ?? 0) / 1_000 }],
+        ),
+        measures,
+        ...(gapHides && { gapHides: english(gapHides) }),
+        ...(this.keepsOutages && { outages: this.outagesOf(running) }),
+      };
+    });
+  }
+
+  /** Empty unless some check has used an outage measure. */
+  get checkedOutages(): Workloads['longestOutages'] {
+    const isChecked = [...this.running.values()].some(({ isOutageChecked }) => isOutageChecked);
+    return isChecked ? this.longestOutages : [];
+  }
+
+  /** The longest outage of each workload, longest first. */
+  get longestOutages(): readonly { readonly model: WorkloadModel; readonly outage: Outage }[] {
+    const outages = [...this.running.values()].flatMap((running) => {
+      const outage = running.log.longestOutage(this.extentOf(running));
+      return outage ? [{ model: running.model, outage }] : [];
+    });
+    return outages.sort((a, b) => periodLength(b.outage) - periodLength(a.outage));
+  }
+
+  get outageBars(): OutageBar[] {
+    return [...this.running].flatMap(([workload, running]) => {
+      const outage = running.log.longestOutage(this.extentOf(running));
+      if (!outage || periodLength(outage) < MIN_OUTAGE_US) return [];
+      const { subject, from, to } = outage;
+      const { host } = running.workers.find((worker) => sourceOf(worker) === subject.source)!;
+      const name = subject.name || 'a client';
+      return render({ host, workload, subject: name, fromMs: from / 1_000, toMs: to / 1_000 });
+    });
+  }
+
+  private outagesOf({ log }: RunningWorkload): NonNullable<WorkloadResult['outages']> {
+    return log
+      .outages(this.context.timeline.now)
+      .filter((outage) => periodLength(outage) >= MIN_OUTAGE_US)
+      .map(({ from, to, endedBy }) => ({
+        fromMs: from / 1_000,
+        toMs: to / 1_000,
+        isOpen: !endedBy,
+      }));
+  }
+
+  private hiddenByGap(running: RunningWorkload, measures: WorkloadResult['measures']) {
+    if (!running.isGapChecked || running.isOutageChecked) return undefined;
+    const outage = running.log.longestOutage(this.extentOf(running));
+    const gap = measures['longest-gap']?.value ?? 0;
+    if (!outage || periodLength(outage) < Math.max(2 * gap, gap + HIDDEN_OUTAGE_MARGIN_US))
+      return undefined;
+    return msg`[waited] ${outage.subject.name || 'a client'} waited ${measures['longest-outage']?.text}`;
+  }
+
+  private extentOf(running: RunningWorkload, cut?: PeriodFilter): MeasureExtent {
+    const whole = this.periodOf(running);
+    const { now } = this.context.timeline;
+    return { periods: cut?.periods(whole) ?? [whole], counted: cut?.counted ?? 'all', now };
+  }
+
+  private ownMeasures({ workload }: WorkloadModel) {
+    return this.context.registry.workloads.get(workload)!.definition.measures ?? {};
+  }
+
+  private periodOf({ startedAt, stoppedAt, workers }: RunningWorkload): Period {
+    const exits = workers.map(({ exitedAt }) => exitedAt);
+    const allGone = exits.every((at) => at !== undefined) ? Math.max(...(exits as number[])) : 0;
+    const now = this.context.timeline.now;
+    return { from: startedAt, to: Math.max(startedAt, stoppedAt ?? (allGone || now)) };
+  }
+
+  private listen(): void {
+    const { timeline, view } = this.context;
+    timeline.on(EVENT_KIND.started, ({ pid, lane, data }) => {
+      const [program, name] = data.argv as readonly string[];
+      const running = this.running.get(name ?? '');
+      const host = view.hostOf(lane);
+      const worker = running?.workers.find((candidate) => candidate.host === host);
+      if (worker && worker.pid === undefined && running?.model.workload === program) {
+        worker.pid = pid;
+      }
+    });
+    this.onWorkerEvent(WORKLOAD_KIND.started, (record, worker, { log, model }) => {
+      worker.start = record;
+      // The first operation is due within 1.5 times `every`, which is the longest pause between operations.
+      const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
+      log.started(sourceOf(worker), dueAt, record);
+    });
+    this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log }) => {
+      if (record.awaits[0] === HISTORY_ONLY) return;
+      const name = record.awaits[0]?.slice(SUBJECT_PREFIX.length) ?? '';
+      log.began(sourceOf(worker), messageFromNotes(record.awaits, name), record);
+    });
+    this.onWorkerEvent(WORKLOAD_KIND.ended, (record, worker, { log }) => {
+      worker.endless = undefined;
+      log.ended(sourceOf(worker), record);
+      this.adjustPace();
+    });
+    this.onWorkerEvent(EVENT_KIND.timeout, (record, worker) => {
+      worker.endless = record.data.ms === 0 ? record : undefined;
+    });
+    this.onWorkerEvent(WORKLOAD_KIND.verified, (record, worker, { log }) =>
+      log.measured(sourceOf(worker), 'lost', record),
+    );
+    this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
+      log.measured(sourceOf(worker), record.data.measure as string, record),
+    );
+    this.onWorkerEvent(EVENT_KIND.exited, ({ time, data }, worker, running) => {
+      worker.exitedAt = time;
+      if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
+      const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
+      running.log.exited(sourceOf(worker), time, gaveUp);
+      if (running.stoppedAt === undefined || data.signal !== '') {
+        worker.early = describeExit(data);
+        worker.hasEndedByItself = !data.signal;
+      } else worker.hasFinished = data.code === 0;
+      if (running.workers.every((other) => other.exitedAt !== undefined)) {
+        running.handle.endedAt = timeline.now;
+      }
+    });
+  }
+
+  private onWorkerEvent(kind: string, listener: WorkerListener): void {
+    const { timeline, view } = this.context;
+    timeline.on(kind, (record) => {
+      const host = view.hostOf(record.lane);
+      for (const running of this.running.values()) {
+        const worker = running.workers.find((own) => own.host === host && own.pid === record.pid);
+        if (!worker) continue;
+        listener(record, worker, running);
+        this.part.changed(running.model.name);
+      }
+    });
+  }
+}
+
+/** Limits a measure to some periods. `counted` says whether operations that cross their edges count. */
+export interface PeriodFilter {
+  readonly counted: MeasureExtent['counted'];
+  periods(whole: Period): readonly Period[];
+}
+
+type WorkerListener = (record: TraceRecord, worker: Worker, running: RunningWorkload) => void;
+
+/** Returns the results of the named measures, omitting measures without a value. */
+export function readMeasureResults(
+  names: readonly string[],
+  read: (name: string) => Measurement,
+): Readonly<Record<string, MeasureResult>> {
+  const results = names.flatMap((name) => {
+    const found = read(name);
+    if ('missing' in found) return [];
+    const { value, unit, isOpen } = found;
+    const text = formatValueOrLowerBound(value, unit, isOpen);
+    return [[name, render({ value, unit, ...(isOpen && { isOpen }), text })] as const];
+  });
+  return Object.fromEntries(results);
+}
+
+/** Builds the failure for a client that is blocked, without a time-out, on an unresponsive server. */
+function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
+  const { key } = endless.data;
+  const label = messageFromNotes(endless.awaits, String(endless.data.label));
+  const why = msg`[sets-no-limit] ${label}, and \`${key}\` sets no limit`;
+  return new StepFailure(msg`[workload-still-waits] the workload \`${name}\` still waits: ${why}`, {
+    at,
+    about: endless,
+    violations: [{ kind: 'stuck-workload', workload: name }],
+    hint: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server answers, or until TCP gives up on a silent host after about 15 minutes.`,
+  });
+}
+
+function wasKilled({ early, hasEndedByItself }: Worker): boolean {
+  return early !== undefined && !hasEndedByItself;
+}
+
+function sourceOf({ host, pid }: Worker): string {
+  return `${host}/${pid}`;
+}
+
+function describeExit({ signal, code }: Readonly<Record<string, unknown>>): Text {
+  if (signal === 'POWER') return msg`[host-lost-power] its host lost power`;
+  return signal ? `SIG${signal}` : msg`[by-itself] by itself, with exit code ${code}`;
+}
+
+function expandDeep(value: unknown, text: NameResolver): unknown {
+  if (typeof value === 'string') return expandPlaceholders(value, text);
+  if (Array.isArray(value)) return value.map((item) => expandDeep(item, text));
+  return isRecord(value) ? mapValues(value, (item) => expandDeep(item, text)) : value;
+}

@@ -1,0 +1,65 @@
+/** Tells where a refused call was made: in which file of the user, and through which npm package. */
+
+import { isAbsolute } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { displayPath, toPosixPath } from '../base/util/paths.ts';
+
+interface CallSite {
+  readonly file: string;
+  readonly line: number;
+  readonly packageName: string | undefined;
+}
+
+/** Enough frames to get through the layers of a package, back to the user's code. */
+const MAX_FRAMES = 100;
+
+/** The callers of `called`, innermost first, without those of Node, of the module loader and of `ownFolder`. */
+export function callSitesOf(called: (...all: never[]) => unknown, ownFolder: string): CallSite[] {
+  const sites: CallSite[] = [];
+  for (const frame of captureFrames(called)) {
+    const name = frame.getFileName() ?? '';
+    const file = name.startsWith('file:') ? fileURLToPath(name) : name;
+    const packageName = packageOf(file);
+    if (!isAbsolute(file) || file.startsWith(ownFolder) || packageName === 'jiti') continue;
+    sites.push({ file, line: frame.getLineNumber() ?? 0, packageName });
+  }
+  return sites;
+}
+
+export function describeCallSites(sites: readonly CallSite[]): string {
+  const [first] = sites;
+  if (!first) return '';
+  if (first.packageName === undefined) return `at ${placeOf(first)}`;
+  const own = sites.find(({ packageName }) => packageName === undefined);
+  return [
+    `at ${placeOf(first)}, in the package \`${first.packageName}\``,
+    ...(own ? [`reached from ${placeOf(own)}`] : []),
+    'Hand the package a replacement from `sys`, if it has an option for one.',
+    'Otherwise run the code as a Node program (docs/node.md), whose clock and randomness are simulated.',
+  ].join('\n');
+}
+
+export function captureFrames(
+  called: (...all: never[]) => unknown,
+  maxFrames = MAX_FRAMES,
+): readonly NodeJS.CallSite[] {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const found: { stack?: NodeJS.CallSite[] } = {};
+  Error.prepareStackTrace = (_, frames) => frames;
+  Error.stackTraceLimit = maxFrames;
+  try {
+    // Only V8 provides frames. Other browsers give a string, or nothing.
+    Error.captureStackTrace?.(found, called);
+    return Array.isArray(found.stack) ? found.stack : [];
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
+}
+
+function packageOf(file: string): string | undefined {
+  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(toPosixPath(file))?.[1];
+}
+
+function placeOf({ file, line }: CallSite): string {
+  return `${displayPath(process.cwd(), file)}:${line}`;
+}

@@ -1,0 +1,40 @@
+/** Attributes forbidden calls and unhandled rejections in this thread to the current executor. */
+
+import { PROCESS_ENDED } from '../simulator/host/process.ts';
+import { trapCommonNodeApis } from './forbidden-calls.ts';
+import type { InlineExecutor } from './inline.ts';
+import { setHostsOfThread } from './process-globals.ts';
+
+let current: InlineExecutor | undefined;
+let isInstalled = false;
+
+/** Routes this thread's forbidden calls and unhandled rejections to `executor`. Installs traps on the first call. */
+export function setCurrentExecutor(executor: InlineExecutor | undefined): void {
+  current = executor;
+  setHostsOfThread(executor);
+  if (isInstalled) return;
+  isInstalled = true;
+  trapCommonNodeApis(() => current?.active);
+  process.on('unhandledRejection', (reason) => {
+    const machine = current?.active ?? current?.machines[0];
+    if (machine) machine.handleError(machine.currentProcess, reason);
+  });
+}
+
+let isFiltering = false;
+
+/**
+ * Suppresses unhandled `PROCESS_ENDED` rejections, which an exiting process uses to unwind its promises.
+ * For threads that Quorate does not own, such as a test runner's. Other rejections are unaffected.
+ */
+export function ignoreExitRejections(): void {
+  if (isFiltering) return;
+  isFiltering = true;
+  // Patch `emit`, since test runners install listeners that fail the test on any unhandled rejection.
+  const emit = process.emit as (...parameters: unknown[]) => boolean;
+  process.emit = function (this: unknown, name: unknown, ...rest: unknown[]) {
+    return (
+      (name === 'unhandledRejection' && rest[0] === PROCESS_ENDED) || emit.call(this, name, ...rest)
+    );
+  } as typeof process.emit;
+}

@@ -1,0 +1,7 @@
+/** The interface of the module that builds a thread's hosts. That module exports a `MachineFactory` named `world`. */
+
+import type { Machine } from '../simulator/host/machine.ts';
+
+export interface MachineFactory {
+  build(specification: unknown, lanes: readonly number[]): Promise<Machine[]>;
+}

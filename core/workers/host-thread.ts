@@ -1,0 +1,84 @@
+/** The worker thread that runs simulated hosts, as one piscina task per run. Later runs can reuse the thread. */
+
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import type { WindowResult } from '../simulator/kernel/executor.ts';
+import {
+  canDrainNow,
+  drainMicrotasks,
+  drainNow,
+  outsideMicrotasks,
+} from '../simulator/kernel/microtasks.ts';
+import { saveBytecode } from './compiled.ts';
+import { setCurrentExecutor } from './fence.ts';
+import type { MachineFactory } from './host-factory.ts';
+import { InlineExecutor } from './inline.ts';
+import { HostsMailbox, type MailboxParts } from './mailbox.ts';
+import { ProgressBoard } from './progress-board.ts';
+import { TransportDecoder, TransportEncoder } from './transport.ts';
+
+/** The thread returns to its event loop this often, so that its own output is still written. */
+const REQUESTS_PER_TURN = 64;
+
+export interface HostThreadTask {
+  readonly mailbox: MailboxParts;
+  readonly worldUrl: string;
+  readonly specification: unknown;
+  readonly lanes: readonly number[];
+  readonly watch: SharedArrayBuffer;
+}
+
+/** How a `QuorateError` leaves the thread, since a copied error keeps only its message. */
+export type ThreadRefusal = Pick<QuorateError, 'code' | 'parameters' | 'detail'>;
+
+export default async function hostThread(task: HostThreadTask): Promise<void> {
+  // Install the traps before any plugin loads, since a module may keep references to the original functions.
+  setCurrentExecutor(undefined);
+  const { world } = (await import(task.worldUrl)) as { readonly world: MachineFactory };
+  const machines = await world.build(task.specification, task.lanes).catch((error: unknown) => {
+    if (!(error instanceof QuorateError)) throw error;
+    const { code, parameters, detail } = error;
+    throw { code, parameters, detail } satisfies ThreadRefusal;
+  });
+  const watch = new ProgressBoard(task.watch);
+  for (const machine of machines) machine.progress = watch;
+  const executor = new InlineExecutor(machines);
+  setCurrentExecutor(executor);
+  await serve(new HostsMailbox(task.mailbox), executor);
+  await executor.stop();
+  task.mailbox.port.close();
+  // Drop the reference to the executor, so that the hosts' memory can be freed.
+  setCurrentExecutor(undefined);
+  saveBytecode();
+}
+
+/** Executes look-ahead windows and answers queries until the run ends. */
+async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<void> {
+  const encoder = new TransportEncoder();
+  const decoder = new TransportDecoder();
+  let isClosed = false;
+  const answerLater = async (results: Promise<readonly WindowResult[]>) =>
+    mailbox.answer(encoder.results(await results));
+  // Outside a microtask, a lane runs its programs' continuations without awaiting a promise for each event.
+  const serveRequests = (): Promise<void> | undefined => {
+    for (let left = REQUESTS_PER_TURN; left > 0; left--) {
+      const message = mailbox.next();
+      isClosed = !message;
+      if (!message) break;
+      const request = decoder.request(message);
+      if (Array.isArray(request)) {
+        const results = executor.window(request);
+        if (results instanceof Promise) return answerLater(results);
+        mailbox.answer(encoder.results(results));
+      } else mailbox.answer(encoder.plain(executor.inspect(request.lane, request.question)));
+      if (!canDrainNow()) break;
+      drainNow();
+    }
+    return undefined;
+  };
+  await answerLater(executor.start());
+  while (!isClosed) {
+    // Node reports unhandled rejections only when the microtask queue is drained.
+    await drainMicrotasks();
+    await outsideMicrotasks(serveRequests);
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * Gives each process of a user's plugin its own new globals and environment variables. The processes of a thread share
+ * one `globalThis` and one `process.env`, so a host could otherwise read what another holds only in memory.
+ */
+
+import { annotateMistake, type ProgramMistake } from '../simulator/host/mistakes.ts';
+import { additionsToBuiltIns, type PluginCode } from './built-in-objects.ts';
+import type { InlineExecutor } from './inline.ts';
+import { globalsOfLoading, OwnGlobals } from './own-globals.ts';
+
+/** Variable or property -> value. A removed environment variable is undefined. */
+type Values = Map<string | symbol, unknown>;
+
+interface ProcessMemory {
+  /** By the object that they are properties of. */
+  readonly properties: Map<object, Values>;
+  readonly environment: Values;
+}
+
+const memories = new WeakMap<object, ProcessMemory>();
+let hosts: InlineExecutor | undefined;
+/** The code of the plugins that have had a process in this run -> the first such program. */
+const started = new Map<PluginCode, string>();
+let isEnvironmentSeparate = false;
+/** The calls of `keepingEnvironment` in progress, and how to undo them when the last one ends. */
+let borrowed: { calls: number; readonly restore: () => void } | undefined;
+
+/** Names the hosts that this thread runs from now on. */
+export function setHostsOfThread(executor: InlineExecutor | undefined): void {
+  hosts = executor;
+  started.clear();
+}
+
+/** The memory of the running process, if it has its own. */
+function ownMemory(): ProcessMemory | undefined {
+  const running = hosts?.active?.lane.current;
+  return running && memories.get(running);
+}
+
+/** Must be called by a starting process, before it evaluates its plugin. */
+export function separateRunningProcess(code: PluginCode): void {
+  const machine = hosts?.active;
+  const running = machine?.currentProcess;
+  if (!machine || !running || memories.has(running)) return;
+  memories.set(running, { properties: new Map(), environment: new Map() });
+  if (code.usesGlobals) {
+    running.context = new OwnGlobals();
+    running.context.enter();
+  }
+  const program = running.program.name;
+  if (!started.has(code)) started.set(code, program);
+  for (const mistake of sharedProperties(code, program)) annotateMistake(machine.lane, mistake);
+}
+
+/** Returns what the processes of this run may have shared all the same. */
+export function findSharedProperties(): ProgramMistake[] {
+  return [...started].flatMap(([code, program]) => sharedProperties(code, program));
+}
+
+function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
+  return additionsToBuiltIns(code)
+    .filter(({ holder, key }) => !['function', 'symbol'].includes(typeof Reflect.get(holder, key)))
+    .filter(({ holder, key }) => holder !== globalThis || !globalsOfLoading.has(key))
+    .map(({ holder, name }) => ({
+      program,
+      code: 'check/shared-memory',
+      facts: { name },
+      // A test may have made this global on purpose, to count in it.
+      isMinor: holder === globalThis,
+    }));
+}
+
+/** Turns a property into one of which each process has its own value. All other code shares `shared`. */
+export function separateProperty(holder: object, key: string | symbol, shared: unknown): void {
+  if (holder === globalThis) return void globalsOfLoading.add(key);
+  let value = shared;
+  Reflect.defineProperty(holder, key, {
+    configurable: true,
+    enumerable: false,
+    get() {
+      const memory = ownMemory();
+      return memory ? memory.properties.get(holder)?.get(key) : value;
+    },
+    set(to: unknown) {
+      const properties = ownMemory()?.properties;
+      if (properties) properties.set(holder, (properties.get(holder) ?? new Map()).set(key, to));
+      else value = to;
+    },
+  });
+}
+
+/** Keeps a process's changes of `process.env` to itself. Call it before a user's module can keep a reference. */
+export function separateEnvironment(): void {
+  if (isEnvironmentSeparate) return;
+  isEnvironmentSeparate = true;
+  const real = process.env;
+  const visible = (): object => {
+    const changes = ownMemory()?.environment;
+    if (!changes?.size) return real;
+    const all = Object.entries({ ...real, ...Object.fromEntries(changes) });
+    return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+  };
+  const change = (name: string | symbol, value: string | undefined) =>
+    ownMemory()?.environment.set(name, value) !== undefined;
+  process.env = new Proxy(real, {
+    get: (_, name) => Reflect.get(visible(), name),
+    has: (_, name) => Reflect.has(visible(), name),
+    ownKeys: () => Reflect.ownKeys(visible()),
+    getOwnPropertyDescriptor: (_, name) => Reflect.getOwnPropertyDescriptor(visible(), name),
+    set: (_, name, to) => change(name, String(to)) || Reflect.set(real, name, to),
+    deleteProperty: (_, name) => change(name, undefined) || Reflect.deleteProperty(real, name),
+  });
+}
+
+/** Whether the running process has set this variable itself, so that reading it is deterministic. */
+export function isOwnVariable(name: string): boolean {
+  return ownMemory()?.environment.has(name) ?? false;
+}
+
+/** Runs `work` in a thread that Quorate does not own, and leaves `process.env` as it was. Calls may overlap. */
+export async function keepingEnvironment<T>(work: () => Promise<T>): Promise<T> {
+  borrowed ??= { calls: 0, restore: saveEnvironment() };
+  const own = borrowed;
+  own.calls++;
+  try {
+    return await work();
+  } finally {
+    if (--own.calls === 0) {
+      borrowed = undefined;
+      own.restore();
+    }
+  }
+}
+
+function saveEnvironment(): () => void {
+  const [object, values, wasSeparate] = [process.env, { ...process.env }, isEnvironmentSeparate];
+  return () => {
+    process.env = object;
+    isEnvironmentSeparate = wasSeparate;
+    for (const name of Object.keys({ ...object, ...values })) {
+      if (values[name] === undefined) delete object[name];
+      else if (object[name] !== values[name]) object[name] = values[name];
+    }
+  };
+}

@@ -1,0 +1,186 @@
+/** Runs hosts in piscina worker threads. Each look-ahead window takes one packed request and one packed reply. */
+
+import { MessageChannel, resourceLimits } from 'node:worker_threads';
+import { Piscina } from 'piscina';
+import { QuorateError } from '../base/errors/quorate-error.ts';
+import type { PlainValue } from '../simulator/kernel/codec.ts';
+import type { Executor, WindowRequest, WindowResult } from '../simulator/kernel/executor.ts';
+import { compiledModule } from './compiled.ts';
+import type { HostThreadTask, ThreadRefusal } from './host-thread.ts';
+import { CoordinatorMailbox } from './mailbox.ts';
+import type { ProgressBoard } from './progress-board.ts';
+import { type HostQuery, TransportDecoder, TransportEncoder } from './transport.ts';
+
+export interface ThreadsOptions {
+  readonly worldUrl: string;
+  readonly specification: unknown;
+  /** Lane -> host name. */
+  readonly hosts: ReadonlyMap<number, string>;
+  /** Hosts per thread. */
+  readonly perThread: number;
+  readonly watch: ProgressBoard;
+  readonly abort?: AbortSignal | undefined;
+  /** True if the hosts' code keeps no state, so that threads can be reused by later runs. */
+  readonly stateless: boolean;
+}
+
+/** Idle threads of a finished run, kept because starting threads takes longer than most runs. */
+let idle: Piscina | undefined;
+
+function takeThreads(count: number, stateless: boolean): Piscina {
+  if (stateless && idle && idle.maxThreads >= count) {
+    const pool = idle;
+    idle = undefined;
+    return pool;
+  }
+  return new Piscina({
+    filename: compiledModule('core/workers/host-thread.cjs'),
+    minThreads: 0,
+    maxThreads: count,
+    idleTimeout: Number.POSITIVE_INFINITY,
+    concurrentTasksPerWorker: 1,
+    atomics: 'disabled',
+    execArgv: [],
+    // Host threads inherit the limits of this thread. The main thread has none.
+    resourceLimits,
+  });
+}
+
+/** Keeps the larger pool for the next run and destroys the other. */
+async function giveBack(pool: Piscina): Promise<void> {
+  const isMore = !idle || idle.maxThreads < pool.maxThreads;
+  const other = isMore ? idle : pool;
+  if (isMore) idle = pool;
+  await other?.destroy();
+}
+
+export class ThreadsExecutor implements Executor {
+  private readonly pool: Piscina;
+  private readonly threads: HostThread[] = [];
+  private readonly threadOf = new Map<number, HostThread>();
+  private readonly started: Promise<WindowResult[][]>;
+
+  /** Starts the threads, which load their code while the caller prepares the run. */
+  constructor(private readonly options: ThreadsOptions) {
+    const lanes = [...options.hosts.keys()];
+    const count = Math.ceil(lanes.length / options.perThread);
+    this.pool = takeThreads(count, options.stateless);
+    for (let at = 0; at < count; at++) {
+      const mine = lanes.slice(at * options.perThread, (at + 1) * options.perThread);
+      const thread = new HostThread(mine, (lane) => options.hosts.get(lane)!);
+      this.threads.push(thread);
+      for (const lane of mine) this.threadOf.set(lane, thread);
+    }
+    this.started = Promise.all(this.threads.map((thread) => thread.start(this.pool, options)));
+    // Avoid an unhandled rejection. `start` reports the error if it is called.
+    this.started.catch(() => {});
+  }
+
+  async start(): Promise<readonly WindowResult[]> {
+    return (await this.started).flat();
+  }
+
+  async window(requests: readonly WindowRequest[]): Promise<readonly WindowResult[]> {
+    if (requests.length === 1) return this.threadOf.get(requests[0]!.lane)!.window(requests);
+    const byThread = new Map<HostThread, WindowRequest[]>();
+    for (const request of requests) {
+      const thread = this.threadOf.get(request.lane)!;
+      const mine = byThread.get(thread);
+      if (mine) mine.push(request);
+      else byThread.set(thread, [request]);
+    }
+    const answers = [...byThread].map(([thread, mine]) => thread.window(mine));
+    return (await Promise.all(answers)).flat();
+  }
+
+  inspect(lane: number, question: PlainValue): Promise<PlainValue> {
+    return this.threadOf.get(lane)!.look({ lane, question });
+  }
+
+  async stop(): Promise<void> {
+    for (const { mailbox } of this.threads) mailbox.close();
+    const ends = await Promise.all(this.threads.map((thread) => thread.ended));
+    if (this.options.stateless && ends.every(Boolean)) await giveBack(this.pool);
+    else await this.pool.destroy();
+  }
+}
+
+class HostThread {
+  /** Resolves to true if the thread ended normally. */
+  ended: Promise<boolean> = Promise.resolve(true);
+  readonly mailbox: CoordinatorMailbox;
+  private readonly task: Pick<HostThreadTask, 'mailbox' | 'lanes'>;
+  private readonly encoder = new TransportEncoder();
+  private readonly decoder = new TransportDecoder();
+  /** The exchange in progress. A query that arrives during a window waits for it. */
+  private exchange: Promise<unknown> | undefined;
+  private failed: (error: Error) => void = () => {};
+
+  constructor(
+    private readonly lanes: readonly number[],
+    private readonly nameOf: (lane: number) => string,
+  ) {
+    const { port1, port2 } = new MessageChannel();
+    const shared = CoordinatorMailbox.memory();
+    this.mailbox = new CoordinatorMailbox({ shared, port: port1 });
+    this.task = { lanes, mailbox: { shared, port: port2 } };
+  }
+
+  async start(pool: Piscina, options: ThreadsOptions): Promise<WindowResult[]> {
+    const { worldUrl, specification, watch, abort = null } = options;
+    const task: HostThreadTask = { ...this.task, worldUrl, specification, watch: watch.shared };
+    const running = pool.run(task, { transferList: [task.mailbox.port], signal: abort });
+    this.ended = running.then(
+      () => true,
+      (error: unknown) => {
+        this.failed(this.toDiedError(error));
+        return false;
+      },
+    );
+    return this.decoder.results(await this.answer());
+  }
+
+  async window(requests: readonly WindowRequest[]): Promise<WindowResult[]> {
+    return this.decoder.results(await this.ask(this.encoder.requests(requests)));
+  }
+
+  async look({ lane, question }: HostQuery): Promise<PlainValue> {
+    return this.decoder.plain(await this.ask(this.encoder.plain({ lane, question })));
+  }
+
+  private ask(message: Uint8Array): Promise<Uint8Array> {
+    const send = async () => {
+      this.mailbox.request(message);
+      // Yield before blocking, so that the other threads get their requests and the timeline's lane runs meanwhile.
+      await undefined;
+      return this.mailbox.soonAnswered() ?? this.answer();
+    };
+    const answer = this.exchange ? this.exchange.then(send) : send();
+    this.exchange = answer;
+    const over = () => {
+      if (this.exchange === answer) this.exchange = undefined;
+    };
+    answer.then(over, () => {});
+    return answer;
+  }
+
+  private answer(): Promise<Uint8Array> {
+    return new Promise((resolve, reject) => {
+      this.failed = reject;
+      this.mailbox.answer().then(resolve, reject);
+    });
+  }
+
+  private toDiedError(error: unknown): QuorateError {
+    if (error instanceof QuorateError) return error;
+    if (isRefusal(error)) return new QuorateError(error.code, error.parameters, error.detail);
+    const host = this.lanes.map((lane) => this.nameOf(lane)).join(', ');
+    const why = error instanceof Error ? error.message : String(error);
+    const detail = error instanceof Error ? error.stack : undefined;
+    return new QuorateError('executor/thread-died', { host, error: why }, detail);
+  }
+}
+
+function isRefusal(error: unknown): error is ThreadRefusal {
+  return typeof error === 'object' && error !== null && 'parameters' in error;
+}

@@ -1,0 +1,87 @@
+/** What an assessment rests on and what it leaves out. It needs no run, so it is shown first. */
+
+import { compact, unique } from '../../core/base/util/lists.ts';
+import { joinNames } from '../../core/report/document/wording.ts';
+import { findTopology, OWN_RACKS } from '../import/index.ts';
+import type { UserCluster } from '../trials/target.ts';
+import type { Account, UntriedFailure } from './assessment.ts';
+import type { ClusterLayout, SingleFailure } from './rows/failures.ts';
+
+const MAX_NAMED = 4;
+
+/** @param only the text of `--only` */
+export function accountOf(
+  target: UserCluster,
+  { everyHost, client, masters, pods }: Omit<ClusterLayout, 'leaders'>,
+  failures: readonly SingleFailure[],
+  only: string | undefined,
+): Account {
+  const groups = failures.map(({ group }) => group);
+  const workers = unique(everyHost.flatMap(({ roles }) => roles)).filter(
+    (role) => !masters.includes(role),
+  );
+  const notTried = compact<UntriedFailure>([
+    groups.includes('rack') ? unknownRacks(target) : noRack(target),
+    !groups.includes('site') && {
+      kind: 'site',
+      what: 'the loss of a site',
+      why: 'the files name no two sites',
+    },
+    pods.size > 1 && {
+      kind: 'machine',
+      what: 'the loss of a machine with several containers',
+      why: 'each container is a host of its own here',
+    },
+    [...pods.values()].some(({ workload }) => workload.probes.length > 0) && {
+      kind: 'probe',
+      what: 'a kill by a liveness probe',
+      why: 'probes are not run, so a daemon that hangs is not restarted',
+    },
+    everyHost.some(({ name, roles }) => name === client && roles.length > 0) && {
+      kind: 'host',
+      what: `the loss of ${client}`,
+      why: 'the clients run there',
+    },
+    workers.length > 0 && {
+      kind: 'worker',
+      what: `a kill or pause of one ${workers.join(' or ')}`,
+      why: 'it fails only with its host',
+    },
+    only !== undefined && {
+      kind: 'unselected',
+      what: 'rows with other names',
+      why: `\`--only ${only}\` leaves them out`,
+    },
+    {
+      kind: 'other',
+      what: 'several failures at once, and slow disks or networks',
+      why: '`quorate explore` tries those',
+    },
+  ]);
+  return { files: target.sourceFiles, notTried };
+}
+
+function noRack({ cluster: { model, registry } }: UserCluster): UntriedFailure {
+  const topology = findTopology(registry.plugins, model.hosts);
+  const failure = { kind: 'rack', what: 'the loss of a rack' } as const;
+  if (!topology) return { ...failure, why: 'the files name no two racks' };
+  const why = `\`${topology.key}\` configures racks, but no two were found. Supply ${OWN_RACKS}`;
+  return { ...failure, why, isNeeded: true };
+}
+
+function unknownRacks({ hosts }: UserCluster): UntriedFailure | undefined {
+  const names = hosts
+    .filter(({ rack, daemons }) => !rack && daemons.length > 0)
+    .map(({ name }) => name);
+  if (names.length === 0) return undefined;
+  return {
+    kind: 'rack',
+    what: `the loss of a rack with ${joinNames(names, MAX_NAMED)}`,
+    why: 'no file says which rack that is',
+  };
+}
+
+/** The failures that have no row although the files call for them. */
+export function missingFailures(account: Account | undefined): UntriedFailure[] {
+  return account?.notTried.filter(({ isNeeded }) => isNeeded) ?? [];
+}

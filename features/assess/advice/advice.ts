@@ -1,0 +1,286 @@
+/** Proposes changes for the failing rows, checks them once on those rows, and measures their cost. */
+
+import { maxBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { KeyChange } from '../../../core/plugin/declarations/failure-mode.ts';
+import { keysIn } from '../../trials/facts.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { limitOf } from '../../trials/limits.ts';
+import type { Assessment, Change, ChangedKey, Decision, Outcome, Row } from '../assessment.ts';
+import { type Baseline, baselineWithCheckedEdits } from '../rows/baseline.ts';
+import { summarizeFailureMode } from '../rows/explain.ts';
+import { hasLoss, outageLengthMs } from '../rows/outcome.ts';
+import { createTrials, type RowTrial } from '../rows/row-trial.ts';
+import { FailingRow } from './failing-row.ts';
+import { type KeyChangePlan, keyChangesOfPlan } from './plan.ts';
+import { KeyChangeSearch } from './search.ts';
+import { measurePauseTolerance } from './tolerances.ts';
+
+/** A proposed limit leaves room: the worst outage is at most this share of it. */
+const TARGET_SHARE_OF_LIMIT = 0.85;
+/** For one role, before and after. An average, for the progress. */
+const RUNS_OF_TOLERANCES = 10;
+const LIMIT_STEP_MS = { interactive: 10_000, batch: 60_000 };
+
+export interface AdviceOptions {
+  /** Also run the passing rows with the changes. */
+  readonly checksAll: boolean;
+  /** Propose changes that weaken safety as ordinary changes, instead of listing them as decisions for the user. */
+  readonly allowsUnsafe: boolean;
+  /** Measure how the changes shorten the pauses that daemons tolerate. */
+  readonly measuresPauses: boolean;
+  /** The names of the rows that get no advice. `checksAll` runs them with the changes, too. */
+  readonly accepted: ReadonlySet<string>;
+  onPhase(name: string, expectedRuns?: number): void;
+}
+
+export interface Advice
+  extends Pick<Assessment, 'rows' | 'changes' | 'decisions' | 'bestLimitMs' | 'proposedLimitsMs'> {
+  /** The changed clusters, and the scenarios for them. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+interface Proposal {
+  readonly plan: KeyChangePlan;
+  readonly rows: readonly FailingRow[];
+  /** The cluster with the proposed changes. */
+  readonly changed: Baseline;
+}
+
+interface Solution extends Proposal {
+  /** The trials on the changed cluster, by the name of their row. */
+  readonly after: ReadonlyMap<string, RowTrial>;
+}
+
+/** @throws Interrupted */
+export async function proposeChanges(
+  trials: readonly RowTrial[],
+  baseline: Baseline,
+  options: AdviceOptions,
+): Promise<Advice> {
+  const isSafe = ({ saferFix }: ResolvedFailureMode) =>
+    options.allowsUnsafe || saferFix === undefined;
+  const proposal = await search(trials, baseline, isSafe, 'changed/', options);
+  const modes = unique(proposal.plan.map(({ mode }) => mode));
+  const costOf = costMeter(proposal, baseline);
+  const measureCosts = () =>
+    Promise.all(modes.map((mode) => options.measuresPauses && costOf(mode)));
+  const [safe, costs] = await Promise.all([check(proposal, trials, options), measureCosts()]);
+  const latest = trials
+    .filter(({ failure }) => !options.accepted.has(failure.name))
+    .map((trial) => safe.after.get(trial.failure.name) ?? trial);
+  const needsUnsafeChange = (trial: RowTrial) =>
+    trial.row.cells.some(
+      ({ holds }, at) =>
+        !holds &&
+        safe.changed.modes.some(
+          (mode) => !isSafe(mode) && mode.matches(trial.worstSample(at).evidence[at]!),
+        ),
+    );
+  const unsafeRows = latest.filter(needsUnsafeChange);
+  const unsafeProposal = await search(unsafeRows, safe.changed, () => true, 'unsafe/', options);
+  const unsafe = await check(unsafeProposal, unsafeRows, { ...options, checksAll: false });
+  const decisions = decisionsOf(unsafe, safe.changed);
+  const proposedLimitsMs = limitsThatAreMet([...latest, ...unsafe.after.values()], baseline);
+  const proposed = Object.values(proposedLimitsMs);
+  return {
+    rows: trials.map(({ row }) => withAfter(withModes(row, [safe, unsafe]), safe, modes)),
+    changes: modes.map((mode, at) => ({ ...changeOf([mode], safe, baseline), ...costs[at] })),
+    ...(decisions.length > 0 && { decisions }),
+    ...(proposed.length > 0 && { bestLimitMs: Math.max(...proposed), proposedLimitsMs }),
+    files: new Map([...safe.changed.variant.files, ...unsafe.changed.variant.files]),
+  };
+}
+
+async function search(
+  trials: readonly RowTrial[],
+  baseline: Baseline,
+  isAllowed: (mode: ResolvedFailureMode) => boolean,
+  folder: string,
+  { accepted, onPhase }: AdviceOptions,
+): Promise<Proposal> {
+  const modes = baseline.modes.filter((mode) => mode.set && isAllowed(mode));
+  const rows = trials
+    .filter(({ row }) => !row.holds && !accepted.has(row.name))
+    .map((trial) => new FailingRow(trial, modes, baseline.setting));
+  // Nobody knows how many rounds follow, so this phase has no estimate.
+  if (rows.length > 0) onPhase('searches for changes');
+  const plan = await new KeyChangeSearch(baseline, rows).find();
+  const edits = keyChangesOfPlan(plan);
+  const changed = edits.length > 0 && (await baselineWithCheckedEdits(baseline, edits, folder));
+  return changed ? { plan, rows, changed } : { plan: [], rows, changed: baseline };
+}
+
+/** Runs whole rows with the changes. What they measure is reported, whether or not it meets the limits. */
+async function check(
+  proposal: Proposal,
+  trials: readonly RowTrial[],
+  { checksAll, measuresPauses, onPhase }: AdviceOptions,
+): Promise<Solution> {
+  const { plan, rows, changed } = proposal;
+  if (plan.length === 0) return { ...proposal, after: new Map() };
+  const failing = rows.flatMap(({ trial, fixable }) => (fixable.length > 0 ? trial : []));
+  const before = checksAll ? trials : failing;
+  const runs = before.reduce((sum, trial) => sum + trial.runs, 0);
+  const roles = unique(
+    plan.flatMap(({ keys }) => keys.flatMap(({ floor }) => floor?.pauses ?? [])),
+  );
+  onPhase('checks the changes', runs + (measuresPauses ? RUNS_OF_TOLERANCES * roles.length : 0));
+  const after = createTrials(
+    before.map(({ failure }) => failure),
+    changed,
+  );
+  for (const [at, trial] of after.entries())
+    if (failing.includes(before[at]!)) trial.repeatRunsOf(before[at]!);
+  await Promise.all(after.map((trial) => trial.finish()));
+  return { ...proposal, after: new Map(after.map((trial) => [trial.failure.name, trial])) };
+}
+
+/** The matches of this row whose failure modes the plan changes. */
+function plannedMatches({ name }: Pick<Row, 'name'>, { plan, rows }: Proposal) {
+  const { matches = [] } = rows.find(({ trial }) => trial.failure.name === name) ?? {};
+  return matches.filter(({ mode }) => plan.some((edit) => edit.mode === mode));
+}
+
+function withModes(row: Row, solutions: readonly Solution[]): Row {
+  const wanted = solutions.flatMap((solution) => plannedMatches(row, solution));
+  const cells = row.cells.map((cell, at) => {
+    const helped = wanted.flatMap((match) =>
+      match.at === at ? summarizeFailureMode(match.mode) : [],
+    );
+    const modes = uniqueBy([...helped, ...(cell.modes ?? [])], ({ id }) => id);
+    return modes.length > 0 && !cell.holds ? { ...cell, modes } : cell;
+  });
+  return { ...row, cells };
+}
+
+function withAfter(row: Row, solution: Solution, modes: readonly ResolvedFailureMode[]): Row {
+  const trial = solution.after.get(row.name);
+  if (!trial) return row;
+  // A change that another row has put into the plan may match this one without helping it.
+  const failing = solution.rows.find((other) => other.trial.failure.name === row.name);
+  const wanted = plannedMatches(row, solution)
+    .filter(({ at }) => failing?.isBetterIn(trial.row, at))
+    .map(({ mode }) => mode);
+  const changes = modes.flatMap((mode, at) => (wanted.includes(mode) ? at + 1 : []));
+  return { ...row, after: { ...outcomeOf(trial), changes } };
+}
+
+function outcomeOf({ row }: RowTrial): Outcome {
+  const { name: _, alike: __, singlePoints: ___, ...outcome } = row;
+  return outcome;
+}
+
+/** Returns a decision for each unsafe change, bundled with the safe changes that its rows also need. */
+function decisionsOf(solution: Solution, baseline: Baseline): Decision[] {
+  const { plan, after } = solution;
+  const modes = [...new Set(plan.map(({ mode }) => mode))];
+  return modes.flatMap((mode) => {
+    if (mode.saferFix === undefined) return [];
+    const wanted = (name: string) => plannedMatches({ name }, solution).map((match) => match.mode);
+    const names = [...after.keys()].filter((name) => wanted(name).includes(mode));
+    const companions = names.flatMap(wanted).filter(({ saferFix }) => saferFix === undefined);
+    return {
+      ...changeOf([mode, ...new Set(companions)], solution, baseline),
+      alternative: mode.saferFix,
+      rows: names.map((name) => ({ name, after: outcomeOf(after.get(name)!) })),
+    };
+  });
+}
+
+function changeOf(
+  modes: readonly ResolvedFailureMode[],
+  proposal: Proposal,
+  baseline: Baseline,
+): Change {
+  const set = modes.flatMap((mode) =>
+    keysOf(mode, proposal.plan).map((key) => changedKey(key, mode, baseline)),
+  );
+  const { id, why } = modes[0]!;
+  const shortens = longestWait(modes[0]!, proposal);
+  const price = modes.flatMap(({ cost }) => cost ?? []).join(' ');
+  return { id, set, price, why, ...(shortens && { shortens }) };
+}
+
+/** The longest wait for a key of the mode. If it has none, as with fencing, the longest outage that matched it. */
+function longestWait(mode: ResolvedFailureMode, { rows }: Proposal): Change['shortens'] {
+  const cells = rows.flatMap(({ matches }) =>
+    matches.flatMap((match) => (match.mode === mode ? match.cell : [])),
+  );
+  const isOwn = (formula = '') => mode.set!.some(({ key }) => keysIn(formula).includes(key));
+  const waits = cells.flatMap(({ service, fault = '', outage }) =>
+    (outage?.spent ?? []).flatMap(({ key, ms }) => (isOwn(key) ? { service, fault, ms } : [])),
+  );
+  const outages = cells.flatMap(({ service, fault = '', outageMs: ms = 0, lost }) =>
+    !hasLoss({ lost }) ? { service, fault, ms, isWholeOutage: true } : [],
+  );
+  return maxBy(waits.length > 0 ? waits : outages, ({ ms }) => ms);
+}
+
+function keysOf(mode: ResolvedFailureMode, plan: KeyChangePlan): KeyChange[] {
+  return plan.flatMap((edit) => (edit.mode === mode ? edit.keys : []));
+}
+
+function changedKey(
+  change: KeyChange,
+  mode: ResolvedFailureMode,
+  { setting }: Baseline,
+): ChangedKey {
+  const { file, key, value, readers, restart, floor } = change;
+  const { hosts } = setting.cluster;
+  const before =
+    hosts.map(({ conf }) => conf[file]?.keys[key]).find((text) => text !== undefined) ??
+    hosts[0]?.release?.defaults[key] ??
+    [...setting.registry.configurationFiles.values()]
+      .map(({ definition }) => definition.keys[key]?.default)
+      .find((text) => text !== undefined);
+  const lowest = mode.set!.find((declared) => declared.key === key)!.value;
+  return {
+    file,
+    key,
+    value,
+    before,
+    ...(readers && { readers }),
+    ...(restart && {
+      restart: restart.filter((role) => hosts.some(({ roles }) => roles.includes(role))),
+    }),
+    ...(floor && { floor: { value: lowest, reason: floor.reason, source: floor.source } }),
+  };
+}
+
+/** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */
+function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
+  const measured = new Map<string, Promise<NonNullable<Change['pauses']>>>();
+  const measure = async (role: string) => {
+    const timeouts = plan
+      .flatMap((edit) => edit.keys)
+      .filter(({ floor }) => floor?.pauses?.includes(role) && floor.unit === 'ms');
+    const oldTimeoutsMs = timeouts.map(({ floor }) => floor!.present);
+    const newTimeoutsMs = timeouts.map(({ value }) => Number(value));
+    const [before, after] = await Promise.all([
+      measurePauseTolerance(role, baseline, oldTimeoutsMs),
+      measurePauseTolerance(role, changed, newTimeoutsMs),
+    ]);
+    return before && after ? [{ role, before, after }] : [];
+  };
+  return async (mode: ResolvedFailureMode): Promise<Pick<Change, 'pauses'>> => {
+    const roles = [...new Set(keysOf(mode, plan).flatMap(({ floor }) => floor?.pauses ?? []))];
+    for (const role of roles) if (!measured.has(role)) measured.set(role, measure(role));
+    const pauses = (await Promise.all(roles.map((role) => measured.get(role)!))).flat();
+    return pauses.length > 0 ? { pauses } : {};
+  };
+}
+
+/** For each service that misses its limit although it recovers, returns a limit that its rows meet with a margin. */
+function limitsThatAreMet(
+  trials: readonly RowTrial[],
+  { setting }: Baseline,
+): Record<string, number> {
+  const limits = setting.services.flatMap(({ name, plugin }, at) => {
+    const cells = trials.map(({ row }) => row.cells[at]!).filter(({ unknown }) => !unknown);
+    const longestMs = Math.max(0, ...cells.map(outageLengthMs).filter(Number.isFinite));
+    if (longestMs <= limitOf(setting, name)) return [];
+    const stepMs = LIMIT_STEP_MS[plugin.service?.isBatch ? 'batch' : 'interactive'];
+    return [[name, Math.ceil(longestMs / TARGET_SHARE_OF_LIMIT / stepMs) * stepMs]];
+  });
+  return Object.fromEntries(limits);
+}

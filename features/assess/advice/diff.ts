@@ -1,0 +1,109 @@
+/** Formats changed files as a unified diff of their bytes, for `git apply` and `patch -p1`. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, isAbsolute, relative, sep } from 'node:path';
+import { diffLines } from 'diff';
+import { encodeLikeOriginal } from '../../../core/base/input/decode.ts';
+import { followLinks } from '../../../core/base/output/write-file.ts';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { ChangedFile } from '../../import/index.ts';
+
+export interface Diff {
+  /** The folder to apply the diff in. It contains all changed files, since `git apply` rejects paths with `..`. */
+  readonly folder: string;
+  readonly bytes: Buffer;
+  /** True if some change has no trailing context line. `git apply` then needs `--unidiff-zero`. */
+  readonly lacksContext: boolean;
+}
+
+/** Whether a line may appear in the diff. */
+export type LineFilter = (line: string) => boolean;
+
+interface Hunk {
+  readonly text: string;
+  readonly lacksContext: boolean;
+}
+
+/** Whether the file can be diffed in its original encoding. False for UTF-16. */
+export function canDiff({ path, after }: ChangedFile): boolean {
+  return encodeLikeOriginal(path, readBytes(path), after) !== undefined;
+}
+
+/** The lines that a diff of this file cannot avoid quoting. */
+export function replacedLines({ before, after }: ChangedFile): string[] {
+  return diffLines(before, after).flatMap(({ removed, value }) =>
+    removed ? value.split('\n') : [],
+  );
+}
+
+export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote: LineFilter): Diff {
+  // `git apply` and `patch` refuse symlinks, so resolve them and list each real file once.
+  const changed = new Map(files.map((file) => [followLinks(file.path), file]));
+  const paths = [...changed.keys()];
+  const hasAll = (folder: string) => paths.every((path) => isInside(folder, path));
+  let folder = followLinks(cwd);
+  if (!hasAll(folder)) folder = dirname(paths[0]!);
+  while (!hasAll(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  let lacksContext = false;
+  const diffs = [...changed].flatMap(([path, file]) => {
+    const before = readBytes(path);
+    const after = Buffer.from(encodeLikeOriginal(file.path, before, file.after)!);
+    const name = toPosixPath(relative(folder, path));
+    const names = `--- ${existsSync(path) ? quoteName(`a/${name}`) : '/dev/null'}\n+++ ${quoteName(`b/${name}`)}\n`;
+    // Diff as Latin-1, which round-trips every byte whatever the file's encoding is.
+    const hunks = hunksOf(before.toString('latin1'), after.toString('latin1'), mayQuote);
+    lacksContext ||= hunks.some((hunk) => hunk.lacksContext);
+    return [Buffer.from(names), ...hunks.map(({ text }) => Buffer.from(text, 'latin1'))];
+  });
+  const git = lacksContext ? 'git apply --unidiff-zero' : 'git apply';
+  const head =
+    diffs.length > 0 ? `# Written by \`quorate assess\`, for \`${git}\` or \`patch -p1\`.\n` : '';
+  return { folder, bytes: Buffer.concat([Buffer.from(head), ...diffs]), lacksContext };
+}
+
+/** Builds hunks with one line of context on each side. Omits a context line that `mayQuote` rejects. */
+function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
+  const lines = diffLines(before, after).flatMap(({ added, removed, value }) =>
+    value.split(/(?<=\n)/).map((text) => ({ sign: added ? '+' : removed ? '-' : ' ', text })),
+  );
+  const isChange = (at: number) => (lines[at]?.sign ?? ' ') !== ' ';
+  const isContext = (at: number) => lines[at]?.sign === ' ' && mayQuote(lines[at].text.trimEnd());
+  const range = (start: number, end: number, otherSign: string) => {
+    const count = (from: number, to: number) =>
+      lines.slice(from, to).filter(({ sign }) => sign !== otherSign).length;
+    const length = count(start, end);
+    return `${count(0, start) + (length > 0 ? 1 : 0)},${length}`;
+  };
+  const hunks: Hunk[] = [];
+  for (let start = 0, previousEnd = 0; start < lines.length; start++) {
+    if (!isChange(start)) continue;
+    let end = start;
+    while (isChange(end) || (isContext(end) && isChange(end + 1))) end++;
+    const lacksContext = end < lines.length && !isContext(end);
+    if (isContext(end)) end++;
+    // Add leading context only with trailing context, or `patch` would anchor the hunk at the end of the file.
+    if (!lacksContext && start > previousEnd && isContext(start - 1)) start--;
+    const body = lines
+      .slice(start, end)
+      .map(({ sign, text }) => sign + text.replace(/(?<!\n)$/, '\n\\ No newline at end of file\n'));
+    const head = `@@ -${range(start, end, '+')} +${range(start, end, '-')} @@\n`;
+    hunks.push({ text: head + body.join(''), lacksContext });
+    [start, previousEnd] = [end - 1, end];
+  }
+  return hunks;
+}
+
+function readBytes(path: string): Buffer {
+  return existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+}
+
+function isInside(folder: string, path: string): boolean {
+  const relativePath = relative(folder, path);
+  return !isAbsolute(relativePath) && !relativePath.startsWith(`..${sep}`);
+}
+
+/** Formats a file name for a diff header. `patch` cuts a name at its first space unless a tab follows it. */
+function quoteName(name: string): string {
+  if (/["\\\t\n]| $/.test(name)) return JSON.stringify(name);
+  return name.includes(' ') ? `${name}\t` : name;
+}

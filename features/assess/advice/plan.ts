@@ -1,0 +1,63 @@
+/** A plan of key changes, and the milder values that it can have. */
+
+import { groupBy } from '../../../core/base/util/lists.ts';
+import type { KeyChange } from '../../../core/plugin/declarations/failure-mode.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { ROUND_VALUES } from '../../trials/ladder.ts';
+
+/** A number of attempts is judged as if each took as long as Hadoop's time-out to connect. */
+const ATTEMPT_MS = 20_000;
+
+/** A unit of change: either one key that can be lowered, or all keys of a fix that only work together. */
+export interface PlannedKeyChange {
+  readonly mode: ResolvedFailureMode;
+  readonly keys: readonly KeyChange[];
+}
+
+export type KeyChangePlan = readonly PlannedKeyChange[];
+
+/** The changes that a failure mode asks for, with each limit at its floor. */
+export function changesOfMode(mode: ResolvedFailureMode): PlannedKeyChange[] {
+  return groupBy(mode.set!, ({ key, floor }) => (floor ? key : '')).map((keys) => ({ mode, keys }));
+}
+
+export function keyChangesOfPlan(plan: KeyChangePlan): KeyChange[] {
+  return plan.flatMap(({ keys }) => keys.map(({ file, key, value }) => ({ file, key, value })));
+}
+
+export function lowersLimit({ keys }: PlannedKeyChange): boolean {
+  return keys[0]!.floor !== undefined;
+}
+
+/**
+ * Raises a change from its floor to the largest round value that waits at most `capMs`. Returns undefined if the
+ * present value does that already.
+ */
+export function raisedTo(edit: PlannedKeyChange, capMs: number): PlannedKeyChange | undefined {
+  const { floor, value: lowest } = edit.keys[0]!;
+  if (!floor) return edit;
+  const cap = floor.unit === 'ms' ? capMs : capMs / ATTEMPT_MS;
+  if (floor.present <= cap) return undefined;
+  const round = ROUND_VALUES.map((value) => (floor.unit === 'ms' ? value * 1_000 : value));
+  const value = String(Math.max(Number(lowest), ...round.filter((it) => it <= cap)));
+  return { ...edit, keys: edit.keys.map((key) => ({ ...key, value })) };
+}
+
+/**
+ * The changes that must prove in runs that they are needed: all but time-outs and their retries. Those two multiply
+ * to one wait, which the few repeated runs may not meet in full.
+ */
+export function changesInDoubt(plan: KeyChangePlan): KeyChangePlan {
+  const timeouts = plan.filter(({ keys }) => keys[0]!.floor?.unit === 'ms');
+  return plan.filter(
+    (edit) => !lowersLimit(edit) || !timeouts.some(({ mode }) => mode === edit.mode),
+  );
+}
+
+/** Adds a change, unless the plan has that key already with a value that is as low. */
+export function withChange(plan: KeyChangePlan, edit: PlannedKeyChange): KeyChangePlan {
+  const known = plan.find(({ keys }) => keys[0]!.key === edit.keys[0]!.key);
+  if (!known) return [...plan, edit];
+  const isLower = lowersLimit(edit) && Number(edit.keys[0]!.value) < Number(known.keys[0]!.value);
+  return isLower ? plan.map((it) => (it === known ? { ...known, keys: edit.keys } : it)) : plan;
+}

@@ -1,0 +1,166 @@
+/** Finds the longest pause, slowest fsync and highest packet loss that a role tolerates. */
+
+import type { Band } from '../../../core/scenario/chart.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { isSevere } from '../../trials/harm.ts';
+import { findLastPassingIndex, ROUND_VALUES } from '../../trials/ladder.ts';
+import type { TrialOutput } from '../../trials/runner.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import type { Margin, Tolerance } from '../assessment.ts';
+import type { Baseline } from '../rows/baseline.ts';
+import { daemonsDownAt, faultTimeMs } from '../rows/outcome.ts';
+import {
+  attemptSeed,
+  disturbanceScenario,
+  type TrialConfig,
+  withAffectedServices,
+} from '../rows/scenarios.ts';
+
+const MAX_PAUSE_MS = 300_000;
+const PAUSES_MS = ROUND_VALUES.map((s) => s * 1_000).filter((ms) => ms <= MAX_PAUSE_MS);
+const FSYNCS_MS = [20, 50, 100, 200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 30_000];
+const LOSSES_PERCENT = [1, 2, 5, 10, 15, 20, 30, 40, 50, 70, 90];
+/** How long a slow disk or a lossy link lasts. */
+const DEGRADED_MS = 120_000;
+/** How many fault times each value is tried at. The time matters, since time-outs count from the last heartbeat. */
+const MOMENTS = 3;
+const USUAL_TIMEOUT_MS = 10_000;
+
+interface Scale {
+  readonly values: readonly number[];
+  readonly unit: Tolerance['unit'];
+  /** An estimate of the tolerance. The search starts at the largest candidate that is not above it. */
+  readonly guess: number;
+  /** Returns the fault step and its duration. `host` is undefined for a role that runs only inside jobs. */
+  fault(value: number, host: string | undefined): { step: Plain; forMs: number };
+}
+
+/**
+ * Returns the longest pause that a role tolerates, or undefined if the role never runs.
+ * @param timeoutsMs the time-outs that probably determine the result
+ * @throws Interrupted
+ */
+export function measurePauseTolerance(
+  role: string,
+  baseline: Baseline,
+  timeoutsMs: readonly number[] = [],
+): Promise<Tolerance | undefined> {
+  return tolerance(role, baseline, {
+    values: PAUSES_MS,
+    unit: 'ms',
+    guess: timeoutsMs.length > 0 ? Math.min(...timeoutsMs) : USUAL_TIMEOUT_MS,
+    fault: (forMs, host) => ({ step: { fault: 'pause', process: `any ${role}`, host }, forMs }),
+  });
+}
+
+/** The margins of each master and worker role. @throws Interrupted */
+export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
+  const { registry, cluster, services } = baseline.setting;
+  const masters = masterRoleQuorums(registry.plugins);
+  const workers = services.flatMap(({ plugin }) => plugin.service?.workers ?? []);
+  const roles = [...masters.keys(), ...workers].filter((role) =>
+    cluster.hosts.some((host) => host.roles.includes(role)),
+  );
+  const fsyncMs = cluster.disk.fsync / 1_000;
+  const slowDisk: Scale = {
+    values: FSYNCS_MS,
+    unit: 'ms',
+    guess: USUAL_TIMEOUT_MS,
+    fault: (ms, host) => ({
+      step: { fault: 'disk', host, is: 'slow', factor: Math.ceil(ms / fsyncMs) },
+      forMs: DEGRADED_MS,
+    }),
+  };
+  const lossyLink: Scale = {
+    values: LOSSES_PERCENT,
+    unit: 'percent',
+    guess: 20,
+    fault: (percent, host) => ({
+      step: { fault: 'loss', between: [host, 'rest'], rate: `${percent}%` },
+      forMs: DEGRADED_MS,
+    }),
+  };
+  const margins = roles.map(async (role) => {
+    const isMaster = masters.has(role);
+    const [pause, fsync, packetLoss] = await Promise.all([
+      measurePauseTolerance(role, baseline),
+      isMaster && fsyncMs > 0 && tolerance(role, baseline, slowDisk, role),
+      isMaster && cluster.hosts.length > 1 && tolerance(role, baseline, lossyLink, role),
+    ]);
+    return pause
+      ? [{ role, pause, ...(fsync && { fsync }), ...(packetLoss && { packetLoss }) }]
+      : [];
+  });
+  return (await Promise.all(margins)).flat();
+}
+
+/** Searches for the largest tolerated value. For a host-wide fault, `only` limits the check to one role. */
+async function tolerance(
+  role: string,
+  baseline: Baseline,
+  { values, unit, guess, fault }: Scale,
+  only?: string,
+): Promise<Tolerance | undefined> {
+  const setting = settingFor(role, baseline.setting);
+  const hosts = setting.cluster.hosts.filter(({ roles }) => roles.includes(role));
+  let wasInjected = false;
+  const survives = async (at: number, number: number) => {
+    const leaders = await baseline.leaders(attemptSeed({ number }, setting));
+    const leader = leaders.get(role)?.[0];
+    // The last run targets a follower, since a slow disk that a leader survives may get a follower dropped.
+    const follower = hosts.find(({ name }) => name !== leader)?.name;
+    const host = number === MOMENTS - 1 ? (follower ?? leader) : (leader ?? follower);
+    const { step, forMs } = fault(values[at]!, host);
+    const run = await baseline.variant.run(disturbanceScenario(role, step, forMs, number, setting));
+    wasInjected ||= faultTimeMs(run.result) !== undefined;
+    return isUnharmed(run, role, setting, only);
+  };
+  const first = values.findLastIndex((value) => value <= guess);
+  let at = await findLastPassingIndex(values.length, first, (index) => survives(index, 0));
+  for (let number = 1; number < MOMENTS; number++)
+    while (at >= 0 && !(await survives(at, number))) at--;
+  if (!wasInjected) return undefined;
+  return { value: values[at] ?? 0, unit, isLowerBound: at === values.length - 1 };
+}
+
+/** Narrows the trial to the services that depend on the role. For a worker role, that is only its own service. */
+function settingFor(role: string, setting: TrialConfig): TrialConfig {
+  const { registry, services } = setting;
+  const own = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));
+  const isWorker = own.length > 0 && !masterRoleQuorums(registry.plugins).has(role);
+  return isWorker ? { ...setting, services: own } : withAffectedServices(role, setting);
+}
+
+/** Whether the run had no harm, no failover and no lost work. */
+function isUnharmed(run: TrialOutput, role: string, setting: TrialConfig, only?: string): boolean {
+  const { result, chart } = run;
+  const faultMs = faultTimeMs(result);
+  if (faultMs === undefined || !chart || !result.passed || run.harms.some(isSevere)) return false;
+  const counts = (daemon: { readonly role: string }) => (only ?? daemon.role) === daemon.role;
+  const bands = chart.hosts.flatMap((host) => host.bands).filter(counts);
+  if (bands.some((band) => losesStanding(band, faultMs, role) || endsPaused(band))) return false;
+  if (daemonsDownAt(result.virtualTimeMs, run, setting).some(counts)) return false;
+  if (only !== undefined) return true;
+  // Count failed operations only for worker roles, since clients retry a master by design.
+  const failsWork = setting.services.some(({ plugin, handle }) => {
+    const { failed, unknown } =
+      result.workloads.find(({ name }) => name === handle)?.measures ?? {};
+    return plugin.service?.workers?.includes(role) && Boolean(failed?.value || unknown?.value);
+  });
+  return !failsWork;
+}
+
+/** Whether a leader steps down, or a process of the disturbed role has to rejoin. */
+function losesStanding({ role, spans }: Band, faultMs: number, disturbed: string): boolean {
+  const [before, ...later] = spans.filter(({ toMs }) => toMs >= faultMs - 1);
+  if (before?.standing === 'leads') return later.some(({ standing }) => standing !== 'leads');
+  const wasReady = role === disturbed && before?.standing !== 'seeks';
+  return wasReady && later.some(({ standing }) => standing === 'seeks');
+}
+
+/** Whether a process was killed while it was paused, as by fencing. */
+function endsPaused({ spans }: Band): boolean {
+  return spans.some(
+    ({ paused, toMs }) => paused && !spans.some((next) => !next.paused && next.fromMs === toMs),
+  );
+}

@@ -1,0 +1,287 @@
+/** The result of `quorate assess`, as plain data. `--reporter json` writes it, with `null` for `undefined`. */
+
+import type { OutageResult } from '../../core/scenario/result.ts';
+import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
+import type { SourceRecord } from '../changes/source-record.ts';
+import type { SourceFile } from '../import/index.ts';
+import type { Harm } from '../trials/harm.ts';
+import type { Daemon } from '../trials/readings.ts';
+import type { SessionResult } from '../trials/sessions.ts';
+import type { DetectedCluster } from '../trials/target.ts';
+import type { IgnoredKeys } from '../trials/user-keys.ts';
+import type { OtherHarm } from '../trials/verdict.ts';
+import type { BrokenService } from '../trials/working-services.ts';
+
+export const ASSESSMENT_SCHEMA = 'quorate-assessment/1';
+
+export interface Assessment extends DetectedCluster {
+  readonly passed: boolean;
+  /** Absent in the reports of earlier releases. */
+  readonly account?: Account;
+  /** A signal stopped the run, so rows are missing. */
+  readonly interrupted: boolean;
+  readonly seed: number;
+  /** The range of the uptimes before a fault. Older reports lack it, and their runs had no uptime. */
+  readonly uptime?: { readonly minMs: number; readonly maxMs: number };
+  /** The longest outage that is allowed. */
+  readonly limitMs: number;
+  /** The limits that single services have in place of `limitMs`. */
+  readonly serviceLimitsMs?: Readonly<Record<string, number>>;
+  /** The reasons that the configuration file gives for limits. */
+  readonly limitReasons?: readonly StatedLimit[];
+  /** How long after a fault the clients may take to recover without an operator. */
+  readonly waitMs: number;
+  /** The columns: services that work without a fault. */
+  readonly services: readonly string[];
+  readonly broken: readonly BrokenService[];
+  /** Undefined if no service works. */
+  readonly withoutFault: Row | undefined;
+  /** Set if a failure without any fault may come from an assumption of the import. Says what to supply. */
+  readonly unknownWithoutFault?: string;
+  /** Worst first. */
+  readonly rows: readonly Row[];
+  /** The configuration changes that improved the result when tested. */
+  readonly changes: readonly Change[];
+  readonly ignoredKeys: IgnoredKeys;
+  /** Other warnings about the files, each with its source location. */
+  readonly warnings: readonly string[];
+  /** The `--only` filter, and the number of failures that it skipped. */
+  readonly only?: { readonly text: string; readonly skipped: number };
+  /** Services of the cluster that have no column, because they are broken or have no clients. */
+  readonly notRun?: readonly string[];
+  /** True if the search for changes was interrupted. A row that lists no fix may then still have one. */
+  readonly isAdviceIncomplete?: boolean;
+  /** Changes that help but weaken safety. They are not in `changes`, in `after` or in the patch. */
+  readonly decisions?: readonly Decision[];
+  /** For each service that misses its limit even with the changes, a limit that it meets with them. */
+  readonly proposedLimitsMs?: Readonly<Record<string, number>>;
+  /** The highest of `proposedLimitsMs`. */
+  readonly bestLimitMs?: number;
+  /** The pauses, fsync delays and packet loss that each role tolerates without the changes. Set by `--margins`. */
+  readonly margins?: readonly Margin[];
+  /** Harm in any run that no row shows. */
+  readonly otherHarms?: readonly OtherHarm[];
+  /** Sentences on runs that the simulator ended. With any, the assessment does not pass. */
+  readonly unfinishedRuns?: readonly string[];
+  /** Bugs of the simulated releases that these failures can meet. They lose no data, and fail no row. */
+  readonly risks?: readonly Risk[];
+  /** The keys of the simulated cluster, without secrets, as `FILE KEY`. Values that differ by host are joined. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** What `--against` needs of the files beside `settings`. */
+  readonly sources?: SourceRecord;
+  /** True with `--no-advice`. */
+  readonly isAdviceSkipped?: boolean;
+  /** The simulated release of each product that the cluster runs. */
+  readonly releases?: readonly SimulatedRelease[];
+}
+
+/** What is known before any run, besides the hosts and their daemons. */
+export interface Account {
+  readonly files: readonly SourceFile[];
+  readonly notTried: readonly UntriedFailure[];
+}
+
+/** A kind of failure that has no row. */
+export interface UntriedFailure {
+  readonly kind: 'rack' | 'site' | 'machine' | 'host' | 'probe' | 'worker' | 'unselected' | 'other';
+  /** "the loss of a rack" */
+  readonly what: string;
+  readonly why: string;
+  /** True if the files call for this failure, so that the assessment cannot pass without it. */
+  readonly isNeeded?: boolean;
+}
+
+/** The part of an assessment that is known before the advice. */
+export type FailureTable = Pick<
+  Assessment,
+  'rows' | 'withoutFault' | 'services' | 'notRun' | 'limitMs'
+>;
+
+export interface StatedLimit {
+  /** Undefined for the limit of all other services. */
+  readonly service?: string;
+  readonly limitMs: number;
+  readonly reason?: string;
+}
+
+export interface Acceptance {
+  readonly reason: string;
+  /** Undefined for all services. */
+  readonly service?: string;
+  /** The longest outage that is accepted. Undefined if the entry states none. */
+  readonly limitMs?: number;
+  /** The entry says `limit: none`: the service need not recover without an operator. */
+  readonly isUnlimited?: boolean;
+}
+
+export interface Risk {
+  /** `ZOOKEEPER-2332` */
+  readonly bug: string;
+  readonly service: string;
+  readonly what: string;
+  /** The names of the rows. */
+  readonly rows: readonly string[];
+}
+
+export interface SimulatedRelease {
+  /** The product's key under `software:`. */
+  readonly product: string;
+  readonly title: string;
+  readonly version: string;
+  /** The nearest supported version, if Quorate does not model `version` itself. */
+  readonly simulatedAs?: string;
+  /** True if neither the files nor `--software` specify the version. */
+  readonly isAssumed: boolean;
+  /** Client libraries bundled with this release whose version differs from the cluster's servers. */
+  readonly clients: readonly { readonly title: string; readonly version: string }[];
+}
+
+/** The default of a key in a newer release than the simulated one. */
+export interface NewerDefault extends Pick<SimulatedRelease, 'product' | 'title' | 'version'> {
+  readonly key: string;
+  readonly value: string;
+  /** True if the default comes from a bundled client library. It then applies only if the user names the release. */
+  readonly isOfBundledClient?: boolean;
+}
+
+export interface Row extends Outcome {
+  /** "m1 loses power" */
+  readonly name: string;
+  /** Equivalent hosts or racks that this row also covers. */
+  readonly alike: readonly string[];
+  /** Single points of failure. Each text names a master without a standby, and says what to add. */
+  readonly singlePoints: readonly string[];
+  /** The user's reason to accept this row's outages. The row then does not fail the verdict. */
+  readonly accepted?: string;
+  /** What the configuration file accepts for this row, if it fails. Without `accepted`, that is not enough. */
+  readonly acceptances?: readonly Acceptance[];
+  /** Time-outs that contribute to this row's outages and have a different default in a newer release. */
+  readonly newerDefaults?: readonly NewerDefault[];
+  /** The outcome of this failure with all of {@link Assessment.changes} applied. Undefined if it was not rerun. */
+  readonly after?: Outcome & {
+    /** The 1-based numbers of the changes that address this row. */
+    readonly changes: readonly number[];
+  };
+}
+
+/** Two problems are the same if these are, apart from the names of hosts. */
+export interface ProblemFacts {
+  readonly kind: Harm['kind'] | 'session' | 'failure' | 'known-bug';
+  /** The invariant, measure, program, session, failed check or bug. */
+  readonly of: string;
+  /** Unset for a problem that arose after the fault and before any repair. */
+  readonly phase?: 'before-fault' | 'repair';
+}
+
+/** The worst result of all runs of one failure. */
+export interface Outcome {
+  readonly holds: boolean;
+  readonly cells: readonly Cell[];
+  /** A violated invariant, or why a run has no result. */
+  readonly problems: readonly string[];
+  /** What each of `problems` is, by its text. Reports of earlier versions lack it. */
+  readonly problemFacts?: Readonly<Record<string, ProblemFacts>>;
+  readonly notes: readonly string[];
+  /** The keys and options that `notes` name as not modelled. */
+  readonly notModelled?: readonly string[];
+  /** The scenario files of the runs. */
+  readonly scenarios: readonly string[];
+  /** One for each `--session`. */
+  readonly sessions?: readonly SessionResult[];
+  /** Daemons that exited as a side effect of the fault, and stay down until an operator starts them. */
+  readonly down?: readonly Daemon[];
+  /** The harm that `cells` and `problems` describe. */
+  readonly harms?: readonly Harm[];
+  /** The simulator ended a run, so the figures may be too low. */
+  readonly isUnfinished?: boolean;
+  /** All runs passed, but none hit the leader that the failure is about. The outcome is unknown. */
+  readonly isUnplayed?: boolean;
+}
+
+export interface Cell {
+  readonly service: string;
+  readonly holds: boolean;
+  /** The longest time that any client, file or region was unavailable. Undefined if nothing was measured. */
+  readonly outageMs: number | undefined;
+  /** If the fault hit a leader of the service: how long after it another host led, in the run of `outageMs`. */
+  readonly takeover?: { readonly role: string; readonly afterMs: number };
+  /** The longest time in which no client at all was served, in that run. */
+  readonly gapMs?: number;
+  /** Set if the service has a limit of its own. */
+  readonly limitMs?: number;
+  /** The clients had not recovered when the run ended, so `outageMs` is a lower bound. */
+  readonly needsOperator: boolean;
+  /** Counts of lost or wrong results by measure, omitting zeros. Undefined if the data could not be verified. */
+  readonly lost: Readonly<Record<string, number>> | undefined;
+  /** The breakdown of the outage, if the run failed. */
+  readonly outage: OutageResult | undefined;
+  /** The scenario file of the run with this outage. */
+  readonly scenario: string;
+  /** The fault that caused this outage, such as "m2 loses power". The row's name may mention a different host. */
+  readonly fault?: string;
+  /** The shortest outage among the runs with that fault, and the number of runs. `outageMs` is the longest. */
+  readonly range?: { readonly minMs: number; readonly runs: number };
+  /** Set if the result is inconclusive (`holds` is false). Says which fact is missing and how to supply it. */
+  readonly unknown?: string;
+  /** The entries of {@link Row.singlePoints} that stop this service. */
+  readonly singlePoints?: readonly string[];
+  /** Why the servers did not recover, if no time-out is to blame. */
+  readonly stoppedBy?: readonly string[];
+  /** The known failure modes that explain this cell. */
+  readonly modes?: readonly { readonly id: string; readonly why: string; readonly fix: string }[];
+}
+
+export interface Change {
+  readonly set: readonly ChangedKey[];
+  readonly price: string;
+  /** What happens without it. */
+  readonly why?: string;
+  /** The longest wait that it shortens, in the runs of the table and of the search. */
+  readonly shortens?: {
+    readonly service: string;
+    readonly fault: string;
+    readonly ms: number;
+    /** True if no run has shown a wait for its keys. Then `ms` is the whole outage that it is proposed for. */
+    readonly isWholeOutage?: boolean;
+  };
+  /** The id of its failure mode: `hdfs-ha/slow-health-check`. */
+  readonly id?: string;
+  /** The longest pause that each affected role tolerates, without and with all changes. */
+  readonly pauses?: readonly {
+    readonly role: string;
+    readonly before: Tolerance;
+    readonly after: Tolerance;
+  }[];
+}
+
+export interface ChangedKey extends ConfEdit {
+  readonly before: string | undefined;
+  readonly readers?: 'clients' | 'daemons' | 'both';
+  /** The roles that must restart to apply the change. */
+  readonly restart?: readonly string[];
+  /** The lowest sensible value. */
+  readonly floor?: { readonly value: string; readonly reason: string; readonly source: string };
+}
+
+export interface Decision extends Change {
+  /** A safe alternative to this change. */
+  readonly alternative: string;
+  /** The rows that this change helps, with their outcome when it is added to {@link Assessment.changes}. */
+  readonly rows: readonly { readonly name: string; readonly after: Outcome }[];
+}
+
+/** The largest disturbance that caused no failover, abort or lost work. */
+export interface Tolerance {
+  readonly value: number;
+  readonly unit: 'ms' | 'percent';
+  /** True if `value` is the largest value tried, so the real tolerance may be higher. */
+  readonly isLowerBound: boolean;
+}
+
+export interface Margin {
+  readonly role: string;
+  readonly pause: Tolerance;
+  /** Only measured for masters. */
+  readonly fsync?: Tolerance;
+  readonly packetLoss?: Tolerance;
+}

@@ -1,0 +1,363 @@
+/** `assess --against`: compares an assessment with that of the old files, and passes only what was measured as no worse. */
+
+import { compact, unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { every, type Truth } from '../../../core/base/util/truth.ts';
+import type { Status } from '../../../core/report/document/document.ts';
+import { capitalized } from '../../../core/report/document/wording.ts';
+import { messageSignature } from '../../../core/timeline/workloads/error-messages.ts';
+import { labelsOf, reasonFor } from '../../changes/account.ts';
+import type { Objection, Untouched } from '../../changes/gate.ts';
+import { compareMeasurements, type Measurement } from '../../trials/compare.ts';
+import { describeHarm, isCoveredBy } from '../../trials/harm.ts';
+import { statusOf } from '../../trials/verdict.ts';
+import { missingFailures } from '../account.ts';
+import type { Assessment, Cell, Row } from '../assessment.ts';
+import { truthOfOutcome } from '../rows/outcome.ts';
+import { type Problem, problemsOf } from '../rows/problems.ts';
+import { matchRows, withoutPlaces } from './match-rows.ts';
+import { isWithinStatedLength, neverRecovers } from './policy.ts';
+
+export interface Comparison {
+  /** The path of the old files or report. */
+  readonly old: string;
+  readonly status: Status;
+  /** Undefined if a report does not have its settings. */
+  readonly keys: readonly KeyDifference[] | undefined;
+  /** The rows that differ. */
+  readonly rows: readonly RowDifference[];
+  /** The rows that are unknown on both sides, and so may have got worse unseen. */
+  readonly undecided: readonly string[];
+  /** Services that are gone or newly do not work, and new harm in other runs. Each makes the comparison fail. */
+  readonly problems: readonly string[];
+  /** What else was not compared, such as a service that works on neither side. Each keeps it from passing. */
+  readonly doubts?: readonly string[];
+  /** Why the comparison may mislead. */
+  readonly notes: readonly string[];
+}
+
+export interface KeyDifference {
+  /** The file, and the key if the file has keys. */
+  readonly setting: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+}
+
+export interface RowDifference {
+  readonly name: string;
+  /** `unknown` and `known` tell what the row has become, if only one side was measured. */
+  readonly change: 'worse' | 'better' | 'new' | 'gone' | 'unknown' | 'known';
+  /** False if the row newly fails, or failed and is clearly worse. */
+  readonly isAcceptable: Truth;
+  readonly before: Row | undefined;
+  readonly after: Row | undefined;
+}
+
+/** What the judge of changes says about the files. */
+export interface JudgedChange {
+  readonly objections?: readonly Objection[];
+  /** True if the change is harmless, and touches nothing that the import had to assume. */
+  readonly isClearOfAssumptions?: boolean;
+  readonly untouched?: Untouched;
+}
+
+interface ComparisonContext extends JudgedChange {
+  readonly path: string;
+  readonly notes: readonly string[];
+  /** The user's reason for each accepted difference, by its name. */
+  readonly accepted?: Readonly<Record<string, string>> | undefined;
+}
+
+export function compareAssessments(
+  old: Assessment,
+  now: Assessment,
+  context: ComparisonContext,
+): Comparison {
+  const { path, notes, objections = [], accepted = {}, isClearOfAssumptions } = context;
+  const [oldRows, newRows] = [old, now].map(({ rows, withoutFault }) =>
+    [rows, withoutFault ?? []].flat(),
+  ) as [Row[], Row[]];
+  const isComplete = !now.only && !now.interrupted && now.broken.length === 0;
+  const all = matchRows({ ...old, rows: oldRows }, { ...now, rows: newRows }).flatMap(
+    ({ before, after, isNoLongerTried }): RowDifference[] => {
+      if (after) return compareRows(before, after, old, now);
+      const isAcceptable = !isNoLongerTried || 'unknown';
+      return isComplete
+        ? [{ name: before!.name, change: 'gone', isAcceptable, before, after }]
+        : [];
+    },
+  );
+  const untouched = isClearOfAssumptions
+    ? all.filter((row) => isEquallyDoubted(row, old, now))
+    : [];
+  const differences = all.filter((row) => !untouched.includes(row));
+  const isUndecided = ({ change, isAcceptable, before }: RowDifference) =>
+    change === 'unknown' && isAcceptable === 'unknown' && truthOfOutcome(before!) === 'unknown';
+  const oldHarms = [...(old.otherHarms ?? []), ...oldRows.flatMap(({ harms = [] }) => harms)];
+  const services = compareServices(old, now);
+  const gaps = describeGaps(old, now, context.untouched);
+  const judged = describeObjections(objections, accepted);
+  const problems = [
+    ...judged.problems,
+    ...services.problems,
+    ...(now.otherHarms ?? []).flatMap((harm) =>
+      harm.fails && !isCoveredBy(harm, oldHarms) ? describeHarm(harm) : [],
+    ),
+  ];
+  const doubts = compact([
+    (old.interrupted || now.interrupted) && 'the run was interrupted',
+    now.rows.length === 0 && 'no failure was tried',
+    ...differences.map(
+      ({ name, change, isAcceptable }) =>
+        change === 'gone' &&
+        isAcceptable !== true &&
+        `no failure like \`${name}\` is tried any more`,
+    ),
+    ...gaps.doubts,
+    ...services.doubts,
+    ...judged.doubts,
+    now.unfinishedRuns?.length && 'the simulator ended a run',
+  ]);
+  const holds = every([
+    problems.length === 0,
+    doubts.length === 0 || 'unknown',
+    ...differences.map(({ isAcceptable }) => isAcceptable),
+  ]);
+  return {
+    old: path,
+    status: statusOf(holds),
+    keys: keyDifferences(old, now),
+    rows: differences.filter((row) => !isUndecided(row)),
+    undecided: unique(differences.filter(isUndecided).map(({ name }) => name)),
+    problems,
+    doubts,
+    notes: [
+      ...notes,
+      ...judged.notes,
+      ...gaps.notes,
+      ...untouched.map(
+        ({ name }) =>
+          `\`${name}\` is not known on either side, for a reason that the change does not touch.`,
+      ),
+      ...newRemarks(old, now).map((text) => `New: ${text}`),
+    ],
+  };
+}
+
+function describeObjections(
+  objections: readonly Objection[],
+  accepted: Readonly<Record<string, string>>,
+) {
+  const texts: Record<'problems' | 'doubts' | 'notes', string[]> = {
+    problems: [],
+    doubts: [],
+    notes: [],
+  };
+  // A new object is one line, whatever its fields.
+  const open = objections.filter((one) => reasonFor(one, accepted) === undefined);
+  const lines = uniqueBy([...open, ...objections], (one) =>
+    one.isOutOfScope ? labelsOf(one).shown : JSON.stringify(one),
+  );
+  for (const objection of lines) {
+    const { name, weight, why, isGeneral, isOutOfScope } = objection;
+    const { shown, toAccept } = labelsOf(objection);
+    const reason = reasonFor(objection, accepted);
+    if (weight === 'fatal') texts.problems.push(`with \`${name}\`, ${why}`);
+    else if (reason !== undefined)
+      texts.notes.push(`The change of ${shown} is accepted: ${reason}`);
+    else if (isGeneral && weight === 'risk')
+      texts.doubts.push(`${why} (to accept this, name \`${name}\`)`);
+    else if (isGeneral) texts.notes.push(`${capitalized(why)}.`);
+    else if (weight === 'note') texts.notes.push(`The change of ${shown} is not judged: ${why}.`);
+    else if (isOutOfScope)
+      texts.doubts.push(
+        `the change of ${shown} is outside the scope: ${why}${objection.paths && toAccept === name ? ` (\`${name}\` accepts all that have this name)` : ''}`,
+      );
+    else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
+  }
+  if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
+    texts.notes.push(
+      'Only keys, Java options and hosts are judged. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
+    );
+  if (texts.doubts.length > 0)
+    texts.notes.push("To accept a change that you have tried, pass `--accept 'NAME=your reason'`.");
+  return texts;
+}
+
+/** What was not measured. It is only a note if OLD has the same gap, and the change cannot touch it. */
+function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | undefined) {
+  const ofFailures = missingFailures(now.account).map(({ kind, what, why }) => ({
+    text: `${what} was not tried, although the files call for it: ${why}`,
+    // A report of an early version does not say what it left out.
+    isShared: !old.account || missingFailures(old.account).some((other) => other.kind === kind),
+    isUntouched: untouched?.failures,
+  }));
+  const ofServices = now.broken
+    .filter(({ service }) => old.broken.some((other) => other.service === service))
+    .map(({ service }) => ({
+      text: `${service} works on neither side, so it was not compared`,
+      isShared: true,
+      isUntouched: untouched?.services.includes(service),
+    }));
+  const gaps = [...ofFailures, ...ofServices];
+  const harmless = gaps.filter(({ isShared, isUntouched }) => isShared && isUntouched);
+  return {
+    doubts: gaps.filter((gap) => !harmless.includes(gap)).map(({ text }) => text),
+    notes: harmless.map(({ text }) => `${capitalized(text)}. The change cannot touch that.`),
+  };
+}
+
+/** The warnings about the files, and the notes on what is not modelled, that OLD lacks. */
+function newRemarks(old: Assessment, now: Assessment): string[] {
+  const remarksOf = ({ warnings, withoutFault }: Assessment) => [
+    ...warnings,
+    ...(withoutFault?.notes ?? []),
+  ];
+  // Stored reports have only the texts, in which the paths and lines differ between the sides.
+  const withoutLines = (text: string) => text.replace(/^.*?:\d+: | \(also .*\)$/g, '');
+  const known = new Set(remarksOf(old).map(withoutLines));
+  return remarksOf(now).filter((text) => !known.has(withoutLines(text)));
+}
+
+function compareServices(old: Assessment, now: Assessment) {
+  const broken = now.broken.map(({ service }) => service);
+  const present = [...now.services, ...(now.notRun ?? []), ...broken];
+  const wasBroken = (name: string) => old.broken.some(({ service }) => service === name);
+  const fresh = now.broken.filter(({ service }) => !wasBroken(service));
+  const problems = [
+    ...fresh
+      .filter(({ isNotSimulated }) => !isNotSimulated)
+      .map(({ service, why }) => `${service} does not work: ${why}`),
+    ...[...old.services, ...(old.notRun ?? [])].flatMap((name) =>
+      present.includes(name) ? [] : `${name} is no longer in the cluster`,
+    ),
+    ...(now.notRun ?? []).flatMap((name) =>
+      old.services.includes(name) && !broken.includes(name) ? `${name} is no longer measured` : [],
+    ),
+  ];
+  const doubts = compact([
+    ...fresh.map(
+      ({ service, why, isNotSimulated }) =>
+        isNotSimulated && `${service} could not be simulated: ${why}`,
+    ),
+    now.unknownWithoutFault && 'a failure without any fault may come from an assumption',
+  ]);
+  return { problems, doubts };
+}
+
+function compareRows(
+  before: Row | undefined,
+  after: Row,
+  old: Assessment,
+  now: Assessment,
+): RowDifference[] {
+  const found = (change: RowDifference['change'], holds: Truth): RowDifference[] => [
+    { name: after.name, change, isAcceptable: isExcused(before, after) || holds, before, after },
+  ];
+  const truth = !after.isUnfinished ? truthOfOutcome(after) : 'unknown';
+  if (!before) return found('new', truth);
+  const nameOf = [before, after].every(hasProblemFacts) ? nameByFacts : nameByText;
+  const { trend, isAcceptable } = compareMeasurements(
+    measurementOf(before, old, nameOf),
+    measurementOf(after, now, nameOf),
+  );
+  if (trend === 'same') return [];
+  if (trend === 'worse' && failsOnlyInRepaired(after, old)) return found('new', 'unknown');
+  if (trend === 'worse') return found(trend, every([isAcceptable, truth]));
+  return found(trend === 'unknown' && isAcceptable === true ? 'known' : trend, isAcceptable);
+}
+
+/** Whether both sides have the same doubts, and would not differ without them. */
+function isEquallyDoubted(
+  { before, after }: RowDifference,
+  old: Assessment,
+  now: Assessment,
+): boolean {
+  if (!before || !after) return false;
+  const doubtsOf = ({ cells }: Row) => JSON.stringify(cells.map(({ unknown }) => unknown));
+  const asRun = (row: Row) => ({ ...row, cells: row.cells.map(({ unknown: _, ...cell }) => cell) });
+  return (
+    doubtsOf(before) === doubtsOf(after) &&
+    compareRows(asRun(before), asRun(after), old, now).length === 0
+  );
+}
+
+/** A service that did not work at all in OLD has no outage to compare with. */
+function failsOnlyInRepaired(
+  { cells, problems, harms = [] }: Row,
+  { broken }: Assessment,
+): boolean {
+  const failing = cells.filter(({ holds }) => !holds);
+  const wasBroken = (cell: Cell) => broken.some(({ service }) => service === cell.service);
+  return failing.length > 0 && failing.every(wasBroken) && problems.length + harms.length === 0;
+}
+
+/** A risk without a length covers a row that newly fails and recovers. Anything more needs a length that says so. */
+function isExcused(before: Row | undefined, after: Row): boolean {
+  if (after.accepted === undefined) return false;
+  const isMeasured = after.cells.every(({ unknown }) => !unknown);
+  return (
+    isWithinStatedLength(after) || (before?.holds !== false && isMeasured && !neverRecovers(after))
+  );
+}
+
+/** These say when a problem arose, and not which it is. */
+const PHASE = /^(with a repair|even before the fault): /;
+
+function hasProblemFacts({ problems, problemFacts = {} }: Row): boolean {
+  return problems.every((text) => Object.hasOwn(problemFacts, text));
+}
+
+function nameByFacts({ phase, kind, of }: Problem, assessment: Assessment): string {
+  return `${phase} ${kind} ${withoutPlaces(of, assessment).rest}`;
+}
+
+/** For reports of earlier versions. What follows the colon, and each host and number, differs between runs. */
+function nameByText({ text }: Problem, assessment: Assessment): string {
+  return messageSignature(
+    withoutPlaces(text.replace(PHASE, '$1, ').split(': ')[0]!, assessment).rest,
+  );
+}
+
+function measurementOf(row: Row, assessment: Assessment, nameOf: typeof nameByFacts): Measurement {
+  const { cells, harms = [], singlePoints, isUnfinished = false } = row;
+  const names = [
+    ...problemsOf(row).map((problem) => nameOf(problem, assessment)),
+    ...singlePoints.map(() => 'a single point of failure'),
+  ].sort();
+  return {
+    outages: cells.map((cell) => ({
+      service: cell.service,
+      ms: cell.unknown ? undefined : cell.outageMs,
+      minMs: cell.range?.minMs,
+      limitMs: cell.limitMs ?? assessment.limitMs,
+      isOpen: cell.needsOperator,
+      timeOutsMs: timeOutsOf(cell),
+    })),
+    harms,
+    problems: compact([
+      ...names.map((name, at) => `${name} ${at - names.indexOf(name)}`),
+      ...cells.map(
+        ({ service, lost, unknown }) =>
+          !lost && !unknown && `the data of ${service} is not checked`,
+      ),
+      truthOfOutcome(row) === false && 'it fails',
+    ]),
+    isUnfinished,
+  };
+}
+
+/** None if the outage has a cause that no time-out ends. A time-out of 0 has no limit. */
+function timeOutsOf({ outage, singlePoints, stoppedBy }: Cell): Record<string, number> {
+  const spent = singlePoints || stoppedBy ? [] : (outage?.spent ?? []);
+  const longestLast = spent
+    .flatMap(({ key, limitMs }) => (key ? [[key, limitMs || Infinity] as const] : []))
+    .sort(([, a], [, b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(longestLast);
+}
+
+export function keyDifferences({ settings: old }: Assessment, { settings: now }: Assessment) {
+  if (!old || !now) return undefined;
+  return Object.keys({ ...old, ...now }).flatMap((setting) =>
+    old[setting] === now[setting] ? [] : { setting, before: old[setting], after: now[setting] },
+  );
+}

@@ -1,0 +1,39 @@
+/** Up to 0.1.4, some JVM and ssh options were hidden as secrets, which also shifted the numbers of later placeholders. */
+
+import { mapValues } from '../../../core/base/util/records.ts';
+import type { Assessment } from '../assessment.ts';
+
+type Report = Pick<Assessment, 'settings'>;
+
+/** A flag whose name is as long as a digest was scrambled. The Java options of a report are compared separately. */
+const LONG_FLAG = /-XX:[\w+/]{27}=/g;
+const ONCE_HIDDEN_VALUE = /(?<=-XX:[\w?]+=)\d[\w.]*|(?<=\w=)(yes|no)\b/g;
+const PLACEHOLDER = /hidden-\d+|(?<!-XX):[\w+/]{27}=/g;
+
+/** Rewrites the settings of a stored report that differ from the current ones only in what was hidden. */
+export function withCurrentPlaceholders<R extends Report>(
+  report: R,
+  { settings: now = {} }: Report,
+): R {
+  const { settings: old = {} } = report;
+  const alike = Object.keys(old).filter((name) => name in now && isAlike(old[name]!, now[name]!));
+  const hasHiddenOption = alike.some((name) => unnumbered(old[name]!) !== unnumbered(now[name]!));
+  if (!hasHiddenOption) return report;
+  const settings = mapValues(old, (value, name) => (alike.includes(name) ? now[name]! : value));
+  return { ...report, settings };
+}
+
+function isAlike(before: string, after: string): boolean {
+  const [was = [], is = []] = [before, after].map((text) =>
+    text.replace(LONG_FLAG, '-XX:?=').split(/\s/),
+  );
+  const isSameWord = (word: string, at: number) =>
+    [is[at]!, is[at]!.replace(ONCE_HIDDEN_VALUE, 'hidden-0')]
+      .map(unnumbered)
+      .includes(unnumbered(word));
+  return was.length === is.length && was.every(isSameWord);
+}
+
+function unnumbered(text: string): string {
+  return text.replace(PLACEHOLDER, 'hidden');
+}

@@ -1,0 +1,139 @@
+/** What the user allows: a limit for each service, and failures whose outages are accepted. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { OutageLimits } from '../../trials/limits.ts';
+import type { Acceptance, Row, StatedLimit } from '../assessment.ts';
+import { hasLoss, outageLengthMs } from '../rows/outcome.ts';
+
+export const DEFAULT_OUTAGE_LIMIT_MS = 90_000;
+/** How long after the fault an outage may begin, since clients pause between operations. */
+export const LATE_OUTAGE_MS = 30_000;
+
+interface Given {
+  /** The flag, or the place in the configuration file. */
+  readonly from: string;
+}
+
+export interface GivenLimit extends StatedLimit, Given {}
+
+export interface AcceptedRisk extends Acceptance, Given {
+  /** The name of the row, with any of its hosts. */
+  readonly failure: string;
+}
+
+export interface ResolvedLimits extends OutageLimits {
+  readonly limitReasons: readonly StatedLimit[];
+}
+
+/** A later limit replaces an earlier one. @throws QuorateError assess/no-such-service */
+export function resolveLimits(
+  given: readonly GivenLimit[],
+  services: readonly string[],
+): ResolvedLimits {
+  const named = given.map(({ from, service, ...limit }): StatedLimit => {
+    if (service === undefined) return limit;
+    return { service: requireName(service, services, from, 'assess/no-such-service'), ...limit };
+  });
+  const latest = uniqueBy(named.toReversed(), ({ service }) => service ?? '').toReversed();
+  const own = latest.flatMap(({ service, limitMs }) => (service ? [[service, limitMs]] : []));
+  return {
+    limitMs: latest.find(({ service }) => !service)?.limitMs ?? DEFAULT_OUTAGE_LIMIT_MS,
+    ...(own.length > 0 && { serviceLimitsMs: Object.fromEntries(own) }),
+    limitReasons: latest.filter(({ reason }) => reason),
+  };
+}
+
+/** Returns a wait in which an outage can exceed each limit, also if it begins some time after the fault. */
+export function waitBeyond(
+  { limitMs, serviceLimitsMs = {} }: OutageLimits,
+  waitMs: number,
+): number {
+  return Math.max(waitMs, LATE_OUTAGE_MS + Math.max(limitMs, ...Object.values(serviceLimitsMs)));
+}
+
+/** Returns a wait in which an outage can also exceed each accepted length. */
+export function waitBeyondRisks(risks: readonly Acceptance[], waitMs: number): number {
+  return Math.max(
+    waitMs,
+    ...risks.flatMap(({ limitMs }) => (limitMs ? LATE_OUTAGE_MS + limitMs : [])),
+  );
+}
+
+/** Spells the names as the cluster does. @throws QuorateError assess/no-such-risk, assess/no-such-service */
+export function resolveRisks(
+  given: readonly AcceptedRisk[],
+  failures: readonly string[],
+  services: readonly string[],
+): AcceptedRisk[] {
+  return given.map(({ failure, service, from, ...rest }) => ({
+    ...rest,
+    from,
+    failure: requireName(failure, failures, from, 'assess/no-such-risk'),
+    ...(service && { service: requireName(service, services, from, 'assess/no-such-service') }),
+  }));
+}
+
+/** Only outages can be accepted. A row that has harm, or whose data was not checked, still fails. */
+export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
+  if (risks.length === 0 || row.holds) return row;
+  const acceptances = risks.map(({ failure: _, from: __, ...acceptance }) => acceptance);
+  const refused = (why: string) => ({
+    ...row,
+    acceptances,
+    notes: [...row.notes, `Its risk is not accepted: ${why}.`],
+  });
+  const isIntact = row.cells.every((cell) => cell.lost && !hasLoss(cell));
+  if (!isIntact || row.problems.length > 0 || row.harms?.length)
+    return refused('only an outage can be, and only if the data is intact');
+  if (row.cells.some((cell) => cell.unknown && !isUnlimitedFor(cell.service, acceptances)))
+    return refused('its outage is not known, and only `limit: none` covers that');
+  if (!isCovered(row, acceptances))
+    return refused('an outage is longer than the accepted one, or is that of another service');
+  return {
+    ...row,
+    acceptances,
+    accepted: unique(acceptances.map(({ reason }) => reason)).join(' '),
+  };
+}
+
+/** Whether the entries that state a length cover the row by themselves. */
+export function isWithinStatedLength(row: Row): boolean {
+  const stated = row.acceptances?.filter(({ limitMs, isUnlimited }) => limitMs || isUnlimited);
+  return isCovered(row, stated ?? []);
+}
+
+export function neverRecovers({ cells, singlePoints }: Row): boolean {
+  return singlePoints.length > 0 || cells.some(({ needsOperator }) => needsOperator);
+}
+
+function isUnlimitedFor(name: string, acceptances: readonly Acceptance[]): boolean {
+  return acceptances.some(({ service = name, isUnlimited }) => service === name && isUnlimited);
+}
+
+function isCovered({ cells, singlePoints }: Row, acceptances: readonly Acceptance[]): boolean {
+  const covers = (name: string | undefined, lengthMs: number) =>
+    acceptances.some(
+      ({ service = name, limitMs = Infinity }) => service === name && lengthMs <= limitMs,
+    );
+  // A master without a standby has no cell if its service has no clients.
+  const isInCells = (point: string) => cells.some((cell) => cell.singlePoints?.includes(point));
+  return (
+    cells.every(
+      (cell) => cell.holds || covers(cell.service, cell.unknown ? Infinity : outageLengthMs(cell)),
+    ) && singlePoints.every((point) => isInCells(point) || covers(undefined, Infinity))
+  );
+}
+
+function requireName(
+  name: string,
+  names: readonly string[],
+  from: string,
+  code: 'assess/no-such-service' | 'assess/no-such-risk',
+): string {
+  const found = names.find((known) => known.toLowerCase() === name.trim().toLowerCase());
+  if (found !== undefined) return found;
+  throw new QuorateError(code, { name, from, names: formatList(names) }, didYouMean(name, names));
+}

@@ -1,0 +1,46 @@
+/** The words for accepted risks. Every report has them, and none keeps quiet about a service that stays down. */
+
+import { compact } from '../../../core/base/util/lists.ts';
+import { joinNames, roundDuration } from '../../../core/report/document/wording.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import type { Acceptance, Row } from '../assessment.ts';
+import { isWithinStatedLength, neverRecovers } from '../comparison/policy.ts';
+
+const MAX_NAMED_ROWS = 2;
+
+/** Returns undefined if the configuration file accepts nothing for this row. */
+export function describeAcceptance(row: Row): string | undefined {
+  const { accepted, acceptances = accepted === undefined ? [] : [{ reason: accepted }] } = row;
+  if (acceptances.length === 0) return undefined;
+  const entries = acceptances.map(describeEntry).join(' ');
+  if (accepted === undefined) return `it goes beyond what is ${entries}`;
+  return isOpenEnded(row)
+    ? `${entries} (It never recovers, and the entry states no \`limit\`.)`
+    : entries;
+}
+
+/** The clause of a verdict. */
+export function describeAcceptedRows(rows: readonly Row[]): string | undefined {
+  const accepted = rows.filter((row) => row.accepted !== undefined);
+  if (accepted.length === 0) return undefined;
+  const endless = accepted.filter(neverRecovers).map(({ name }) => name);
+  const are = accepted.length === 1 ? 'is an accepted risk' : 'are accepted risks';
+  const although =
+    endless.length > 0
+      ? `, although a service never recovers when ${joinNames(endless, MAX_NAMED_ROWS)}`
+      : '';
+  return `${pluralize(accepted.length, 'failure')} ${are}${although}`;
+}
+
+function describeEntry({ service, limitMs, isUnlimited, reason }: Acceptance): string {
+  const scope = [
+    service && `for ${service}`,
+    limitMs && `up to ${roundDuration(limitMs)}`,
+    isUnlimited && 'without a limit',
+  ];
+  return `${compact(['accepted', ...scope]).join(' ')}: ${reason}`;
+}
+
+function isOpenEnded(row: Row): boolean {
+  return neverRecovers(row) && !isWithinStatedLength(row);
+}

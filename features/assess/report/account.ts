@@ -1,0 +1,80 @@
+/** The start of the report: the hosts and daemons, the files that were used or not, and the failures without a row. */
+
+import {
+  type Block,
+  list,
+  pairsBlock,
+  type Section,
+  section,
+} from '../../../core/report/document/document.ts';
+import { capitalized, joinNames } from '../../../core/report/document/wording.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import type { SourceFile } from '../../import/index.ts';
+import type { DetectedCluster } from '../../trials/target.ts';
+import type { Account, Assessment, UntriedFailure } from '../assessment.ts';
+
+const MAX_NAMED_HOSTS = 3;
+const MAX_NAMED_FILES = 12;
+const REASONS: Readonly<Record<SourceFile['use'], string | undefined>> = {
+  used: undefined,
+  'other-version': 'another file of that name is used',
+  'left-out': 'configuration that no simulated host gets',
+  unread: 'not read by the simulation',
+  empty: 'empty',
+  skipped: 'not searched',
+};
+
+export function accountSection(cluster: DetectedCluster & Pick<Assessment, 'account'>): Section[] {
+  const { files = [], notTried = [] } = cluster.account ?? {};
+  return section('What is assessed', [
+    ...clusterBlocks(cluster),
+    ...pairsBlock(fileLines(files)),
+    ...(notTried.length > 0 ? [{ text: 'These failures are not tried:' }] : []),
+    ...list(notTried.map(describeUntried)),
+  ]);
+}
+
+/** Names each file, if they are too many for {@link accountSection}. */
+export function allFilesSection(account: Account | undefined): Section[] {
+  const { files = [] } = account ?? {};
+  if (files.length <= MAX_NAMED_FILES) return [];
+  const lines = files.map(
+    ({ path, use }) => `\`${path}\`: ${use === 'used' ? use : `not used (${REASONS[use]})`}`,
+  );
+  return section('All files of the source', list(lines), 'appendix');
+}
+
+export function describeUntried({ what, why }: UntriedFailure): string {
+  return `${capitalized(what)}: ${why}.`;
+}
+
+function fileLines(files: readonly SourceFile[]): [string, string][] {
+  const lines: [string, string][] = [];
+  for (const [use, reason] of Object.entries(REASONS)) {
+    const paths = files.filter((file) => file.use === use).map(({ path }) => `\`${path}\``);
+    if (paths.length === 0) continue;
+    const names = joinNames(paths, MAX_NAMED_FILES);
+    lines.push(reason ? ['Not used', `${names} (${reason})`] : ['Used', names]);
+  }
+  return lines;
+}
+
+function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
+  const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
+  const groups = new Map<string, string[]>();
+  for (const { name, rack, site, isGuessed, daemons } of hosts) {
+    const roles =
+      daemons.map((daemon) => marked(daemon.role, daemon.isGuessed)).join(', ') || 'no daemons';
+    const place = [rack, site].filter(Boolean).join(', ');
+    const what = place === '' ? roles : `${roles}; in ${place}`;
+    groups.set(what, [...(groups.get(what) ?? []), marked(name, isGuessed && daemons.length > 0)]);
+  }
+  const pairs = [...groups].map(
+    ([what, names]) => [joinNames(names, MAX_NAMED_HOSTS), what] as const,
+  );
+  const legend = pairs.flat().some((text) => text.includes('?')) ? ' A `?` marks a guess.' : '';
+  return [
+    { text: `\`${path}\` is ${source}, with ${pluralize(hosts.length, 'host')}.${legend}` },
+    { pairs },
+  ];
+}

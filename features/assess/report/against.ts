@@ -1,0 +1,187 @@
+/** The report of `quorate assess --against`, short enough for a comment on a pull request. */
+
+import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import {
+  type Check,
+  type Field,
+  list,
+  type ReportDocument,
+  STATUS_MARKS,
+  section,
+} from '../../../core/report/document/document.ts';
+import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import { describeHarm } from '../../trials/harm.ts';
+import { otherHarmsSection } from '../../trials/report.ts';
+import { statusOf } from '../../trials/verdict.ts';
+import type { Assessment, Row } from '../assessment.ts';
+import type { Comparison, KeyDifference, RowDifference } from '../comparison/against.ts';
+import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
+import { describeAcceptance, describeAcceptedRows } from './acceptance.ts';
+import { describeLosses, prefixTextsWithRowNames } from './explanations.ts';
+import { formatCellOutage, outcomeStatus } from './grid.ts';
+import { allRows } from './verdict.ts';
+
+const MAX_NAMED_ROWS = 3;
+const MAX_DOUBTS = 2;
+const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
+  worse: 'worse',
+  better: 'better',
+  new: 'new',
+  gone: 'gone',
+  unknown: 'not known',
+  known: 'now known',
+};
+
+/** `whole` is the usual report of the new files. Its JSON stays, so that it can be the OLD of a later comparison. */
+export function comparisonDocument(
+  comparison: Comparison,
+  now: Assessment,
+  whole: ReportDocument,
+): ReportDocument {
+  const { old, status, keys = [], rows, undecided, problems, doubts = [], notes } = comparison;
+  const table = { head: ['', 'before', 'after'], rows: rows.map(rowFields) };
+  const unchanged = allRows(now).filter(
+    (row) =>
+      truthOfOutcome(row) === false &&
+      row.accepted === undefined &&
+      !rows.some(({ name }) => name === row.name) &&
+      !undecided.includes(row.name),
+  );
+  const open = allRows(now).filter(
+    (row) =>
+      undecided.includes(row.name) ||
+      rows.some((it) => it.after === row && it.isAcceptable === 'unknown'),
+  );
+  const unknowns = compact([
+    ...doubts.map((text) => `${capitalized(text)}.`),
+    ...now.broken.map(({ service, why }) => doubts.length > 0 && `${service}: ${why}.`),
+    now.unknownWithoutFault,
+    ...(now.unfinishedRuns ?? []),
+    ...prefixTextsWithRowNames(open, doubtsOf),
+  ]);
+  const risks = prefixTextsWithRowNames(allRows(now), (row) => compact([describeAcceptance(row)]));
+  const asBefore = groupBy(unchanged, (row) => String(row.harms?.length ?? 0)).map((group) => {
+    const harms = [...new Set(group.flatMap(({ harms = [] }) => harms.map(describeHarm)))];
+    const names = joinNames(
+      group.map(({ name }) => name),
+      MAX_NAMED_ROWS,
+    );
+    return `Not survived: ${names}${harms.length > 0 ? ` (${harms.join('; ')})` : ''}.`;
+  });
+  const sections = [
+    ...section('Keys that differ', list(keys.map(keyText))),
+    ...section('Rows that differ', rows.length > 0 ? [table] : []),
+    ...section('New problems', list(problems.map((text) => `${capitalized(text)}.`))),
+    ...section('What is not known', list(unknowns)),
+    ...section('Accepted risks', list(risks)),
+    ...section('What still fails', list(asBefore), 'details'),
+    ...otherHarmsSection(now.otherHarms?.filter(({ fails }) => fails)),
+    ...section('Notes', list(notes)),
+  ];
+  const failure = (message: string) => ({ message, blocks: [] });
+  const checks = [
+    {
+      name: 'the comparison is complete',
+      failure: doubts.length > 0 ? failure(`${capitalized(doubts.join('; '))}.`) : undefined,
+    },
+    ...problems.map((text) => ({ name: 'no new problem', failure: failure(text) })),
+    ...allRows(now).map((row): Check => {
+      const { name } = row;
+      if (undecided.includes(name)) return { name, failure: failure(doubtsOf(row).join(' ')) };
+      const worse = rows.find((it) => it.after === row && it.isAcceptable !== true);
+      if (!worse) return { name, skipped: row.accepted && describeAcceptance(row) };
+      const [, before, after] = rowFields(worse);
+      return { name, failure: failure(`${before!.text} → ${after!.text}`) };
+    }),
+  ];
+  return {
+    ...whole,
+    status,
+    verdict: verdictOf(comparison, now),
+    scope: `Against \`${old}\`, with the same seeds. It passes if all that the change can touch was measured, no row newly fails beyond an accepted risk, and no failing one is clearly worse.`,
+    scores: [],
+    sections,
+    brief: { details: [], summary: sections },
+    checks,
+    json: { ...whole.json, data: { ...now, against: comparison } },
+  };
+}
+
+function verdictOf(
+  { keys, rows, undecided, problems, doubts = [], notes }: Comparison,
+  now: Assessment,
+): string {
+  const counts = groupBy(rows, ({ change }) => change).map(
+    (group) =>
+      `${pluralize(group.length, 'row')} ${group.length === 1 ? 'is' : 'are'} ${CHANGES[group[0]!.change]}`,
+  );
+  const open =
+    undecided.length > 0 && `${pluralize(undecided.length, 'row')} not known on either side`;
+  // The list above the verdict has them all.
+  const first =
+    doubts.length > MAX_DOUBTS
+      ? [doubts[0], `${doubts.length - 1} more things are not known`]
+      : doubts;
+  const found = compact([...problems, ...first, ...counts, open]).join('; ');
+  const same = keys?.length
+    ? `no row differs, with ${pluralize(keys.length, 'changed key')}`
+    : notes.length > 0
+      ? 'no change in the runs, but see the notes'
+      : 'no change in the keys or the runs';
+  return compact([found || same, describeAcceptedRows(now.rows)]).join('; ');
+}
+
+function doubtsOf({ cells }: Row): string[] {
+  const texts = cells.flatMap(({ unknown }) => unknown ?? []);
+  if (texts.length > 0) return texts;
+  return cells.some(({ needsOperator }) => needsOperator)
+    ? ['Its outage outlasts the runs, so it may have grown. Try a longer `--wait`.']
+    : ['A side has no figure for it.'];
+}
+
+function keyText({ setting, before, after }: KeyDifference): string {
+  const shown = (value?: string) =>
+    value === undefined ? 'not set' : `\`${singleLineValue(value)}\``;
+  return `\`${setting}\`: ${shown(before)} → ${shown(after)}`;
+}
+
+function rowFields({ name, change, isAcceptable, before, after }: RowDifference): Field[] {
+  // Show the services whose figure changed.
+  const differs = (service: string) =>
+    new Set([before, after].map((row) => figureOf(row, service))).size > 1;
+  const services = unique(
+    [before, after].flatMap((row) => row?.cells.map(({ service }) => service) ?? []),
+  );
+  const side = (row: Row | undefined): Field => {
+    if (!row) return { text: '–', tone: 'quiet' };
+    const figures = services
+      .filter(differs)
+      .map((service) => `${service} ${figureOf(row, service) ?? 'not run'}`);
+    return { text: `${STATUS_MARKS[outcomeStatus(row)]} ${figures.join(', ')}`.trim() };
+  };
+  const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[
+    statusOf(isAcceptable)
+  ];
+  const reason = isAcceptable !== true && (after?.problems[0] ?? after?.singlePoints[0]);
+  const needsLength = isAcceptable !== true && after?.accepted !== undefined;
+  const note = compact([
+    before && after && before.name !== name && `before: ${before.name}`,
+    reason,
+    after?.accepted !== undefined &&
+      (needsLength ? 'its accepted risk needs a `limit` that covers this' : 'an accepted risk'),
+  ]).join('; ');
+  return [
+    { text: `${CHANGES[change]}: ${name}`, tone, note: note || undefined, isNoteNeeded: true },
+    side(before),
+    side(after),
+  ];
+}
+
+function figureOf(row: Row | undefined, service: string): string | undefined {
+  const cell = row?.cells.find((it) => it.service === service);
+  return (
+    cell &&
+    `${formatCellOutage(cell)}${hasLoss(cell) ? ` (${describeLosses(cell, row!).join(', ')})` : ''}`
+  );
+}

@@ -1,0 +1,226 @@
+/** The report's tables: the failure-by-service grid, and the comparison before and after the changes. */
+
+import { compact } from '../../../core/base/util/lists.ts';
+import {
+  type Field,
+  isAlarming,
+  STATUS_MARKS,
+  type Status,
+  type Table,
+  type Tone,
+} from '../../../core/report/document/document.ts';
+import { joinNames } from '../../../core/report/document/wording.ts';
+import { statusOf } from '../../trials/verdict.ts';
+import type { Cell, FailureTable, Outcome, Row } from '../assessment.ts';
+import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
+import { describeAcceptance } from './acceptance.ts';
+import { newerReleaseNote } from './releases.ts';
+
+/** An outage longer than this fraction of the outage limit is highlighted as a near miss. */
+const NEAR_LIMIT = 0.85;
+/** No min-max range is shown if the runs differ by less than this fraction of the longest outage. */
+const MIN_SPREAD = 0.1;
+/** Durations up to this are printed in seconds, longer ones in minutes. */
+const MAX_SECONDS = 600;
+
+export function outcomeStatus(outcome: Outcome): Status {
+  return statusOf(truthOfOutcome(outcome));
+}
+
+/** Formats a row's name with its equivalent hosts, such as `m1 loses power (or m2)`. */
+export function rowTitle({ name, alike }: Row): string {
+  if (alike.length === 0) return name;
+  return `${name} (or ${alike.length > 2 ? `${alike.length} more` : alike.join(', ')})`;
+}
+
+/** A figure that rests on an assumption has a `?`. */
+export function formatCellOutage(cell: Cell): string {
+  if (cell.outageMs === undefined) return outageDuration(cell);
+  return `${cell.unknown ? '? ' : ''}${cell.needsOperator ? '> ' : ''}${outageDuration(cell)}`;
+}
+
+/** Formats the outage of a cell, without the `>` of a lower bound. */
+export function outageDuration({ outageMs, needsOperator }: Cell): string {
+  if (outageMs === undefined) return 'not known';
+  // Round up, so that an outage over the limit never looks like a pass.
+  if (!needsOperator) return outageMs < 1_000 ? '< 1 s' : formatWholeDuration(outageMs, Math.ceil);
+  return outageMs < 110_000
+    ? formatWholeDuration(outageMs, Math.floor)
+    : `${Math.round(outageMs / 60_000)} min`;
+}
+
+export function formatWholeDuration(ms: number, round = Math.ceil): string {
+  return ms <= MAX_SECONDS * 1_000 ? `${round(ms / 1_000)} s` : `${round(ms / 60_000)} min`;
+}
+
+export function cellField(cell: Cell, limitMs: number): Field {
+  const { outageMs = 0, range, needsOperator, unknown, scenario } = cell;
+  const worst = formatCellOutage(cell);
+  const spreadMs = range && !needsOperator && !unknown ? outageMs - range.minMs : 0;
+  const bestMs = outageMs - spreadMs;
+  const hasRange = spreadMs > Math.max(1_000, MIN_SPREAD * outageMs);
+  // A range in seconds names its unit only once: `40–65 s`.
+  const best =
+    outageMs <= MAX_SECONDS * 1_000 ? Math.ceil(bestMs / 1_000) : formatWholeDuration(bestMs);
+  const text = hasRange ? `${best}–${worst}` : worst;
+  return { text, tone: toneOf(cell, limitMs), scenario };
+}
+
+function toneOf(cell: Cell, limitMs: number): Tone {
+  const { holds, outageMs, needsOperator, unknown } = cell;
+  if (unknown || outageMs === undefined) return 'unknown';
+  if (!holds) return needsOperator || hasLoss(cell) ? 'severe' : 'bad';
+  if (outageMs > NEAR_LIMIT * (cell.limitMs ?? limitMs)) return 'near';
+  return outageMs < 1_000 ? 'quiet' : 'good';
+}
+
+/** Returns the worst cell. Ranks lost data first, then other failures, then unknown results, then by outage. */
+export function worstCell({ cells }: Pick<Outcome, 'cells'>): Cell {
+  const rank = (cell: Cell) => (cell.holds ? 0 : cell.unknown ? 1 : hasLoss(cell) ? 3 : 2);
+  return cells.toSorted((a, b) => rank(b) - rank(a) || (b.outageMs ?? 0) - (a.outageMs ?? 0))[0]!;
+}
+
+/** Formats the worst cell of an outcome as a table field. */
+export function worstField(outcome: Outcome, limitMs: number): Field {
+  const cell = worstCell(outcome);
+  const scenario = cell?.scenario ?? outcome.scenarios[0];
+  if (!cell || (cell.holds && !outcome.holds)) return { text: 'fails', tone: 'bad', scenario };
+  return outageField(cell, limitMs);
+}
+
+/** The worst figure of a cell, without the range of its runs. */
+export function outageField(cell: Cell, limitMs: number): Field {
+  const { scenario } = cell;
+  if (hasLoss(cell) && !cell.unknown) return { text: 'data lost', tone: 'severe', scenario };
+  const timesLimit =
+    cell.unknown || cell.outageMs === undefined
+      ? undefined
+      : cell.outageMs / (cell.limitMs ?? limitMs);
+  return { text: formatCellOutage(cell), tone: toneOf(cell, limitMs), scenario, timesLimit };
+}
+
+/** `HDFS ✓ 75 s, YARN ✗ 204 s`: each service that fails with or without the changes. */
+export function describeWithChanges(before: Outcome, after: Outcome, limitMs: number): string {
+  const figures = after.cells.flatMap((cell, at) =>
+    cell.holds && before.cells[at]!.holds
+      ? []
+      : `${cell.service} ${changeField(before.cells[at]!, cell, limitMs).text}`,
+  );
+  return compact([figures.join(', '), reasonBeyondCells(after)]).join('; ') || 'it is survived';
+}
+
+export function failureTable(
+  rows: readonly Row[],
+  { services, notRun = [], limitMs }: FailureTable,
+): Table {
+  const lines = rows.map((row): Field[] => [
+    titleField(row),
+    ...row.cells.map((cell) => cellField(cell, limitMs)),
+    ...notRun.map((): Field => ({ text: 'not run', tone: 'unknown' })),
+    lossField(row),
+    operatorField(row),
+  ]);
+  return { head: ['', ...services, ...notRun, 'data lost', 'operator'], rows: lines };
+}
+
+/** The grid for a terminal: only rows that fail before or after the changes, and only columns with a problem. */
+export function briefFailureTable(assessment: FailureTable): Table {
+  const { rows, withoutFault, limitMs } = assessment;
+  const shown = [...rows, ...(withoutFault ? [withoutFault] : [])].filter(
+    ({ holds, after }) => !holds || after?.holds === false,
+  );
+  const whole = failureTable(shown, assessment);
+  const lines = whole.rows.map((fields, at) => withChangedCells(fields, shown[at]!, limitMs));
+  const isKept = (_: unknown, at: number) =>
+    at === 0 || [...whole.rows, ...lines].some((row) => isAlarming(row[at]!) || row[at]!.note);
+  return { head: whole.head.filter(isKept), rows: lines.map((row) => row.filter(isKept)) };
+}
+
+export function beforeAndAfterTable({ rows, services, limitMs }: FailureTable): Table {
+  const lines = rows.flatMap((row) => {
+    if (!row.after || (row.holds && row.after.holds)) return [];
+    const fields = [{ text: rowTitle(row) }, ...row.cells.map((cell) => cellField(cell, limitMs))];
+    const changes = { text: row.after.changes.join(', ') };
+    return [[...withChangedCells(fields, row, limitMs), changes]];
+  });
+  return { head: ['', ...services, 'changes'], rows: lines };
+}
+
+/** Adds the outcome with the changes to the title and the cells of a row. */
+function withChangedCells(
+  [title, ...fields]: readonly Field[],
+  row: Row,
+  limitMs: number,
+): Field[] {
+  const { cells, after } = row;
+  if (!after) return [title!, ...fields];
+  const reason = reasonBeyondCells(after);
+  const note = compact([title!.note, reason && `with the changes: ${reason}`]).join('; ');
+  return [
+    reason ? { ...title!, note, isNoteNeeded: true } : title!,
+    ...cells.map((cell, at) => changeField(cell, after.cells[at]!, limitMs)),
+    ...fields.slice(cells.length),
+  ];
+}
+
+/** `16 min → ✓ 75 s`. A service that meets its limit on both sides has no mark. */
+export function changeField(before: Cell, after: Cell, limitMs: number): Field {
+  const isFixed = after.holds && !before.holds;
+  const mark = isFixed
+    ? `${STATUS_MARKS.pass} `
+    : after.holds || after.unknown
+      ? ''
+      : `${STATUS_MARKS.fail} `;
+  const { tone, ...field } = outageField(after, limitMs);
+  const text = `${outageField(before, limitMs).text} → ${mark}${field.text}`;
+  return { ...field, text, tone: isFixed && tone !== 'near' ? 'fixed' : tone };
+}
+
+function titleField(row: Row): Field {
+  const status = outcomeStatus(row);
+  const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[status];
+  const text = `${STATUS_MARKS[status]} ${rowTitle(row)}`;
+  const reason =
+    reasonBeyondCells(row) ??
+    (row.cells.every(({ holds }) => holds) ? row.singlePoints[0] : undefined);
+  const needed =
+    compact([row.accepted === undefined && reason, describeAcceptance(row)]).join('; ') ||
+    undefined;
+  const note = needed ?? newerReleaseNote(row);
+  return { text, tone, note, isNoteNeeded: needed !== undefined, scenario: row.scenarios[0] };
+}
+
+/** Returns the reason of a failure that no figure in the row shows. */
+function reasonBeyondCells({ problems: [first, ...others] }: Outcome): string | undefined {
+  return first && `${first}${others.length > 0 ? ` (and ${others.length} more)` : ''}`;
+}
+
+function lossField({ cells, scenarios }: Row): Field {
+  const losing = cells.filter((cell) => hasLoss(cell) && !cell.unknown);
+  const scenario = scenarios.at(-1);
+  if (losing.length > 0)
+    return { text: losing.map(({ service }) => service).join(', '), tone: 'severe', scenario };
+  return cells.every((cell) => cell.lost && !hasLoss(cell))
+    ? { text: 'no', tone: 'quiet' }
+    : { text: 'not known', tone: 'unknown' };
+}
+
+function operatorField(row: Row): Field {
+  const { cells, singlePoints, problems, down = [] } = row;
+  const hosts = [...new Set(down.map(({ host }) => host))];
+  const note =
+    down.length > 1 ? `${down.length} daemons on ${joinNames(hosts, 2)}` : downDaemonNames(row)[0];
+  const isUnknown = outcomeStatus(row) === 'unknown';
+  const mustAct =
+    (singlePoints.length > 0 && !isUnknown) ||
+    cells.some(({ needsOperator, unknown }) => needsOperator && !unknown);
+  if (mustAct) return { text: 'must act', tone: 'severe', note };
+  if (note) return { text: 'restart', tone: 'near', note };
+  return isUnknown || problems.length > 0
+    ? { text: 'not known', tone: 'unknown' }
+    : { text: 'no', tone: 'quiet' };
+}
+
+export function downDaemonNames({ down = [] }: Outcome): string[] {
+  return down.map(({ host, role }) => `${role} on ${host}`);
+}

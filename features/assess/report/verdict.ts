@@ -1,0 +1,223 @@
+/** The top of the report: the verdict in one sentence, its scope, and the largest risks. */
+
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
+import {
+  type Panel,
+  type Score,
+  type Section,
+  type Status,
+  section,
+} from '../../../core/report/document/document.ts';
+import { capitalized, joinNames, roundDuration } from '../../../core/report/document/wording.ts';
+import { pluralize } from '../../../core/report/units.ts';
+import { brokenClauses, brokenState, describeOtherHarm } from '../../trials/report.ts';
+import { decideVerdict } from '../../trials/verdict.ts';
+import type { BrokenService } from '../../trials/working-services.ts';
+import { missingFailures } from '../account.ts';
+import type { Assessment, Cell, Outcome, Row } from '../assessment.ts';
+import { claimsOf } from '../comparison/claims.ts';
+import { hasLoss } from '../rows/outcome.ts';
+import { describeAcceptedRows } from './acceptance.ts';
+import { describeFixes } from './changes.ts';
+import { causeGroupingKey, describeServiceReturn } from './explanations.ts';
+import {
+  changeField,
+  formatCellOutage,
+  outageField,
+  outcomeStatus,
+  rowTitle,
+  worstCell,
+  worstField,
+} from './grid.ts';
+
+const MAX_RISKS = 3;
+const MAX_NAMED_ROWS = 2;
+
+/** Returns the failure rows plus the fault-free run, which can fail too. */
+export function allRows({ rows, withoutFault }: Assessment): Row[] {
+  return withoutFault ? [...rows, withoutFault] : [...rows];
+}
+
+export function overallStatus(assessment: Assessment): Status {
+  const isHarmed = assessment.otherHarms?.some(({ fails }) => fails);
+  const doubts = (assessment.unfinishedRuns ?? []).map(() => ({ holds: 'unknown' }) as const);
+  return isHarmed ? 'fail' : decideVerdict([], [...claimsOf(assessment), ...doubts]).status;
+}
+
+export function formatAssessmentVerdict(assessment: Assessment): string {
+  const { interrupted, rows, broken, withoutFault, changes, only, notRun = [] } = assessment;
+  const down = broken.map(({ service }) => service);
+  const unmeasured = notRun.filter((service) => !down.includes(service));
+  const harm = assessment.otherHarms?.find(({ fails }) => fails);
+  const accepted = rows.length - unaccepted(rows).length;
+  const clauses = [
+    interrupted && 'the run was interrupted',
+    assessment.unfinishedRuns && 'the simulator ended a run',
+    ...brokenClauses(broken, 'even without a fault'),
+    withoutFault &&
+      outcomeStatus(withoutFault) === 'fail' &&
+      'the cluster fails even without a fault',
+    harm && describeOtherHarm(harm),
+    rows.length > accepted && survivalText(assessment),
+    changes.length > 0 && changesText(assessment),
+    ...missingFailures(assessment.account).map(
+      ({ kind }) => `no ${kind} was tried, although the files configure ${kind}s`,
+    ),
+    describeAcceptedRows(rows),
+    unmeasured.length > 0 &&
+      `${joinNames(unmeasured)} ${unmeasured.length > 1 ? 'were' : 'was'} not measured`,
+    only?.skipped && `\`--only ${only.text}\` left out ${pluralize(only.skipped, 'failure')}`,
+  ];
+  const verdict = clauses.filter(Boolean).join('; ') || 'no failure was tried';
+  const doubt = assessment.unknownWithoutFault;
+  return doubt
+    ? `${verdict}. That may come from an assumption: ${doubt.replace(/\.$/, '')}`
+    : verdict;
+}
+
+function unaccepted(rows: readonly Row[]): Row[] {
+  return rows.filter(({ accepted }) => accepted === undefined);
+}
+
+function survivalText({ rows, services, broken, only, interrupted }: Assessment): string {
+  const open = unaccepted(rows);
+  const failed = open.filter((row) => outcomeStatus(row) === 'fail').length;
+  const unknown = open.filter((row) => outcomeStatus(row) === 'unknown').length;
+  const kind = only?.skipped ? 'selected' : interrupted ? 'tried' : 'single';
+  const all = pluralize(rows.length, `${kind} failure`);
+  const share = (number: number) =>
+    rows.length === 1
+      ? `the one ${kind} failure is`
+      : `${number} of ${all} ${number === 1 ? 'is' : 'are'}`;
+  if (failed > 0)
+    return `${share(failed)} not survived${unknown > 0 ? `, and ${unknown} not decided` : ''}`;
+  if (unknown > 0) return `${share(unknown)} not decided by the files`;
+  const by = broken.length > 0 ? ` by ${joinNames(services)}` : '';
+  if (open.length < rows.length) return `${share(open.length)} survived${by}`;
+  return `${rows.length === 1 ? share(1) : rows.length === 2 ? `both ${kind} failures are` : `all ${all} are`} survived${by}`;
+}
+
+function changesText(assessment: Assessment): string {
+  const { rows, changes } = assessment;
+  const failing = unaccepted(rows).filter(({ holds }) => !holds);
+  const fixed = failing.filter(({ after }) => after?.holds).length;
+  const worsened = rows.filter(({ holds, after }) => holds && after?.holds === false).length;
+  const [fix, help, spoil] =
+    changes.length === 1 ? ['fixes', 'helps', 'breaks'] : ['fix', 'help', 'break'];
+  const which = fixed < failing.length ? `${fixed} of them` : fixed === 1 ? 'it' : 'them all';
+  const gain = fixed > 0 ? `${fix} ${which}` : `${help}, but not enough`;
+  const loss = worsened > 0 ? `, and ${spoil} ${pluralize(worsened, 'other')}` : '';
+  const figures = worstByService(assessment).map(
+    ({ service, field }) => `${service} ${field.text}`,
+  );
+  return `${pluralize(changes.length, 'change')} ${gain}${loss}${figures.length > 0 ? ` (${figures.join(', ')})` : ''}`;
+}
+
+/** The worst cell of each service that fails a row, and the worst with the changes, which may be in another row. */
+function worstByService({ rows, services, changes, limitMs }: Assessment) {
+  const open = unaccepted(rows);
+  return services.flatMap((service, at) => {
+    const worstOf = (outcomes: readonly Outcome[]) =>
+      worstCell({ cells: outcomes.map(({ cells }) => cells[at]!) });
+    const [before, after] = [worstOf(open), worstOf(open.map((row) => row.after ?? row))];
+    if (open.length === 0 || (before.holds && after.holds)) return [];
+    const field =
+      changes.length > 0 ? changeField(before, after, limitMs) : outageField(before, limitMs);
+    return { service, field, rows: open.filter(({ cells }) => !cells[at]!.holds) };
+  });
+}
+
+/** What stays on the screen of the table: a line for each service that fails. */
+export function servicesSection(assessment: Assessment): Section[] {
+  const lines = worstByService(assessment).map(({ service, field, rows }) => [
+    { text: service },
+    field,
+    {
+      text: joinNames(
+        rows.map(({ name }) => name),
+        MAX_NAMED_ROWS,
+      ),
+    },
+  ]);
+  const head = ['', assessment.changes.length > 0 ? 'today → with changes' : 'outage', 'when'];
+  return section('The worst for each service', lines.length > 0 ? [{ head, rows: lines }] : []);
+}
+
+export function describeAssessmentScope(assessment: Assessment): string {
+  const { services, hosts, limitMs, serviceLimitsMs = {}, seed } = assessment;
+  const own = Object.entries(serviceLimitsMs).map(([name, ms]) => `${name}: ${roundDuration(ms)}`);
+  const servers = hosts.filter(({ daemons }) => daemons.length > 0).length;
+  const cluster = `${services.length > 0 ? `${joinNames(services)} on ` : ''}${pluralize(servers, 'host')}, seed ${seed}.`;
+  return `${cluster} Survived means: no outage above ${roundDuration(limitMs)}${own.length > 0 ? ` (${own.join(', ')})` : ''}, no data lost, no broken invariant.`;
+}
+
+export function assessmentScores({ rows, changes, broken }: Assessment): Score[] {
+  // Show no scores if a service is broken, since scoring only the working ones would look too good.
+  if (broken.length > 0) return [];
+  const failing = rows.filter(({ holds }) => !holds);
+  const fixed = failing.filter(({ after }) => after?.holds).length;
+  return [
+    { label: 'failures survived', value: rows.length - failing.length, total: rows.length },
+    { label: 'fixed by the changes', value: fixed, total: changes.length > 0 ? failing.length : 0 },
+  ].filter(({ total }) => total > 0);
+}
+
+/** The top failing rows, distinct causes first. If all pass, the rows with the longest outages. */
+export function risksSection(assessment: Assessment): Section[] {
+  const { broken, rows, limitMs } = assessment;
+  const failing = allRows(assessment).filter(({ holds }) => !holds);
+  const seen = new Set<string>();
+  const distinct = failing.filter(({ cells, problems }) => {
+    const causes = [...cells.filter(({ holds }) => !holds).map(causeGroupingKey), ...problems];
+    const isNew = causes.length === 0 || causes.some((cause) => !seen.has(cause));
+    for (const cause of causes) seen.add(cause);
+    return isNew;
+  });
+  const isPass = failing.length + broken.length === 0;
+  const noticed = rows.filter((row) => (worstCell(row)?.outageMs ?? 0) >= 1_000);
+  const panels: Panel[] = [
+    ...broken.map(brokenPanel),
+    ...(isPass ? noticed : [...new Set([...distinct, ...failing])]).map((row) => ({
+      heading: rowTitle(row).replace(/^(the|one) /, capitalized),
+      figure: worstField(row, limitMs),
+      blocks: compact([consequences(row), !row.holds && describeFixes(row, assessment)]).map(
+        (text) => ({ text }),
+      ),
+    })),
+  ];
+  const title = isPass ? 'Longest outages' : 'Largest risks';
+  return section(title, panels.slice(0, MAX_RISKS), 'highlights');
+}
+
+function brokenPanel(broken: BrokenService): Panel {
+  const { service, why, scenario, isNotSimulated } = broken;
+  return {
+    heading: `${service} ${brokenState(broken)}`,
+    figure: isNotSimulated
+      ? { text: 'not known', tone: 'unknown', scenario }
+      : { text: 'down', tone: 'severe', scenario },
+    blocks: [{ text: `Without any fault, ${why}.` }],
+  };
+}
+
+function consequences(row: Row): string {
+  const affected = row.holds ? [worstCell(row)] : row.cells.filter(({ holds }) => !holds);
+  const sentences = groupBy(affected, effectOn).map(
+    (cells) => `${joinNames(cells.map(({ service }) => service))}: ${effectOn(cells[0]!)}.`,
+  );
+  return (
+    sentences.join(' ') ||
+    capitalized(row.problems[0] ?? 'the run has no result').replace(/\.?$/, '.')
+  );
+}
+
+function effectOn(cell: Cell): string {
+  if (cell.outageMs === undefined) return 'not known';
+  if (cell.unknown)
+    return `not known (${formatCellOutage({ ...cell, unknown: '' })} under the assumption)`;
+  if (hasLoss(cell)) return 'data is lost';
+  const wait = cell.needsOperator
+    ? 'no recovery without an operator'
+    : `clients wait ${formatCellOutage(cell)}`;
+  return compact([wait, describeServiceReturn(cell)]).join('; ');
+}

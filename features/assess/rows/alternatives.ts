@@ -1,0 +1,194 @@
+/** The clusters that the user may have if assumptions of the import are wrong. A doubted row is run on each of them. */
+
+import { getOrCreate, memoize } from '../../../core/base/util/maps.ts';
+import { type HostPlan, isNamed } from '../../../core/plugin/cluster-plan.ts';
+import type { Alternative, Assumption } from '../../../core/plugin/declarations/assumption.ts';
+import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+import { combinations, findTopology } from '../../import/index.ts';
+import type { ClusterDraft } from '../../trials/cluster-files.ts';
+import {
+  type Baseline,
+  type BaselineOptions,
+  type BaselineResult,
+  findBaseline,
+  idlePlugins,
+} from './baseline.ts';
+import type { TrialConfig } from './scenarios.ts';
+
+export interface OtherCluster {
+  /** Completes "This failure is survived if …" or "… is not survived if …". */
+  readonly condition: string;
+  /** Undefined if it cannot be built, or does not work without a fault. */
+  readonly baseline: Baseline | undefined;
+  /** True if it differs only in its files, so that it has the same single points of failure. */
+  readonly hasSameDaemons: boolean;
+}
+
+interface Change extends Alternative {
+  readonly addedHosts?: readonly string[];
+  readonly restartedHosts?: readonly string[];
+}
+
+type Origin = Pick<Baseline['variant'], 'context' | 'draft'>;
+
+/** Added hosts get addresses of a range that is reserved for documentation. */
+const SPARE_NETWORK = '198.51.100';
+const MAX_ADDED_HOSTS = 20;
+
+const clustersOf = memoize((_: Baseline) => new Map<string, Promise<OtherCluster>>());
+
+/** Whether it is known what else may be true. */
+export function hasAlternatives(doubt: Assumption, setting: TrialConfig): boolean {
+  return changesOf(doubt, setting.cluster).length > 0;
+}
+
+/** One cluster for each way in which these assumptions can be wrong. Empty if there are too many. @throws Interrupted */
+export function otherClusters(
+  doubts: readonly Assumption[],
+  baseline: Baseline,
+): Promise<OtherCluster[]> {
+  const ways = combinations(doubts.map((doubt) => changesOf(doubt, baseline.setting.cluster)));
+  return Promise.all(
+    ways.map((changes) =>
+      getOrCreate(clustersOf(baseline), JSON.stringify(changes), async () => ({
+        condition: changes.map(({ condition }) => condition).join(' and '),
+        ...(await clusterWith(changes, baseline)),
+      })),
+    ),
+  );
+}
+
+/** Whether a known rule keeps one of the services from working, however these assumptions are wrong. @throws Interrupted */
+export async function isBrokenEitherWay(
+  doubts: readonly Assumption[],
+  origin: Origin,
+  options: BaselineOptions,
+): Promise<boolean> {
+  const choices = doubts.map((doubt) => changesOf(doubt, origin.draft));
+  const ways = choices.every(({ length }) => length > 0) ? combinations(choices) : [];
+  const results = await Promise.all(ways.map((changes) => startWith(changes, origin, options, [])));
+  return (
+    ways.length > 0 &&
+    results.every((result) => result?.broken.some(({ isNotSimulated }) => !isNotSimulated))
+  );
+}
+
+function changesOf(
+  { affects, alternatives = [] }: Assumption,
+  cluster: Pick<ClusterDraft, 'hosts'>,
+): readonly Change[] {
+  if (affects?.verdicts === 'restarts') {
+    const restartedHosts = affects.hosts ?? cluster.hosts.map(({ name }) => name);
+    return [{ condition: 'it is started again at once', restartedHosts }];
+  }
+  if (affects?.verdicts === 'failures' && affects.hosts && affects.hosts.length <= MAX_ADDED_HOSTS)
+    return [{ condition: 'these hosts exist', addedHosts: affects.hosts }];
+  return alternatives;
+}
+
+async function clusterWith(
+  changes: readonly Change[],
+  { variant, setting }: Baseline,
+): Promise<Omit<OtherCluster, 'condition'>> {
+  const result = await startWith(changes, variant, setting, idlePlugins(setting));
+  return {
+    baseline: result?.broken.length === 0 ? result.baseline : undefined,
+    hasSameDaemons: result !== undefined && changes.every(({ sourceTexts }) => sourceTexts),
+  };
+}
+
+/** Runs the changed cluster without a fault. Undefined if it cannot be built. */
+async function startWith(
+  changes: readonly Change[],
+  variant: Origin,
+  setting: BaselineOptions,
+  without: readonly string[],
+): Promise<BaselineResult | undefined> {
+  const texts = new Map(changes.flatMap(({ sourceTexts = {} }) => Object.entries(sourceTexts)));
+  let draft = texts.size > 0 ? await withSourceTexts(variant.draft, texts, setting) : variant.draft;
+  for (const { addedHosts, restartedHosts, scripts } of changes) {
+    if (draft && addedHosts) draft = withHosts(draft, addedHosts, setting.client);
+    if (draft && restartedHosts) draft = withRestarts(draft, restartedHosts);
+    if (draft && scripts) draft = withScripts(draft, scripts);
+  }
+  if (!draft) return undefined;
+  // Harm in these runs is not known to be the user's. It shows as a verdict that differs.
+  const context = { ...variant.context, record: [] };
+  return findBaseline(
+    context,
+    draft,
+    { ...setting, assumed: [] },
+    { folder: 'alternative/', without },
+  );
+}
+
+/** Undefined if the texts give other hosts, daemons or racks, which call for other rows, or doubts of their own. */
+async function withSourceTexts(
+  draft: ClusterDraft,
+  texts: ReadonlyMap<string, string>,
+  { reread }: BaselineOptions,
+): Promise<ClusterDraft | undefined> {
+  const original = await reread?.(texts);
+  if (!original || layoutOf(original) !== layoutOf(draft.original)) return undefined;
+  if (hasNewDoubt(original, draft.original)) return undefined;
+  const byName = new Map(original.model.hosts.map((host) => [host.name, host]));
+  return { ...draft, original, hosts: draft.hosts.map((host) => byName.get(host.name) ?? host) };
+}
+
+function layoutOf({ model: { hosts }, registry }: LoadedCluster): string {
+  const places = hosts.map(({ name, roles, rack }) => `${name} ${roles} ${rack}`);
+  return `${places.sort()} ${findTopology(registry.plugins, hosts)?.key}`;
+}
+
+function hasNewDoubt({ model: { assumed = [] } }: LoadedCluster, first: LoadedCluster): boolean {
+  const known = new Set(first.model.assumed?.map(({ why }) => why));
+  return assumed.some(({ why, affects }) => affects?.verdicts !== 'none' && !known.has(why));
+}
+
+/** Adds hosts with the shared files. Undefined if these give one of them no daemon. */
+function withHosts(
+  draft: ClusterDraft,
+  names: readonly string[],
+  client: string,
+): ClusterDraft | undefined {
+  const { conf } = draft.hosts.find(({ name }) => name === client)!;
+  const added = names.map((name, at): HostPlan => {
+    const host = {
+      name,
+      address: `${SPARE_NETWORK}.${at + 1}`,
+      index: draft.hosts.length + at + 1,
+      conf,
+      roles: [],
+    };
+    const roles = [...draft.original.registry.roles].filter(([, { definition }]) =>
+      definition.runsOn?.(host),
+    );
+    return { ...host, roles: roles.map(([role]) => role) };
+  });
+  const isNew = ({ name, roles }: HostPlan) =>
+    roles.length > 0 && !draft.hosts.some((host) => isNamed(host, name));
+  return added.every(isNew) ? { ...draft, hosts: [...draft.hosts, ...added] } : undefined;
+}
+
+/** Docker's delays stay the shortest, so no other way to restart helps more. */
+function withRestarts(draft: ClusterDraft, hosts: readonly string[]): ClusterDraft {
+  const policy = {
+    hosts,
+    roles: undefined,
+    runtime: 'docker',
+    restart: 'always',
+    retries: undefined,
+  } as const;
+  return { ...draft, restartPolicies: [...(draft.restartPolicies ?? []), policy] };
+}
+
+function withScripts(draft: ClusterDraft, scripts: Readonly<Record<string, string>>): ClusterDraft {
+  const hosts = draft.hosts.map((host) => {
+    const files = Object.entries(host.conf).map(([name, file]) => [
+      name,
+      { ...file, text: scripts[file.path] ?? file.text },
+    ]);
+    return { ...host, conf: Object.fromEntries(files) };
+  });
+  return { ...draft, hosts };
+}

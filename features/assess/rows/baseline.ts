@@ -1,0 +1,135 @@
+/** The cluster that the failures are tried on, with or without changed keys, and its run without a fault. */
+
+import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
+import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
+import type { ClusterDraft } from '../../trials/cluster-files.ts';
+import { listFailureModes, type ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import type { Leaders } from '../../trials/readings.ts';
+import { countLosses, leadersAt } from '../../trials/readings.ts';
+import type { TrialOutput } from '../../trials/runner.ts';
+import { faultFreeScenario } from '../../trials/scenario.ts';
+import { listServices } from '../../trials/services.ts';
+import { ClusterVariant, type VariantContext } from '../../trials/variant.ts';
+import { findWorkingServices, type ServiceCheck } from '../../trials/working-services.ts';
+import type { Outcome } from '../assessment.ts';
+import { outcomeFromResult } from './outcome.ts';
+import { startupScenario, type TrialConfig } from './scenarios.ts';
+
+/** A cluster on which all remaining services work. */
+export interface Baseline {
+  readonly variant: ClusterVariant;
+  readonly setting: TrialConfig;
+  readonly outcome: Outcome;
+  readonly modes: readonly ResolvedFailureMode[];
+  /** Starts the cluster with this seed, and returns the hosts that become leaders. @throws Interrupted */
+  leaders(seed: number): Promise<Leaders>;
+}
+
+export type BaselineOptions = Pick<
+  TrialConfig,
+  | 'client'
+  | 'sessionsMs'
+  | 'seed'
+  | 'uptime'
+  | 'limitMs'
+  | 'serviceLimitsMs'
+  | 'waitMs'
+  | 'guesses'
+  | 'assumed'
+  | 'reread'
+  | 'ignoredKeys'
+>;
+
+export interface BaselineResult extends Omit<ServiceCheck, 'working'> {
+  /** Undefined if nothing works. */
+  readonly baseline: Baseline | undefined;
+}
+
+/** Drops broken services until the rest work. `without` lists plugins known to be broken. @throws Interrupted */
+export async function findBaseline(
+  context: VariantContext,
+  draft: ClusterDraft,
+  options: BaselineOptions,
+  where?: { folder: string; without: readonly string[] },
+): Promise<BaselineResult> {
+  const clients = { ...options, command: 'assess' } as const;
+  const { working, broken, files } = await findWorkingServices(context, draft, clients, where);
+  if (!working) return { baseline: undefined, broken, files };
+  const { variant, cluster, services, run } = working;
+  const setting = { ...clients, cluster: cluster.model, registry: cluster.registry, services };
+  return { baseline: await baselineOf(variant, setting, run), broken, files };
+}
+
+/** Returns the baseline with changed keys. For speed, assumes that it starts up like the unchanged cluster. */
+export async function baselineWithEdits(
+  baseline: Baseline,
+  edits: readonly ConfEdit[],
+): Promise<Baseline> {
+  const { context, draft } = baseline.variant;
+  const changedDraft = { ...draft, edits: [...draft.edits, ...edits] };
+  const variant = new ClusterVariant(context, changedDraft, 'tried/');
+  const { model, registry } = await variant.cluster();
+  // Recompute the workloads, since their options may depend on the keys.
+  const changed = listServices(registry.plugins, model);
+  const services = baseline.setting.services.map((service) => ({
+    ...service,
+    workload: changed.find(({ handle }) => handle === service.handle)!.workload,
+  }));
+  return { ...baseline, variant, setting: { ...baseline.setting, cluster: model, services } };
+}
+
+/**
+ * Like {@link baselineWithEdits}, but first runs the changed cluster without a fault. Undefined if a service breaks.
+ * @throws Interrupted
+ */
+export async function baselineWithCheckedEdits(
+  { variant: { context, draft }, setting }: Baseline,
+  edits: readonly ConfEdit[],
+  folder: string,
+): Promise<Baseline | undefined> {
+  const without = idlePlugins(setting);
+  const changed = { ...draft, edits: [...draft.edits, ...edits] };
+  const { baseline, broken } = await findBaseline(context, changed, setting, { folder, without });
+  return broken.length === 0 ? baseline : undefined;
+}
+
+/** The names of the plugins that have no clients in these trials. */
+export function idlePlugins(setting: TrialConfig): string[] {
+  return setting.registry.plugins
+    .filter((candidate) => !setting.services.some(({ plugin }) => plugin === candidate))
+    .map(({ name }) => name);
+}
+
+async function baselineOf(
+  variant: ClusterVariant,
+  given: TrialConfig,
+  run: TrialOutput,
+): Promise<Baseline> {
+  // Drop the data-loss check for workloads that verify nothing, since it would fail every row.
+  const unverified = given.services.filter((service) => !countLosses(service, run.result));
+  const services = given.services.map((service) =>
+    unverified.includes(service) ? { ...service, harms: [] } : service,
+  );
+  const setting = { ...given, services };
+  const checked = unverified.length > 0 ? await variant.run(faultFreeScenario(setting)) : run;
+  const outcome = outcomeFromResult(checked, setting, variant.save(faultFreeScenario(setting)));
+  const cells = outcome.cells.map((cell, at) => {
+    if (cell.lost) return cell;
+    const unknown = `The workload \`${services[at]!.handle}\` does not verify its results, so losses are not seen. Call \`operations.verified\` at its end.`;
+    return { ...cell, holds: false, unknown };
+  });
+  const leadersOf = ({ result: { steps }, chart }: RunOutput) =>
+    leadersAt(chart, steps.findLast(({ setup }) => setup)?.endMs ?? 0);
+  const leaders = new Map([[setting.seed, Promise.resolve(leadersOf(run))]]);
+  return {
+    variant,
+    setting,
+    outcome: { ...outcome, cells, holds: outcome.holds && unverified.length === 0 },
+    modes: listFailureModes(setting.registry, setting.cluster),
+    leaders(seed) {
+      if (!leaders.has(seed))
+        leaders.set(seed, variant.run(startupScenario(seed, setting)).then(leadersOf));
+      return leaders.get(seed)!;
+    },
+  };
+}

@@ -1,0 +1,44 @@
+/** Collects the facts of a failing cell that failure modes are matched against. */
+
+import { outageParts } from '../../../core/report/outage.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { extractFailureFacts, faultFacts, outageFacts } from '../../trials/facts.ts';
+import type { Evidence } from '../../trials/failure-modes.ts';
+import type { TestedService } from '../../trials/services.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import type { Cell } from '../assessment.ts';
+
+export function collectFailureEvidence(
+  cell: Cell,
+  { name, workload }: TestedService,
+  result: ScenarioResult,
+  fault: Plain,
+  limitMs: number,
+): Evidence {
+  const { outage, outageMs = 0, needsOperator, lost = {} } = cell;
+  const ofOutage = outageFacts(outage ? [outage] : []);
+  const harms = Object.keys(lost);
+  return {
+    facts: {
+      ...extractFailureFacts(result, [faultFacts(fault)]),
+      ...ofOutage,
+      service: name,
+      workload: String(workload.workload),
+      noRecovery: needsOperator ? 'during-fault' : undefined,
+      isOverLimit: outageMs > limitMs,
+      harms,
+      logs: [...ofOutage.logs, ...(result.warnings ?? [])],
+    },
+    lines: [
+      // The patterns of released `cures` expect the earlier spelling.
+      ...(outage
+        ? [
+            ...outageParts(outage).map(([, what]) => what.replace('; timeout', '; time-out')),
+            outage.said,
+          ]
+        : []),
+      needsOperator && 'no recovery',
+      harms.length > 0 && 'data lost',
+    ].flatMap((line) => (line ? `${name}: ${line}` : [])),
+  };
+}

@@ -1,0 +1,260 @@
+/** Attributes each failing cell to a single point of failure, a value that the importer guessed, or a failure mode. */
+
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
+import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import {
+  findSinglePoints,
+  masterRoleQuorums,
+  type SinglePointOfFailure,
+} from '../../../core/scenario/single-points.ts';
+import {
+  describeOpenAssumption,
+  GUESS_FACTOR,
+  type Guess,
+  openAssumptions,
+} from '../../import/index.ts';
+import type { Evidence, ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { limitOf } from '../../trials/limits.ts';
+import type { Cell, Outcome, Row } from '../assessment.ts';
+import type { Baseline } from './baseline.ts';
+import { describeDisagreement, doubtsKey, lastingDoubt, type OtherOutcomes } from './doubts.ts';
+import type { Injection, SingleFailure } from './failures.ts';
+import { bugsOfFailure } from './known-bugs.ts';
+import { problemFields, problemsOf } from './problems.ts';
+import { dependsOn, type TrialConfig } from './scenarios.ts';
+
+export function explainRow(
+  failure: SingleFailure,
+  outcome: Outcome,
+  evidence: readonly Evidence[],
+  { setting, modes }: Baseline,
+  others: OtherOutcomes = new Map(),
+): Row {
+  const {
+    name,
+    alike,
+    injections: [injection],
+  } = failure;
+  const { services } = setting;
+  const points = pointsOf(injection!, setting);
+  const cells = outcome.cells.map((cell, at): Cell => {
+    const own = points.filter((point) => dependsOn(services[at]!.plugin, point.role, setting));
+    const stoppedBy = cell.needsOperator ? own : [];
+    const matching = cell.holds
+      ? []
+      : modes
+          .filter((mode) => mode.matches(evidence[at]!))
+          .map((mode) => withDoubt(mode, evidence[at]!));
+    const { plugin } = services[at]!;
+    const doubts = doubtsOf(at, injection!, outcome, setting);
+    const lasting = lastingDoubt(doubts, cell, injection!, setting);
+    const ofDoubts = lasting
+      ? describeOpenAssumption(lasting)
+      : describeDisagreement(cell, doubts, others.get(doubtsKey(doubts)), stoppedBy.length > 0);
+    const ofGuess = cell.holds
+      ? uncertaintyOfPass(cell, plugin, injection!, setting)
+      : uncertaintyOfFailure(cell, injection!, stoppedBy, matching, setting);
+    const unknown = ofGuess ?? ofDoubts;
+    // Skip failure modes whose fix changes keys. They are added later, once the search has shown that the fix helps.
+    const withoutKeys = matching.filter(({ set }) => !set && stoppedBy.length === 0);
+    const causes =
+      cell.needsOperator && stoppedBy.length === 0 ? causesOfStop(evidence[at]!, matching) : [];
+    return {
+      ...cell,
+      ...(causes.length > 0 && { stoppedBy: causes }),
+      ...(unknown && { holds: false, unknown }),
+      ...(stoppedBy.length > 0 && {
+        singlePoints: stoppedBy.map((point) => formatSinglePoint(point, setting)),
+      }),
+      ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summarizeFailureMode) }),
+    };
+  });
+  // Report single points of failure on the row itself if their service has no clients, and hence no cell.
+  const unobserved = points.filter(
+    ({ role }) =>
+      injection!.fault.fault !== 'disk' &&
+      !services.some(({ plugin }) => plugin === ownerOf(role, setting)) &&
+      masterRoleQuorums(setting.registry.plugins).has(role),
+  );
+  const texts = [
+    ...cells.flatMap((cell) => cell.singlePoints ?? []),
+    ...unobserved.map((point) => formatSinglePoint(point, setting)),
+  ];
+  const bugs = bugsOfFailure(failure, setting).flatMap(({ bug, service, what, failsRow }) =>
+    failsRow
+      ? ({ kind: 'known-bug', of: bug, text: `${service} has the bug ${bug}: ${what}` } as const)
+      : [],
+  );
+  const problems = problemFields([...problemsOf(outcome), ...bugs]);
+  const holds =
+    outcome.holds && texts.length + bugs.length === 0 && cells.every((cell) => cell.holds);
+  return { name, alike, ...outcome, cells, holds, ...problems, singlePoints: [...new Set(texts)] };
+}
+
+/** The assumptions that can turn the cell at index `at` into its opposite. */
+export function doubtsOf(
+  at: number,
+  injection: Injection,
+  outcome: Outcome,
+  setting: TrialConfig,
+): Assumption[] {
+  const cell = outcome.cells[at]!;
+  const isNeeded = (role: string) => dependsOn(setting.services[at]!.plugin, role, setting);
+  const hasSinglePoint =
+    cell.needsOperator && pointsOf(injection, setting).some(({ role }) => isNeeded(role));
+  const open = openAssumptions(setting.assumed, {
+    ...findingOf(cell, injection, outcome, setting),
+    dependsOn: isNeeded,
+    followsFromSource:
+      hasSinglePoint || outageWithStatedKeys(cell, setting) > limitOf(setting, cell.service),
+  });
+  return uniqueBy(open, ({ why }) => why);
+}
+
+/** The failure modes that need no time-out to match, and that no lower limit fixes. */
+function causesOfStop({ facts }: Evidence, matching: readonly ResolvedFailureMode[]): string[] {
+  const withoutWaits = { facts: { ...facts, timeouts: [] } };
+  return matching
+    .filter(({ matches, set = [] }) => matches(withoutWaits) && !set.some(({ floor }) => floor))
+    .map(({ why, fix }) => `${why} ${fix}`);
+}
+
+/** Many causes lead to the same line in a log, so a mode that needs such a line to match is only possible. */
+function withDoubt(mode: ResolvedFailureMode, evidence: Evidence): ResolvedFailureMode {
+  const needsLog = !mode.matches({ ...evidence, facts: { ...evidence.facts, logs: [] } });
+  return needsLog ? { ...mode, why: `A log points to a possible cause: ${mode.why}` } : mode;
+}
+
+function findingOf(
+  cell: Cell,
+  { hosts, role, fault, isOfRack = false }: Injection,
+  { down = [] }: Outcome,
+  setting: TrialConfig,
+) {
+  return {
+    hit: role ? [role] : hosts.flatMap(({ roles }) => roles),
+    fails: role ? 'process' : 'host',
+    isOfRack,
+    isSilent: fault.fault !== 'kill' && fault.fault !== 'stop',
+    holds: cell.holds,
+    shareOfLimit: (cell.outageMs ?? 0) / limitOf(setting, cell.service),
+    awaitsRestart: cell.needsOperator && (fault.fault === 'kill' || down.length > 0),
+  } as const;
+}
+
+/** The outage without the time spent on time-outs that have their default. */
+function outageWithStatedKeys({ outageMs = 0, outage }: Cell, { cluster }: TrialConfig): number {
+  const isSet = (key: string) =>
+    cluster.hosts.some(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
+  const ofDefaults = (outage?.spent ?? []).filter(({ key }) => key && !key.split(' ').some(isSet));
+  return ofDefaults.reduce((rest, { ms }) => rest - ms, outageMs);
+}
+
+export function summarizeFailureMode({
+  id,
+  why,
+  fix,
+}: ResolvedFailureMode): NonNullable<Cell['modes']>[number] {
+  return { id, why, fix };
+}
+
+function pointsOf(
+  { hosts, role }: Injection,
+  { cluster, registry }: TrialConfig,
+): SinglePointOfFailure[] {
+  const isLost = (host: string, lost: string) =>
+    hosts.some(({ name }) => name === host) && (role ?? lost) === lost;
+  return findSinglePoints(cluster, registry, isLost);
+}
+
+function ownerOf(role: string, { registry }: TrialConfig): PluginDefinition | undefined {
+  return registry.plugins.find(
+    (plugin) => masterRoleQuorums([plugin]).has(role) || plugin.roles?.[role],
+  );
+}
+
+function countGuess(role: string, { guesses }: TrialConfig): Guess | undefined {
+  return guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
+}
+
+function formatSinglePoint({ role, advice }: SinglePointOfFailure, setting: TrialConfig): string {
+  const guess = countGuess(role, setting);
+  if (!guess) return advice;
+  if (guess.isCounted)
+    return `The files start no other ${role}, but its host is a guess: ${advice}`;
+  return `No file says how many ${role}s there are. If the guess is right, ${advice}`;
+}
+
+function uncertaintyOfFailure(
+  cell: Cell,
+  injection: Injection,
+  points: readonly SinglePointOfFailure[],
+  modes: readonly ResolvedFailureMode[],
+  setting: TrialConfig,
+): string | undefined {
+  if (points.length > 0) {
+    const guesses = points.map(({ role }) => countGuess(role, setting));
+    // The loss of the only daemon is the same on any host.
+    return guesses.some((guess) => !guess || (guess.isCounted && injection.role))
+      ? undefined
+      : uncertainCountText(points[0]!.role, guesses[0]!);
+  }
+  for (const { tooFew } of modes) {
+    const guess = tooFew && countGuess(tooFew, setting);
+    if (guess) return uncertainCountText(tooFew, guess);
+  }
+  return cell.needsOperator ? undefined : uncertaintyOfKeys(cell, setting);
+}
+
+function uncertaintyOfPass(
+  cell: Cell,
+  plugin: PluginDefinition,
+  injection: Injection,
+  setting: TrialConfig,
+): string | undefined {
+  const masters = masterRoleQuorums(setting.registry.plugins);
+  for (const guess of setting.guesses.filter(({ kind }) => kind === 'hosts')) {
+    // The importer guessed the number of hosts, so assume the worst: the failing hosts are the only ones.
+    const hosts = setting.cluster.hosts.filter(
+      ({ name }) =>
+        !guess.hosts.includes(name) || injection.hosts.some((lost) => lost.name === name),
+    );
+    const point = pointsOf(injection, { ...setting, cluster: { ...setting.cluster, hosts } }).find(
+      (candidate) =>
+        masters.has(candidate.role) &&
+        guess.roles.includes(candidate.role) &&
+        dependsOn(plugin, candidate.role, setting),
+    );
+    if (point && injection.fault.fault !== 'disk') return uncertainCountText(point.role, guess);
+  }
+  if (GUESS_FACTOR * (cell.outageMs ?? 0) <= limitOf(setting, cell.service)) return undefined;
+  const lost = injection.role ? [injection.role] : injection.hosts.flatMap(({ roles }) => roles);
+  const guess = setting.guesses.find(
+    ({ kind, roles }) =>
+      kind === 'keys' && roles.some((role) => lost.includes(role) && plugin.roles?.[role]),
+  );
+  return guess && `It holds with guessed timeouts. Supply ${guess.supply}.`;
+}
+
+function uncertainCountText(role: string, { supply, isCounted }: Guess): string {
+  const what = isCounted ? `host of the ${role}` : `number of ${role}s`;
+  return `It depends on the ${what}, which is a guess. Supply ${supply}.`;
+}
+
+/** Returns an explanation if the outage exceeds the limit only because of guessed time-outs. */
+function uncertaintyOfKeys(cell: Cell, setting: TrialConfig): string | undefined {
+  const { outageMs = 0, outage } = cell;
+  for (const { keys, supply } of setting.guesses) {
+    const spent = (outage?.spent ?? []).filter(({ key: formula = '' }) =>
+      keys.some(({ key }) => formula.split(' ').includes(key)),
+    );
+    const otherMs = spent.reduce((sum, { ms }) => sum - ms, outageMs);
+    if (otherMs > limitOf(setting, cell.service) || outageMs <= limitOf(setting, cell.service))
+      continue;
+    const names = formatList([...new Set(spent.map(({ key }) => key!))], 'and');
+    return `It depends on ${names}, whose value is a guess. Supply ${supply}.`;
+  }
+  return undefined;
+}

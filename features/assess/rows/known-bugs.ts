@@ -1,0 +1,39 @@
+/** Decides from the release and the fault which known bugs a failure can meet, whatever a run happens to do. */
+
+import type { KnownRisk } from '../../../core/plugin/declarations/service.ts';
+import { faultFacts } from '../../trials/facts.ts';
+import type { Risk } from '../assessment.ts';
+import type { SingleFailure } from './failures.ts';
+import type { TrialConfig } from './scenarios.ts';
+
+type Setting = Pick<TrialConfig, 'cluster' | 'services'>;
+
+export function bugsOfFailure(
+  { injections }: Pick<SingleFailure, 'injections'>,
+  { cluster, services }: Setting,
+): (KnownRisk & Pick<Risk, 'bug' | 'service'>)[] {
+  const fixed = cluster.hosts[0]?.release?.fixedBugs ?? [];
+  return services.flatMap(({ name: service, plugin }) =>
+    Object.entries(plugin.service?.knownBugs ?? {}).flatMap(([bug, risk]) => {
+      const isMet = injections.some(({ fault, role, hosts, leads }) => {
+        const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
+        return risk.isMetBy(faultFacts(fault), {
+          roles,
+          leads: leads.filter((it) => roles.includes(it)),
+        });
+      });
+      return isMet && !fixed.includes(bug) ? { ...risk, bug, service } : [];
+    }),
+  );
+}
+
+export function listRisks(failures: readonly SingleFailure[], setting: Setting): Risk[] {
+  const risks = new Map<string, Risk>();
+  for (const failure of failures) {
+    for (const { bug, service, what, failsRow } of bugsOfFailure(failure, setting)) {
+      const rows = [...(risks.get(bug)?.rows ?? []), failure.name];
+      if (!failsRow) risks.set(bug, { bug, service, what, rows });
+    }
+  }
+  return [...risks.values()];
+}

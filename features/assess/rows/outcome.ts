@@ -1,0 +1,227 @@
+/** Converts the result of a run to the cells of a row, and compares outcomes. */
+
+import { uniqueBy } from '../../../core/base/util/lists.ts';
+import type { Truth } from '../../../core/base/util/truth.ts';
+import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
+import type { CaveatResult, ScenarioResult } from '../../../core/scenario/result.ts';
+import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/mistakes.ts';
+import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
+import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
+import { limitOf } from '../../trials/limits.ts';
+import type { Daemon } from '../../trials/readings.ts';
+import { countLosses, measuresOf, processesAt } from '../../trials/readings.ts';
+import type { TrialOutput } from '../../trials/runner.ts';
+import type { TestedService } from '../../trials/services.ts';
+import {
+  describeExpiry,
+  failedByExpiry,
+  readSessions,
+  worstSessions,
+} from '../../trials/sessions.ts';
+import type { Cell, Outcome } from '../assessment.ts';
+import { type Problem, problemFields, problemOfHarm, problemsOf } from './problems.ts';
+import type { TrialConfig } from './scenarios.ts';
+
+/** Converts a run's result to an outcome. `file` is the scenario's path, if the scenario was saved. */
+export function outcomeFromResult(
+  { result, harms }: Pick<TrialOutput, 'result' | 'harms'>,
+  setting: TrialConfig,
+  file = '',
+): Outcome {
+  const cells = setting.services.map((service) => cellOf(service, result, setting, file));
+  const { failure, passed, steps, caveats = [], vacuous = [] } = result;
+  const isShownByCells =
+    failure?.kind === 'expectation' && failure.step !== undefined && cells.some(isBad);
+  const step = steps.find(({ path }) => path === failure?.step);
+  // All missed checks have the same message, so only the step tells them apart.
+  const missed = step?.name ?? (failure?.kind === 'expectation' ? step?.title : undefined);
+  const whatFailed: Problem = {
+    kind: 'failure',
+    of: `${failure?.kind} ${missed ?? failure?.by}`,
+    text: `${missed ? `${missed}: ` : ''}${failure?.message}`,
+  };
+  // A known bug that its plugin declares is decided by the release and the fault, not by meeting it.
+  const isDeclared = ({ name }: CaveatResult) =>
+    setting.registry.plugins.some(({ service }) => service?.knownBugs?.[name]);
+  const bugs = caveats.filter((caveat) => caveat.isCertain && !isDeclared(caveat));
+  const isShown = (harm: Harm) =>
+    harm.kind === 'invariant' ||
+    (harm.kind === 'crash' && failure?.exit === 3) ||
+    isInCells(harm, cells, setting);
+  const severe = harms.filter(isSevere);
+  const sessions = readSessions(result, setting.sessionsMs);
+  const isExpiry = failedByExpiry(result, setting.sessionsMs);
+  const problems = [
+    ...sessions
+      .filter(({ expired }) => expired === true)
+      .map(
+        (session): Problem => ({
+          kind: 'session',
+          of: `${session.requestedMs} ms`,
+          text: describeExpiry(session),
+        }),
+      ),
+    ...(failure && !isShownByCells && !isExpiry && !isUndecided(failure) ? [whatFailed] : []),
+    ...severe.flatMap((harm) => (isShown(harm) ? [] : problemOfHarm(harm))),
+    ...bugs.map(({ name, text }): Problem => ({ kind: 'known-bug', of: name, text })),
+  ];
+  const noted = caveats
+    .filter((caveat) => !bugs.includes(caveat) && !isDeclared(caveat))
+    .filter((caveat) => !setting.ignoredKeys.includes(caveat.name));
+  const notModelled = noted.flatMap(({ kind, name }) =>
+    kind === 'not-modelled' ? name.split('=', 1) : [],
+  );
+  const scriptNotes = vacuous
+    .filter(({ code }) => code === SCRIPT_INCOMPLETE)
+    .map(({ check, why }) => `${check}: ${why}.`);
+  const holds = passed && problems.length === 0 && severe.length === 0;
+  const outcome = {
+    holds,
+    cells,
+    ...problemFields(problems),
+    notes: [...noted.map(({ text }) => `${text}.`), ...scriptNotes],
+    ...(notModelled.length > 0 && { notModelled }),
+    scenarios: [file],
+    ...(unfinishedReason(result) !== undefined && { isUnfinished: true }),
+    ...(sessions.length > 0 && { sessions }),
+  };
+  return severe.length > 0 ? { ...outcome, harms: severe } : outcome;
+}
+
+export function isInCells(
+  { of }: Harm,
+  cells: readonly Cell[],
+  { services }: TrialConfig,
+): boolean {
+  return cells.some(({ lost = {} }, at) =>
+    Object.keys(lost).some((measure) => of === `${services[at]!.handle}.${measure}`),
+  );
+}
+
+/** An outcome is unknown if only cells that depend on a missing fact keep it from holding. */
+export function truthOfOutcome({ holds, cells, problems, isUnplayed }: Outcome): Truth {
+  if (holds) return true;
+  if (isUnplayed) return 'unknown';
+  const isOnlyUnknown = cells.every((cell) => cell.holds || cell.unknown);
+  return (
+    isOnlyUnknown && cells.some(({ unknown }) => unknown) && problems.length === 0 && 'unknown'
+  );
+}
+
+function cellOf(
+  service: TestedService,
+  result: ScenarioResult,
+  setting: TrialConfig,
+  file: string,
+): Cell {
+  const limitMs = limitOf(setting, service.name);
+  const { 'longest-outage': measure, 'longest-gap': gap } = measuresOf(service, result);
+  const outageMs = measure && measure.value / 1_000;
+  const isLong = outageMs === undefined || outageMs > limitMs;
+  const lost = countLosses(service, result);
+  const unknown = !isLong && !lost && isUndecided(result.failure) && `${result.failure!.message}.`;
+  return {
+    service: service.name,
+    holds: !isLong && !hasLoss({ lost }) && !unknown,
+    ...(unknown && { unknown }),
+    outageMs,
+    ...(gap && !gap.isOpen && { gapMs: gap.value / 1_000 }),
+    ...(limitMs !== setting.limitMs && { limitMs }),
+    needsOperator: isLong && measure?.isOpen === true,
+    lost,
+    outage: result.failure?.outages?.find(({ workload }) => workload === service.handle),
+    scenario: file,
+  };
+}
+
+export function hasLoss({ lost = {} }: Pick<Cell, 'lost'>): boolean {
+  return Object.keys(lost).length > 0;
+}
+
+/** Returns the cell's outage, or Infinity if the clients did not recover or never worked. */
+export function outageLengthMs({ needsOperator, outageMs = Infinity }: Cell): number {
+  return needsOperator ? Infinity : outageMs;
+}
+
+function isBad({ holds, outageMs }: Cell): boolean {
+  return !holds && outageMs !== undefined;
+}
+
+/** Returns a positive number if `a` is worse than `b`. */
+export function compareCells(a: Cell, b: Cell): number {
+  return Number(hasLoss(a)) - Number(hasLoss(b)) || compareOutages(a, b);
+}
+
+export function compareOutages(a: Cell, b: Cell): number {
+  return Number(a.needsOperator) - Number(b.needsOperator) || (a.outageMs ?? 0) - (b.outageMs ?? 0);
+}
+
+/** Merges the outcomes of several runs, keeping the worst cell for each service. */
+export function mergeWorstOutcomes(outcomes: readonly Outcome[]): Outcome {
+  const cells = outcomes[0]!.cells.map((_, at) => {
+    const all = outcomes.map((outcome) => outcome.cells[at]!);
+    const [longest] = all.toSorted((a, b) => compareOutages(b, a));
+    const { lost } = all.find(hasLoss) ?? all.find((cell) => !cell.lost) ?? longest!;
+    const open = all.filter(({ holds }) => !holds);
+    const unknown = open.every((cell) => cell.unknown) ? open[0]?.unknown : undefined;
+    const { unknown: _unknown, ...cell } = longest!;
+    return { ...cell, lost, holds: open.length === 0, ...(unknown && { unknown }) };
+  });
+  const joined = (part: 'notes' | 'notModelled' | 'scenarios') => [
+    ...new Set(outcomes.flatMap((outcome) => outcome[part] ?? [])),
+  ];
+  const sessions = worstSessions(outcomes.flatMap((outcome) => outcome.sessions ?? []));
+  const down = outcomes.flatMap((outcome) => outcome.down ?? []);
+  const harms = largestHarms(outcomes.flatMap((outcome) => outcome.harms ?? []));
+  const holds = outcomes.every((outcome) => outcome.holds);
+  return {
+    holds,
+    cells,
+    ...problemFields(outcomes.flatMap(problemsOf)),
+    ...(joined('notModelled').length > 0 && { notModelled: joined('notModelled') }),
+    notes: joined('notes'),
+    scenarios: joined('scenarios'),
+    ...(outcomes.some(({ isUnfinished }) => isUnfinished) && { isUnfinished: true }),
+    ...(harms.length > 0 && { harms }),
+    ...(sessions.length > 0 && { sessions }),
+    ...(down.length > 0 && { down: uniqueBy(down, ({ host, role }) => `${host} ${role}`) }),
+  };
+}
+
+/** Positive if `a` is worse. Ranks by lost data, then need for an operator, problems, and outage length. */
+export function compareOutcomes(a: Outcome, b: Outcome): number {
+  const [first, second] = [a, b].map(({ holds, cells, problems }) => [
+    Number(!holds),
+    cells.filter(hasLoss).length,
+    cells.filter(({ needsOperator }) => needsOperator).length,
+    problems.length,
+    cells.reduce((sum, { outageMs = 0 }) => sum + outageMs, 0),
+  ]) as [number[], number[]];
+  const differences = first.map((value, at) => value - second[at]!);
+  return differences.find((difference) => difference !== 0) ?? 0;
+}
+
+/** Returns the start time of the fault, or undefined if the run ended before it. Faults in a group only prepare it. */
+export function faultTimeMs({ steps }: ScenarioResult): number | undefined {
+  return steps.find(
+    ({ verb, setup, depth, passed }) => verb === 'fault' && !setup && depth === 0 && passed,
+  )?.startMs;
+}
+
+/** Returns the daemons that ran before the fault but are down at `timeMs`, in start order. */
+export function daemonsDownAt(
+  timeMs: number,
+  { result, chart }: RunOutput,
+  setting: TrialConfig,
+): Daemon[] {
+  const before = processesAt(chart, (faultTimeMs(result) ?? timeMs) - 1);
+  const after = processesAt(chart, timeMs - 1);
+  const planned = [...setting.registry.roles.keys()].flatMap((role) =>
+    setting.cluster.hosts.flatMap(({ name, roles }) =>
+      roles.includes(role) ? { host: name, role } : [],
+    ),
+  );
+  const among = (all: readonly Daemon[], { host, role }: Daemon) =>
+    all.some((daemon) => daemon.host === host && daemon.role === role);
+  return planned.filter((daemon) => among(before, daemon) && !among(after, daemon));
+}

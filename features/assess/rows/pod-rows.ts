@@ -1,0 +1,64 @@
+/** Builds the "pod is replaced" failures, for clusters whose hosts are pods or containers. */
+
+import { compact } from '../../../core/base/util/lists.ts';
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import { sortByDependencies, startCommand } from '../../../core/scenario/validate/start-roles.ts';
+import { type Pod, podDataLossSteps, podReplacementFault } from '../../import/index.ts';
+
+/** The default of `terminationGracePeriodSeconds`. */
+const GRACE_PERIOD = '30s';
+/** The time between the termination of the old pod and the start of its replacement. */
+const GONE_MS = 20_000;
+
+/** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
+export function podReplacementSteps(
+  { name: host, roles: own }: HostPlan,
+  pod: Pod,
+  registry: Registry,
+) {
+  const ordered = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
+    Object.keys(roles),
+  );
+  const roles = ordered.filter((role) => own.includes(role));
+  const [fault, ...stops] = roles.map((role) => ({ fault: 'stop', process: `each ${role}`, host }));
+  const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
+  const unready = { fault: 'unresolvable', host, for: formatDuration(unreadyMs * 1_000) };
+  const terminate = (role: string) => [
+    {
+      wait: { event: 'process/exited', host, program: role },
+      since: 'failure',
+      within: GRACE_PERIOD,
+      'if possible': true,
+    },
+    { fault: 'kill', process: `each ${role}`, host, 'if possible': true },
+  ];
+  const start = (role: string) => startCommand(role, registry.roles.get(role)!.definition);
+  const followUp = [
+    ...stops,
+    ...roles.flatMap(terminate),
+    ...podDataLossSteps(host, pod),
+    ...(pod.resolvesWhenReady ? [unready] : []),
+    { ...podReplacementFault(host, pod), for: formatDuration(GONE_MS * 1_000), as: 'gone' },
+    { wait: 'gone' },
+    ...roles.map((role) => ({ host, run: start(role), exit: 'any' })),
+  ];
+  return { fault: fault!, followUp };
+}
+
+export function podAssumptions(
+  hosts: readonly HostPlan[],
+  pods: ReadonlyMap<string, Pod>,
+): string[] {
+  const servers = hosts.filter(({ name, roles }) => roles.length > 0 && pods.has(name));
+  if (servers.length === 0) return [];
+  const ephemeral = servers.flatMap(({ name }) => (pods.get(name)!.lostFolders ? name : []));
+  return compact([
+    `A replaced pod returns after ${GONE_MS / 1_000} s with its name and its persistent volumes. Its readiness probe is not run; \`quorate rehearse\` does that.`,
+    'JVMs cache an address for 30 s, unless the simulated files set otherwise. The `java.security` of an image is not read.',
+    ephemeral.length > 0 &&
+      `No persistent volume has all data of ${formatList(ephemeral, 'and', 4)}, so a replacement starts without it.`,
+  ]);
+}

@@ -1,0 +1,422 @@
+/** Runs one single failure until its worst case is known, and combines the runs into a row. */
+
+import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import { isSevere, largestHarms } from '../../trials/harm.ts';
+import { limitOf } from '../../trials/limits.ts';
+import { countLosses } from '../../trials/readings.ts';
+import type { Cell, Outcome, Row } from '../assessment.ts';
+import { type OtherCluster, otherClusters } from './alternatives.ts';
+import type { Baseline } from './baseline.ts';
+import { doubtsKey, lastingDoubt, type OtherOutcome } from './doubts.ts';
+import { doubtsOf, explainRow } from './explain.ts';
+import type { Injection, SingleFailure } from './failures.ts';
+import { withMissedLeaders } from './missed-leaders.ts';
+import {
+  compareCells,
+  compareOutages,
+  compareOutcomes,
+  hasLoss,
+  isInCells,
+  mergeWorstOutcomes,
+} from './outcome.ts';
+import { inPhase, problemFields, problemOfHarm, problemsOf } from './problems.ts';
+import { type AttemptResult, runUntilRecovery, runUntilVerdict, shortWaitMs } from './sample.ts';
+import { type Attempt, faultScenario, repairScenario, worstMoments } from './scenarios.ts';
+
+/** The minimum number of runs per row, even if its outages are short. */
+export const MIN_RUNS = 2;
+/** The number of runs per injection, depending on how close the outage is to the outage limit. */
+const RUNS = { noticeable: 2, nearFailing: 3, nearPassing: 6 };
+const NOTICEABLE_SHARE_OF_LIMIT = 0.25;
+const NEAR_SHARE_OF_LIMIT = 0.75;
+/** Two outages count as equal if they differ by less than this relative plus absolute tolerance. */
+const TOLERANCE = { share: 0.1, ms: 5_000 };
+
+/** Creates a trial for each failure. A trial reuses the runs of an earlier, similar trial. */
+export function createTrials(failures: readonly SingleFailure[], baseline: Baseline): RowTrial[] {
+  const trials: RowTrial[] = [];
+  for (const failure of failures) {
+    const similar = trials.find((trial) => trial.failure.name === failure.similarTo);
+    trials.push(new RowTrial(failure, baseline, similar));
+  }
+  return trials;
+}
+
+export class RowTrial {
+  private samples: AttemptResult[] = [];
+  /** Attempts to run before any new ones. */
+  private readonly queued: Attempt[] = [];
+  /** The original truncated runs, saved before {@link waitForRecovery} replaces some with full-length runs. */
+  private shortSamples: readonly AttemptResult[] | undefined;
+  private deciding: Promise<this> | undefined;
+  private sampling: Promise<void> | undefined;
+  private finished: Row | undefined;
+  private readonly others = new Map<string, readonly OtherOutcome[]>();
+
+  /**
+   * @param similar the trial of a failure that looks the same to other hosts. This trial repeats only its worst
+   *   runs, as long as the results agree.
+   */
+  constructor(
+    readonly failure: SingleFailure,
+    private readonly baseline: Baseline,
+    readonly similar: RowTrial | undefined,
+  ) {}
+
+  /** The result so far. Until {@link finish} completes, an ongoing outage is only a lower bound. */
+  get row(): Row {
+    return (
+      this.finished ?? this.toRow(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)))
+    );
+  }
+
+  get runs(): number {
+    return this.samples.length;
+  }
+
+  get isFinished(): boolean {
+    return this.finished !== undefined;
+  }
+
+  /** Returns the run in which the cell at index `at` is worst. */
+  worstSample(at: number, compare = compareCells): AttemptResult {
+    const cellOf = ({ outcome }: AttemptResult) => outcome.cells[at]!;
+    return this.samples.reduce((worst, sample) =>
+      compare(cellOf(sample), cellOf(worst)) > 0 ? sample : worst,
+    );
+  }
+
+  /** The runs that were followed to their end. */
+  get completeSamples(): AttemptResult[] {
+    return this.samples.filter(({ isCutShort }) => !isCutShort);
+  }
+
+  /** Queues the attempts of `other`, a trial of the same failure on another cluster. */
+  repeatRunsOf(other: RowTrial): void {
+    if (this.similar && other.similar && other.endsLike(other.similar)) return;
+    this.queued.push(...other.worstFirst.map(({ attempt }) => attempt));
+  }
+
+  /** Runs the attempts side by side. @throws Interrupted */
+  private async run(...attempts: readonly Attempt[]): Promise<void> {
+    // The first long outage is followed to its end at once, instead of being cut short and run again.
+    const samples = attempts.map((attempt) =>
+      attempt.momentOf !== undefined || this.longCauses.size === 0
+        ? runUntilRecovery(attempt, this.baseline)
+        : runUntilVerdict(attempt, this.baseline),
+    );
+    this.samples.push(...(await Promise.all(samples)));
+  }
+
+  /** Runs until the row is known to pass or fail. @throws Interrupted */
+  decide(): Promise<this> {
+    this.deciding ??= (async () => {
+      await this.similar?.decide();
+      while (this.allPass && (await this.runNext()));
+      await this.runAlternatives(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)));
+      return this;
+    })();
+    return this.deciding;
+  }
+
+  /** Does the remaining runs, simulates long outages to their end, and checks for data loss. @throws Interrupted */
+  async finish(): Promise<this> {
+    await this.sampleAll();
+    await this.waitForRecovery();
+    const groups = groupBy(this.saveWorst(), ({ attempt }) => attempt.injection.name);
+    const checked = await Promise.all(groups.map(([worst]) => this.withDataChecked(worst!)));
+    const outcomes = groups.flatMap(([, ...others], at) => [
+      checked[at]!,
+      ...others.map(({ outcome }) => withLossesOf(checked[at]!, outcome)),
+    ]);
+    const worst = mergeWorstOutcomes(outcomes);
+    const cells = worst.cells.map((cell, at) => {
+      const outages = outagesOf(this.samplesOf(this.worstSample(at).attempt.injection), at);
+      if (outages.length === 0) return cell;
+      return { ...cell, range: { minMs: Math.min(...outages), runs: outages.length } };
+    });
+    await this.runAlternatives(worst);
+    this.finished = this.toRow({ ...worst, cells });
+    return this;
+  }
+
+  /** For each cell that rests on assumptions, runs the failure with what else may be true. */
+  private async runAlternatives(outcome: Outcome): Promise<void> {
+    const { failure, baseline } = this;
+    const injection = failure.injections[0]!;
+    const runOn = async ({ condition, hasSameDaemons, baseline: other }: OtherCluster) => {
+      const trial = other && (await new RowTrial(failure, other, undefined).finish());
+      return { condition, hasSameDaemons, outcome: trial?.row };
+    };
+    for (const [at, cell] of outcome.cells.entries()) {
+      const doubts = doubtsOf(at, injection, outcome, baseline.setting);
+      const key = doubtsKey(doubts);
+      if (
+        doubts.length === 0 ||
+        this.others.has(key) ||
+        lastingDoubt(doubts, cell, injection, baseline.setting)
+      )
+        continue;
+      const clusters = await otherClusters(doubts, baseline);
+      this.others.set(key, await Promise.all(clusters.map(runOn)));
+    }
+  }
+
+  private sampleAll(): Promise<void> {
+    this.sampling ??= (async () => {
+      // The worst run comes first, and tells whether the others must be cut short.
+      await this.run(...this.queued.slice(0, 1));
+      await Promise.all([this.run(...this.queued.slice(1)), this.similar?.sampleAll()]);
+      while (await this.runNext());
+      this.shortSamples = this.samples;
+    })();
+    return this.sampling;
+  }
+
+  private toRow(outcome: Outcome): Row {
+    const evidence = outcome.cells.map((_, at) => this.worstSample(at).evidence[at]!);
+    const row = explainRow(this.failure, outcome, evidence, this.baseline, this.others);
+    return withMissedLeaders(row, this.missedRoles, this.baseline.setting);
+  }
+
+  /** The roles that were missed by injections of which no run hit all the intended leaders. */
+  private get missedRoles(): string[] {
+    const unplayed = this.failure.injections
+      .map((injection) => this.samplesOf(injection))
+      .filter((samples) => samples.every(({ missed }) => missed.length > 0));
+    return unique(unplayed.flat().flatMap(({ missed }) => missed));
+  }
+
+  private get allPass(): boolean {
+    return this.samples.every(({ outcome }) => outcome.holds);
+  }
+
+  private get worstFirst(): AttemptResult[] {
+    return sortWorstFirst(this.samples);
+  }
+
+  private samplesOf(injection: Injection): AttemptResult[] {
+    return this.samples.filter(({ attempt }) => attempt.injection === injection);
+  }
+
+  private sampleNumbered(number: number): AttemptResult | undefined {
+    return this.samples.find(({ attempt }) => attempt.number === number);
+  }
+
+  /** Runs the attempts that the runs so far call for. Returns false if there are none. */
+  private async runNext(): Promise<boolean> {
+    const attempts =
+      this.similar && this.endsLike(this.similar)
+        ? compact([this.nextAttemptLike(this.similar)])
+        : this.newAttempts();
+    await this.run(...attempts);
+    return attempts.length > 0;
+  }
+
+  /** One at a time while the row passes, since it needs fewer runs once it fails. Then all at once. */
+  private newAttempts(): Attempt[] {
+    const all = this.samples.map(({ attempt }) => attempt);
+    for (let next = this.attemptAfter(all); next; next = this.attemptAfter(all)) {
+      all.push(next);
+      if (this.allPass) break;
+    }
+    return all.slice(this.samples.length);
+  }
+
+  private attemptAfter(earlier: readonly Attempt[]): Attempt | undefined {
+    const { injections } = this.failure;
+    const countOf = (one: Injection) => earlier.filter(({ injection }) => injection === one).length;
+    const injection =
+      injections.find((candidate) => countOf(candidate) === 0) ??
+      injections.find((candidate) => {
+        const samples = this.samplesOf(candidate);
+        const needed = Math.max(1 + this.momentsOf(candidate).length, this.runsNeeded(samples));
+        return earlier.length < MIN_RUNS || countOf(candidate) < needed;
+      });
+    if (!injection) return undefined;
+    let number = 0;
+    while (earlier.some((attempt) => attempt.number === number)) number++;
+    const done = countOf(injection);
+    const momentOf = this.momentsOf(injection)[done - 1];
+    return { injection, number, isWorstCase: done % 2 === 0, momentOf };
+  }
+
+  /** The time-outs of the long outages that were followed to their end, each with its service. */
+  private get longCauses(): Set<string> {
+    const shortMs = shortWaitMs(this.baseline.setting);
+    const cells = this.samples.flatMap(({ isCutShort, outcome }) =>
+      isCutShort ? [] : outcome.cells,
+    );
+    const causes = cells
+      .filter(({ outageMs = 0 }) => outageMs > shortMs)
+      .flatMap(({ service, outage }) => timeoutsOf(outage).map((key) => `${service} ${key}`));
+    return new Set(causes);
+  }
+
+  /** The services that get a run of their own with this injection, after its first run. */
+  private momentsOf(injection: Injection): string[] {
+    return [...worstMoments(injection, this.baseline.setting).keys()];
+  }
+
+  /** Returns how many runs an injection needs: more if another seed or fault time could change a verdict. */
+  private runsNeeded(samples: readonly AttemptResult[]): number {
+    const { setting } = this.baseline;
+    const needed = setting.services.map(({ name }, at) => {
+      const limitMs = limitOf(setting, name);
+      const outages = outagesOf(samples, at);
+      const [minMs, maxMs] = [Math.min(...outages), Math.max(...outages)];
+      if (this.worstSample(at).outcome.cells[at]!.needsOperator || maxMs > 2 * limitMs) return 1;
+      if (maxMs > NEAR_SHARE_OF_LIMIT * limitMs || maxMs + 2 * (maxMs - minMs) > limitMs)
+        return this.allPass ? RUNS.nearPassing : RUNS.nearFailing;
+      return maxMs > NOTICEABLE_SHARE_OF_LIMIT * limitMs ? RUNS.noticeable : 1;
+    });
+    return Math.max(1, ...needed);
+  }
+
+  /** Whether every run so far has the same verdict as its counterpart in `similar`, and is not clearly worse. */
+  private endsLike(similar: RowTrial): boolean {
+    return this.samples.every(({ attempt, outcome }) => {
+      const other = (similar.shortSamples ?? similar.samples).find(
+        (sample) => sample.attempt.number === attempt.number,
+      )?.outcome;
+      return (
+        outcome.holds === other?.holds &&
+        outcome.cells.every((cell, at) => !isClearlyWorse(cell, other.cells[at]!))
+      );
+    });
+  }
+
+  /** Picks the worst run of `similar` that has an untried injection, may worsen a cell, or is needed for MIN_RUNS. */
+  private nextAttemptLike(similar: RowTrial): Attempt | undefined {
+    const injectionFor = ({ injection }: Attempt) =>
+      this.failure.injections[similar.failure.injections.indexOf(injection)]!;
+    const next = sortWorstFirst(similar.shortSamples ?? similar.samples).find(
+      ({ attempt, outcome }) =>
+        !this.sampleNumbered(attempt.number) &&
+        (this.samples.length < MIN_RUNS ||
+          this.samplesOf(injectionFor(attempt)).length === 0 ||
+          outcome.cells.some((cell, at) =>
+            isClearlyWorse(cell, this.worstSample(at).outcome.cells[at]!),
+          )),
+    );
+    return next && { ...next.attempt, injection: injectionFor(next.attempt) };
+  }
+
+  /** Reruns truncated runs at full length, but only one per service and time-out, since the rest would match it. */
+  private async waitForRecovery(): Promise<void> {
+    const seen = this.longCauses;
+    const isNew = (sample: AttemptResult) => {
+      const size = seen.size;
+      for (const { service, needsOperator, outage } of sample.outcome.cells)
+        if (needsOperator) seen.add(`${service} ${timeoutsOf(outage).at(-1)}`);
+      return seen.size > size;
+    };
+    const samples = await Promise.all(
+      this.samples.map((sample) =>
+        sample.isCutShort && isNew(sample)
+          ? runUntilRecovery(sample.attempt, this.baseline)
+          : sample,
+      ),
+    );
+    this.samples = samples.map((sample) =>
+      sample.isCutShort ? withoutOpenOutages(sample) : sample,
+    );
+  }
+
+  /** Saves the scenarios of the worst run per injection and per service, and of one run that reported a problem. */
+  private saveWorst(): AttemptResult[] {
+    const { variant, setting } = this.baseline;
+    const { worstFirst } = this;
+    const worst = new Set([
+      ...this.failure.injections.map(
+        (injection) => worstFirst.find((run) => run.attempt.injection === injection)!,
+      ),
+      ...setting.services.flatMap((_, at) => [
+        this.worstSample(at),
+        this.worstSample(at, compareOutages),
+      ]),
+      ...worstFirst.filter(({ outcome }) => outcome.problems.length > 0).slice(0, 1),
+    ]);
+    const down = this.samples.flatMap(({ outcome }) => outcome.down ?? []);
+    return [...worst].map((sample) => {
+      const scenario = variant.save(faultScenario(sample.played, setting, sample.leaders));
+      const cells = sample.outcome.cells.map((cell) => ({ ...cell, scenario }));
+      return { ...sample, outcome: { ...sample.outcome, cells, down, scenarios: [scenario] } };
+    });
+  }
+
+  /** Repeats the run with a repair if the clients never recovered, so that they can verify their data. */
+  private async withDataChecked(sample: AttemptResult): Promise<Outcome> {
+    const { variant, setting } = this.baseline;
+    const { played, leaders, outcome, downAtRepair, isWaiting } = sample;
+    if (outcome.cells.every(({ lost }) => lost)) return outcome;
+    if (!outcome.cells.some(({ needsOperator }, at) => needsOperator || isWaiting[at]))
+      return outcome;
+    const scenario = repairScenario(played, setting, leaders, downAtRepair);
+    const file = variant.save(scenario);
+    const run = await variant.run(scenario);
+    const cells = outcome.cells.map((cell, at) => {
+      const lost = cell.lost ?? countLosses(setting.services[at]!, run.result);
+      return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
+    });
+    const note =
+      'Ending the fault and starting the daemons again is not enough, so the data was not checked.';
+    const notes = cells.every(({ lost }) => lost) ? outcome.notes : [...outcome.notes, note];
+    const found = run.harms.filter(isSevere);
+    const harms = largestHarms([...(outcome.harms ?? []), ...found]);
+    const problems = [
+      ...problemsOf(outcome),
+      ...found.flatMap((harm) =>
+        isInCells(harm, cells, setting) ? [] : inPhase('repair', problemOfHarm(harm)),
+      ),
+    ];
+    const scenarios = [...outcome.scenarios, file];
+    return {
+      ...outcome,
+      cells,
+      ...problemFields(problems),
+      notes,
+      scenarios,
+      ...(harms.length > 0 && { harms }),
+    };
+  }
+}
+
+/** Undefined stands for time that no key explains. */
+function timeoutsOf(outage: Cell['outage']): (string | undefined)[] {
+  return outage?.spent.length ? outage.spent.map(({ key }) => key) : [undefined];
+}
+
+function sortWorstFirst(samples: readonly AttemptResult[]): AttemptResult[] {
+  return samples.toSorted((a, b) => compareOutcomes(b.outcome, a.outcome));
+}
+
+function isClearlyWorse(cell: Cell, other: Cell): boolean {
+  if (cell.holds !== other.holds) return other.holds;
+  if (other.needsOperator) return false;
+  return (cell.outageMs ?? 0) > (1 + TOLERANCE.share) * (other.outageMs ?? 0) + TOLERANCE.ms;
+}
+
+/** Returns the outages of the service at index `at`, skipping runs that left out its clients. */
+function outagesOf(samples: readonly AttemptResult[], at: number): number[] {
+  return samples.flatMap(({ outcome, wasMeasured }) =>
+    wasMeasured[at] ? (outcome.cells[at]!.outageMs ?? []) : [],
+  );
+}
+
+/** Clears outages that were still ongoing. Their length comes from an equivalent full-length run instead. */
+function withoutOpenOutages(sample: AttemptResult): AttemptResult {
+  const cells = sample.outcome.cells.map((cell) =>
+    cell.needsOperator ? { ...cell, outageMs: undefined, needsOperator: false } : cell,
+  );
+  return { ...sample, outcome: { ...sample.outcome, cells } };
+}
+
+/** Fills in missing data-loss results from `checked`, since the repair run is done only once per injection. */
+function withLossesOf(checked: Outcome, outcome: Outcome): Outcome {
+  const cells = outcome.cells.map((cell, at) => ({
+    ...cell,
+    lost: cell.lost ?? checked.cells[at]!.lost,
+  }));
+  return { ...outcome, cells };
+}

@@ -1,0 +1,192 @@
+/** Runs one attempt: a single failure, with a given seed and fault time. */
+
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { violationsOfKind } from '../../trials/facts.ts';
+import type { Evidence } from '../../trials/failure-modes.ts';
+import { isSevere } from '../../trials/harm.ts';
+import { highestLimitOf, limitOf } from '../../trials/limits.ts';
+import type { Daemon, Leaders } from '../../trials/readings.ts';
+import { leadersAt } from '../../trials/readings.ts';
+import type { Cell, Outcome } from '../assessment.ts';
+import type { Baseline } from './baseline.ts';
+import { collectFailureEvidence } from './evidence.ts';
+import type { Injection } from './failures.ts';
+import { missedRoles, nextTarget } from './missed-leaders.ts';
+import { compareOutcomes, daemonsDownAt, faultTimeMs, outcomeFromResult } from './outcome.ts';
+import { inPhase, problemFields, problemsOf } from './problems.ts';
+import {
+  type Attempt,
+  attemptSeed,
+  configForAttempt,
+  faultScenario,
+  isArranged,
+  isTemporaryFault,
+  REPAIR_AFTER_MS,
+  type TrialConfig,
+} from './scenarios.ts';
+import { findTakeover } from './takeover.ts';
+
+export interface AttemptResult {
+  readonly attempt: Attempt;
+  /** What the scenario was built from. It differs from `attempt` if the first run missed a leader. */
+  readonly played: Attempt;
+  /** The roles whose leader the fault should have hit, but did not. */
+  readonly missed: readonly string[];
+  readonly leadersAtFault: Leaders;
+  /** Why the fault did not come at the worst moment. */
+  readonly timingNotes: readonly string[];
+  /** The leaders that the scenario was built for. Undefined if the worst-case timing could not be set up. */
+  readonly leaders: Leaders | undefined;
+  /** The run's outcome. Its scenario paths are empty, since the scenario is not saved yet. */
+  readonly outcome: Outcome;
+  /** For each cell, the facts that failure modes are matched against. */
+  readonly evidence: readonly Evidence[];
+  /** One per cell. False if the run left out that service's clients because the fault cannot affect it. */
+  readonly wasMeasured: readonly boolean[];
+  /** The run was ended early while clients were still waiting, so their outages are lower bounds. */
+  readonly isCutShort: boolean;
+  /** One per cell. True if its clients had not recovered when the run ended. */
+  readonly isWaiting: readonly boolean[];
+  /** The daemons that an operator would find down. */
+  readonly downAtRepair: readonly Daemon[];
+}
+
+/** How far a short run extends past the outage limit. Covers the recovery check's 45 s delay and client think time. */
+const VERDICT_SLACK_MS = 75_000;
+/** How many seeds may be skipped for missing the worst case, for example when no job runs on the failing host. */
+const MAX_SKIPPED_SEEDS = 2;
+
+/** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
+export async function runUntilVerdict(
+  attempt: Attempt,
+  baseline: Baseline,
+): Promise<AttemptResult> {
+  const short = await runSample(attempt, baseline, shortWaitMs(baseline.setting));
+  // Without a client that hangs, a run is cut short after several slow operations, and has no verdict yet.
+  const isDecided = !short.isCutShort || short.outcome.cells.some((cell) => cell.needsOperator);
+  return isDecided ? short : runUntilRecovery(short.attempt, baseline);
+}
+
+/** How long after the fault a run is cut short. */
+export function shortWaitMs(setting: TrialConfig): number {
+  return Math.min(setting.waitMs, highestLimitOf(setting, setting.services) + VERDICT_SLACK_MS);
+}
+
+export function runUntilRecovery(attempt: Attempt, baseline: Baseline): Promise<AttemptResult> {
+  return runSample(attempt, baseline, baseline.setting.waitMs);
+}
+
+/** Runs the attempt. If its fault misses a leader, tries again on an equivalent host or at any moment. */
+async function runSample(
+  attempt: Attempt,
+  baseline: Baseline,
+  waitMs: number,
+): Promise<AttemptResult> {
+  const first = await runArranged(attempt, baseline, waitMs);
+  if (first.missed.length === 0) return first;
+  const isAtAnyMoment = first.leaders === undefined;
+  const target = nextTarget(attempt.injection, first.leadersAtFault, baseline.setting);
+  if (!target && !isAtAnyMoment) return first;
+  const retry = { ...first.attempt, injection: target ?? attempt.injection, isAtAnyMoment };
+  const second = await runArranged(retry, baseline, waitMs);
+  // Losing a follower can be worse than losing the leader, and a failure must not be dropped.
+  if (!first.outcome.holds && compareOutcomes(first.outcome, second.outcome) > 0)
+    return { ...first, missed: second.missed };
+  const notes = [...first.timingNotes, ...second.outcome.notes];
+  return { ...second, attempt: first.attempt, outcome: { ...second.outcome, notes } };
+}
+
+async function runArranged(
+  attempt: Attempt,
+  baseline: Baseline,
+  waitMs: number,
+): Promise<AttemptResult> {
+  const { variant, setting } = baseline;
+  const { injection } = attempt;
+  const timingNotes: string[] = [];
+  let leaders: Leaders | undefined =
+    injection.leads.length > 0 ? await baseline.leaders(attemptSeed(attempt, setting)) : new Map();
+  let run = await variant.run(faultScenario(attempt, { ...setting, waitMs }, leaders));
+  const { failure } = run.result;
+  const isEarly = failure?.exit === 1 && faultTimeMs(run.result) === undefined;
+  // Only an arrangement that fails gets another try. Harm, or clients that do not work, are results.
+  if (isEarly && !run.harms.some(isSevere) && isArranged(attempt, setting, leaders)) {
+    const { skipped = 0 } = attempt;
+    if (skipped < MAX_SKIPPED_SEEDS)
+      return runArranged({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);
+    const why = failure.actual?.split('\n')[0] ?? failure.message;
+    timingNotes.push(
+      `The worst moment could not be arranged (${why}), so the fault came at another.`,
+    );
+    leaders = undefined;
+    run = await variant.run(faultScenario(attempt, { ...setting, waitMs }, leaders));
+  }
+  const { result, chart } = run;
+  const outcome = outcomeFromResult(run, configForAttempt(attempt, setting));
+  const faultMs = faultTimeMs(result);
+  const host = injection.hosts[0]!.name;
+  const leadersAtFault = leadersAt(chart, (faultMs ?? 0) - 1);
+  const missed = faultMs === undefined ? [] : missedRoles(injection, leadersAtFault);
+  const notes = [...timingNotes];
+  if (missed.length > 0)
+    notes.push(
+      `${host} could not be made to lead (${missed.join(', ')}), so it failed as a follower.`,
+    );
+  notes.push(...outcome.notes.filter((note) => !baseline.outcome.notes.includes(note)));
+  const downAt = (timeMs: number) =>
+    daemonsDownAt(Math.min(timeMs, result.virtualTimeMs), run, setting);
+  const down = downAt(Infinity).filter((daemon) => !isEndedByFault(daemon, injection));
+  const measured = setting.services.map(({ name }) =>
+    outcome.cells.find(({ service }) => service === name),
+  );
+  const cells = setting.services.map((service, at) => ({
+    ...(measured[at] ?? unaffectedCell(service.name)),
+    ...findTakeover(service, injection, run),
+    fault: injection.name,
+  }));
+  const problems = problemsOf(outcome).map((problem) =>
+    faultMs === undefined ? inPhase('before-fault', problem) : problem,
+  );
+  const isWaiting = setting.services.map(({ handle }) => hasWaitingClients(handle, result));
+  return {
+    attempt,
+    played: attempt,
+    missed,
+    leadersAtFault,
+    timingNotes,
+    leaders,
+    outcome: { ...outcome, cells, ...problemFields(problems), notes, down },
+    evidence: cells.map((cell, at) =>
+      collectFailureEvidence(
+        cell,
+        setting.services[at]!,
+        result,
+        injection.fault,
+        limitOf(setting, cell.service),
+      ),
+    ),
+    wasMeasured: measured.map(Boolean),
+    isCutShort: waitMs < setting.waitMs && faultMs !== undefined && isWaiting.includes(true),
+    isWaiting,
+    downAtRepair: downAt((faultMs ?? 0) + REPAIR_AFTER_MS),
+  };
+}
+
+/** A passing placeholder for a service that this run left out. The row's first run measures all services. */
+function unaffectedCell(service: string): Cell {
+  const outage = { outageMs: 0, outage: undefined, needsOperator: false };
+  return { service, holds: true, ...outage, lost: {}, scenario: '' };
+}
+
+function hasWaitingClients(handle: string, { failure }: ScenarioResult): boolean {
+  const missed = violationsOfKind(failure?.violations ?? [], 'measure');
+  return missed.some(({ measure }) => measure === `${handle}.unserved`);
+}
+
+/** Whether the fault killed the daemon directly. An exit caused by a pause, partition or full disk does not count. */
+function isEndedByFault({ host, role }: Daemon, injection: Injection): boolean {
+  // Do not report exits on a follower's host, since the row is named after a different host.
+  const exitsByItself = isTemporaryFault(injection) && !injection.isFollower;
+  if (exitsByItself || injection.fault.fault === 'disk') return false;
+  return injection.hosts.some(({ name }) => name === host) && (injection.role ?? role) === role;
+}

@@ -1,0 +1,354 @@
+/** Generates the scenarios that `quorate assess` runs. They are ordinary scenarios, which `--out` saves. */
+
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
+import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
+import { leadingStates } from '../../../core/plugin/declarations/service.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { DurationRange } from '../../../core/plugin/values/duration.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
+import { startCommand } from '../../../core/scenario/validate/start-roles.ts';
+import type { Guess } from '../../import/index.ts';
+import { limitOf } from '../../trials/limits.ts';
+import type { Daemon, Leaders } from '../../trials/readings.ts';
+import {
+  durationOf,
+  type ScenarioText,
+  type TrialClients,
+  trialScenario,
+} from '../../trials/scenario.ts';
+import { clientsRecoverSteps, clientsWorkStep, serviceNameOf } from '../../trials/services.ts';
+import type { UserCluster } from '../../trials/target.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import type { Injection } from './failures.ts';
+
+export interface TrialConfig extends TrialClients {
+  readonly cluster: ClusterModel;
+  readonly registry: Registry;
+  readonly limitMs: number;
+  readonly waitMs: number;
+  /** The range over which the runs of a row are spread. */
+  readonly uptime?: DurationRange | undefined;
+  /** Values that were missing from the user's files, so the importer guessed them. */
+  readonly guesses: readonly Guess[];
+  readonly assumed: readonly Assumption[];
+  /** Reads the source again, for the alternatives of `assumed`. */
+  readonly reread?: UserCluster['reread'];
+  /** Keys that the simulation ignores. The report lists them once, so rows do not repeat the warnings about them. */
+  readonly ignoredKeys: readonly string[];
+}
+
+/** One run of a failure. Its number determines the seed, the uptime and the time of the fault. */
+export interface Attempt {
+  readonly injection: Injection;
+  readonly number: number;
+  /** The number of seeds skipped because the worst-case timing never occurred with them. */
+  readonly skipped?: number;
+  /** Services use their `worstCaseWorkload`, if they have one for the lost host. */
+  readonly isWorstCase?: boolean;
+  /** The fault comes at the `worstMoment` of this service. */
+  readonly momentOf?: string | undefined;
+  /** Only the leaders are arranged, because the worst moment did not come. */
+  readonly isAtAnyMoment?: boolean;
+}
+
+/** The time between the fault and the repair in {@link repairScenario}. */
+export const REPAIR_AFTER_MS = 120_000;
+/** The time that clients get to recover after a repair, in addition to the daemons' start-up time. */
+const RECOVERY_MS = 300_000;
+/** Faults that clear up by themselves in production. The process or host may cause damage when it comes back. */
+const TEMPORARY = ['pause', 'partition'];
+const SILENT_HOST_FAULTS = ['power-off', 'partition'];
+/** Spaces out the derived seeds, so that `--seed 1` and `--seed 2` share no run. */
+const SEED_STRIDE = 1_000;
+const SERIES_STRIDE = 100_000;
+const SKIP_STRIDE = 100;
+const FIRST_MOMENT_MS = 10_000;
+/** Shifts the fault time between runs. Not a multiple of common heartbeat intervals, so the phase varies too. */
+const MOMENT_STRIDE_MS = 3_700;
+
+type SeedOfAttempt = Pick<Attempt, 'number'> & Partial<Attempt>;
+
+export function attemptSeed(
+  { number, skipped = 0, injection }: SeedOfAttempt,
+  { seed }: TrialConfig,
+): number {
+  return (
+    seed + (injection?.series ?? 0) * SERIES_STRIDE + number * SEED_STRIDE + skipped * SKIP_STRIDE
+  );
+}
+
+export function isTemporaryFault({ fault }: Injection): boolean {
+  return TEMPORARY.includes(fault.fault);
+}
+
+/** Returns a scenario that only starts the cluster, to find out which hosts become leaders. */
+export function startupScenario(seed: number, setting: TrialConfig): ScenarioText {
+  return scenario(
+    'the start',
+    { ...setting, seed, services: [], uptime: undefined },
+    { timeline: [{ wait: '1ms' }] },
+  );
+}
+
+/** Returns a scenario that injects the fault and waits for recovery. Moves leaders first only if given `leaders`. */
+export function faultScenario(
+  attempt: Attempt,
+  rowSetting: TrialConfig,
+  leaders: Leaders | undefined,
+): ScenarioText {
+  const setting = configForAttempt(attempt, rowSetting);
+  const { injection } = attempt;
+  const { services } = setting;
+  const within = durationOf(setting.waitMs);
+  const comeback = [
+    { heal: 'failure' },
+    ...clientsRecoverSteps(services, { after: 'repair', within }),
+  ];
+  const { stage, steps } = untilFault(attempt, setting, leaders);
+  const timeline = [
+    ...steps,
+    ...takeovers(injection, rowSetting),
+    ...clientsRecoverSteps(services, { after: 'fault', within, since: 'failure' }),
+    ...(isTemporaryFault(injection) ? comeback : []),
+  ];
+  return scenario(injection.name, setting, { stage, timeline, attempt });
+}
+
+/** Returns a scenario with the fault and then an operator's repair, so that the clients can verify their data. */
+export function repairScenario(
+  attempt: Attempt,
+  rowSetting: TrialConfig,
+  leaders: Leaders | undefined,
+  ended: readonly Daemon[],
+): ScenarioText {
+  const setting = configForAttempt(attempt, rowSetting);
+  const { injection } = attempt;
+  const { stage, steps } = untilFault(attempt, setting, leaders);
+  const startsMs = Object.values(setting.cluster.restartTimes ?? {}).map(({ maxMs }) => maxMs);
+  const timeline = [
+    ...steps,
+    { wait: durationOf(REPAIR_AFTER_MS) },
+    ...(injection.fault.fault === 'kill' || injection.followUp ? [] : [{ heal: 'failure' }]),
+    { wait: '10s' },
+    ...ended.map(({ host, role }) => start(role, [host], setting)),
+    ...clientsRecoverSteps(setting.services, {
+      after: 'fault',
+      within: durationOf(RECOVERY_MS + Math.max(0, ...startsMs)),
+    }),
+  ];
+  const name = `${injection.name}, and is repaired`;
+  return scenario(name, setting, { stage, timeline, attempt, hasLimit: false });
+}
+
+/** Returns a scenario with a temporary fault, for measuring tolerances. It fails if a service abandons work. */
+export function disturbanceScenario(
+  role: string,
+  fault: Plain,
+  forMs: number,
+  number: number,
+  setting: TrialConfig,
+): ScenarioText {
+  const { services } = setting;
+  const timeline = [
+    clientsWorkStep(services),
+    { wait: durationOf(FIRST_MOMENT_MS + number * MOMENT_STRIDE_MS) },
+    { expect: { count: role, is: 'at least 1' }, within: '1m' },
+    { ...fault, for: durationOf(forMs), as: 'failure' },
+    { wait: 'failure' },
+    ...clientsRecoverSteps(services, { after: 'repair', within: '5m' }),
+  ];
+  const never = services.flatMap(({ plugin }) => plugin.service?.lostWork?.() ?? []);
+  const attempt = { number };
+  // A search for a tolerance takes many short runs, whose cost an uptime would multiply.
+  const fresh = { ...setting, uptime: undefined };
+  return scenario(`${role} is disturbed`, fresh, { timeline, never, attempt, hasLimit: false });
+}
+
+/** Narrows the trial configuration to the services and workloads that this attempt runs. */
+export function configForAttempt(attempt: Attempt, setting: TrialConfig): TrialConfig {
+  const { injection, number, isWorstCase, momentOf } = attempt;
+  // The first run of a row has all clients, so that each cell is measured.
+  if (injection.role !== undefined)
+    return number === 0 ? setting : withAffectedServices(injection.role, setting);
+  if (!SILENT_HOST_FAULTS.includes(injection.fault.fault)) return setting;
+  const services = setting.services.map((service) => {
+    const isAtWorstMoment = momentOf === service.name;
+    if (!isWorstCase && !isAtWorstMoment) return service;
+    const workloads = injection.hosts.map((host) =>
+      service.plugin.service?.worstCaseWorkload?.(host, setting.cluster, isAtWorstMoment),
+    );
+    return { ...service, workload: workloads.find(Boolean) ?? service.workload };
+  });
+  return { ...setting, services };
+}
+
+/** Leaves out the clients of services that do not depend on this role, since clients dominate the cost of a run. */
+export function withAffectedServices(role: string, setting: TrialConfig): TrialConfig {
+  const services = setting.services.filter(({ plugin }) => dependsOn(plugin, role, setting));
+  return services.length > 0 ? { ...setting, services } : setting;
+}
+
+/** Whether the role belongs to this plugin, or to one that it requires. */
+export function dependsOn(plugin: PluginDefinition, role: string, setting: TrialConfig): boolean {
+  const required = setting.registry.plugins.filter(({ name }) => plugin.requires?.[name]);
+  return (
+    masterRoleQuorums([plugin]).has(role) ||
+    plugin.roles?.[role] !== undefined ||
+    required.some((other) => dependsOn(other, role, setting))
+  );
+}
+
+/** Returns checks that another host takes over within the outage limit, for roles that no workload exercises. */
+function takeovers({ hosts, leads, fault }: Injection, setting: TrialConfig): object[] {
+  const { cluster, registry, services } = setting;
+  return leads.flatMap((role) => {
+    const { plugin, definition } = registry.roles.get(role)!;
+    if (fault.fault === 'disk' || services.some((service) => service.plugin.name === plugin))
+      return [];
+    const others = cluster.hosts.filter(
+      ({ name, roles }) => roles.includes(role) && !hosts.some((lost) => lost.name === name),
+    );
+    const any = others.flatMap(({ name }) =>
+      leadingStates(definition).map((is) => ({ role, host: name, is })),
+    );
+    const owner = registry.plugins.find(({ name }) => name === plugin)!;
+    const limitMs = limitOf(setting, serviceNameOf(owner));
+    return { name: `another ${role} takes over`, expect: { any }, within: durationOf(limitMs) };
+  });
+}
+
+/** Returns the steps to the worst moment of each service that knows one for this fault. */
+export function worstMoments(
+  { hosts, role, leads, fault, isFollower }: Injection,
+  { services, cluster }: TrialConfig,
+): ReadonlyMap<string, readonly unknown[]> {
+  if (isFollower || ![...SILENT_HOST_FAULTS, 'pause'].includes(fault.fault)) return new Map();
+  const lost = role === undefined ? hosts[0]! : { ...hosts[0]!, roles: [role] };
+  const moments = services.map(
+    ({ name, plugin }) =>
+      [name, plugin.service?.worstMoment?.(lost, leads, cluster) ?? []] as const,
+  );
+  return new Map(moments.filter(([, steps]) => steps.length > 0));
+}
+
+/** Whether the scenario arranges leaders or a moment, which can fail although the cluster works. */
+export function isArranged(attempt: Attempt, setting: TrialConfig, leaders: Leaders): boolean {
+  const { stage = [], moment } = untilFault(attempt, configForAttempt(attempt, setting), leaders);
+  return stage.length + moment.length > 0;
+}
+
+function untilFault(attempt: Attempt, setting: TrialConfig, leaders: Leaders | undefined) {
+  const { injection, number, momentOf = '' } = attempt;
+  const { services, cluster } = setting;
+  const host = cluster.hosts.find(({ name }) => name === injection.hosts[0]!.name)!;
+  const lost = injection.role === undefined ? injection.hosts : [];
+  const isTimed = leaders !== undefined && !attempt.isAtAnyMoment;
+  const rare = isTimed ? worstMoments(injection, setting).get(momentOf) : undefined;
+  const moment = rare ?? (isTimed ? untilBusy(lost, setting) : []);
+  const steps = [
+    clientsWorkStep(services),
+    { wait: durationOf(FIRST_MOMENT_MS + number * MOMENT_STRIDE_MS) },
+    ...(moment.length > 0 ? [{ name: 'the worst moment comes', steps: moment }] : []),
+    ...(rare ? [] : untilOperation(injection, number, setting, moment.length > 0)),
+    { ...injection.fault, as: 'failure' },
+    ...(injection.followUp ?? []),
+  ];
+  // `arrange` draws work to the lost host, whereas a rare moment needs work on the others.
+  const isLoss =
+    isTimed &&
+    !rare &&
+    lost.length > 0 &&
+    !injection.isFollower &&
+    injection.fault.fault !== 'disk';
+  const stage = leaders && [
+    ...injection.leads.flatMap((role) => handOver(role, host, leaders, setting)),
+    ...services.flatMap(({ plugin }) => (isLoss && plugin.service?.arrange?.(host, cluster)) || []),
+  ];
+  return { stage, steps, moment };
+}
+
+function untilBusy(lost: readonly HostPlan[], { services, cluster }: TrialConfig): unknown[] {
+  const busy = services.flatMap(({ plugin }) => plugin.service?.busy?.(lost) ?? []);
+  const before = services.flatMap(
+    ({ plugin }) => plugin.service?.beforeBusy?.(lost, cluster) ?? [],
+  );
+  return [...before, ...(busy.length > 0 ? [{ expect: busy, within: '3m' }] : [])];
+}
+
+/** Waits for an operation to begin, so that the fault interrupts it. Runs rotate through the affected services. */
+function untilOperation(
+  { role, hosts }: Injection,
+  number: number,
+  { services }: TrialConfig,
+  isBusy: boolean,
+): object[] {
+  const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
+  const hit = services.filter(
+    ({ plugin }) => roles.some((candidate) => plugin.roles?.[candidate]) && !plugin.service?.busy,
+  );
+  const service = hit.toReversed()[number % hit.length];
+  if (!service) return [];
+  // Keep this wait short, or the activity that the `busy` steps waited for would end before the fault.
+  const within = isBusy ? '1s' : '1m';
+  const wait = { event: 'workload/begun', workload: service.handle };
+  return [{ wait, within, 'if possible': true }];
+}
+
+function handOver(role: string, to: HostPlan, leaders: Leaders, setting: TrialConfig) {
+  const { cluster, registry } = setting;
+  const from = cluster.hosts.find(({ name }) => name === leaders.get(role)?.[0]);
+  if (!from || leaders.get(role)?.includes(to.name)) return [];
+  const { plugin, definition } = registry.roles.get(role)!;
+  const { service } = registry.plugins.find(({ name }) => name === plugin)!;
+  const own = service?.handOver?.({ role, from, to }, cluster);
+  if (own) return own;
+  const others = cluster.hosts.flatMap((host) =>
+    host !== to && host.roles.includes(role) ? host.name : [],
+  );
+  const is = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
+  const leads = { role, host: to.name, is };
+  return [
+    { fault: 'stop', process: `each ${role}`, host: others },
+    { expect: [leads, { process: role, host: others, is: 'gone' }], within: '5m' },
+    start(role, others, setting),
+  ];
+}
+
+function start(role: string, host: readonly string[], { registry }: TrialConfig): object {
+  return { host, run: startCommand(role, registry.roles.get(role)!.definition), exit: 'any' };
+}
+
+interface Parts {
+  /** Steps between the start of the cluster and that of the clients. */
+  readonly stage?: readonly unknown[] | undefined;
+  readonly timeline: readonly unknown[];
+  readonly never?: readonly unknown[];
+  readonly attempt?: SeedOfAttempt;
+  readonly hasLimit?: boolean;
+}
+
+function scenario(
+  name: string,
+  setting: TrialConfig,
+  { stage = [], timeline, never = [], attempt = { number: 0 }, hasLimit = true }: Parts,
+): ScenarioText {
+  // Wait a minute, since a freshly started daemon cannot take over right away.
+  const handedOver = { name: 'handed-over', steps: [...stage, { wait: '1m' }] };
+  const limitMs = hasLimit ? setting.limitMs : undefined;
+  // The seeds of attempts are far apart, and only consecutive numbers cover the range evenly.
+  const uptimeUs = pickUptimeUs(setting.uptime, setting.seed + attempt.number);
+  return trialScenario(
+    { ...setting, seed: attemptSeed(attempt, setting), limitMs },
+    {
+      name,
+      stage: stage.length > 0 ? handedOver : undefined,
+      uptimeUs: uptimeUs > 0 || setting.cluster.uptime ? uptimeUs : undefined,
+      never,
+      timeline,
+      slowsClients: hasLimit,
+    },
+  );
+}

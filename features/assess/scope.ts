@@ -1,0 +1,55 @@
+/** Which hosts of a cluster are simulated, and which of its services are measured. */
+
+import { groupBy } from '../../core/base/util/lists.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
+import { type HostEquivalence, pickRepresentativeHosts } from '../trials/alike.ts';
+import { isPluginDeployed, listServices, serviceNameOf } from '../trials/services.ts';
+import type { UserCluster } from '../trials/target.ts';
+
+/** Keeps only a few of many equivalent workers. Keeps all if the user defined stages, which may name any host. */
+export function fewerHosts(
+  { cluster }: UserCluster,
+  likeness: HostEquivalence,
+  rackOf: (host: string) => string | undefined,
+  allHosts: boolean,
+) {
+  const masters = masterRoleQuorums(cluster.registry.plugins);
+  const keepsAll = allHosts || [...cluster.stages.values()].some(({ at }) => at);
+  const workers = cluster.model.hosts.filter(
+    ({ roles }) => !keepsAll && roles.length > 0 && !roles.some((role) => masters.has(role)),
+  );
+  const leftOut = new Set<string>();
+  const assumptions = groupBy(workers, (host) => likeness.of(host)).flatMap((group) => {
+    const few = pickRepresentativeHosts(group, rackOf);
+    if (few.length === group.length) return [];
+    for (const host of group) if (!few.includes(host)) leftOut.add(host.name);
+    return `${few.length} of the ${group.length} hosts that are like ${few[0]!.name} are simulated (\`--all-hosts\` simulates all). What takes longer with more hosts or more data is not measured.`;
+  });
+  return { leftOut, assumptions };
+}
+
+/** The names of the services that can have a limit. */
+export function deployedServices({ model, registry }: LoadedCluster): string[] {
+  const served = listServices(registry.plugins, model).map(({ plugin }) => plugin);
+  return [...new Set([...served, ...pluginsWithMasters({ model, registry })].map(serviceNameOf))];
+}
+
+export function pluginsWithMasters({
+  model,
+  registry,
+}: Pick<LoadedCluster, 'model' | 'registry'>): PluginDefinition[] {
+  return registry.plugins.filter(
+    (plugin) => isPluginDeployed(plugin, model) && masterRoleQuorums([plugin]).size > 0,
+  );
+}
+
+export function unmeasuredServiceNotes({ cluster }: UserCluster): string[] {
+  const served = listServices(cluster.registry.plugins, cluster.model).map(({ plugin }) => plugin);
+  const idle = pluginsWithMasters(cluster).filter((plugin) => !served.includes(plugin));
+  if (idle.length === 0) return [];
+  const names = formatList(idle.map(serviceNameOf));
+  return [`${names} has no workload, so only takeovers and invariants are checked.`];
+}

@@ -1,0 +1,99 @@
+/** The differences between two clusters and what each means, as plain data. */
+
+import type { ChangeJudgement, SettingChange } from '../../core/plugin/declarations/procedure.ts';
+import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
+import { joinNames } from '../../core/report/document/wording.ts';
+import type { Daemon } from '../trials/readings.ts';
+
+const MAX_PATHS = 3;
+
+export interface Changes {
+  readonly settings: readonly Change[];
+  /** The differences that are no key or whole file of the simulated hosts. */
+  readonly others: readonly Difference[];
+  readonly added: readonly Daemon[];
+  readonly removed: readonly Daemon[];
+}
+
+/** How a difference between OLD and NEW bears on the verdict. */
+export type Account = (
+  | ChangeJudgement
+  /** The real daemon does not start with it. */
+  | { readonly is: 'fatal'; readonly why: string }
+) & {
+  /** The user's reason for accepting an unknown difference. */
+  readonly accepted?: string;
+  /** Set if an unknown difference that is no key may cost memory, data or protection. */
+  readonly isRisk?: boolean;
+  /** Set if it concerns the daemons, but is none of their keys, Java options or hosts, which `assess --against` judges. */
+  readonly isOutOfScope?: boolean;
+};
+
+export interface Difference {
+  readonly kind: 'key' | 'variable' | 'option' | 'flag' | 'field' | 'file';
+  /** The name for `--accept`. */
+  readonly name: string;
+  /** Where it is, such as `keeper1 in compose.yaml`. Empty for a file. */
+  readonly places: readonly string[];
+  /** The whole paths of its fields, or the objects that come or go with them. `--accept` takes these too. */
+  readonly paths?: readonly string[];
+  readonly change: 'added' | 'removed' | 'changed';
+  /** The old and the new value. Only set for those that cannot be secrets, such as the size of a heap. */
+  readonly values?: readonly [before: string | undefined, after: string | undefined] | undefined;
+  readonly account: Account;
+}
+
+/** A changed setting. Secrets in its values are replaced by placeholders. A whole-file change has no values. */
+export interface Change extends SettingChange {
+  /** The hosts on which the setting changes. Empty means all hosts. */
+  readonly hosts: readonly string[];
+  /** The roles that need a restart or a refresh to apply the change. */
+  readonly restart: readonly string[];
+  readonly refresh: readonly string[];
+  /** Set if the key has no effect in the simulation. */
+  readonly notSimulated: 'harmless' | 'bears-on-recovery' | undefined;
+  readonly account: Account;
+}
+
+/** A difference in one place. */
+export type Finding = Omit<Difference, 'places'> & { readonly place: string };
+
+export function outOfScope(
+  why = 'its effect is not simulated, and real daemons may depend on it',
+  check = TRY_UNDER_LOAD,
+): Account {
+  return { is: 'unknown', isRisk: true, isOutOfScope: true, why, check };
+}
+
+/** The user's reason for a difference, which is accepted by its name or by each of its paths. */
+export function reasonFor(
+  { name, paths = [] }: Pick<Difference, 'name' | 'paths'>,
+  accepted: Readonly<Record<string, string>>,
+): string | undefined {
+  if (Object.hasOwn(accepted, name)) return accepted[name];
+  const isEachAccepted = paths.length > 0 && paths.every((path) => Object.hasOwn(accepted, path));
+  return isEachAccepted ? accepted[paths[0]!] : undefined;
+}
+
+/** What to show of a difference, and the name that accepts it and as little else as possible. */
+export function labelsOf({ name, paths = [] }: Pick<Difference, 'name' | 'paths'>) {
+  const shown = (paths.length > 0 ? paths : [name]).map((path) => `\`${path}\``);
+  return { shown: joinNames(shown, MAX_PATHS), toAccept: paths.length === 1 ? paths[0]! : name };
+}
+
+export function changeOf(
+  before: string | undefined,
+  after: string | undefined,
+): Difference['change'] {
+  return before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
+}
+
+/** A change for which `rehearse` makes no plan. */
+export interface Refusal {
+  /** The name for `--accept`. */
+  readonly name: string;
+  readonly what: string;
+  readonly why: string;
+  /** True if nothing speaks against the change, and only its runbook cannot be written. */
+  readonly isLimitOfRunbook?: boolean;
+}

@@ -1,0 +1,135 @@
+/** Compares what lies between each side's source and its simulation: the user's corrections and the import's guesses. */
+
+import { unique, uniqueBy } from '../../core/base/util/lists.ts';
+import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { SourceNode } from '../../core/plugin/values/source.ts';
+import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
+import { isImportedFile } from '../../core/scenario/source.ts';
+import { assumedNames } from '../import/index.ts';
+import type { UserCluster } from '../trials/target.ts';
+import { changeOf, type Difference } from './account.ts';
+
+/** Keys, daemons and releases are compared on the hosts. The other fields change no run. */
+const COMPARED_ELSEWHERE =
+  /^(conf|software|source|extends|name|note|settled|without|unknown|stand-ins)\b|^hosts \S+ (conf|roles|add-roles|daemons)\b/;
+
+export function listCorrectionChanges(old: UserCluster, next: UserCluster = old): Difference[] {
+  if (old.isClusterFile || next.isClusterFile) return [];
+  return [
+    ...changedCorrections(old, next),
+    ...hiddenChanges(old, next),
+    ...newGuesses(old, next),
+    ...grownDisks(old, next),
+  ];
+}
+
+/** Each side is simulated with its own corrections, but no plan turns one into the other. */
+function changedCorrections(old: UserCluster, next: UserCluster): Difference[] {
+  if (!old.project || !next.project) return [];
+  const [was, is] = [correctionsOf(old), correctionsOf(next)];
+  const stays = (host: string) =>
+    [old, next].every(({ hosts }) => hosts.some(({ name }) => name === host));
+  return unique([...was.keys(), ...is.keys()]).flatMap((path): Difference[] => {
+    const [section, host = ''] = path.split(' ');
+    if (was.get(path) === is.get(path) || (section === 'hosts' && !stays(host))) return [];
+    const change = changeOf(was.get(path), is.get(path));
+    const account = {
+      is: 'unknown',
+      why: 'each side is simulated with its own value, but the move from one to the other is not',
+      // A first correction says what was true before. The rows of `assess` show all others, except for addresses.
+      isRisk: change === 'changed' && section === 'hosts' && path.endsWith(' ip'),
+    } as const;
+    const name = path.replaceAll(' ', '.');
+    return [{ kind: 'field', name, places: [next.project!], change, account }];
+  });
+}
+
+function risk(name: string, place: string, why: string): Difference {
+  const account = { is: 'unknown', isRisk: true, why } as const;
+  return { kind: 'field', name, places: [place], change: 'changed', account };
+}
+
+/** What the source changes, while a correction keeps the new value from the simulation. */
+function hiddenChanges(old: UserCluster, next: UserCluster): Difference[] {
+  const { uncorrected, project, cluster } = next;
+  const before = old.uncorrected;
+  if (!before || !uncorrected || !project) return [];
+  const why = `\`${project}\` overrides it, so the new value of the source is not simulated`;
+  const releases = ({ software = {} }: ClusterModel): Facts =>
+    new Map(Object.entries(software).map(([product, release]) => [`software.${product}`, release]));
+  const sides = [before, uncorrected].map(
+    ({ hosts }) => new Map(hosts.map((host) => [host.name, host])),
+  );
+  const ofHosts = cluster.model.hosts.flatMap((host) => {
+    const [was, is] = sides.map((hosts) => hosts.get(host.name));
+    const daemons = hidden(daemonsOf(was), daemonsOf(is), daemonsOf(host));
+    // A host that comes or goes takes its files along, so only its daemons change.
+    return was && is
+      ? [...daemons, ...hidden(settingsOf(was), settingsOf(is), settingsOf(host))]
+      : daemons;
+  });
+  const names = [
+    ...hidden(releases(before), releases(uncorrected), releases(cluster.model)),
+    ...ofHosts,
+  ];
+  return unique(names).map((name) => risk(name, project, why));
+}
+
+/** Values by an id whose first line is the name of the difference. */
+type Facts = ReadonlyMap<string, string | undefined>;
+
+function hidden(was: Facts, is: Facts, simulated: Facts): string[] {
+  return [...was.keys(), ...is.keys()]
+    .filter((id) => was.get(id) !== is.get(id) && is.get(id) !== simulated.get(id))
+    .map((id) => id.split('\n')[0]!);
+}
+
+function daemonsOf(host: HostPlan | undefined): Facts {
+  return new Map(host?.roles.map((role) => [`hosts.${host.name}.daemons\n${role}`, role]));
+}
+
+function settingsOf({ conf }: HostPlan): Facts {
+  const facts = new Map<string, string>();
+  for (const { name, keys, text } of Object.values(conf)) {
+    if (Object.keys(keys).length === 0) facts.set(name, text);
+    for (const [key, value] of Object.entries(keys)) facts.set(`${key}\n${name}`, value);
+  }
+  return facts;
+}
+
+/** A guess must not fill in what the change has taken away, or has named without supplying it. */
+function newGuesses(old: UserCluster, next: UserCluster): Difference[] {
+  const guessesOf = ({ assumed }: UserCluster) =>
+    assumed.filter(({ affects }) => affects?.verdicts === 'none' && affects.because === 'guess');
+  const known = new Set(guessesOf(old).flatMap(assumedNames));
+  const why = 'the new files lack it, so the simulation guesses it, and real daemons may not start';
+  const risks = guessesOf(next).flatMap((guess) => {
+    const name = assumedNames(guess).find((own) => !known.has(own));
+    return name === undefined ? [] : risk(name, next.path, why);
+  });
+  return uniqueBy(risks, ({ name }) => name);
+}
+
+/** The import sizes disks from the space that keys keep free, but real disks do not grow with a key. */
+function grownDisks(old: UserCluster, next: UserCluster): Difference[] {
+  const hasGrown = next.cluster.model.disk.capacityBytes > old.cluster.model.disk.capacityBytes;
+  if (!hasGrown || (next.project && correctionsOf(next).has('disk capacity'))) return [];
+  const why =
+    'the new keys fit only larger disks than were assumed before; give the real size in the cluster file';
+  return [risk('disk.capacity', next.path, why)];
+}
+
+/** The fields that lead to each value, joined by blanks -> the value. */
+function correctionsOf({ cluster }: UserCluster): Map<string, string> {
+  const values = new Map<string, string>();
+  const visit = (node: SourceNode, path: string) => {
+    if (COMPARED_ELSEWHERE.test(path)) return;
+    if (node.kind === 'list') for (const item of node.items) visit(item, path);
+    else if (node.kind === 'map')
+      for (const { key, value } of node.entries) visit(value, `${path} ${key}`.trim());
+    else if (!isImportedFile(node.at.file))
+      values.set(path, `${values.get(path) ?? ''} ${node.text}`);
+  };
+  visit(cluster.root, '');
+  return values;
+}

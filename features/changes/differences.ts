@@ -1,0 +1,416 @@
+/** Accounts for each difference between the user's files that is no key or whole file of the simulated hosts. */
+
+import { posix } from 'node:path';
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { Logging } from '../../core/plugin/declarations/procedure.ts';
+import { hasRange } from '../../core/plugin/values/host-range.ts';
+import type { UserCluster } from '../trials/target.ts';
+import {
+  type Account,
+  type Change,
+  changeOf,
+  type Difference,
+  type Finding,
+  outOfScope,
+} from './account.ts';
+import { amountOf, judgeHarmlessField, MEMORY_LIMIT } from './harmless-fields.ts';
+import { isRangeFieldCovered } from './host-fields.ts';
+import { judgeHostsFile } from './hosts-file.ts';
+import { isDnsProperty, type OptionContext } from './java-options.ts';
+import { judgeLaunchChange, judgeVariable } from './judge-launches.ts';
+import { isRiskyKeyChange, judgeValues, worstAccount } from './judge-settings.ts';
+import type { LaunchChange } from './launch-changes.ts';
+import { isLogFile, judgeLogFile } from './log-settings.ts';
+import type { Roles } from './roles.ts';
+import { Scope } from './scope.ts';
+import type { Variables } from './scripts.ts';
+import { listUpgrades } from './software.ts';
+import type { ValueChange } from './source-changes.ts';
+import { isManifestPath, namesKey, objectOf, ownerOf } from './source-values.ts';
+import { judgeStartCommand } from './start-commands.ts';
+import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';
+
+export const IMAGE_OF_CLIENT: Account = {
+  is: 'harmless',
+  why: 'the verdict covers only the cluster, which does not depend on this client; test the client yourself',
+};
+const OTHER_IMAGE = outOfScope(
+  'what is in an image is not known, and its daemon may not start or may change its data',
+  'start it on a copy of the data',
+);
+const OTHER_ADDRESS = outOfScope(
+  'the plan keeps the old address, and peers, firewalls and caches of names may keep it too',
+  'list who knows the host by its address, and move one host at a time',
+);
+const OTHER_NAMES = outOfScope(
+  'it does more than add new hosts of this cluster, and real daemons may depend on its entries',
+  'check which daemons and clients resolve the changed names',
+);
+const MAY_STAY_DOWN = outOfScope(
+  'a container that ends may then stay down',
+  'check what else starts it again',
+);
+const OF_ROLLOUT: Account = {
+  is: 'simulated',
+  isRisk: true,
+  isOutOfScope: true,
+  why: 'only `rehearse` replaces the pods as NEW says',
+};
+/** Patterns for the fields that lead to a value, joined by blanks. */
+const ROLLOUT_FIELD =
+  / (readinessProbe|livenessProbe|startupProbe|updateStrategy|minReadySeconds|terminationGracePeriodSeconds|stop_grace_period)\b/;
+const ADDRESS = /^hosts \S+ ip$|ipv[46]_address$/;
+const DEPLOY_POLICY = /^services \S+ deploy restart_policy /;
+const RESTART_POLICY = /^services \S+ restart$/;
+/** What says how many daemons there are, and where. */
+export const MEMBERS =
+  /^(host_groups|hosts|.* (roles|replicas|scale))\b|(SERVERS|REPLICAS|--servers)$/;
+const PUBLIC_VALUE = / (image|mountPath|volumes|replicas|memory|mem_limit|cpu|ip|restart)$/;
+
+export function listOtherDifferences(
+  subject: RolloutClusters,
+  roles: Roles,
+  settings: readonly Change[],
+): Difference[] {
+  const judge = new DifferenceJudge(subject, roles, settings);
+  const { values: changed, launches } = subject.sourceChanges;
+  const findings = [
+    ...launches.flatMap((change) => judge.ofLaunch(change)),
+    ...changed.flatMap((value) => judge.ofValue(value)),
+  ];
+  const likeness = ({ kind, name, change, values }: Finding) =>
+    JSON.stringify([kind, name, change, values]);
+  return groupBy(findings, likeness).map((group) => {
+    const { place: _, paths: __, ...first } = group[0]!;
+    const places = unique(group.flatMap(({ place }) => place || []));
+    const account = worstAccount(group.map((finding) => finding.account));
+    const paths = unique(
+      group.flatMap((own) => (own.account.is === account.is && own.paths) || []),
+    );
+    return { ...first, places, ...(paths.length > 0 && { paths }), account };
+  });
+}
+
+class DifferenceJudge {
+  /** The hosts that gain or lose a daemon. */
+  private readonly moved: readonly string[];
+  private readonly logging: readonly Logging[];
+  private readonly scope: Scope;
+
+  constructor(
+    private readonly subject: RolloutClusters,
+    private readonly roles: Roles,
+    private readonly settings: readonly Change[],
+  ) {
+    const { added, removed } = daemonChanges(subject);
+    this.logging = roles.order.flatMap((role) => roles.procedureOf(role)?.logging ?? []);
+    this.scope = new Scope(subject);
+    this.moved = [...added, ...removed].map(({ host }) => host);
+  }
+
+  ofLaunch(change: LaunchChange): Finding[] {
+    const owners = change.daemons?.hosts.map((host) => this.subject.pods.get(host)?.workload.name);
+    const findings = judgeLaunchChange(change, {
+      logging: this.logging,
+      limitBytes: this.memoryLimit(owners),
+      java: this.javaOf(owners?.[0]),
+      judgeProperty: (...property) => this.judgeProperty(change, ...property),
+    });
+    const isApart = !this.subject.sourceChanges.values.some(
+      (value) => change.scripts.includes(value.name) && this.scope.has(value),
+    );
+    return findings.map((finding) =>
+      !change.daemons && isApart && finding.account.isOutOfScope ? asNote(finding) : finding,
+    );
+  }
+
+  ofValue(value: ValueChange): Finding[] {
+    if (this.isAccountedElsewhere(value)) return [];
+    const isApart = !this.concernsDaemons(value);
+    return this.findingsOf(value).map((finding) => {
+      const { isOutOfScope } = finding.account;
+      if (isApart && (isOutOfScope || objectOf(value.path)) && finding.account !== IMAGE_OF_CLIENT)
+        return asNote(finding);
+      return isOutOfScope ? { ...finding, paths: this.pathsOf(value) } : finding;
+    });
+  }
+
+  /** Also true if a variable of another container loses an address of the daemons. */
+  private concernsDaemons(change: ValueChange): boolean {
+    const { kind, path, before = '', after = '' } = change;
+    if (this.scope.has(change)) return true;
+    const lost = before.split(/[\s,;]+/).filter((word) => !after.split(/[\s,;]+/).includes(word));
+    const isOfClient = kind === 'variable' && this.sidesWith(path) === 2;
+    return isOfClient && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }]);
+  }
+
+  private pathsOf({ kind, name, file, path }: ValueChange): string[] {
+    if (this.sidesWith(path) === 1) return [objectOf(path)!];
+    if (path.length === 0) return [kind === 'file' ? file : `${file}:${name}`];
+    return [[...path, ...(kind === 'flag' || kind === 'key' ? [name] : [])].join('.')];
+  }
+
+  /** How many sides have the object of this value. 0 if it is in none. */
+  private sidesWith(path: readonly string[]): number {
+    const { old, next } = this.subject.sourceChanges;
+    const object = objectOf(path);
+    const has = (side: typeof old) => side.some((value) => objectOf(value.path) === object);
+    return object === undefined ? 0 : [old, next].filter(has).length;
+  }
+
+  private findingsOf(value: ValueChange): Finding[] {
+    const { kind, name, file, path, owner, before, after } = value;
+    const container = path[path.indexOf('containers') + 1];
+    const within = isManifestPath(path)
+      ? [path.includes('containers') && container, path[0]]
+      : [owner];
+    const place = [...within.filter(Boolean), kind === 'file' && name === file ? '' : file].join(
+      ' in ',
+    );
+    const account = this.judge(value);
+    if (!account) {
+      const isOfContainer = path[0] === 'services' || path[2] === 'template';
+      const findings = judgeVariable(value, place, {
+        isPartial: true,
+        logging: this.logging,
+        limitBytes: this.memoryLimit(isOfContainer ? [owner] : undefined),
+        variables: this.variablesBeside(value),
+        java: this.javaOf(owner),
+        judgeProperty: () => undefined,
+      });
+      return findings.map((finding) =>
+        finding.kind === 'variable' ? { ...finding, kind } : finding,
+      );
+    }
+    const isPublic =
+      kind === 'field' && PUBLIC_VALUE.test(path.join(' ')) && !path[0]!.startsWith('Secret/');
+    const hidden = (text: string | undefined) =>
+      text && this.subject.variant.draft.secrets.inText(text);
+    const values = isPublic ? ([hidden(before), hidden(after)] as const) : undefined;
+    return [{ kind, name, place, change: changeOf(before, after), values, account }];
+  }
+
+  /** Whether the changed settings, the launches, or the added and removed daemons, already stand for this value. */
+  private isAccountedElsewhere({
+    kind,
+    name,
+    conf,
+    before,
+    after,
+    path,
+    owner,
+    script,
+  }: ValueChange): boolean {
+    const { old, next = old, pods } = this.subject;
+    const isIn = ({ pods: own }: typeof old) =>
+      [...own.values()].some(({ workload }) => workload.name === owner);
+    if (
+      isIn(old) !== isIn(next) &&
+      this.moved.some((host) => pods.get(host)?.workload.name === owner)
+    )
+      return true;
+    if (kind === 'file')
+      return (
+        script !== undefined || this.settings.some(({ file }) => posix.basename(file) === conf)
+      );
+    if (kind === 'field' && old.isClusterFile && path[0] === 'hosts') {
+      const [, host = '', field = 'roles'] = path;
+      if (hasRange(host))
+        return isRangeFieldCovered(field, old.cluster.model.hosts, next.cluster.model.hosts);
+      const stays = [old, next].every(({ cluster }) => hostNamed(cluster.model.hosts, host));
+      return (
+        /^(roles|add-roles|conf)$/.test(field) ||
+        (!stays && (before === undefined || after === undefined))
+      );
+    }
+    if (kind === 'field')
+      return old.isClusterFile === true && /^(conf|name|extends)$/.test(path[0] ?? '');
+    if (kind !== 'key') return false;
+    // A key may only have moved to another file, or be written with its newer name.
+    const [side, value] = after === undefined ? [next, before] : [old, after];
+    const isUnchanged = side.cluster.model.hosts.some((host) =>
+      Object.values(host.conf).some(({ keys }) => keys[name] === value),
+    );
+    return isUnchanged || this.settings.some(({ key }) => key === name);
+  }
+
+  /** Undefined for a variable or a flag that sets no key. */
+  private judge(value: ValueChange): Account | undefined {
+    const { kind, name, path, before, after } = value;
+    const fields = path.join(' ');
+    if (kind === 'key')
+      return outOfScope(
+        'the simulated hosts do not get this value',
+        'check which hosts get this file',
+      );
+    if (kind === 'file') return this.judgeFile(value);
+    if (RESTART_POLICY.test(fields)) return judgeRestartPolicy(before, after);
+    if (DEPLOY_POLICY.test(fields)) return judgeDeployPolicy(value, this.subject);
+    const ofField = kind === 'field' ? this.judgeField(value) : undefined;
+    if (ofField) return ofField;
+    const ofScript = judgeStartCommand(value, this.subject);
+    if (ofScript) return ofScript;
+    const key = this.keySetBy(name) ?? this.keyListedIn(value);
+    if (key !== undefined) return { is: 'simulated', why: `it sets \`${key}\`` };
+    const isOfHost = this.subject.old.isClusterFile && path[0] === 'hosts';
+    if (this.moved.length > 0 && !isOfHost && MEMBERS.test(kind === 'field' ? fields : name))
+      return { is: 'simulated', why: 'it says where daemons run' };
+    if (kind === 'field') return outOfScope();
+    return this.isSameAsKey(value)
+      ? { is: 'harmless', why: 'its key has this value on both sides' }
+      : undefined;
+  }
+
+  private judgeFile(value: ValueChange): Account {
+    const { name, before, after } = value;
+    const { old, next = old } = this.subject;
+    if (posix.basename(name) === 'hosts')
+      return judgeHostsFile(value, old.cluster.model, next.cluster.model) ?? OTHER_NAMES;
+    if (!isLogFile(name))
+      return outOfScope('the simulation does not read it, and real daemons may');
+    const account = judgeLogFile(name, before, after, this.logging);
+    return account.is === 'unknown' ? outOfScope(account.why, account.check) : account;
+  }
+
+  private judgeField(value: ValueChange): Account | undefined {
+    const { name, path } = value;
+    const harmless = judgeHarmlessField(value, this.subject.sourceChanges);
+    if (harmless) return harmless;
+    if (ROLLOUT_FIELD.test(path.join(' '))) return OF_ROLLOUT;
+    if (ADDRESS.test(path.join(' '))) return OTHER_ADDRESS;
+    if (path[2] === 'depends_on' && !this.scope.isMember(value))
+      return { is: 'harmless', why: 'the runbook replaces each container by itself' };
+    return name === 'image' ? this.judgeImage(value) : undefined;
+  }
+
+  private judgeImage(value: ValueChange): Account {
+    const { path, owner, before = '', after = '' } = value;
+    const { old, next = old, sourceChanges } = this.subject;
+    if (repositoryOf(before) !== repositoryOf(after)) return OTHER_IMAGE;
+    if (this.scope.has(value)) {
+      // An upgrade is a risk under the name of its product, and need not be accepted twice.
+      const [was = {}, is = {}] = [old, next].map(({ cluster }) => cluster.model.software);
+      const isUpgrade = listUpgrades(was, is).some(
+        ({ name }) => is[name] && after.includes(is[name]),
+      );
+      return isUpgrade ? { ...OTHER_IMAGE, isRisk: false, isOutOfScope: false } : OTHER_IMAGE;
+    }
+    const own = sourceChanges.next.filter((other) => ownerOf(other.path) === owner);
+    return path[0] === 'services' && this.scope.isNamedBy(own) ? IMAGE_OF_CLIENT : OTHER_IMAGE;
+  }
+
+  /** Whether a variable comes or goes that only repeats the default of its image. */
+  private isSameAsKey({ name, before, after }: ValueChange): boolean {
+    const { old, next = old } = this.subject;
+    const hasKey = ({ cluster }: UserCluster) =>
+      cluster.model.hosts
+        .flatMap(({ conf }) => Object.values(conf).flatMap(({ keys }) => Object.entries(keys)))
+        .some(([key, own]) => own === (before ?? after) && namesKey(name, key));
+    return changeOf(before, after) !== 'changed' && hasKey(old) && hasKey(next);
+  }
+
+  private keySetBy(name: string): string | undefined {
+    return this.settings.find(({ key }) => key && namesKey(name, key))?.key;
+  }
+
+  /** The first key of a value such as `a=1 b=2`, if each of its changed words sets a changed key. */
+  private keyListedIn({ before = '', after = '' }: ValueChange): string | undefined {
+    const [was, is] = [before.split(/\s+/), after.split(/\s+/)];
+    const words = [...was, ...is].filter(
+      (word) => word && was.includes(word) !== is.includes(word),
+    );
+    const keys = words.map(
+      (word) => this.settings.find(({ key }) => word.startsWith(`${key}=`))?.key,
+    );
+    return keys.includes(undefined) ? undefined : keys[0];
+  }
+
+  /** Judges a `-D` option. It is simulated only if it reaches a script of the simulated hosts. */
+  private judgeProperty(
+    { scripts, daemons }: LaunchChange,
+    name: string,
+    before?: string,
+    after?: string,
+  ): Account | undefined {
+    const isSimulated = this.settings.some(({ file }) => scripts.includes(file));
+    if (isDnsProperty(name))
+      return isSimulated ? { is: 'simulated', why: 'the simulated daemons read it' } : undefined;
+    const setting = daemons?.launch.settingOfProperty?.(name);
+    if (!setting) return undefined;
+    const { hosts } = this.subject.old.cluster.model;
+    const host = hosts.find((own) => daemons?.hosts.includes(own.name)) ?? hosts[0]!;
+    const account = judgeValues({ ...setting, before, after }, host, this.roles);
+    if (isRiskyKeyChange(account)) return { ...account, isRisk: true };
+    return isSimulated || account.is !== 'simulated' ? account : undefined;
+  }
+
+  /** Another image is a difference of its own, so that of NEW stands for both sides. */
+  private javaOf(owner: string | undefined): OptionContext['java'] {
+    const { old, next = old, sourceChanges } = this.subject;
+    const place = sourceChanges.next.find(
+      ({ name, path }) => name === 'image' && ownerOf(path) === owner,
+    )?.value;
+    const of = ({ cluster }: UserCluster) => ({ named: cluster.model.software?.java, place });
+    return { old: of(old), next: of(next) };
+  }
+
+  /** The variables of the same container or file in NEW. */
+  private variablesBeside({ file, path }: ValueChange): Variables {
+    const beside = this.subject.sourceChanges.next.filter(
+      (other) =>
+        other.kind === 'variable' &&
+        other.file === file &&
+        String(other.path.slice(0, -1)) === String(path.slice(0, -1)),
+    );
+    return Object.fromEntries(beside.map(({ name, value }) => [name, value]));
+  }
+
+  /** The lowest memory limit in NEW of these services or workloads, or else of all. */
+  private memoryLimit(owners: readonly (string | undefined)[] | undefined): number {
+    const limits = this.subject.sourceChanges.next.filter(
+      ({ path }) => MEMORY_LIMIT.test(path.join(' ')) && (owners?.includes(ownerOf(path)) ?? true),
+    );
+    return Math.min(
+      ...limits.map((limit) => amountOf(limit.path, limit.value) || Number.POSITIVE_INFINITY),
+    );
+  }
+}
+
+function asNote(finding: Finding): Finding {
+  const { isOutOfScope: _, isRisk: __, ...account } = finding.account;
+  return { ...finding, account };
+}
+
+function judgeRestartPolicy(before = 'no', after = 'no'): Account {
+  const isNoWeaker =
+    ['always', 'unless-stopped', before].includes(after) ||
+    (before === 'no' && /^on-failure(:\d+)?$/.test(after));
+  return isNoWeaker
+    ? {
+        is: 'harmless',
+        why: 'the container is restarted after a crash at least as often as before',
+      }
+    : MAY_STAY_DOWN;
+}
+
+/** Its fields have defaults and override `restart`, so the policies that result are compared. */
+function judgeDeployPolicy(
+  { name, owner }: ValueChange,
+  { old, next = old }: RolloutClusters,
+): Account {
+  const [was, is] = [restartPolicyOf(old, owner), restartPolicyOf(next, owner)];
+  const isTime = name === 'delay' || name === 'window';
+  return isTime || !was || !is ? outOfScope() : judgeRestartPolicy(was, is);
+}
+
+/** In the notation of `restart`. Undefined for a service without a daemon. */
+function restartPolicyOf({ pods }: UserCluster, owner: string | undefined): string | undefined {
+  const pod = [...pods.values()].find(({ workload }) => workload.name === owner);
+  if (!pod) return undefined;
+  const { when = 'no', retries } = pod.restart ?? {};
+  return retries === undefined ? when : `${when}:${retries}`;
+}
+
+function repositoryOf(image: string): string {
+  return image.replace(/(:[^/@]*)?(@.*)?$/, '');
+}

@@ -1,0 +1,322 @@
+/** Says which differences keep `assess --against` from passing, whatever its runs show. */
+
+import { posix } from 'node:path';
+import { unique } from '../../core/base/util/lists.ts';
+import type { ClusterPlan, HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { SettingChange } from '../../core/plugin/declarations/procedure.ts';
+import type { Versions } from '../../core/plugin/declarations/releases.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { joinNames } from '../../core/report/document/wording.ts';
+import { compareVersions } from '../../core/simulator/host/release.ts';
+import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
+import { type Account, type Changes, outOfScope, type Refusal } from './account.ts';
+import { listChangedNames } from './checksums.ts';
+import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
+import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
+import { compareLaunches } from './launch-changes.ts';
+import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
+import { describeRenamedHosts } from './renamed-hosts.ts';
+import type { Roles } from './roles.ts';
+import { normalizedScript } from './script-outline.ts';
+import { withEdits } from './settings.ts';
+import { listUpgrades } from './software.ts';
+import { readSourceValues } from './source-changes.ts';
+import { listSecretNames, type SourceRecord } from './source-record.ts';
+import { isScript } from './source-values.ts';
+import { hostNamed, type RolloutClusters } from './subject.ts';
+import { describeLowerTolerance, dropsRunningMaster, listLowerTolerances } from './tolerance.ts';
+
+export interface Objection {
+  /** The name for `--accept`. */
+  readonly name: string;
+  /** A `risk` leaves the verdict unknown unless it is accepted. A `note` does not change it. */
+  readonly weight: 'fatal' | 'risk' | 'note';
+  readonly why: string;
+  /** True if it is about the change as a whole, so that `name` is nothing in the files. */
+  readonly isGeneral?: boolean;
+  /** The whole paths of the fields. `--accept` takes these too. */
+  readonly paths?: readonly string[] | undefined;
+  readonly isOutOfScope?: boolean;
+}
+
+/** What a report says about its cluster. */
+export interface ReportedCluster {
+  readonly hosts: readonly ImportedHost[];
+  /** The releases that were named. Undefined, like `sources`, in reports of early versions. */
+  readonly software: Versions | undefined;
+  readonly sources: SourceRecord | undefined;
+  /** The keys that its runs leave out, although they may affect recovery. */
+  readonly unmodelledKeys: readonly string[];
+}
+
+/** @param unmodelledKeys those of both sides */
+export function listObjections(
+  { settings, others }: Changes,
+  { old, next, sourceChanges, renamed }: RolloutClusters,
+  unmodelledKeys: readonly string[],
+): Objection[] {
+  const ofSettings = settings.flatMap((change) => {
+    const { file, key, account } = change;
+    const isEditedFile =
+      key === undefined &&
+      !isScript(file) &&
+      sourceChanges.values.some(({ conf }) => conf === posix.basename(file));
+    const isUnjudged = isEditedFile && account.is === 'unknown' && !isRiskyKeyChange(account);
+    return isUnjudged
+      ? weigh(file, outOfScope(account.why), true)
+      : weighSetting(change, account, unmodelledKeys);
+  });
+  // Between a snapshot and its source, each value seems to come or go. Only an option that OLD has is known on both sides.
+  const isSameForm = old.isClusterFile === next?.isClusterFile;
+  const ofOthers = others.flatMap(({ kind, name, paths, change, account }) =>
+    weigh(
+      name,
+      account,
+      account.isRisk === true && (isSameForm || (kind === 'option' && change !== 'added')),
+    ).map((objection) => ({ ...objection, paths })),
+  );
+  const why = describeRenamedHosts(renamed);
+  const ofNames: Objection[] = why ? [{ name: 'hosts', weight: 'note', isGeneral: true, why }] : [];
+  const { model, registry } = (next ?? old).cluster;
+  const ofTolerance = objectionsToTolerance(old.cluster.model, model, settings, registry);
+  return [...ofTolerance, ...ofSettings, ...ofOthers, ...ofNames];
+}
+
+function objectionsToTolerance(
+  old: ClusterPlan,
+  next: ClusterPlan,
+  changes: readonly SettingChange[],
+  registry: Registry,
+): Objection[] {
+  const ofRoles = listLowerTolerances(old, next, registry).map(
+    (lower): Objection => ({
+      name: lower.role,
+      weight: 'risk',
+      isGeneral: true,
+      why: describeLowerTolerance(lower),
+    }),
+  );
+  const why = 'it no longer names a daemon that keeps running, so fewer of the others may fail';
+  const lists = changes.filter((change) => dropsRunningMaster(change, old, next, registry));
+  return [...ofRoles, ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why }))];
+}
+
+/** The cluster of a report: its hosts and daemons, with the files of NEW and the old values of the changed keys. */
+function clusterOfReport(
+  { hosts }: ReportedCluster,
+  changes: readonly SettingChange[],
+  next: ClusterPlan,
+): ClusterPlan {
+  const plans = hosts.map(({ name, daemons }) => {
+    // Another release may guess other daemons from the same files.
+    const roles = daemons.flatMap(({ role, isGuessed }) => (isGuessed ? [] : role));
+    const alike = next.hosts.find((host) => host.roles.includes(roles[0]!)) ?? next.hosts[0]!;
+    const host = hostNamed(next.hosts, name) ?? { ...alike, name, aliases: [], address: '' };
+    return { ...withOldKeys(host, changes), roles };
+  });
+  return { ...next, hosts: plans };
+}
+
+function withOldKeys(host: HostPlan, changes: readonly SettingChange[]): HostPlan {
+  const undone = changes
+    .filter(({ file, key }) => key && host.conf[file])
+    .map((change) => ({ ...change, after: change.before }));
+  return { ...host, conf: withEdits(host.conf, undone) };
+}
+
+function rolesOf({ hosts }: ReportedCluster): string[] {
+  return unique(hosts.flatMap(({ daemons }) => daemons.map(({ role }) => role)));
+}
+
+/**
+ * Whether all differences are harmless, and no assumption of the import is about a daemon that gets one.
+ * A row that is unknown for the same assumption on both sides then hides nothing about the change.
+ */
+export function isClearOfAssumptions(
+  { settings, others, added, removed }: Changes,
+  assumed: readonly Assumption[],
+  allRoles: readonly string[],
+): boolean {
+  const isHarmless = [...settings, ...others].every(({ account }) => account.is === 'harmless');
+  if (!isHarmless || added.length + removed.length > 0) return false;
+  const hit = others.every(({ account }) => account === IMAGE_OF_CLIENT)
+    ? settings.flatMap(({ restart, refresh }) => [...restart, ...refresh])
+    : allRoles;
+  // As for a narrow pass, doubts about defaults count: the old value of a key may have been another.
+  const finding = { ...BROKEN_WITHOUT_FAULT, hit, holds: true, isSilent: true, shareOfLimit: 1 };
+  return openAssumption(assumed, finding) === undefined;
+}
+
+/** What a change cannot make worse, so that a gap which both sides have there hides nothing about it. */
+export interface Untouched {
+  /** True if that holds for the failures that are not tried, such as the loss of a rack. */
+  readonly failures: boolean;
+  readonly services: readonly string[];
+}
+
+export function listUntouched(
+  { settings, others, added, removed }: Changes,
+  { plugins, configurationFiles }: Registry,
+): Untouched {
+  if (added.length + removed.length > 0) return { failures: false, services: [] };
+  const effective = settings.filter(
+    ({ file, account }) => account.is !== 'harmless' && !isScript(file),
+  );
+  const isOnlyKeys = others.every(({ account }) => ['harmless', 'simulated'].includes(account.is));
+  const owners = effective.map(({ file }) => configurationFiles.get(file)?.plugin);
+  const isTouched = (name: string): boolean =>
+    owners.some((owner = name) => owner === name) ||
+    Object.keys(plugins.find((plugin) => plugin.name === name)?.requires ?? {}).some(isTouched);
+  return {
+    failures: effective.every(({ notSimulated }) => notSimulated === 'harmless'),
+    services: plugins.flatMap(({ name, service }) =>
+      service && isOnlyKeys && !isTouched(name) ? service.name : [],
+    ),
+  };
+}
+
+/** Whether running daemons get a value of which only a rollout shows that it works beside the old one. */
+export function needsRollout(
+  { settings }: Changes,
+  accepted: Readonly<Record<string, string>>,
+): boolean {
+  return settings.some(
+    ({ key, file, account, restart, refresh }) =>
+      account.is === 'simulated' &&
+      restart.length + refresh.length > 0 &&
+      !Object.hasOwn(accepted, key ?? file),
+  );
+}
+
+/** Runs begin with a new cluster, so they cannot show that one with data does not survive the change. */
+export function objectionOf({ name, why, isLimitOfRunbook }: Refusal): Objection {
+  return {
+    name,
+    weight: isLimitOfRunbook ? 'note' : 'risk',
+    why: `\`rehearse\` cannot roll it out (${why})`,
+  };
+}
+
+/**
+ * For a stored report, which has no files.
+ * @param changes undefined if the report lacks its settings
+ * @param subject the new cluster alone
+ */
+export function listObjectionsToReport(
+  old: ReportedCluster,
+  next: ReportedCluster & { readonly sources: SourceRecord },
+  changes: readonly SettingChange[] | undefined,
+  subject: RolloutClusters,
+  roles: Roles,
+): Objection[] {
+  if (!changes) return [tooOld('its keys')];
+  const refusals = [
+    ...listUpgrades(old.software ?? next.software, next.software),
+    ...refusalsOfRoles(rolesOf(old), rolesOf(next)),
+    ...changes.flatMap((change) => refusalsOfSetting(change, rolesOf(next), roles)),
+  ];
+  const unmodelledKeys = [...old.unmodelledKeys, ...next.unmodelledKeys];
+  const ofKeys = changes
+    .filter(({ file }) => !isScript(file))
+    .flatMap((change) => {
+      const host = subject.cluster.model.hosts.find(({ conf }) => conf[change.file]);
+      if (!host) return [];
+      const account = judgeValues(change, withOldKeys(host, changes), roles, host);
+      return weighSetting(change, account, unmodelledKeys);
+    });
+  const { model, registry } = subject.old.cluster;
+  const objections = [
+    ...refusals.map(objectionOf),
+    ...objectionsToTolerance(clusterOfReport(old, changes, model), model, changes, registry),
+    ...ofKeys,
+    ...unseenSecrets(listSecretNames(subject.old, next.sources)),
+  ];
+  if (old.sources)
+    return [...objections, ...objectionsToSources(old.sources, next.sources, subject, roles)];
+  // Early reports have the text of a script, but not what an import adds to it for a container.
+  const scripts = changes.filter((change) => subject.pods.size === 0 && isEditedScript(change));
+  return [
+    ...objections,
+    ...scripts.map(({ file }) => notKept(file)),
+    tooOld('its Java options, mounts and unread keys'),
+  ];
+}
+
+/**
+ * Whether the setting may differ from that of a report although the files are the same. Before 0.1.4, imports knew
+ * fewer variables of images, and laid a table of racks of their own over the user's.
+ */
+export function isUnheld(
+  { file, key, before }: SettingChange,
+  versionOfReport: string,
+  hasPods: boolean,
+): boolean {
+  if (compareVersions(versionOfReport, '0.1.4') >= 0 || isScript(file)) return false;
+  return before === undefined ? hasPods || key === undefined : before.endsWith('/racks.table');
+}
+
+export function notHeld(changes: readonly SettingChange[]): Objection {
+  return tooOld(
+    `your values of ${joinNames(changes.map(({ file, key }) => `\`${key ?? file}\``))}`,
+  );
+}
+
+/** The placeholders of secrets are numbered anew in each report. */
+function isEditedScript({ file, before = '', after = '' }: SettingChange): boolean {
+  const [was, is] = [before, after].map((text) => text.replace(/hidden-\d+/g, ''));
+  return isScript(file) && normalizedScript(was!) !== normalizedScript(is!);
+}
+
+function unseenSecrets([first]: readonly string[]): Objection[] {
+  if (first === undefined) return [];
+  const why = `a report keeps no secrets, so a change of one such as \`${first}\` is not seen`;
+  return [{ name: 'secrets', weight: 'note', isGeneral: true, why }];
+}
+
+function tooOld(what: string): Objection {
+  const why = `the old report lacks ${what}, so a change of these is not seen`;
+  return { name: 'report', weight: 'note', isGeneral: true, why };
+}
+
+function notKept(name: string): Objection {
+  const why = 'a report does not keep its value; pass the old files to have it judged';
+  return { name, weight: 'risk', why };
+}
+
+function objectionsToSources(
+  old: SourceRecord,
+  next: SourceRecord,
+  subject: RolloutClusters,
+  roles: Roles,
+): Objection[] {
+  const launches = compareLaunches(old.launches, next.launches, subject.old.cluster);
+  const sourceChanges = { ...subject.sourceChanges, launches, next: readSourceValues(subject.old) };
+  const differences = listOtherDifferences({ ...subject, sourceChanges }, roles, []);
+  const changed = listChangedNames(old.checksums, next.checksums);
+  return [
+    ...differences.flatMap(({ name, account }) => weigh(name, account, account.isRisk === true)),
+    ...changed.map(notKept),
+  ];
+}
+
+function weighSetting(
+  { key, file }: SettingChange,
+  account: Account,
+  unmodelledKeys: readonly string[],
+): Objection[] {
+  const name = key ?? file;
+  const isUnmodelled = unmodelledKeys.includes(name);
+  if (isUnmodelled && account.is === 'simulated')
+    return [{ name, weight: 'risk', why: 'its effect is not simulated' }];
+  return weigh(name, account, isUnmodelled || isRiskyKeyChange(account));
+}
+
+function weigh(name: string, account: Account, isRisk: boolean): Objection[] {
+  const { is, why } = account;
+  if (account === IMAGE_OF_CLIENT) return [{ name, weight: 'note', why }];
+  if (account.isOutOfScope && isRisk) return [{ name, weight: 'risk', isOutOfScope: true, why }];
+  if (is === 'simulated' || is === 'harmless') return [];
+  if (is === 'fatal') return [{ name, weight: 'fatal', why }];
+  return [{ name, weight: isRisk || is === 'must-agree' ? 'risk' : 'note', why }];
+}

@@ -1,0 +1,142 @@
+/** The short list of the changes of containers and manifests that cannot harm a daemon. */
+
+import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
+import { parseDuration } from '../../core/plugin/values/duration.ts';
+import type { Account } from './account.ts';
+import { dockerBytes, kubernetesBytes } from './sizes.ts';
+import type { SourceChanges, ValueChange } from './source-changes.ts';
+import { isManifestPath, type SourceValue } from './source-values.ts';
+
+interface Growth {
+  /** A pattern for the fields that lead to the value, joined by blanks. */
+  readonly fields: RegExp;
+  /** What a missing value stands for. */
+  readonly unset: number;
+  /** A value may grow to `MAX_FACTOR` times this or the old one, whichever is larger. */
+  readonly small: number;
+  readonly account: Account;
+}
+
+const GIB = 2 ** 30;
+const NO_LIMIT = Number.POSITIVE_INFINITY;
+const DESCRIBES: Account = { is: 'harmless', why: 'it only describes the object' };
+const MORE: Account = { is: 'harmless', why: 'it only grows; check that the nodes have that much' };
+const PATIENT: Account = { is: 'simulated', why: 'it only gives a container more time' };
+const LOGS: Account = { is: 'harmless', why: 'it changes only how much is logged or kept' };
+const UNUSED: Account = { is: 'harmless', why: 'nothing in the files acts on it' };
+
+export const MEMORY_LIMIT = /(limits memory|mem_limit)$/;
+const GROWTHS: readonly Growth[] = [
+  { fields: MEMORY_LIMIT, unset: NO_LIMIT, small: 2 * GIB, account: MORE },
+  { fields: /( limits cpus?|^services \S+ cpus)$/, unset: NO_LIMIT, small: 1, account: MORE },
+  {
+    fields: /((requests|reservations) memory|mem_reservation)$/,
+    unset: 0,
+    small: 2 * GIB,
+    account: MORE,
+  },
+  { fields: / (requests|reservations) cpus?$/, unset: 0, small: 1, account: MORE },
+  { fields: / ulimits nofile( soft| hard)?$/, unset: 65_535, small: 2 ** 18, account: MORE },
+  { fields: / terminationGracePeriodSeconds$/, unset: 30, small: 150, account: PATIENT },
+  { fields: / stop_grace_period$/, unset: 10, small: 150, account: PATIENT },
+  { fields: /(Probe initialDelay| minReady)Seconds$/, unset: 0, small: 30, account: PATIENT },
+  { fields: /Probe timeoutSeconds$/, unset: 1, small: 5, account: PATIENT },
+  { fields: /Probe failureThreshold$/, unset: 3, small: 5, account: PATIENT },
+];
+/** The field that a value must not exceed, by a field on its path. */
+const UPPER_FIELDS = new Map([
+  ['requests', 'limits'],
+  ['reservations', 'limits'],
+  ['mem_reservation', 'mem_limit'],
+  ['mem_limit', 'memswap_limit'],
+  ['soft', 'hard'],
+]);
+const DESCRIPTIONS =
+  /^version$|^services \S+ (annotations|expose)\b|^\S+ spec revisionHistoryLimit$|^(StatefulSet|Deployment|DaemonSet|ConfigMap)\/\S* metadata labels /;
+const METADATA = /^\S+ (spec template )?metadata (labels|annotations) \S+$/;
+/** Another prefix may belong to a controller that is not in the files, such as that of a service mesh. */
+const PLAIN_NAME =
+  /^([^/]+$|(app\.kubernetes\.io|helm\.sh\/chart|meta\.helm\.sh|prometheus\.io|(kubectl|deployment)\.kubernetes\.io)\b)|checksum|\/(owner|team|contact|description|change-cause)$/;
+const LOG_ROTATION = /^services \S+ logging (driver=|options max-(size|file)=[1-9]\d*[kmg]?$)/i;
+/** Docker creates no container that has these options with another driver. */
+const ROTATING_DRIVERS = ['json-file', 'local'];
+/** Empty, these mean the same as none. Charts often write them so. */
+const COLLECTION = /^(env|labels|annotations|resources|volumes|volumeMounts|ports)$/;
+/** Kubernetes refuses a longer name, and a Service finds a named port only with its protocol. */
+const NAMED_PORT =
+  / containers \S+ ports \S+ (name=[a-z\d-]{1,15}|containerPort=\d+|protocol=TCP)$/;
+
+/** Undefined unless the change is on the list. */
+export function judgeHarmlessField(
+  change: ValueChange,
+  { old, next }: SourceChanges,
+): Account | undefined {
+  const { path, name, before, after } = change;
+  const fields = path.join(' ');
+  if (DESCRIPTIONS.test(fields) || (NAMED_PORT.test(`${fields}=${after}`) && before === undefined))
+    return DESCRIBES;
+  if (path[0] === 'services' && path[2] === 'labels')
+    return next.some(controlsDocker) ? undefined : DESCRIBES;
+  if (METADATA.test(fields) && PLAIN_NAME.test(name))
+    return [...old, ...next].some((value) => selectsBy(value, change)) ? undefined : DESCRIBES;
+  if (COLLECTION.test(name) && !before && !after) return UNUSED;
+  if (LOG_ROTATION.test(`${fields}=${after}`)) {
+    const driver = [...path.slice(0, 3), 'driver'].join();
+    const drivers = [...old, ...next].filter((value) => value.path.join() === driver);
+    return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
+  }
+  // Compose creates such a volume once a service mounts it, which is a change of its own.
+  if (path[0] === 'volumes' && path.length === 2 && after === '' && before === undefined)
+    return UNUSED;
+  if (path[0] === 'services' && path[2] === 'healthcheck')
+    return next.some(actsOnHealth) ? undefined : UNUSED;
+  const growth = GROWTHS.find((known) => known.fields.test(fields));
+  return growth && isModestGrowth(change, growth, next) ? growth.account : undefined;
+}
+
+/** Reads a size in bytes, a number, or a duration in seconds. */
+export function amountOf(path: readonly string[], text: string | undefined): number {
+  if (isManifestPath(path)) return kubernetesBytes(text);
+  if (path.at(-1) !== 'stop_grace_period') return dockerBytes(text);
+  const duration = parseDuration(text ?? '');
+  return 'wrong' in duration ? Number.NaN : duration.value / 1e6;
+}
+
+function isModestGrowth(
+  { path, before, after }: ValueChange,
+  { unset, small }: Growth,
+  next: readonly SourceValue[],
+): boolean {
+  const was = before === undefined ? unset : amountOf(path, before);
+  const is = after === undefined ? unset : amountOf(path, after);
+  const upperPath = path.map((field) => UPPER_FIELDS.get(field) ?? field).join();
+  const upper = next.find((value) => value.path.join() === upperPath);
+  const most = Math.min(
+    MAX_FACTOR * Math.max(was, small),
+    upper && upper.value !== '-1' ? amountOf(path, upper.value) : NO_LIMIT,
+  );
+  return is >= was && is <= most;
+}
+
+/** Whether the value is a part of a selector, or of a reference to a field, that has this label. */
+function selectsBy({ path, name, value }: SourceValue, label: ValueChange): boolean {
+  const isSelectable =
+    label.path[2] === 'template' || /^(Pod|Namespace|Node|PersistentVolume)\//.test(label.path[0]!);
+  const isSelector = path.some((field) => /selector|LabelKeys|fieldPath/i.test(field));
+  return (
+    isSelectable &&
+    isSelector &&
+    (name === label.name || value.split(/[\s'"]/).includes(label.name))
+  );
+}
+
+/** Such a container may stop, update or route to others by their labels. */
+function controlsDocker({ value }: SourceValue): boolean {
+  return value.includes('docker.sock');
+}
+
+/** A service that waits for it, a tool that restarts containers, or Swarm. */
+function actsOnHealth({ path, value }: SourceValue): boolean {
+  const isOfSwarm = path[2] === 'deploy' && path[3] !== 'resources';
+  return isOfSwarm || /service_healthy|autoheal/.test([...path, value].join(' '));
+}

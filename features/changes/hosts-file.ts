@@ -1,0 +1,32 @@
+/** Judges a change to the user's copy of `/etc/hosts`. */
+
+import { type ClusterPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
+import type { Account } from './account.ts';
+import type { ValueChange } from './source-changes.ts';
+
+const NEW_HOSTS: Account = {
+  is: 'unknown',
+  why: 'it only adds the new hosts, and the simulation assumes that every host resolves them',
+  check: 'run `getent hosts` with the new names on each host',
+};
+
+/** Undefined unless all old entries stay, and each new one describes a new host as it is simulated. */
+export function judgeHostsFile(
+  { before = '', after = '' }: ValueChange,
+  old: ClusterPlan,
+  next: ClusterPlan,
+): Account | undefined {
+  const newHosts = next.hosts.filter(({ name }) => !old.hosts.some((host) => isNamed(host, name)));
+  const [was, is] = [entriesOf(before), entriesOf(after)];
+  const taken = new Set(was.flat());
+  const isOfNewHost = (entry: readonly string[]) =>
+    newHosts.some((host) => entry.every((word) => isNamed(host, word) && !taken.has(word)));
+  const rest = is.filter((entry) => !isOfNewHost(entry));
+  return rest.length < is.length && rest.join('\n') === was.join('\n') ? NEW_HOSTS : undefined;
+}
+
+/** Each entry is an address followed by its names. */
+function entriesOf(text: string): string[][] {
+  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().toLowerCase());
+  return lines.filter((line) => line !== '').map((line) => line.split(/\s+/));
+}

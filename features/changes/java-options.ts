@@ -1,0 +1,282 @@
+/** Judges changes of JVM options and heap sizes, without running a JVM. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { Logging } from '../../core/plugin/declarations/procedure.ts';
+import { MAX_FACTOR, MAX_TUNING_FACTOR } from '../../core/plugin/keys/amounts.ts';
+import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
+import { DNS_CACHE_PROPERTIES } from '../../core/simulator/host/network/java-dns-cache.ts';
+import { isJavaProperty, type JavaDoubt, logFolderOf } from '../../core/stdlib/java/index.ts';
+import type { Account, Difference } from './account.ts';
+import { compareStarts, type JavaOfSide } from './java-starts.ts';
+import { judgeLogSetting } from './log-settings.ts';
+import type { Variables } from './scripts.ts';
+import { javaBytes } from './sizes.ts';
+
+export type OptionChange = Pick<Difference, 'name' | 'values' | 'account'> & {
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+};
+
+/** A JVM needs memory beside its heap. */
+const HEAP_SHARE = 0.85;
+/** Java's own share for the young generation. The rest must hold what lives long, such as a namespace. */
+const YOUNG_SHARE = 1 / 3;
+const YOUNG = /^-X(mn|X:(Max)?NewSize)$/;
+const PROTECTION = /^-XX:([+-])(HeapDump|Exit)OnOutOfMemoryError$/;
+const CRASH_FILE = /^-XX:(HeapDumpPath|ErrorFile)$/;
+/** Each of these counts, not only the last. */
+const REPEATED = ['-Xlog', '-verbose', '-javaagent'];
+export const OTHER_WORDS_NAME = 'other words';
+/** These set the heap in another way than `-Xmx`. */
+const OTHER_HEAP = /^-XX:Max(HeapSize|RAM(Percentage|Fraction)?)$/;
+const MEMORY_LIMIT = /^-X(ss|X:(MaxMetaspace|MaxDirectMemory|ReservedCodeCache)Size)$/;
+/** Without these, Java has a limit of its own, which may be lower. */
+const LIMITED_BY_DEFAULT = ['-Xss', '-XX:MaxDirectMemorySize'];
+const GC_LOGGING =
+  /^-(Xlog|verbose:gc|XX:[+-]?(Print(GC|Tenuring|HeapAtGC|AdaptiveSize)|\w*GCLogFile))/;
+const TRY_JAVA = 'run `java` with these options and `-version`';
+const OF_HEAP =
+  'compare it with the heap that is in use after a full collection, and with the free memory of the hosts';
+
+export interface OptionContext {
+  /** True for the options of one variable, to which others may add. */
+  readonly isPartial: boolean;
+  readonly logging: readonly Logging[];
+  /** The memory limit of the container, or Infinity. */
+  readonly limitBytes: number;
+  /** All variables of the same scripts or container in NEW. */
+  readonly variables: Variables;
+  readonly java: Readonly<Record<'old' | 'next', JavaOfSide>>;
+  /** Judges a `-D` option that the simulation reads. */
+  judgeProperty(name: string, before?: string, after?: string): Account | undefined;
+}
+
+export function hasJavaOptions(variable: string): boolean {
+  return /(OPTS|JVMFLAGS|_OPTIONS|JVM_?ARGS)$/i.test(variable);
+}
+
+export function isHeapVariable(variable: string): boolean {
+  return /heap(_?size)?(_max)?$/i.test(variable);
+}
+
+/** Returns the options that differ between two lists of options. */
+export function compareJavaOptions(
+  before: string,
+  after: string,
+  context: OptionContext,
+): OptionChange[] {
+  const [was, is] = [optionsIn(before), optionsIn(after)];
+  const starts = (text: string) => compareStarts(wordsOf(before), wordsOf(text), context);
+  const { refusal, doubts } = starts(after);
+  const changed = unique([...was.keys(), ...is.keys()]).filter(
+    (name) => was.get(name) !== is.get(name),
+  );
+  // An option that stays may be in doubt too, with another Java or beside a new option.
+  const doubted = new Map(doubts.map(({ word, kind }) => [nameOf(word), DOUBTS[kind]]));
+  const culprits = (changed.length > 0 ? changed : [...is.keys()]).filter(
+    (name) => refusal && starts(withoutOption(after, name)).refusal !== refusal,
+  );
+  const refused = culprits.length > 0 ? culprits : changed;
+  return unique([...changed, ...doubted.keys(), ...culprits]).map((name) => {
+    const [from, to] = [was.get(name), is.get(name)];
+    const isHeap = /^-Xm[sx]$/.test(name);
+    const judge = (): Account | undefined => {
+      if (refusal && refused.includes(name))
+        return { is: 'fatal', why: `Java does not start: ${refusal}` };
+      if (name === '-Xmx') return judgeHeap(from, to, context.limitBytes);
+      if (OTHER_HEAP.test(name)) return UNKNOWN_HEAP;
+      if (name === OTHER_WORDS_NAME) return OTHER_WORDS;
+      if (doubted.has(name)) return doubted.get(name);
+      if (name === '-Xms') return judgeFirstHeap(to, is.get('-Xmx'), context);
+      if (YOUNG.test(name))
+        return judgeYoung(javaBytes(to), javaBytes(from), javaBytes(is.get('-Xmx')));
+      if (PROTECTION.test(name)) return judgeProtection(name, to !== undefined);
+      if (CRASH_FILE.test(name) && to && !to.startsWith('/dev/')) return AFTER_CRASH;
+      if (MEMORY_LIMIT.test(name) && javaBytes(to) < javaBytes(from)) return LOW_LIMIT;
+      if (LIMITED_BY_DEFAULT.includes(name) && to === undefined) return LOW_LIMIT;
+      if (name === '-XX:+UseSerialGC' && to !== undefined) return ONE_THREAD;
+      if (to === undefined && (name.startsWith('--add-') || isJavaProperty(`${name}=${from}`)))
+        return MAY_BE_NEEDED;
+      if (!name.startsWith('-D')) return judgeLogging(name, before, after, context);
+      const property = [name.slice(2), from, to] as const;
+      return (
+        context.judgeProperty(...property) ??
+        judgeLogSetting(...property, context.logging) ??
+        UNREAD_PROPERTY
+      );
+    };
+    const values =
+      (isHeap || YOUNG.test(name)) && [from, to].every((size) => /^\w{0,12}$/.test(size ?? ''))
+        ? ([from, to] as const)
+        : undefined;
+    return { name, before: from, after: to, values, account: judge() ?? OTHER_OPTION };
+  });
+}
+
+function withoutOption(text: string, name: string): string {
+  return wordsOf(text)
+    .filter((word) => !optionsIn(word).has(name))
+    .join(' ');
+}
+
+function nameOf(word: string): string {
+  return [...optionsIn(word).keys()].join();
+}
+
+function judgeFirstHeap(
+  size = '0',
+  limit: string | undefined,
+  { isPartial }: OptionContext,
+): Account | undefined {
+  if (javaBytes(size) <= javaBytes(limit))
+    return { is: 'harmless', why: 'the first size of the heap is within its limit' };
+  return isPartial || javaBytes(size) <= 2 ** 30 ? undefined : UNKNOWN_HEAP;
+}
+
+function judgeProtection(name: string, isAdded: boolean): Account {
+  if (name.startsWith('-XX:+') === isAdded) return AFTER_CRASH;
+  return {
+    is: 'unknown',
+    isRisk: true,
+    why: 'a daemon that runs out of memory may then stay up without working, or leave no dump',
+    check: 'check what else notices such a daemon',
+  };
+}
+
+const risk = (why: string, check: string): Account => ({ is: 'unknown', isRisk: true, why, check });
+const DOUBTS: Readonly<Record<JavaDoubt['kind'], Account>> = {
+  release: risk(
+    'only some releases of Java start with it; name yours, as with `--software java=11`',
+    TRY_JAVA,
+  ),
+  folder: risk(
+    'a Java after 8 does not start unless it can write to the folder of its log',
+    `${TRY_JAVA} on each kind of host, as the daemon's user`,
+  ),
+  unusual: risk(
+    'it is not known that a daemon starts and works with it',
+    'start one daemon with it',
+  ),
+};
+const LOW_LIMIT = risk(
+  'memory is not simulated, and a daemon fails if it needs more than this limit',
+  'check its unit, and compare it with what a running daemon uses',
+);
+const ONE_THREAD = risk('with one thread, a collection may outlast the timeouts', TRY_UNDER_LOAD);
+const MAY_BE_NEEDED = risk(
+  'a daemon may not start or connect without it',
+  'start one daemon without it',
+);
+const AFTER_CRASH: Account = { is: 'harmless', why: 'it matters only after a crash' };
+const OTHER_OPTION: Account = {
+  is: 'unknown',
+  why: 'the simulation has no JVM: a real one may pause for longer with it',
+  check: TRY_UNDER_LOAD,
+};
+const OTHER_WORDS: Account = {
+  is: 'unknown',
+  isRisk: true,
+  why: 'words come or go that are no options, or whose text only the real host knows, such as those of a missing script',
+  check: 'compare them with the command line of a running daemon',
+};
+const UNKNOWN_HEAP: Account = {
+  is: 'unknown',
+  isRisk: true,
+  why: 'memory is not simulated, so whether this heap fits your data and hosts is not known',
+  check: OF_HEAP,
+};
+const UNREAD_PROPERTY: Account = {
+  is: 'unknown',
+  why: 'the simulated daemons do not read this property, and the real ones may depend on it',
+  check: `look up what reads it, then ${TRY_UNDER_LOAD}`,
+};
+
+function judgeYoung(bytes: number, oldBytes: number, heap: number): Account {
+  const least = (oldBytes || heap / 8) / MAX_FACTOR;
+  if (bytes >= least && bytes <= YOUNG_SHARE * heap)
+    return { is: 'harmless', why: 'the young generation takes at most a third of the heap' };
+  const why =
+    'a young generation that is tiny, or above a third of the heap, or of a heap that is not known, can cause long pauses';
+  return { is: 'unknown', why, check: OF_HEAP, isRisk: bytes >= heap };
+}
+
+/** Undefined unless each word with this name that comes or goes logs garbage collections. */
+function judgeLogging(
+  name: string,
+  before: string,
+  after: string,
+  { variables, logging }: OptionContext,
+): Account | undefined {
+  const [old, next] = [wordsOf(before), wordsOf(after)];
+  const changed = [...old, ...next].filter(
+    (word) => old.includes(word) !== next.includes(word) && nameOf(word) === name,
+  );
+  if (!changed.every((word) => GC_LOGGING.test(word))) return undefined;
+  const ofCommands = logging
+    .flatMap(({ commandOptions = [] }) => commandOptions)
+    .flatMap((own) => wordsOf(variables[own] ?? ''))
+    .filter((word) => next.includes(word));
+  if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logFolderOf))
+    return { is: 'harmless', why: 'it changes only the log of garbage collections' };
+  const why = 'commands get it too, and print the log into the output that scripts read';
+  return { is: 'unknown', why, check: 'set it for the daemons alone' };
+}
+
+export function isDnsProperty(name: string): boolean {
+  return (DNS_CACHE_PROPERTIES as readonly string[]).includes(name);
+}
+
+/** Judges the size of a heap, such as `4g`. Variables give a bare number in megabytes. */
+export function judgeHeap(
+  before: string | undefined,
+  after: string | undefined,
+  limitBytes: number,
+  bareUnit = '',
+): Account {
+  const hasUnit = (size = '') => /\D$/.test(size);
+  const [was, is] = [before, after].map((size = '') =>
+    javaBytes(hasUnit(size) ? size : size + bareUnit),
+  ) as [number, number];
+  if (is > HEAP_SHARE * limitBytes)
+    return {
+      is: 'unknown',
+      isRisk: true,
+      why: "the heap leaves too little of the container's memory limit, so the container may be killed",
+      check: 'raise the limit with it',
+    };
+  // A script that appends the unit to a bare number breaks if the value has one.
+  const isSameForm = bareUnit === '' || hasUnit(before) === hasUnit(after);
+  if (is >= was && is <= MAX_FACTOR * was && isSameForm)
+    return { is: 'harmless', why: 'the heap only grows; check that the hosts have the memory' };
+  const isTuning = is >= was && is <= MAX_TUNING_FACTOR * was && isSameForm;
+  return { ...UNKNOWN_HEAP, isRisk: !isTuning };
+}
+
+/** Maps the name of each option to its last value. A word that is no option may be a secret, and has no name. */
+function optionsIn(text: string): Map<string, string> {
+  const options = new Map<string, string>();
+  for (const word of wordsOf(text)) {
+    const [, name, value = ''] =
+      /^(-X(?:m[sxn]|ss))(.*)$/s.exec(word) ??
+      /^(-XX:[+-]?\w+|-D[\w.-]+|--?[a-zA-Z][\w-]*)(?:[:=](.*))?$/s.exec(word) ??
+      [];
+    // Of `-XX:+A` and `-XX:-A`, the last counts.
+    if (/^-XX:[+-]/.test(word))
+      options.delete(`-XX:${word[4] === '+' ? '-' : '+'}${word.slice(5)}`);
+    if (name !== undefined && !REPEATED.includes(name)) options.set(name, value);
+    else
+      options.set(
+        name ?? OTHER_WORDS_NAME,
+        `${options.get(name ?? OTHER_WORDS_NAME) ?? ''} ${word}`,
+      );
+  }
+  return options;
+}
+
+export function wordsOf(text: string): string[] {
+  // A command such as `date`, or a quoted value, belongs to its word.
+  const joined = text.replace(/`[^`]*`|\$\([^()]*\)|="[^"]*"|='[^']*'/g, (part) =>
+    part.replaceAll(' ', '_'),
+  );
+  return joined.split(/[ \t\n]+/).filter((word) => word !== '' && word !== '\\');
+}

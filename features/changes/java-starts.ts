@@ -1,0 +1,82 @@
+/** Says what a change does to the start of Java, given that Java starts today. */
+
+import {
+  type JavaDoubt,
+  javaStart,
+  logFolderOf,
+  recordedJavas,
+} from '../../core/stdlib/java/index.ts';
+import type { Variables } from './scripts.ts';
+
+export interface JavaOfSide {
+  /** The version under `software:`. */
+  readonly named?: string | undefined;
+  /** `JAVA_HOME` or an image, whose name may hint at the release. */
+  readonly place?: string | undefined;
+}
+
+interface StartContext {
+  readonly java: Readonly<Record<'old' | 'next', JavaOfSide>>;
+  readonly isPartial: boolean;
+  readonly variables: Variables;
+}
+
+const UNLOCKS = ['-XX:+UnlockDiagnosticVMOptions', '-XX:+UnlockExperimentalVMOptions'];
+const RELEASE_IN_NAME = /(?:java|jdk|jre|temurin|zulu|corretto)[-_]?(?:1\.)?(8|[12]\d)(?!\d)/i;
+
+/** `refusal` is the first line with which Java refuses `next`. Neither it nor the doubts hold for `old` too. */
+export function compareStarts(
+  old: readonly string[],
+  next: readonly string[],
+  { java, isPartial, variables }: StartContext,
+): { readonly refusal?: string | undefined; readonly doubts: readonly JavaDoubt[] } {
+  const folders = [...old.flatMap((word) => logFolderOf(word) ?? []), ...logFolders(variables)];
+  const start = (words: readonly string[], releases: readonly number[]) =>
+    javaStart([...(isPartial ? UNLOCKS : []), ...withKnownHeap(words)], releases, folders);
+  const startOn = (words: readonly string[], side: JavaOfSide) => {
+    const isSameJava = likelyVersion(side) === likelyVersion(java.old);
+    const likely = recordedJavas(likelyVersion(side)).filter(
+      (release) => !isSameJava || start(old, [release]).starts !== false,
+    );
+    const found = start(words, likely.length > 0 ? likely : recordedJavas(side.named));
+    // A hint is enough for a doubt, but not for a refusal.
+    return found.starts === false ? start(words, recordedJavas(side.named)) : found;
+  };
+  const [was, is] = [startOn(old, java.old), startOn(next, java.next)];
+  if (was.starts === false || is.starts === true) return { doubts: [] };
+  if (is.starts === false) return { refusal: firstLine(is.output), doubts: [] };
+  const known = was.starts === true ? [] : was.doubts;
+  return {
+    doubts: is.doubts.filter(
+      ({ word, kind }) => !known.some((other) => other.word === word && other.kind === kind),
+    ),
+  };
+}
+
+function likelyVersion({ named, place = '' }: JavaOfSide): string | undefined {
+  return named ?? RELEASE_IN_NAME.exec(place)?.[1];
+}
+
+/** The folders of the daemons' logs, as values and as variables. */
+function logFolders(variables: Variables): string[] {
+  const own = Object.entries(variables).filter(([name]) => name.endsWith('_LOG_DIR'));
+  return ['/tmp', ...own.flatMap(([name, value]) => [value, `$${name}`])];
+}
+
+/** A size that only the real host knows would look invalid. */
+function withKnownHeap(words: readonly string[]): readonly string[] {
+  const isHeap = (word: string) => /^-Xm[sx]/.test(word);
+  const isKnown = words.filter(isHeap).every((word) => !/[$`{]/.test(word));
+  return isKnown ? words : words.filter((word) => !isHeap(word));
+}
+
+function firstLine(output: string): string | undefined {
+  return (
+    output
+      .split('\n')
+      .find((line) => !line.startsWith('Error occurred'))
+      ?.replace(/^Error: |\.$/g, '')
+      // The value of an option may be a secret.
+      ?.replace(/=.*?('?)$/, '=…$1')
+  );
+}

@@ -1,0 +1,146 @@
+/** Decides whether the simulation shows the effect of a changed key or file. */
+
+import { posix } from 'node:path';
+import { maxBy } from '../../core/base/util/lists.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { SettingChange } from '../../core/plugin/declarations/procedure.ts';
+import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
+import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
+import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
+import { isSecretName } from '../../core/redaction/secrets.ts';
+import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
+import type { Account } from './account.ts';
+import { withOldNames } from './renamed-hosts.ts';
+import type { Roles } from './roles.ts';
+import { normalizedScript } from './script-outline.ts';
+import { settingValue, withEdits } from './settings.ts';
+import { isScript } from './source-values.ts';
+import { hostNamed, type RolloutClusters } from './subject.ts';
+
+const CLASS_NAME = /\b[a-z]\w*(\.[a-z]\w*)+\.[A-Z][\w$]*/g;
+const ADDRESS_KEY = /([.-]address|\.port|Port)(\.|$)/;
+const READ: Account = { is: 'simulated', why: 'the simulated daemons read it' };
+
+const unknown = (why: string, check: string): Account => ({ is: 'unknown', why, check });
+const UNKNOWN = {
+  part: unknown('the simulation reads only a part of it', TRY_UNDER_LOAD),
+  unread: unknown(
+    'it has no effect in the simulation, so the runs cannot show what real daemons do with it',
+    `read what your release says of it, then ${TRY_UNDER_LOAD}`,
+  ),
+  missing: unknown(
+    'this release does not have the key, so it will not do what you expect',
+    'check whether your distribution has added it',
+  ),
+  secret: unknown(
+    'whether all who need this secret have it is not known',
+    'list the clients and daemons that use the old one',
+  ),
+  class: unknown(
+    'whether the real hosts have this class is not known, and a daemon ends without it',
+    'look for its jar on the class path of each host',
+  ),
+  port: unknown(
+    'firewalls, probes and clients with other files may still use the old port',
+    'list who connects to it, as with `ss -tn`',
+  ),
+};
+const SEVERITY: readonly Account['is'][] = [
+  'simulated',
+  'harmless',
+  'unknown',
+  'must-agree',
+  'fatal',
+];
+
+/** Whether more speaks against an unknown change than that the simulation does not read it, or that it is tuning. */
+export function isRiskyKeyChange(account: Account): boolean {
+  const isUnread = [UNKNOWN.part, UNKNOWN.unread, UNKNOWN.missing].includes(account);
+  return account.is === 'unknown' && !isUnread && !account.isTuning;
+}
+
+export function worstAccount(accounts: readonly Account[]): Account {
+  return maxBy(accounts, ({ is, isRisk }) => 2 * SEVERITY.indexOf(is) + (isRisk ? 1 : 0))!;
+}
+
+/** Judges the change by the user's own values, since those of the simulated hosts may be placeholders. */
+export function judgeSetting(
+  change: SettingChange,
+  host: HostPlan,
+  { old, next = old, sourceChanges, renamed }: RolloutClusters,
+  roles: Roles,
+): Account {
+  const name = posix.basename(change.file);
+  const isSplit = () =>
+    sourceChanges.values.some(({ conf }) => conf === name) ||
+    sourceChanges.launches.some(({ scripts }) => scripts.includes(name));
+  if (isScript(name) && isSplit())
+    return { is: 'simulated', why: 'its parts are judged one by one' };
+  const [was, is] = [old, next].map(({ cluster }) =>
+    hostNamed(withOldNames(cluster.model.hosts, renamed), host.name),
+  );
+  const own = was &&
+    is && { before: settingValue(was.conf, change), after: settingValue(is.conf, change) };
+  if (own && isScript(name) && isSameScript(own.before, own.after))
+    return { is: 'harmless', why: 'only its comments or its layout change' };
+  return judgeValues({ ...change, ...own }, was ?? host, roles, was && is);
+}
+
+function isSameScript(before: string | undefined, after: string | undefined): boolean {
+  if (before === undefined || after === undefined) return false;
+  const [was, is] = [before, after].map((text) => /^#![^\n]*/.exec(text)?.[0]);
+  return was === is && normalizedScript(before) === normalizedScript(after);
+}
+
+/** @param host has the old files, and `next` the new ones. By default, they differ only in this change */
+export function judgeValues(
+  change: SettingChange,
+  host: HostPlan,
+  roles: Roles,
+  next: HostPlan = { ...host, conf: withEdits(host.conf, [change]) },
+): Account {
+  const { file, key } = change;
+  const catalogue = keyCatalogue(roles.registry);
+  const [before, after] = [change.before, change.after].map(
+    (value) => value ?? catalogue.defaultOf(change, host),
+  );
+  const filled = { ...change, before, after };
+  // Of other releases, only some defaults are known.
+  const isModelled = Object.keys(host.release?.versions ?? {}).every(
+    (name) => name === JAVA_PRODUCT,
+  );
+  if (key !== undefined && before === after && (isModelled || catalogue.isSimulated(change)))
+    return { is: 'harmless', why: 'it has the default value on both sides' };
+  if (catalogue.isMissing(change, host)) return UNKNOWN.missing;
+  const { ruled, ofAmount } =
+    key === undefined ? {} : catalogue.judge({ ...filled, key }, host, next);
+  if (ruled)
+    return ruled.is === 'harmless' || ruled.is === 'simulated' ? (ofAmount ?? ruled) : ruled;
+  // The key that names a new file may be new too.
+  const owner = key === undefined && !host.conf[file] ? next : host;
+  const [judged] = roles.order.flatMap(
+    (role) => roles.procedureOf(role)?.judges?.(filled, owner) ?? [],
+  );
+  if (judged) return judged;
+  const declared = roles.registry.configurationFiles.get(file);
+  // The key of a user's plugin is held to the rule for amounts once it declares facts.
+  const isOfUser = declared !== undefined && !BUILT_IN_PLUGINS.includes(declared.plugin);
+  const doubt = isOfUser && !catalogue.about(change).type?.facts ? undefined : ofAmount;
+  if (isOfUser && !declared.definition.reads)
+    return doubt ?? { is: 'simulated', why: "the plugin's programs read it" };
+  if (key === undefined) return UNKNOWN.part;
+  if (!catalogue.isSimulated(change)) return UNKNOWN.unread;
+  return judgeText(key, before, after) ?? doubt ?? READ;
+}
+
+function judgeText(key: string, before = '', after = ''): Account | undefined {
+  if (isSecretName(key) || /digest$/i.test(key)) return UNKNOWN.secret;
+  const known: readonly string[] = before.match(CLASS_NAME) ?? [];
+  if (after.match(CLASS_NAME)?.some((name) => !known.includes(name))) return UNKNOWN.class;
+  if (!ADDRESS_KEY.test(key)) return undefined;
+  // Nobody can rely on a port that was not set, or that was 0 for any.
+  const [was, is] = [before, after].map((value) => Number(/(?:^|:)(\d+)$/.exec(value.trim())?.[1]));
+  // An address goes with its daemon, but a bare port that goes is closed.
+  const isClosed = after.trim() === '' && !before.includes(':');
+  return was && (isClosed || is === 0 || (is && was !== is)) ? UNKNOWN.port : READ;
+}

@@ -1,0 +1,211 @@
+/** Compares the options, variables and commands with which each daemon starts in OLD and in NEW. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { JavaLaunch } from '../../core/plugin/declarations/procedure.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { type LaunchOptions, launchOptions } from '../../core/stdlib/java/index.ts';
+import { type DaemonLaunch, javaVariablesOf, launchOf } from './launches.ts';
+import { AS_WRITTEN } from './script-variants.ts';
+import { inherited, type ScriptEffect, SOURCED, type Variables } from './scripts.ts';
+
+/** The daemons of a role with the same launch in OLD, and the same in NEW. */
+export interface LaunchedDaemons {
+  readonly role: string;
+  readonly hosts: readonly string[];
+  readonly launch: JavaLaunch;
+}
+
+export interface LaunchChange {
+  /** `options` are all that Java gets. An `overridden` variable would give options, but another one counts instead. */
+  readonly kind: 'options' | 'variable' | 'overridden' | 'commands';
+  /** The variable or the script. For `options`, the variable that gives the heap on both sides, or else empty. */
+  readonly name: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+  readonly scripts: readonly string[];
+  /** Undefined if no daemon gets the change. */
+  readonly daemons?: LaunchedDaemons | undefined;
+  /** The variant of the scripts in which it shows. */
+  readonly variant: Variant;
+}
+
+interface Variant {
+  readonly old: Variables;
+  readonly next: Variables;
+  /** True if the simulated shell did not choose this branch. */
+  readonly isForced: boolean;
+}
+
+interface Pair extends LaunchedDaemons {
+  readonly old: ScriptEffect;
+  readonly next: ScriptEffect;
+}
+
+/** These have an effect without an `export`. */
+const OF_SYSTEM = /^JAVA|PATH$/;
+
+export function compareLaunches(
+  old: readonly DaemonLaunch[],
+  next: readonly DaemonLaunch[],
+  cluster: LoadedCluster,
+): LaunchChange[] {
+  const pairs = next.flatMap((daemons) => pairsOf(daemons, old, cluster));
+  const ofJava = new Set(pairs.flatMap(({ launch }) => javaVariablesOf(launch)));
+  const counted = new Set(pairs.flatMap(countedVariables));
+  const changes: LaunchChange[] = [];
+  for (const pair of pairs) {
+    changes.push(...optionChanges(pair));
+    for (const change of compareEffects(pair.old, pair.next, pair.launch.ownVariables)) {
+      const { name, before = '', after } = change;
+      if (!ofJava.has(name))
+        changes.push({
+          ...change,
+          daemons: pair.launch.otherVariables?.test(name) ? undefined : pair,
+        });
+      else if (after !== undefined && !counted.has(name) && hasOwnWords(name, after))
+        changes.push({ ...change, kind: 'overridden' });
+      // What the variable inherits is no part of the options, but may be lost too.
+      else if (
+        before.includes(inherited(name)) &&
+        after?.includes(inherited(name)) === false &&
+        javaVariablesOf(pair.launch).includes(name)
+      )
+        changes.push({ ...change, before: inherited(name), after: '', daemons: pair });
+    }
+  }
+  return changes;
+}
+
+/** @param ownVariables those that have an effect even if they also carry a value to others */
+export function compareEffects(
+  old: ScriptEffect,
+  next: ScriptEffect,
+  ownVariables?: RegExp,
+): LaunchChange[] {
+  const scripts = Object.keys({ ...old.commands, ...next.commands });
+  const changes: LaunchChange[] = [];
+  for (const name of scripts) {
+    const [before, after] = [old.commands[name] || undefined, next.commands[name] || undefined];
+    if (before !== after)
+      changes.push({
+        kind: 'commands',
+        name,
+        before,
+        after,
+        scripts,
+        variant: { old: {}, next: {}, isForced: false },
+      });
+  }
+  for (const variant of variantsOf(old, next)) {
+    for (const name of Object.keys({ ...variant.old, ...variant.next })) {
+      const [before, after] = [variant.old[name], variant.next[name]];
+      const isRead = OF_SYSTEM.test(name) || ownVariables?.test(name);
+      const isHelper =
+        (before === undefined || old.helpers.includes(name)) &&
+        (after === undefined || next.helpers.includes(name));
+      const isExportChanged = old.exported.includes(name) !== next.exported.includes(name);
+      const differs = isRead
+        ? before !== after
+        : !isHelper && (before !== after || isExportChanged);
+      if (differs) changes.push({ kind: 'variable', name, before, after, scripts, variant });
+    }
+  }
+  return changes;
+}
+
+/** A new daemon is compared with an old one of its role. */
+function pairsOf(
+  next: DaemonLaunch,
+  olds: readonly DaemonLaunch[],
+  cluster: LoadedCluster,
+): Pair[] {
+  const { role } = next;
+  const peers = olds.filter((old) => old.role === role);
+  const nearest =
+    peers.find(({ variants }) => isDeepStrictEqual(variants, next.variants)) ?? peers[0];
+  const launch = launchOf(next, cluster);
+  if (!nearest || !launch) return [];
+  const oldOf = (name = '') => peers.find(({ hosts }) => hosts.includes(name)) ?? nearest;
+  return groupBy(next.hosts, (name) => String(peers.indexOf(oldOf(name)))).map((hosts) => ({
+    role,
+    hosts,
+    launch,
+    next,
+    old: oldOf(hosts[0]),
+  }));
+}
+
+/** None if the shell cannot run one side. A branch that only one side has is compared with the other as written. */
+function variantsOf({ variants: old }: ScriptEffect, { variants: next }: ScriptEffect): Variant[] {
+  const [was, is] = [old[AS_WRITTEN], next[AS_WRITTEN]];
+  if (!was || !is) return [];
+  return Object.keys({ ...old, ...next }).map((id) => ({
+    old: old[id] ?? was,
+    next: next[id] ?? is,
+    isForced: id !== AS_WRITTEN,
+  }));
+}
+
+function optionChanges(pair: Pair): LaunchChange[] {
+  const { launch } = pair;
+  return variantsOf(pair.old, pair.next).flatMap((variant) => {
+    const [was, is] = [optionsOf(launch, variant.old), optionsOf(launch, variant.next)];
+    const [before, after] = [was.words.join(' '), is.words.join(' ')];
+    if (before === after && variant.old.JAVA_HOME === variant.next.JAVA_HOME) return [];
+    const hasHeapOption = [was, is].some(
+      ({ heapVariable, words }) => !heapVariable && words.some((word) => word.startsWith('-Xmx')),
+    );
+    const name = hasHeapOption ? '' : (is.heapVariable ?? was.heapVariable ?? '');
+    return {
+      kind: 'options',
+      name,
+      before,
+      after,
+      scripts: launch.scripts,
+      daemons: pair,
+      variant,
+    };
+  });
+}
+
+function countedVariables({ launch, next }: Pair): string[] {
+  return unique(
+    Object.values(next.variants).flatMap((variables) => optionsOf(launch, variables).sources),
+  );
+}
+
+/** Takes the variables of the launch to inherit nothing. Each list that a missing script may set adds one placeholder. */
+function optionsOf(launch: JavaLaunch, variables: Variables): LaunchOptions {
+  const placeholders = [SOURCED, ...javaVariablesOf(launch).map(inherited)];
+  const get = (name: string) => without(placeholders, variables[name] ?? '');
+  const options = launchOptions(launch, { get });
+  const sourced = launch.options.filter((names) =>
+    names.every((name) => variables[name]?.includes(SOURCED)),
+  );
+  return { ...options, words: [...options.words, ...sourced.map(() => SOURCED)] };
+}
+
+function hasOwnWords(name: string, value: string): boolean {
+  return without([SOURCED, inherited(name)], value) !== '';
+}
+
+function without(words: readonly string[], value: string): string {
+  return value
+    .split(/[ \t\n]+/)
+    .filter((word) => word !== '' && !words.includes(word))
+    .join(' ');
+}
+
+/** Whether a daemon that reads the script must restart for its change. */
+export function needsRestart(
+  changes: readonly LaunchChange[],
+  script: string,
+  { role, hosts: [host = ''], launch }: LaunchedDaemons,
+): boolean {
+  const ofScript = changes.filter(({ scripts }) => scripts.includes(script));
+  // A script that the daemon does not run itself can still give it a class path.
+  if (!launch.scripts.includes(script))
+    return ofScript.some(({ kind, daemons }) => daemons && kind !== 'options');
+  return ofScript.some(({ daemons }) => daemons?.role === role && daemons.hosts.includes(host));
+}

@@ -1,0 +1,121 @@
+/** Judges changes of log levels and of the size of log files, in the files of Log4j and Logback, and in variables. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { Logging } from '../../core/plugin/declarations/procedure.ts';
+import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
+import { lastOfEach, readProperties } from '../../core/stdlib/formats/properties.ts';
+import type { Account } from './account.ts';
+import { dockerBytes } from './sizes.ts';
+
+const LEVELS = ['ALL', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'OFF'];
+/** The name of a key, a property or a variable that sets a level. */
+const SETS_LEVEL = /^log4j\.(logger|category)\.|(logger|\.level|loglevel|threshold)$/i;
+const SETS_SIZE = /max(filesize|backupindex)$/i;
+/** The name of one class. A package logs too much at DEBUG. */
+const CLASS = /(\.[a-z]\w*){3,}\.[A-Z][\w$]*( |$)/;
+const AUDIT = /audit|security\.?_?logger/i;
+
+const unknown = (why: string, check: string): Account => ({ is: 'unknown', why, check });
+const HARMLESS: Account = { is: 'harmless', why: 'it changes only how much is logged or kept' };
+const OTHER = unknown(
+  'more than a level changes, and a daemon with a wrong appender or path runs without a log',
+  'restart one daemon with it, and look at its log files',
+);
+
+export function isLogFile(name: string): boolean {
+  return /^(log4j2?\.properties|logback\.xml)$/.test(name);
+}
+
+/**
+ * Judges a value such as `WARN,RFA`. Undefined if `name` sets no level and no size.
+ * @param logger the logger's name, if `name` does not show it
+ */
+export function judgeLogSetting(
+  name: string,
+  before: string | undefined,
+  after: string | undefined,
+  logging: readonly Logging[],
+  logger = name,
+): Account | undefined {
+  if (SETS_SIZE.test(name)) {
+    const growth = dockerBytes(after) / dockerBytes(before);
+    return growth <= MAX_FACTOR && growth >= 1 / MAX_FACTOR
+      ? HARMLESS
+      : unknown(
+          'the logs may fill a disk, or be gone before you need them',
+          'multiply the size of the files by their number',
+        );
+  }
+  const [usualRoot] = logging.flatMap(({ rootLoggers = {} }) =>
+    Object.hasOwn(rootLoggers, name) ? rootLoggers[name]! : [],
+  );
+  if (!usualRoot && !SETS_LEVEL.test(name)) return undefined;
+  const [[old, ...oldTargets], [level, ...targets]] = [before ?? usualRoot, after].map(
+    (value = 'INFO') => value.split(',').map((word) => word.trim()),
+  ) as [string[], string[]];
+  const [was, is] = [old, level].map((word) => LEVELS.indexOf(word!.toUpperCase())) as [
+    number,
+    number,
+  ];
+  if (is < 0 || String(targets) !== String(oldTargets)) return OTHER;
+  const isOneClass =
+    CLASS.test(logger) && !logging.some(({ busyLoggers }) => busyLoggers?.test(logger));
+  if (is < LEVELS.indexOf(isOneClass ? 'DEBUG' : 'INFO') && !(was >= 0 && was <= is))
+    return unknown(
+      'a busy daemon may log so much that it slows down or fills its disk',
+      'set the level in one running daemon for a minute, and watch its log grow',
+    );
+  const isSilenced = AUDIT.test(logger)
+    ? is > LEVELS.indexOf('INFO')
+    : (usualRoot || /root|threshold/i.test(logger)) && is > LEVELS.indexOf('ERROR');
+  return isSilenced && is > was
+    ? unknown('the audit trail or all errors are no longer logged', 'ask who reads that log')
+    : HARMLESS;
+}
+
+export function judgeLogFile(
+  name: string,
+  before = '',
+  after = '',
+  logging: readonly Logging[] = [],
+): Account {
+  const [was, is] = [before, after].map(
+    name.endsWith('.xml') ? logbackSettings : log4jSettings,
+  ) as [Settings, Settings];
+  const accounts = unique([...was.keys(), ...is.keys()]).flatMap((key) => {
+    const [from, to] = [was.get(key), is.get(key)];
+    // Log4j 2 gives each logger an id, and names it in a key of its own.
+    const isName = /^logger\.[^.]+\.name$/.test(key) && (from === undefined || to === undefined);
+    if (from === to || isName) return [];
+    const logger = is.get(key.replace(/\.level$/, '.name'));
+    return judgeLogSetting(key, from, to, logging, key.endsWith('.level') ? logger : key) ?? OTHER;
+  });
+  return before && after ? (accounts.find(({ is }) => is === 'unknown') ?? HARMLESS) : OTHER;
+}
+
+type Settings = ReadonlyMap<string, string>;
+
+function log4jSettings(text: string): Settings {
+  return new Map(
+    [...lastOfEach(readProperties(text))].map(([key, { value }]) => [key, value.trim()]),
+  );
+}
+
+/** The levels and properties under the names that Log4j would give them, and all other text under the empty name. */
+function logbackSettings(text: string): Settings {
+  const settings = new Map<string, string>();
+  const keep = (key: string, value: string, rest = '') => {
+    settings.set(key, value);
+    return rest;
+  };
+  const rest = text
+    .replace(/<!--.*?-->/gs, '')
+    .replace(/<logger\s+name="([^"]+)"\s+level="(\w+)"\s*\/>/g, (_, name, level) =>
+      keep(`log4j.logger.${name}`, level),
+    )
+    .replace(/<root\s+level="(\w+)"/g, (_, level) => keep('log4j.rootLogger', level, '<root'))
+    .replace(/<property\s+name="([^"]+)"\s+value="([^"]*)"\s*\/>/g, (_, name, value) =>
+      keep(name, value),
+    );
+  return settings.set('', rest.replace(/\s+/g, ' ').trim());
+}

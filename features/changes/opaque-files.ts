@@ -1,0 +1,94 @@
+/** Finds the changed files that the simulated hosts do not have, but that a plan must deploy and restart daemons for. */
+
+import { posix } from 'node:path';
+import { groupBy } from '../../core/base/util/lists.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import type { Pod } from '../import/index.ts';
+import { proceduresOf } from './launches.ts';
+import { changesBetween } from './settings.ts';
+import type { SourceChanges, ValueChange } from './source-changes.ts';
+import { isManifestPath, isScript, namesKey } from './source-values.ts';
+
+export interface OpaqueFile {
+  /** A name that no configuration file has. Its last part is the real name. */
+  readonly name: string;
+  /** Its path on a simulated host. Empty if it is deployed by other means than a copy. */
+  readonly path: string;
+  readonly hosts: readonly string[];
+  /** The configuration file whose readers must restart. Undefined: all daemons of `hosts`. */
+  readonly readLike: string | undefined;
+}
+
+export function listOpaqueFiles(
+  { values, next }: SourceChanges,
+  { model, registry }: LoadedCluster,
+  target: readonly HostPlan[],
+  pods: ReadonlyMap<string, Pod>,
+): OpaqueFile[] {
+  const changed = target.flatMap(({ name, conf }) =>
+    changesBetween(model.hosts.find((host) => host.name === name)!.conf, conf, registry),
+  );
+  const isSeen = ({ conf, kind, name }: ValueChange) =>
+    changed.some(({ file, key }) => {
+      if (key === undefined || kind === 'file') return posix.basename(file) === conf;
+      return kind === 'key' ? key === name : !isScript(conf ?? '') && namesKey(name, key);
+    });
+  const staying = target.filter(({ name }) =>
+    model.hosts.some((host) => host.name === name && host.roles.length > 0),
+  );
+  const unseen = values.filter((value) => !isSeen(value));
+  if (pods.size > 0) {
+    // The host of the clients stands for what must be deployed, but replaces no pod.
+    const hosts = target.filter(({ name, roles }) =>
+      unseen.some((value) => roles.length === 0 || reachesPod(value, pods.get(name))),
+    );
+    return [
+      {
+        name: '(NEW)/manifests',
+        path: '',
+        hosts: hosts.map(({ name }) => name),
+        readLike: undefined,
+      },
+    ];
+  }
+  const isLoaded = ({ name, before, after }: ValueChange) =>
+    (after === undefined ? target : model.hosts).some(({ conf }) =>
+      Object.values(conf).some(({ keys }) => keys[name] === (after ?? before)),
+    );
+  // The fields of an export or a cluster file need a restart of their own only if no key changes with them.
+  const files = unseen.filter((value) =>
+    value.conf === undefined ? changed.length === 0 : !isLoaded(value),
+  );
+  const commonFiles = [...proceduresOf(registry).values()].flatMap(
+    ({ confFolder }) => confFolder?.(model.hosts[0]!).commonFile ?? [],
+  );
+  return groupBy(files, ({ conf, file }) => conf ?? file).map((group) => {
+    const { conf, file } = group[0]!;
+    const beside = next.filter(
+      (other) => other.conf && posix.dirname(other.file) === posix.dirname(file),
+    );
+    const names = beside.flatMap((other) =>
+      staying.some((host) => host.conf[other.conf!]) ? other.conf! : [],
+    );
+    const readLike = conf && [conf, ...commonFiles, ...names].find((name) => names.includes(name));
+    const isCopied = readLike && next.some((other) => other.conf === conf);
+    const hosts = staying.filter((host) => !readLike || host.conf[readLike]);
+    const folder = isCopied && posix.dirname(hosts[0]!.conf[readLike]!.path);
+    const name = `(NEW)/${conf ?? posix.basename(file)}`;
+    return {
+      name,
+      path: folder ? `${folder}/${conf}` : '',
+      hosts: hosts.map((host) => host.name),
+      readLike,
+    };
+  });
+}
+
+/** Whether a pod must be replaced to get the change. */
+function reachesPod({ owner, path }: ValueChange, pod: Pod | undefined): boolean {
+  if (!pod) return false;
+  // Which pods use a shared file is not known.
+  if (owner === undefined || /^(ConfigMap|Secret)\//.test(path[0]!)) return path[1] !== 'metadata';
+  return owner === pod.workload.name && (!isManifestPath(path) || path[2] === 'template');
+}

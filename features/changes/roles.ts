@@ -1,0 +1,15 @@
+/** What the judge of changes asks about the roles of a cluster. */
+
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Procedure, Setting } from '../../core/plugin/declarations/procedure.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { Daemon } from '../trials/readings.ts';
+
+export interface Roles {
+  readonly registry: Registry;
+  /** All roles in start order: dependencies first. */
+  readonly order: readonly string[];
+  procedureOf(role: string): Procedure | undefined;
+  reads(role: string, setting: Setting, host: HostPlan): boolean;
+  sorted(daemons: readonly Daemon[]): Daemon[];
+}

@@ -1,0 +1,197 @@
+/** Finds the objects and files that belong to the daemons: their containers, and what these mount, name or are selected by. */
+
+import { posix } from 'node:path';
+import { groupBy } from '../../core/base/util/lists.ts';
+import { isManifestPath, objectOf, ownerOf, type SourceValue } from './source-values.ts';
+import type { RolloutClusters } from './subject.ts';
+
+type Values = readonly SourceValue[];
+type Place = Pick<SourceValue, 'file' | 'path' | 'conf'>;
+
+/** The kinds of objects that can be shown to be apart from the daemons. Any other kind may act on them. */
+const KINDS = {
+  monitoring: /^(ServiceMonitor|PodMonitor|PrometheusRule)\//,
+  selecting: /^(Service|PodDisruptionBudget|NetworkPolicy)\//,
+  workload: /^(Deployment|StatefulSet|DaemonSet|Pod)\//,
+  passive: /^(ConfigMap|Secret|PersistentVolumeClaim|ServiceAccount|Ingress)\//,
+};
+const NAME_FIELDS = ['hostname', 'container_name', 'aliases', 'ipv4_address'];
+const SHARING_FIELDS = ['volumes_from', 'network_mode', 'pid', 'privileged', 'extends'];
+const PATH_FIELDS = /^(volumes|source|device|env_file|file|path|build|context|dockerfile)$/;
+/** Compose, Kustomize and Helm read these by themselves. */
+const IMPLICIT_FILE = /^(\.env|(kustomization|values)\.ya?ml)$/;
+/** What a project keeps beside its configuration, and no daemon reads unless it is told to. */
+const PROJECT_FILE = /\.(ya?ml|txt)$|^(quorate\.config\.|package(-lock)?\.json$|Makefile$)/;
+const TOOL_IMAGE = /exporter|navigator|-ui\b/;
+
+export class Scope {
+  /** The Compose services or the workloads that run daemons. */
+  private readonly members: readonly string[];
+  /** The values of both sides that belong to the daemons. */
+  private readonly inside: SourceValue[] = [];
+  private readonly units = new Set<string>();
+
+  constructor(private readonly subject: RolloutClusters) {
+    const { old, next } = subject.sourceChanges;
+    this.members = [...subject.pods.values()].map(
+      ({ workload: { kind, name } }) => `${kind === 'service' ? 'services.' : `${kind}/`}${name}`,
+    );
+    let rest = groupBy([...old, ...next], unitOf);
+    // What belongs to the daemons can name more, as a volume names a claim.
+    for (let count = -1; count < this.units.size; ) {
+      count = this.units.size;
+      const words = wordsOf(this.inside);
+      for (const own of rest.filter((values) => this.belongs(values, words))) {
+        this.units.add(unitOf(own[0]!));
+        this.inside.push(...own);
+      }
+      rest = rest.filter(([first]) => !this.has(first!));
+    }
+  }
+
+  has(place: Place): boolean {
+    return this.units.has(unitOf(place));
+  }
+
+  isMember({ path }: Place): boolean {
+    return this.members.includes(objectOf(path) ?? '');
+  }
+
+  /** Whether one of these values has the name or the address of a container of the daemons. */
+  isNamedBy(values: Values): boolean {
+    const members = this.inside.filter((value) => this.isMember(value));
+    return isNamed(namesOf(members), wordsOf(values));
+  }
+
+  /** @param words those of the values that are known to belong to the daemons */
+  private belongs(own: Values, words: ReadonlySet<string>): boolean {
+    const first = own[0]!;
+    const object = objectOf(first.path);
+    if (this.isMember(first) || this.isOnHosts(own)) return true;
+    if (object === undefined) return this.isFileOfDaemons(first, words);
+    if (KINDS.monitoring.test(object)) return false;
+    if (isNamed(namesOf(own), words) || object === 'networks.default') return true;
+    if (first.path[0] === 'services') return this.runsProduct(own) || this.shares(own);
+    if (KINDS.selecting.test(object)) return this.selectsDaemons(own);
+    if (KINDS.workload.test(object))
+      return this.runsProduct(own) || this.shares(own) || this.isSelectedWithDaemons(own);
+    return isManifestPath(first.path) && (!KINDS.passive.test(object) || this.isClaim(object));
+  }
+
+  private isOnHosts(own: Values): boolean {
+    const { old, next = old } = this.subject;
+    const hosts = [...old.cluster.model.hosts, ...next.cluster.model.hosts];
+    return own.some(({ conf }) => conf !== undefined && hosts.some((host) => host.conf[conf]));
+  }
+
+  private isFileOfDaemons({ file, conf }: Place, words: ReadonlySet<string>): boolean {
+    const name = posix.basename(file);
+    const isCompose = this.inside.some((value) => value.path[0] === 'services');
+    if (IMPLICIT_FILE.test(name) || words.has(name.toLowerCase())) return true;
+    if (isCompose)
+      return this.inside.some((value) => value.file === file || mountsFile(value, file));
+    const isBeside = this.inside.some(
+      (value) => value.conf !== undefined && posix.dirname(value.file) === posix.dirname(file),
+    );
+    // Without `conf`, it is a field of a cluster file or of an export.
+    return isBeside && conf !== undefined && !PROJECT_FILE.test(conf);
+  }
+
+  /** An image of the cluster's own software may run a daemon that is not simulated, or an administrator's job. */
+  private runsProduct(own: Values): boolean {
+    const images = own.filter(({ name, value }) => name === 'image' && !TOOL_IMAGE.test(value));
+    return this.subject.old.cluster.registry.plugins.some(
+      ({ releases }) =>
+        releases && images.some(({ value }) => value.includes(releases.product.name)),
+    );
+  }
+
+  private shares(own: Values): boolean {
+    const theirs = resourcesOf(this.inside);
+    return (
+      own.some(({ path }) => SHARING_FIELDS.includes(path[2] ?? '')) ||
+      own.some(({ name, value }) => name === 'claimName' && this.isClaim(value)) ||
+      resourcesOf(own).some((one) =>
+        theirs.some((other) => one.startsWith(other) || other.startsWith(one)),
+      )
+    );
+  }
+
+  /** A StatefulSet finds its claims by names such as `data-zk-0`. */
+  private isClaim(name: string): boolean {
+    return this.members.some((member) => name.includes(`-${member.split('/')[1]}-`));
+  }
+
+  private selectsDaemons(own: Values): boolean {
+    const members = this.inside.filter((value) => this.isMember(value));
+    const { old, next } = this.subject.sourceChanges;
+    const sides = [old, next].map((side) => own.filter((value) => side.includes(value)));
+    return sides.some((side) => side.length > 0 && selects(side, members));
+  }
+
+  /** Such a pod gets a share of the daemons' requests, or counts as one of them. */
+  private isSelectedWithDaemons(own: Values): boolean {
+    const selectors = this.inside.filter(({ path }) => KINDS.selecting.test(path[0] ?? ''));
+    return groupBy(selectors, unitOf).some((object) => selects(object, own));
+  }
+}
+
+/** An object, or else a file, or a configuration file inside a cluster file. */
+function unitOf({ file, path, conf }: Place): string {
+  return objectOf(path) ?? `${file} ${conf}`;
+}
+
+function wordsOf(values: Values): Set<string> {
+  const text = values.map(({ path, value }) => [...path.slice(2), value].join(' ')).join(' ');
+  const words = text.toLowerCase().match(/[\w.-]+/g) ?? [];
+  return new Set(words.flatMap((word) => [word, word.split('.')[0]!]));
+}
+
+/** The names and addresses of the objects that have these values. */
+function namesOf(values: Values): string[] {
+  return values.flatMap(({ name, value, path }) =>
+    NAME_FIELDS.includes(name) ? value.split(' ') : (ownerOf(path) ?? path[1] ?? []),
+  );
+}
+
+function isNamed(names: readonly string[], words: ReadonlySet<string>): boolean {
+  return names.some((name) => words.has(name.toLowerCase()));
+}
+
+/** Whether the value names the file or a folder above it, as a mount or as the context of a build. */
+function mountsFile({ name, value, file: own }: SourceValue, file: string): boolean {
+  if (!PATH_FIELDS.test(name) && !/^\d+$/.test(name)) return false;
+  return value.split(' ').some((mount) => {
+    const source = mount.split(':')[0]!.replace('$PWD', '.');
+    const from = posix.relative(
+      posix.resolve('/in/', posix.dirname(own), source),
+      posix.resolve('/in/', file),
+    );
+    return source !== '' && !from.startsWith('..');
+  });
+}
+
+/** The sources of mounts and the published ports, each as a path that ends with a slash. */
+function resourcesOf(values: Values): string[] {
+  return values.flatMap(({ path, name, value }) => {
+    const isMount = path[2] === 'volumes' && (path.length <= 4 || name === 'source');
+    const words = value.split(' ').map((word) => word.split(':'));
+    if (path[0] === 'services' && name === 'ports')
+      return words.flatMap((parts) => (parts.length > 1 ? `port ${parts.at(-2)}/` : []));
+    if (!isMount && name !== 'claimName' && path.at(-2) !== 'hostPath') return [];
+    return words.map(([source]) => posix.join('/', source!, '/'));
+  });
+}
+
+/** Whether the object may select one of the pods. Without labels to match, as with expressions, it may select all. */
+function selects(object: Values, pods: Values): boolean {
+  const wanted = object.filter(({ path }) =>
+    /^spec (selector|podSelector)( matchLabels)?$/.test(path.slice(1, -1).join(' ')),
+  );
+  const labels = pods.filter(({ path }) => path.at(-2) === 'labels');
+  return wanted.every(
+    ({ name, value }) =>
+      name === 'matchLabels' ||
+      labels.some((label) => label.name === name && label.value === value),
+  );
+}

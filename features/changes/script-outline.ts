@@ -1,0 +1,144 @@
+/** Finds the statements of a shell script, and the branches in which its assignments stand. It computes no value. */
+
+import { posix } from 'node:path';
+import { shellTokens, type Token } from '../../core/redaction/shell-words.ts';
+
+/** A simple command, or a single keyword or operator. */
+export interface Piece {
+  /** An `assignment` may also be an `export` or an `unset`. */
+  readonly kind: 'assignment' | 'source' | 'command' | 'syntax';
+  readonly tokens: readonly Token[];
+  /** The tokens without blanks. */
+  readonly words: readonly string[];
+}
+
+/** The numbers of the nested branches that lead to a piece. Empty if it always runs. */
+export type Branch = readonly number[];
+
+/** What stands on one line, or else a whole `if`, `case`, loop or function. */
+export type Statement = readonly (Piece & { readonly branch: Branch })[];
+
+const ASSIGNMENT = /^([A-Za-z_]\w*)\+?=/;
+const SEPARATORS = [';', '\n', '&', '|', '(', ')'];
+export const OPENS = ['if', 'case', 'for', 'while', 'until', '{', '('];
+const CONTINUES = ['then', 'elif', 'else', 'do'];
+export const CLOSES = ['fi', 'esac', 'done', '}'];
+const KEYWORDS = [...OPENS, ...CONTINUES, ...CLOSES, 'function'];
+const MAX_SOURCE_DEPTH = 3;
+
+export function assignedName(word: string): string | undefined {
+  return ASSIGNMENT.exec(word)?.[1];
+}
+
+/** The script without comments and layout. */
+export function normalizedScript(text: string): string {
+  const words = shellTokens(text).flatMap(({ kind, raw }) => (kind === 'blank' ? [] : raw));
+  return words
+    .join(' ')
+    .replace(/( ?\n ?)+/g, '\n')
+    .replace(/^\n|\n$/g, '');
+}
+
+/** @param read returns the text of a script that this one sources, by its name, which then takes the place of that line */
+export function outlineScript(
+  text: string,
+  read: (name: string) => string | undefined,
+): Statement[] {
+  return statementsOf(withSourced(piecesOf(text), read, 0));
+}
+
+export function definesFunction(statement: Statement): boolean {
+  return statement.some(
+    ({ words: [word] }, at) =>
+      word === 'function' || (word === '(' && statement[at + 1]?.words[0] === ')'),
+  );
+}
+
+function piecesOf(text: string): Piece[] {
+  const pieces: Piece[] = [];
+  let tokens: Token[] = [];
+  for (const token of shellTokens(`${text}\n`)) {
+    const words = tokens.flatMap(({ kind, raw }) => (kind === 'blank' ? [] : raw));
+    const mayBeKeyword = words.length === 0 || pieces.at(-1)?.words[0] === 'function';
+    if (token.kind === 'heredoc') {
+      pieces.push({ kind: 'command', tokens: [...tokens, token], words: [token.raw] });
+      tokens = [];
+    } else if (SEPARATORS.includes(token.raw) || (mayBeKeyword && KEYWORDS.includes(token.raw))) {
+      if (words.length > 0) pieces.push({ kind: kindOf(words), tokens, words });
+      pieces.push({
+        kind: 'syntax',
+        tokens: words.length > 0 ? [token] : [...tokens, token],
+        words: [token.raw],
+      });
+      tokens = [];
+    } else tokens.push(token);
+  }
+  // A quote that is not closed reaches to the end.
+  const rest = tokens.map(({ raw }) => raw).join('');
+  return rest.trim() ? [...pieces, { kind: 'command', tokens, words: [rest] }] : pieces;
+}
+
+function kindOf(words: readonly string[]): Piece['kind'] {
+  const [first, ...others] = words;
+  if (first === '.' || first === 'source') return 'source';
+  const isDeclaration =
+    (first === 'export' || first === 'unset') &&
+    others.every((word) => assignedName(word) ?? /^\w+$/.test(word));
+  return isDeclaration || words.every(assignedName) ? 'assignment' : 'command';
+}
+
+function withSourced(
+  pieces: readonly Piece[],
+  read: (name: string) => string | undefined,
+  depth: number,
+): Piece[] {
+  return pieces.flatMap((piece, at) => {
+    if (piece.kind !== 'source' || depth === MAX_SOURCE_DEPTH) return piece;
+    const path = piece.words[1] ?? '';
+    const text = read(posix.basename(path.replace(/["']/g, '')));
+    if (text === undefined) return piece;
+    // The path stays, as the argument of a command that does nothing, so that its change is seen.
+    const body = ` ${text}\n: ${path}`;
+    const inner = piecesOf(isChain(pieces[at - 1]) ? `{${body}; }` : body);
+    if (inner.at(-1)?.kind === 'syntax') inner.pop();
+    return withSourced(inner, read, depth + 1);
+  });
+}
+
+/** Whether the piece is a part of `&&` or `||`, or a pipe. */
+function isChain(piece: Piece | undefined): boolean {
+  return piece?.words[0] === '&' || piece?.words[0] === '|';
+}
+
+function statementsOf(pieces: readonly Piece[]): Statement[] {
+  const statements: Statement[] = [];
+  const blocks: { readonly opener: string; branch: number }[] = [];
+  let statement: Statement[number][] = [];
+  let branches = 0;
+  let previous: Piece | undefined;
+  for (const piece of pieces) {
+    const word = piece.kind === 'syntax' ? piece.words.join() : '';
+    const block = blocks.at(-1);
+    if (OPENS.includes(word)) blocks.push({ opener: word, branch: ++branches });
+    else if (CLOSES.includes(word) || (word === ')' && block?.opener === '(')) blocks.pop();
+    else if (block && (CONTINUES.includes(word) || (word === ';' && previous?.words[0] === ';')))
+      block.branch = ++branches;
+    const branch = blocks.map((open) => open.branch);
+    if (word === '' && isChain(previous)) branch.push(++branches);
+    statement.push({ ...piece, branch });
+    const lacksBody =
+      definesFunction(statement) && !statement.some(({ words }) => words[0] === '{');
+    if (
+      (word === '\n' || word === ';') &&
+      blocks.length === 0 &&
+      !isChain(previous) &&
+      !lacksBody
+    ) {
+      statements.push(statement);
+      statement = [];
+      branches = 0;
+    }
+    if (word !== '\n') previous = piece;
+  }
+  return [...statements, statement];
+}

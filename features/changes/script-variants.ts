@@ -1,0 +1,166 @@
+/**
+ * Prepares scripts for a run without their real host. That host may take any branch, so there is a variant for each.
+ * What a command prints there, or a variable inherits, is not known, and becomes a placeholder with a `$`.
+ */
+
+import { createHash } from 'node:crypto';
+import { unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { type ShellWordPart, shellParts } from '../../core/redaction/shell-words.ts';
+import {
+  assignedName,
+  type Branch,
+  definesFunction,
+  type Piece,
+  type Statement,
+} from './script-outline.ts';
+
+/** The id of the variant in which the simulated shell decides each condition. */
+export const AS_WRITTEN = '';
+/** The function that is called in place of a sourced file that the user's files lack. */
+export const MISSING_SOURCE = 'quorate_missing_source';
+/** The variable whose placeholder begins that for the output of a command. */
+const OUTPUT = 'QUORATE_OUTPUT';
+const TESTS = ['[', '[[', 'test'];
+/** The values that these commands get have no effect but on the branch that is taken. */
+const ONLY_READS = [...TESTS, 'echo', ':'];
+
+export class ScriptVariants {
+  private readonly pieces: readonly Piece[];
+  private readonly assignments: readonly string[];
+  /** The variables that commands such as `ulimit` get. */
+  private readonly ofCommands: readonly string[];
+
+  constructor(private readonly statements: readonly Statement[]) {
+    this.pieces = statements.flat();
+    this.assignments = this.pieces.flatMap(({ words }) => words.filter(assignedName));
+    this.ofCommands = this.pieces
+      .filter(({ kind, words: [name = ''] }) => kind !== 'assignment' && !ONLY_READS.includes(name))
+      .flatMap(({ words }) => referencesIn(words.join(' ')));
+  }
+
+  /** The text of each variant, by an id that stays the same while only assignments change. */
+  texts(): Map<string, string> {
+    const written = this.statements.map((statement) =>
+      statement.map((piece) => this.textOf(piece)).join(''),
+    );
+    const texts = new Map([[AS_WRITTEN, written.join('')]]);
+    for (const [number, statement] of this.statements.filter(hasBranches).entries()) {
+      const effects = statement.filter(({ kind }) => kind === 'assignment' || kind === 'source');
+      if (effects.length === 0 || definesFunction(statement)) continue;
+      for (const branch of uniqueBy(
+        statement.map((piece) => piece.branch),
+        String,
+      )) {
+        const taken = effects
+          .filter((piece) => leadsTo(piece.branch, branch))
+          .map((piece) => `${this.textOf(piece)}\n`);
+        texts.set(
+          `${number}:${branch}`,
+          written.with(this.statements.indexOf(statement), taken.join('')).join(''),
+        );
+      }
+    }
+    return texts;
+  }
+
+  /** All of these statements whose effect the variables do not show. */
+  commandsOf(statements: readonly Statement[]): string {
+    const feedsCommand = (word: string) => this.ofCommands.includes(assignedName(word) ?? '');
+    const pieces = statements.flatMap((statement) =>
+      statement.filter(
+        ({ kind, words }) =>
+          kind !== 'assignment' || definesFunction(statement) || words.some(feedsCommand),
+      ),
+    );
+    return pieces
+      .map(({ words }) => words.join(' '))
+      .filter((line) => line !== '\n' && line !== ';')
+      .join('\n');
+  }
+
+  assignedNames(): string[] {
+    return unique(this.assignments.flatMap((word) => assignedName(word) ?? []));
+  }
+
+  exportedNames(): string[] {
+    const exports = this.pieces.filter(({ words }) => words[0] === 'export');
+    return exports.flatMap(({ words }) => words.slice(1).map((word) => assignedName(word) ?? word));
+  }
+
+  /** The variables that get a placeholder. One that gets a default, by `${HEAP:-1g}` or after a test, stays unset. */
+  inheritedNames(): string[] {
+    const text = this.pieces.flatMap(({ words }) => words).join(' ');
+    const withDefault: readonly string[] = text.match(/(?<=\$\{)\w+(?=:?[-=])/g) ?? [];
+    const tests = this.pieces.filter(({ words: [name = ''] }) => TESTS.includes(name));
+    const tested = tests.flatMap(({ words }) => referencesIn(words.join(' ')));
+    // Scripts end if they find no Java.
+    const setAfterTest = this.assignedNames().filter(
+      (name) => tested.includes(name) && name !== 'JAVA_HOME',
+    );
+    const unset = [...withDefault, ...setAfterTest];
+    return unique([OUTPUT, ...referencesIn(text)]).filter((name) => !unset.includes(name));
+  }
+
+  /** The variables that only carry a value to others. No variant combines the branches of two statements. */
+  helperNames(): string[] {
+    const exported = this.exportedNames();
+    const conditional = this.statements
+      .filter(hasBranches)
+      .map((statement) => statement.flatMap(({ words }) => words));
+    return this.assignedNames().filter((name) => {
+      const uses = (word: string) =>
+        assignedName(word) !== name && referencesIn(word).includes(name);
+      const mentions = conditional.filter((words) =>
+        words.some((word) => uses(word) || assignedName(word) === name),
+      );
+      return !exported.includes(name) && this.assignments.some(uses) && mentions.length <= 1;
+    });
+  }
+
+  private textOf({ kind, tokens }: Piece): string {
+    if (kind === 'source') return ` ${MISSING_SOURCE}`;
+    return tokens
+      .map((token) =>
+        kind === 'assignment' && token.kind === 'word'
+          ? this.withPlaceholders(token.parts)
+          : token.raw,
+      )
+      .join('');
+  }
+
+  private withPlaceholders(parts: readonly ShellWordPart[]): string {
+    const texts = parts.map(({ kind, raw }) => {
+      if (kind === 'braces') return `\${${this.withPlaceholders(shellParts(raw.slice(2)))}`;
+      const inputs = referencesIn(raw);
+      const needsHost =
+        kind === 'command' ||
+        (kind === 'arithmetic' && !inputs.every((name) => this.isNumber(name)));
+      if (!needsHost) return raw;
+      const id = createHash('sha1').update(raw).digest('hex');
+      return `\${${OUTPUT}}${id}${inputs.map((name) => `\${${name}-}`).join('')}`;
+    });
+    return texts.join('');
+  }
+
+  private isNumber(name: string): boolean {
+    const own = this.assignments.filter((word) => assignedName(word) === name);
+    return own.length > 0 && own.every((word) => /^\w+="?\d+"?$/.test(word));
+  }
+}
+
+function hasBranches(statement: Statement): boolean {
+  return statement.some(({ branch }) => branch.length > 0);
+}
+
+function leadsTo(outer: Branch, inner: Branch): boolean {
+  return outer.every((number, at) => inner[at] === number);
+}
+
+/** The variables that the text refers to, also without a `$` in arithmetic. */
+function referencesIn(text: string): string[] {
+  const arithmetic = text.match(/\(\(.*?\)\)/gs)?.join() ?? '';
+  return [
+    ...(text.match(/(?<=\$\{?)[A-Za-z_]\w*/g) ?? []),
+    ...(arithmetic.match(/[A-Za-z_]\w*/g) ?? []),
+  ];
+}

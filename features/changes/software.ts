@@ -1,0 +1,40 @@
+/** Lists the changes of releases, plugins and programs, of which one run has only one version. */
+
+import type { Versions } from '../../core/plugin/declarations/releases.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
+import type { Refusal } from './account.ts';
+
+export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Refusal[] {
+  const known = new Set(from.registry.plugins.map(({ name }) => name));
+  const systems = to.registry.plugins
+    .filter(({ name, service }) => service && !known.has(name))
+    .map(({ name }) => ({
+      name,
+      what: `the new plugin ${name}`,
+      why: 'OLD does not have that system',
+    }));
+  const programs =
+    JSON.stringify(from.model.programs) === JSON.stringify(to.model.programs)
+      ? []
+      : [
+          {
+            name: 'programs',
+            what: 'the change of `programs`',
+            why: 'one run has one version of each program',
+            isLimitOfRunbook: true,
+          },
+        ];
+  return [...listUpgrades(from.model.software, to.model.software), ...systems, ...programs];
+}
+
+export function listUpgrades(was: Versions = {}, is: Versions = {}): Refusal[] {
+  // No release of Java is assumed, so the first one that is named only says what was true before.
+  return Object.keys({ ...was, ...is })
+    .filter((product) => was[product] !== is[product] && (product !== JAVA_PRODUCT || was[product]))
+    .map((product) => ({
+      name: product,
+      what: `the change of ${product} from ${was[product] ?? 'the assumed release'} to ${is[product] ?? 'the assumed release'}`,
+      why: 'upgrades and their stored formats are not simulated',
+    }));
+}

@@ -1,0 +1,218 @@
+/** Compares the user's files of OLD and NEW value by value, before anything is imported or left out. */
+
+import { dirname, posix, relative, resolve } from 'node:path';
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import { toPosixPath } from '../../core/base/util/paths.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
+import { isClusterName } from '../../core/scenario/named-clusters.ts';
+import type { TrialRunner } from '../trials/runner.ts';
+import type { UserCluster } from '../trials/target.ts';
+import { compareEffects, compareLaunches, type LaunchChange } from './launch-changes.ts';
+import { proceduresOf, readLaunches } from './launches.ts';
+import { runScripts } from './scripts.ts';
+import {
+  DOT_ENV,
+  isManifestPath,
+  ownerOf,
+  SourceSplitter,
+  type SourceValue,
+} from './source-values.ts';
+
+export interface ValueChange extends Omit<SourceValue, 'value'> {
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+  /** The Compose service or the Kubernetes object that has the value. */
+  readonly owner: string | undefined;
+  /** The words of the container's command that has the value, if both sides have that command. */
+  readonly commands?: Readonly<Record<'before' | 'after', readonly string[]>> | undefined;
+}
+
+export interface SourceChanges {
+  readonly values: readonly ValueChange[];
+  /** What differs after the scripts have run. */
+  readonly launches: readonly LaunchChange[];
+  /** The names of the scripts of which `launches` knows each daemon that gets a change. */
+  readonly launchScripts: ReadonlySet<string>;
+  /** The files that have these changes, by their paths in OLD and NEW. */
+  readonly files: readonly {
+    readonly oldName: string | undefined;
+    readonly newName: string | undefined;
+    readonly isManifest: boolean;
+  }[];
+  /** The workloads whose pod template changes, which makes Kubernetes replace their pods. */
+  readonly templates: ReadonlySet<string>;
+  /** All values of each side. */
+  readonly old: readonly SourceValue[];
+  readonly next: readonly SourceValue[];
+}
+
+/** Documentation, logs, backups and the scripts for Windows. */
+const NOT_CONFIGURATION =
+  /(^|\/)(README|LICENSE|NOTICE|CHANGELOG|\.git|\.DS_Store)[^/]*$|(\.(md|rst|log|out|bak|orig|rej|swp|example|cmd)|~|\.before-\w+-\d+)$/i;
+/** What `init` puts beside a source that is the top of its repository. */
+const OF_PROJECT =
+  /^(\.github\/|\.yamllint$|package(-lock)?\.json$|quorate\.config\.|ignored-keys\.txt$|(any-host|reboot-masters)\.yaml$)/;
+/** What Kubernetes records about an object, and the blocks of Compose that count only where they are used. */
+const BOOKKEEPING =
+  /^(\w+\/\S* (status|metadata (uid|resourceVersion|generation|creationTimestamp|managedFields))\b|x-)/;
+
+export async function compareSources(
+  old: UserCluster,
+  next: UserCluster,
+  runner: TrialRunner,
+): Promise<SourceChanges> {
+  if (old === next)
+    return {
+      values: [],
+      launches: [],
+      launchScripts: new Set(),
+      files: [],
+      templates: new Set(),
+      old: [],
+      next: [],
+    };
+  const [was, is] = [readSide(old), readSide(next)];
+  const values = uniqueBy([...is.values, ...was.values], ([id]) => id).flatMap(([id, found]) => {
+    const [before, after] = [was, is].map((side) => side.values.get(id)?.value);
+    if (before === after || isOnlyMoved(found, before === undefined ? [is, was] : [was, is]))
+      return [];
+    const { value: _, ...place } = found;
+    const commands = commandsAt(found.path, was, is);
+    return { ...place, before, after, owner: ownerOf(found.path), commands, id };
+  });
+  const files = values.map(({ id, file, path }) => {
+    const own = is.fileIds.get(file) ?? was.fileIds.get(file);
+    const [oldName, newName] = [was, is].map(
+      (side) =>
+        side.values.get(id)?.file ?? [...side.fileIds].find(([, other]) => other === own)?.[0],
+    );
+    return { oldName, newName, isManifest: isManifestPath(path) };
+  });
+  // A variable that Compose fills in counts where it is used, but `.env` is the file that has changed.
+  const [oldEnv, newEnv] = [old, next].map((side) => side.sourceTexts().get(DOT_ENV));
+  const nameIf = (text: string | undefined) => (text === undefined ? undefined : DOT_ENV);
+  if (oldEnv !== newEnv && values.some(({ path }) => path[0] === 'services'))
+    files.push({ oldName: nameIf(oldEnv), newName: nameIf(newEnv), isManifest: false });
+  const templates = values.flatMap(({ path, owner }) =>
+    isManifestPath(path) && path[2] === 'template' ? owner! : [],
+  );
+  return {
+    values,
+    ...(await compareScripts(was, is, values, runner)),
+    files: uniqueBy(files, (file) => JSON.stringify(file)),
+    templates: new Set(templates),
+    old: [...was.values.values()],
+    next: [...is.values.values()],
+  };
+}
+
+function commandsAt(path: readonly string[], was: Side, is: Side): ValueChange['commands'] {
+  const [before, after] = [was, is].map(({ values }) => {
+    const found = [...values.values()].filter((own) => own.argv && own.path.join() === path.join());
+    return found.length === 1 ? found[0]!.argv : undefined;
+  });
+  return before && after && { before, after };
+}
+
+/** Compares the launches of all daemons. A changed script that no daemon is known to run is compared by itself. */
+async function compareScripts(
+  was: Side,
+  is: Side,
+  changes: readonly (ValueChange & { id: string })[],
+  runner: TrialRunner,
+) {
+  const old = await readLaunches(was.user, [...was.values.values()], runner);
+  const next = await readLaunches(is.user, [...is.values.values()], runner);
+  const launches = compareLaunches(old.daemons, next.daemons, is.user.cluster);
+  const launchScripts = new Set(next.daemons.flatMap(({ commands }) => Object.keys(commands)));
+  for (const { id, name, script, before, after } of changes) {
+    const isLaunched = (!before || old.scripts.has(before)) && (!after || next.scripts.has(after));
+    if (script === undefined || isLaunched) continue;
+    const run = ({ values }: Side) =>
+      runScripts({ scripts: { [name]: values.get(id)?.script ?? '' } }, runner);
+    launches.push(...compareEffects(await run(was), await run(is)));
+    launchScripts.delete(name);
+  }
+  return { launches, launchScripts };
+}
+
+export function readSourceValues(user: UserCluster): SourceValue[] {
+  return [...readSide(user).values.values()];
+}
+
+interface Side {
+  readonly user: UserCluster;
+  /** By an id that is the same in OLD and NEW. */
+  readonly values: ReadonlyMap<string, SourceValue>;
+  readonly fileIds: ReadonlyMap<string, string>;
+}
+
+function readSide(user: UserCluster): Side {
+  const { path: source, cluster, sourceTexts, isClusterFile } = user;
+  const texts = new Map(
+    [...sourceTexts()].filter(([name]) => !NOT_CONFIGURATION.test(name) && !OF_PROJECT.test(name)),
+  );
+  const named = posix.basename(toPosixPath(source));
+  // OLD and NEW may be files with two names, and may keep their configuration in folders with two names.
+  const fileIds = new Map([...texts.keys()].map((name) => [name, name === named ? '' : name]));
+  if (texts.has(named)) {
+    const names = [...texts.keys()].map((name) => posix.basename(name));
+    for (const [at, name] of [...texts.keys()].entries()) {
+      if (name !== named && names.indexOf(names[at]!) === names.lastIndexOf(names[at]!))
+        fileIds.set(name, names[at]!);
+    }
+  }
+  const all = new SourceSplitter(texts, cluster.registry).values();
+  const layers = isClusterFile ? layersOf(named, dirname(source), all) : [];
+  for (const [at, name] of layers.entries()) fileIds.set(name, '+'.repeat(at));
+  const values = all
+    .filter((value) => !BOOKKEEPING.test(value.path.join(' ')) && !isReplaced(value, layers, all))
+    .map((value) => {
+      const { file, path, kind, name, conf } = value;
+      const isInAnyFile = isManifestPath(path) || (conf !== undefined && layers.includes(file));
+      return [
+        JSON.stringify([isInAnyFile ? '' : fileIds.get(file), path, kind, name]),
+        value,
+      ] as const;
+    });
+  return { user, values: new Map(values), fileIds };
+}
+
+/** A cluster file and those that it extends, the base first. NEW often extends OLD. */
+function layersOf(name: string, folder: string, values: readonly SourceValue[]): string[] {
+  const base = values.find(({ file, path }) => file === name && path.join() === 'extends');
+  if (!base) return [name];
+  if (isClusterName(base.value)) return [base.value, name];
+  const from = resolve(folder, dirname(name));
+  const packaged = findPackagedCluster(base.value, from, DISK_FILES);
+  const path = relative(folder, packaged ?? resolve(from, base.value));
+  return [...layersOf(toPosixPath(path), folder, values), name];
+}
+
+/** Whether the value is in the text of a configuration file that a later layer gives anew. */
+function isReplaced(
+  { file, path, conf }: SourceValue,
+  layers: readonly string[],
+  values: readonly SourceValue[],
+): boolean {
+  if (conf === undefined || !layers.includes(file)) return false;
+  const later = layers.slice(layers.indexOf(file) + 1);
+  return values.some((other) => later.includes(other.file) && other.path.join() === path.join());
+}
+
+/** Whether the value is in a file that only one side has, such as that of a new host, and the other side has it too. */
+function isOnlyMoved(
+  { file, name, value, conf }: SourceValue,
+  [own, other]: readonly Side[],
+): boolean {
+  if (conf === undefined || [...other!.fileIds.values()].includes(own!.fileIds.get(file)!))
+    return false;
+  const isElsewhere = (side: Side) =>
+    [...side.values.values()].some(
+      (same) =>
+        same.file !== file && same.conf === conf && same.name === name && same.value === value,
+    );
+  const procedures = [...proceduresOf(own!.user.cluster.registry).values()];
+  return procedures.some(({ idFile }) => idFile === conf) || isElsewhere(other!);
+}

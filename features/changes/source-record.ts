@@ -1,0 +1,203 @@
+/** What a report keeps of the user's files beside the simulated keys, so that it can be the OLD of a later comparison. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { JavaLaunch } from '../../core/plugin/declarations/procedure.ts';
+import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
+import { singleQuoted } from '../../core/plugin/values/shell-words.ts';
+import { isSecretName } from '../../core/redaction/secrets.ts';
+import type { TrialRunner } from '../trials/runner.ts';
+import type { UserCluster } from '../trials/target.ts';
+import { ignoredKeys } from '../trials/user-keys.ts';
+import { type Checksums, checksum, checksumsOf, type OwnedValue } from './checksums.ts';
+import { MEMBERS } from './differences.ts';
+import { hasJavaOptions, isHeapVariable, wordsOf } from './java-options.ts';
+import {
+  type ClusterLaunches,
+  type DaemonLaunch,
+  javaVariablesOf,
+  launchOf,
+  readLaunches,
+} from './launches.ts';
+import { publicOptions, publicScript, publicValue } from './public-words.ts';
+import { inherited, SOURCED, type Variables } from './scripts.ts';
+import { readSourceValues } from './source-changes.ts';
+import { isManifestPath, namesKey, ownerOf, type SourceValue } from './source-values.ts';
+
+export interface SourceRecord {
+  /** The Java options of the daemons, without the values that may be secrets. Commands are checksums. */
+  readonly launches: readonly DaemonLaunch[];
+  /** A checksum for each other key, field, variable or script whose change can be a risk, by its owner and its name. */
+  readonly checksums: Checksums;
+}
+
+const SIZE = /^(-X(m[sxn]|ss))?[\d.]+[a-z]{0,2}$/i;
+const JAVA_IN_PATH = /(?:java|jdk|jre)-?(?:1\.)?(8|[12]\d)(?!\d)/i;
+const SWITCH = /^(true|false|yes|no)$/;
+const NAMED_OPTION = /^(-XX:[+-]?\w+|-D[\w.-]+)(?:=(.*))?$/s;
+/** These must stay as they are, since the checksums of stored reports cover what they match. */
+const RISKY_FIELD =
+  / (volumes|volumeMounts|volumeClaimTemplates|tmpfs)\b|^services \S+ (user$|read_only$|restart$|deploy restart_policy )|( securityContext (runAsUser|readOnlyRootFilesystem)|limits memory|mem_limit)$/;
+const START_FIELD =
+  /^(services|.* (containers|initContainers)) \S+ (image|command|args|entrypoint)$/;
+const PLACE_OF_FILES = /(DATA\w*DIR|CONF_?DIR|CFG|CFGDIR)$/;
+
+export async function recordSources(user: UserCluster, runner: TrialRunner): Promise<SourceRecord> {
+  const values = readSourceValues(user);
+  const launches = await readLaunches(user, values, runner);
+  const named = [...riskyKeys(user), ...riskyValues(values, launches, user)].filter(
+    ({ name }) => !isSecretName(name),
+  );
+  const owners = [...user.cluster.model.hosts.map(({ name }) => name), ...values.map(ownerOrFile)];
+  return {
+    launches: launches.daemons.map((daemons) =>
+      withoutSecrets(daemons, launchOf(daemons, user.cluster)!),
+    ),
+    checksums: checksumsOf(named, owners),
+  };
+}
+
+/** The names of the secrets that daemons read from keys or Java options. A report cannot show that they are unchanged. */
+export function listSecretNames({ cluster }: UserCluster, { launches }: SourceRecord): string[] {
+  const files = unique(cluster.model.hosts.flatMap(({ conf }) => Object.values(conf)));
+  const keys = files.flatMap((file) => Object.entries(file.keys));
+  const variables = launches.flatMap(({ variants }) => Object.values(variants));
+  const options = wordsOf(variables.flatMap((own) => Object.values(own)).join(' '));
+  const secrets = [...keys, ...options.map((option) => option.split('='))].filter(
+    ([name = '', value = '']) =>
+      (isSecretName(name) || /digest$/i.test(name) || value.includes('digest:')) &&
+      value !== '' &&
+      !SWITCH.test(value),
+  );
+  return unique(secrets.map(([name]) => name!));
+}
+
+function ownerOrFile({ path, file }: SourceValue): string {
+  return ownerOf(path) ?? file;
+}
+
+/** The keys that the simulation does not read, but that have a rule or bear on recovery. */
+function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
+  const catalogue = keyCatalogue(cluster.registry);
+  const ofRecovery = ignoredKeys(cluster).ofRecovery.map(({ key }) => key);
+  const { hosts } = cluster.model;
+  const found: OwnedValue[] = [];
+  for (const file of unique(hosts.flatMap(({ conf }) => Object.values(conf)))) {
+    const owners = hosts.filter(({ conf }) => Object.values(conf).includes(file));
+    for (const [key, written] of Object.entries(file.keys)) {
+      const { isSimulated, onChange } = catalogue.about({ file: file.name, key });
+      if (!ofRecovery.includes(key) && (isSimulated || !onChange)) continue;
+      const value = publicValue(key, written);
+      found.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
+    }
+  }
+  return found;
+}
+
+/** Mounts and the like, and the scripts and Java options that are in no daemon's launch. */
+function riskyValues(
+  values: readonly SourceValue[],
+  { daemons, scripts }: ClusterLaunches,
+  { cluster, pods }: UserCluster,
+): OwnedValue[] {
+  const owners = [...pods.values()].map(({ workload }) => workload.name);
+  const launched = daemons.flatMap((own) => javaVariablesOf(launchOf(own, cluster)!));
+  const files = unique(cluster.model.hosts.flatMap(({ conf }) => Object.values(conf)));
+  const keys = unique(files.flatMap((file) => Object.keys(file.keys)));
+  const isSimulated = (flag: string) =>
+    MEMBERS.test(flag) || keys.some((key) => namesKey(flag, key));
+  const textOf = (own: SourceValue): string | undefined => {
+    const { kind, name, value, path, script, argv } = own;
+    const isOfStart = START_FIELD.test(path.join(' ')) && owners.includes(ownerOf(path) ?? '');
+    if (script !== undefined) return scripts.has(value) ? undefined : publicScript(script);
+    if (argv && isOfStart) return publicScript(commandLine(own, values), false);
+    if (kind === 'field')
+      return isOfStart || RISKY_FIELD.test(path.join(' ')) ? publicValue('', value) : undefined;
+    if (kind === 'key' || (launched.includes(name) && owners.includes(ownerOf(path) ?? '')))
+      return undefined;
+    if (isHeapVariable(name) || isRiskyVariable(name, value)) return publicValue(name, value);
+    const isOwnFlag = isOfStart && !isSimulated(name);
+    return isOwnFlag || hasJavaOptions(name)
+      ? publicOptions(name, value.replace(/["';]+$/, ''))
+      : undefined;
+  };
+  return values.flatMap((own) => {
+    const text = textOf(own);
+    if (text === undefined) return [];
+    // The fields below the owner tell its containers and its mounts apart.
+    const fields = ownerOf(own.path) === undefined ? [] : own.path.slice(2);
+    return { owner: ownerOrFile(own), name: own.name, value: [...fields, text].join(' ') };
+  });
+}
+
+/** Whether a daemon may miss its files once the variable has changed to this value. */
+function isRiskyVariable(name: string, after: string | undefined): boolean {
+  const isEmptiedHome = name.endsWith('_HOME') && after === '';
+  const dropsPath = name === 'PATH' && after !== undefined && !after.includes(inherited(name));
+  return PLACE_OF_FILES.test(name) || isEmptiedHome || dropsPath;
+}
+
+/** Arguments follow the container's entry point, so that the first is not taken for a program. */
+function commandLine(
+  { path, name, argv = [] }: SourceValue,
+  values: readonly SourceValue[],
+): string {
+  const field = isManifestPath(path) ? 'command' : 'entrypoint';
+  const place = path.with(-1, field).join();
+  const entry = name !== field && values.find((own) => own.argv && own.path.join() === place);
+  const quoted = argv.map(singleQuoted).join(' ');
+  if (entry) return `${commandLine(entry, values)} ${quoted}`;
+  return argv.length === 1 ? argv.join() : quoted;
+}
+
+function withoutSecrets(
+  { role, hosts, variants, commands, exported, helpers }: DaemonLaunch,
+  launch: JavaLaunch,
+): DaemonLaunch {
+  const isRisky = (name: string) => isRiskyVariable(name, undefined);
+  return {
+    role,
+    hosts,
+    variants: Object.fromEntries(
+      Object.entries(variants).map(([id, variables]) => [id, publicVariables(variables, launch)]),
+    ),
+    commands: Object.fromEntries(
+      Object.entries(commands).map(([name, text]) => [name, text && checksum(publicScript(text))]),
+    ),
+    exported: exported.filter(isRisky),
+    helpers: helpers.filter(isRisky),
+  };
+}
+
+function publicVariables(variables: Variables, launch: JavaLaunch): Variables {
+  const [, release] = JAVA_IN_PATH.exec(variables.JAVA_HOME ?? '') ?? [];
+  const kept: Record<string, string> = release ? { JAVA_HOME: `jdk-${release}` } : {};
+  for (const [name, value] of Object.entries(variables))
+    if (isRiskyVariable(name, value)) kept[name] = value && checksum(publicValue(name, value));
+  for (const name of javaVariablesOf(launch)) {
+    const value = variables[name];
+    if (value === undefined) continue;
+    kept[name] = launch.heap.includes(name)
+      ? publicSize(value)
+      : wordsOf(value)
+          .map((word) => publicOption(word, launch))
+          .join(' ');
+  }
+  return kept;
+}
+
+function publicSize(size: string): string {
+  return size === '' || SIZE.test(size) ? size : inherited(checksum(size));
+}
+
+function publicOption(word: string, launch: JavaLaunch): string {
+  if (word === SOURCED || javaVariablesOf(launch).map(inherited).includes(word)) return word;
+  if (/^-X(m[sxn]|ss)/.test(word)) return word.slice(0, 4) + publicSize(word.slice(4));
+  const [, name, value] = NAMED_OPTION.exec(word) ?? [];
+  if (name === undefined)
+    return /^-(X[a-z]+|verbose|javaagent|server|-add-\w+)\b/.exec(word)?.[0] ?? '…';
+  if (value === undefined) return name;
+  const isRead = name.startsWith('-XX') || launch.settingOfProperty?.(name.slice(2));
+  return isRead && !isSecretName(name) && (SIZE.test(value) || SWITCH.test(value))
+    ? word
+    : `${name}=…`;
+}

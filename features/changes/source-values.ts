@@ -1,0 +1,247 @@
+/** Splits the user's files into single values, such as a key, a variable or a field of a manifest. */
+
+import { posix } from 'node:path';
+import { parseAllDocuments } from 'yaml';
+import { isRecord } from '../../core/base/util/records.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
+import { readProperties } from '../../core/stdlib/formats/properties.ts';
+import { interpolate } from '../import/index.ts';
+import { normalizedScript } from './script-outline.ts';
+
+export interface SourceValue {
+  readonly kind: 'key' | 'variable' | 'flag' | 'field' | 'file';
+  readonly name: string;
+  /** It may be a secret. */
+  readonly value: string;
+  /** The user's file. */
+  readonly file: string;
+  /** The fields that lead to the value. In a manifest, the first is the object, such as `StatefulSet/zk`. */
+  readonly path: readonly string[];
+  /** The name of the configuration file or script that has the value, which may be inside a manifest. */
+  readonly conf?: string;
+  /** The text of a script, whose `value` lacks its comments and layout. */
+  readonly script?: string;
+  /** The words of a container's command, whose `value` lacks its flags and layout. */
+  readonly argv?: readonly string[];
+}
+
+type Place = Pick<SourceValue, 'file' | 'path'>;
+
+export const DOT_ENV = '.env';
+const SCRIPT = /(\.sh|^java\.env|\.bashrc|^profile)$/;
+const ENV_FILE = /(\.env|^config)$/;
+const ASSIGNMENT = /^([A-Za-z_][\w.-]*)\+?=(.*)$/s;
+const COMMAND_FIELDS = ['command', 'args', 'entrypoint'];
+
+export function isScript(name: string): boolean {
+  return SCRIPT.test(posix.basename(name));
+}
+
+export function isManifestPath([first = '']: readonly string[]): boolean {
+  return /^[A-Z]\w+\//.test(first);
+}
+
+/** The Compose service or the Kubernetes object that has the value at this path. */
+export function ownerOf(path: readonly string[]): string | undefined {
+  if (isManifestPath(path)) return path[0]!.split('/')[1];
+  return path[0] === 'services' ? path[1] : undefined;
+}
+
+/** The Kubernetes object, or the service or other resource of Compose, such as `Service/zk` or `volumes.data`. */
+export function objectOf(path: readonly string[]): string | undefined {
+  if (isManifestPath(path)) return path[0];
+  const isResource = /^(services|volumes|networks|configs|secrets)$/.test(path[0] ?? '');
+  return isResource && path.length > 1 ? `${path[0]}.${path[1]}` : undefined;
+}
+
+/** Whether an image or a manager derives the key from this name, as `syncLimit` from `ZOO_SYNC_LIMIT`. */
+export function namesKey(name: string, key: string): boolean {
+  const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, '');
+  return letters(name).endsWith(letters(key));
+}
+
+export class SourceSplitter {
+  /** The variables of `.env`, which Compose fills in. */
+  private readonly dotEnv: ReadonlyMap<string, string>;
+  private readonly filledIn = new Set<string>();
+
+  constructor(
+    private readonly texts: ReadonlyMap<string, string>,
+    private readonly registry: Registry,
+  ) {
+    this.dotEnv = new Map(envLines(texts.get(DOT_ENV) ?? ''));
+  }
+
+  values(): SourceValue[] {
+    const all = [...this.texts].flatMap(([file, text]) =>
+      this.ofFile(posix.basename(file), text, { file, path: [] }),
+    );
+    return all.filter(({ file, name }) => file !== DOT_ENV || !this.filledIn.has(name));
+  }
+
+  private ofFile(written: string, text: string, place: Place): SourceValue[] {
+    const otherNames = this.registry.plugins.flatMap(({ importing }) =>
+      Object.entries(importing?.otherNames ?? {}),
+    );
+    const conf = new Map(otherNames).get(written) ?? written;
+    const each = (kind: SourceValue['kind'], pairs: Iterable<readonly [string, string]>) =>
+      [...new Map(pairs)].map(([name, value]) => ({ ...place, kind, name, value, conf }));
+    const declared = this.registry.configurationFiles.get(conf)?.definition;
+    if (isScript(conf)) {
+      const value = normalizedScript(text);
+      return value ? [{ ...place, kind: 'file', name: conf, value, conf, script: text }] : [];
+    }
+    if (declared?.format === 'properties')
+      return each(
+        'key',
+        readProperties(text).map(({ key, value }) => [key, value]),
+      );
+    const xml = /^\s*<.*?configuration\b/s.test(text) ? readHadoopXml(text) : undefined;
+    // Other programs, such as Logback, have the same root element.
+    if (xml && 'properties' in xml && (declared || xml.properties.length > 0)) {
+      const pairs = xml.properties.map(
+        ({ name, value = '' }) => [declared?.renamed?.[name] ?? name, value] as const,
+      );
+      const finals = xml.properties.flatMap(({ name, final }) =>
+        final ? [[`${name}.final`, 'true'] as const] : [],
+      );
+      return [...each('key', pairs), ...each('field', finals)];
+    }
+    if (!declared && ENV_FILE.test(conf)) return each('variable', envLines(text));
+    const documents =
+      !declared && (/\.ya?ml$/.test(conf) || /^\s*\{/.test(text))
+        ? parseDocuments(text)
+        : undefined;
+    if (documents && place.path.length === 0)
+      return documents.flatMap((document) => this.ofDocument(document, place.file));
+    const lines = text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
+    return each('file', lines.length > 0 ? [[conf, lines.join('\n')]] : []);
+  }
+
+  private ofDocument(document: unknown, file: string): SourceValue[] {
+    // The page `/conf` of a daemon, saved as JSON.
+    if (isRecord(document) && Array.isArray(document.properties))
+      return document.properties.filter(isRecord).map(({ key, value }) => ({
+        kind: 'key',
+        name: String(key),
+        value: String(value),
+        file,
+        path: [],
+      }));
+    if (isFirstComposeFormat(document)) return this.ofNode(document, { file, path: ['services'] });
+    if (!isRecord(document) || typeof document.kind !== 'string')
+      return this.ofNode(document, { file, path: [] });
+    if (Array.isArray(document.items))
+      return document.items.flatMap((item) => this.ofDocument(item, file));
+    const { kind, metadata, data } = document;
+    const path = [`${kind}/${isRecord(metadata) ? metadata.name : ''}`];
+    const decoded =
+      kind === 'Secret' && isRecord(data)
+        ? Object.entries(data).map(([key, value]) => [
+            key,
+            Buffer.from(String(value), 'base64').toString(),
+          ])
+        : undefined;
+    return this.ofNode(
+      { ...document, ...(decoded && { data: Object.fromEntries(decoded) }) },
+      { file, path },
+    );
+  }
+
+  private ofNode(node: unknown, { file, path }: Place): SourceValue[] {
+    const [parent = '', name = ''] = [path.at(-2), path.at(-1)];
+    const below = (key: string, child: unknown) =>
+      this.ofNode(child, { file, path: [...path, key] });
+    // An empty selector or rule selects everything.
+    if (isRecord(node) && Object.keys(node).length === 0 && /Selector$|^\d+$/.test(name))
+      return [{ kind: 'field', name, value: '{}', file, path }];
+    if (isRecord(node)) return Object.entries(node).flatMap(([key, child]) => below(key, child));
+    const items: readonly unknown[] = Array.isArray(node) ? node : [node];
+    if (items.some(isRecord)) return namedItems(items).flatMap(([key, item]) => below(key, item));
+    const texts = items.map((item) => this.filled(String(item ?? ''), path));
+    if (name === 'environment')
+      return texts.flatMap((text) =>
+        below(text.split('=')[0]!, text.replace(/^[^=]*=?/, '').replaceAll('$', '$$$$')),
+      );
+    const value = texts.join(' ');
+    const isEntry = isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
+    if ((isEntry || parent === 'conf') && name.includes('.') && value.includes('\n'))
+      return this.ofFile(name, value, { file, path });
+    if (isEntry || parent === 'environment' || parent === 'env')
+      return [{ kind: 'variable', name, value, file, path }];
+    if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))
+      return [{ kind: 'field', name: fieldName(path), value, file, path }];
+    const flags: SourceValue[] = [];
+    const rest = value.replace(/(?<!\S)(--[\w-]+|-D[\w.-]+)=(\S*)/g, (_, flag, given) => {
+      flags.push({ kind: 'flag', name: flag, value: given, file, path });
+      return '';
+    });
+    return [
+      ...flags,
+      { kind: 'field', name, value: rest.replace(/\s+/g, ' ').trim(), file, path, argv: texts },
+    ];
+  }
+
+  private filled(text: string, path: readonly string[]): string {
+    if (path[0] !== 'services') return text;
+    const lookup = (name: string) => {
+      this.filledIn.add(name);
+      return (
+        this.dotEnv.get(name) ??
+        (new RegExp(`\\{${name}:?[-+]`).test(text) ? undefined : `$${name}`)
+      );
+    };
+    return interpolate(text, lookup, () => {});
+  }
+}
+
+/** That format has its services at the top. */
+function isFirstComposeFormat(document: unknown): boolean {
+  const isService = (node: unknown) =>
+    isRecord(node) && ['image', 'build', 'extends'].some((field) => field in node);
+  return (
+    isRecord(document) && !('services' in document) && Object.values(document).every(isService)
+  );
+}
+
+/** The last one or two fields, such as `image` or `limits.memory`. */
+function fieldName(path: readonly string[]): string {
+  const parent = /^(limits|requests|\w+Probe|rollingUpdate|updateStrategy)$/.test(
+    path.at(-2) ?? '',
+  );
+  return path.slice(parent ? -2 : -1).join('.');
+}
+
+/** Names the items of a list by their field `name`, so that an inserted item does not change the later ones. */
+function namedItems(items: readonly unknown[]): [string, unknown][] {
+  const taken = new Set<string>();
+  return items.map((item, at) => {
+    if (!isRecord(item) || typeof item.name !== 'string' || taken.has(item.name))
+      return [`${at}`, item];
+    taken.add(item.name);
+    const isPair = 'value' in item && Object.keys(item).length === 2;
+    return [item.name, isPair ? item.value : item];
+  });
+}
+
+function parseDocuments(text: string): unknown[] | undefined {
+  try {
+    const documents = [
+      ...parseAllDocuments(text, { merge: true, uniqueKeys: false, logLevel: 'silent' }),
+    ];
+    if (documents.some(({ errors }) => errors.length > 0)) return undefined;
+    return documents
+      .map((document) => document.toJS({ maxAliasCount: 10_000 }))
+      .filter((data) => data !== null);
+  } catch {
+    return undefined;
+  }
+}
+
+function envLines(text: string): (readonly [string, string])[] {
+  return text.split(/\r?\n/).flatMap((line) => {
+    const [, name, value = ''] = ASSIGNMENT.exec(line.trim().replace(/^export\s+/, '')) ?? [];
+    return name === undefined ? [] : [[name, value.replace(/^(["'])(.*)\1$/, '$2')] as const];
+  });
+}

@@ -1,0 +1,219 @@
+/** Builds the simulated cluster of a rehearsal: the old cluster, plus the hosts that the new one adds. */
+
+import { QuorateError, throwAll } from '../../core/base/errors/quorate-error.ts';
+import { groupBy } from '../../core/base/util/lists.ts';
+import type { ClusterPlan, HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Prerequisite } from '../../core/plugin/declarations/procedure.ts';
+import { UNUSED_VALUE } from '../../core/plugin/keys/configuration-keys.ts';
+import { Secrets } from '../../core/redaction/secrets.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
+import type { Pod } from '../import/index.ts';
+import { HostEquivalence, pickRepresentativeHosts } from '../trials/alike.ts';
+import { ensureClientHost } from '../trials/client-host.ts';
+import type { ClusterDraft } from '../trials/cluster-files.ts';
+import { TrialRunner } from '../trials/runner.ts';
+import type { StartTimes } from '../trials/start-times.ts';
+import type { UserCluster } from '../trials/target.ts';
+import { requireDaemons } from '../trials/target.ts';
+import { ClusterVariant, type VariantContext } from '../trials/variant.ts';
+import { listDaemons, subtractDaemons } from './daemons.ts';
+import { listOpaqueFiles, type OpaqueFile } from './opaque-files.ts';
+import { listRenamedHosts, type RenamedHost, withOldNames } from './renamed-hosts.ts';
+import { changesBetween, settingValue, withEdits } from './settings.ts';
+import { listSoftwareChanges } from './software.ts';
+import { compareSources, type SourceChanges } from './source-changes.ts';
+
+/** The placeholder for the new value of a changed key that the simulation does not read. */
+export const CHANGED_UNUSED_VALUE = `${UNUSED_VALUE}, changed`;
+
+export interface RolloutClusters {
+  readonly old: UserCluster;
+  /** The new cluster. Undefined for a rolling restart. */
+  readonly next: UserCluster | undefined;
+  readonly variant: ClusterVariant;
+  /** The cluster loaded from the files of `variant`. */
+  readonly cluster: LoadedCluster;
+  /** The state to roll out: the simulated hosts of the new cluster, with their daemons and configuration. */
+  readonly target: ClusterPlan;
+  /** The hosts of `target` with NEW's own files, as the operator has them at hand. */
+  readonly staged: readonly HostPlan[];
+  /** What differs between the user's files, before the import and the removal of unread values. */
+  readonly sourceChanges: SourceChanges;
+  /** The changed files that the simulation does not read, by the names under which `target` has them. */
+  readonly opaqueFiles: ReadonlyMap<string, OpaqueFile>;
+  readonly prerequisites: readonly Prerequisite[];
+  /** The new cluster before its secrets were replaced. */
+  readonly nextDraft: ClusterDraft;
+  readonly client: string;
+  readonly pods: ReadonlyMap<string, Pod>;
+  readonly renamed: readonly RenamedHost[];
+  /** Groups of workers that are not simulated. `like` is the simulated host that represents the group. */
+  readonly leftOut: readonly { readonly like: string; readonly hosts: readonly string[] }[];
+}
+
+export interface RolloutClustersOptions {
+  readonly startTimes: StartTimes;
+  readonly allHosts: boolean;
+  /** False if the user has a plan, which must meet its own prerequisites. */
+  readonly isPlanned: boolean;
+  /** True if the clusters are only compared, so that they need not run as one. */
+  readonly allowsOtherSoftware?: boolean;
+}
+
+/** @throws QuorateError assess/no-daemons, rehearse/unsupported */
+export async function loadRolloutClusters(
+  old: UserCluster,
+  next: UserCluster | undefined,
+  context: VariantContext,
+  { startTimes, allHosts, isPlanned, allowsOtherSoftware }: RolloutClustersOptions,
+): Promise<RolloutClusters> {
+  const [from, to] = [old.cluster, (next ?? old).cluster];
+  requireDaemons(old);
+  requireDaemons(next ?? old);
+  if (!allowsOtherSoftware) throwUnsupported(listSoftwareChanges(from, to));
+  const renamed = listRenamedHosts(from.model.hosts, to.model.hosts);
+  const { client, before, after } = withClients(
+    withOldNames(from.model.hosts, renamed),
+    withOldNames(to.model.hosts, renamed),
+  );
+  const leftOut = allHosts ? [] : alikeWorkers(before, after, old);
+  const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
+  const isRun = ({ name }: HostPlan) => !skipped.has(name);
+  const added = after.filter((host) => host.roles.length > 0 && !hostNamed(before, host.name));
+  const hosts = withFreeAddresses([...before, ...added.map((host) => ({ ...host, roles: [] }))]);
+  const prerequisites = isPlanned ? listPrerequisites(from, to) : [];
+  const edits = prerequisites.flatMap(({ keys = [] }) => keys);
+  const shared = { secrets: new Secrets(), edits, startTimes };
+  const draft = { ...shared, original: from, hosts: hosts.filter(isRun) };
+  const variant = new ClusterVariant(context, draft, '');
+  const cluster = await variant.cluster();
+  const nextDraft = { ...shared, original: to, hosts: after.filter(isRun) };
+  const reduced = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
+  const targetHosts = cluster.model.hosts.flatMap((host) => {
+    const wanted = hostNamed(reduced.model.hosts, host.name);
+    if (!wanted) return [];
+    const [was, is] = [hosts, after].map((all) => hostNamed(all, host.name)!.conf);
+    const unread = changesBetween(was!, is!, from.registry)
+      .filter((change) => change.key && settingValue(wanted.conf, change) === UNUSED_VALUE)
+      .map((change) => ({ ...change, after: CHANGED_UNUSED_VALUE }));
+    const roles = rolesAfter(host, wanted, old, next);
+    return { ...host, roles, conf: withEdits(wanted.conf, unread) };
+  });
+  const pods = new Map([...old.pods, ...(next?.pods ?? [])]);
+  // The user's own scripts may have secrets, so their runs stay out of the record and the store.
+  const runner = new TrialRunner(context.pool, '', context.root);
+  const sourceChanges = await compareSources(old, next ?? old, runner);
+  const opaque = isPlanned ? listOpaqueFiles(sourceChanges, cluster, targetHosts, pods) : [];
+  const withOpaque = targetHosts.map((host) => {
+    const own = opaque.filter((file) => file.hosts.includes(host.name));
+    const files = own.map(({ name, path }) => [name, { name, path, text: 'changed', keys: {} }]);
+    return { ...host, conf: { ...host.conf, ...Object.fromEntries(files) } };
+  });
+  return {
+    ...{
+      old,
+      next,
+      variant,
+      cluster,
+      nextDraft,
+      client,
+      pods,
+      leftOut,
+      renamed,
+      sourceChanges,
+      prerequisites,
+    },
+    target: { name: cluster.model.name, hosts: withOpaque },
+    staged: reduced.model.hosts,
+    opaqueFiles: new Map(opaque.map((file) => [file.name, file])),
+  };
+}
+
+function listPrerequisites(from: LoadedCluster, to: LoadedCluster): Prerequisite[] {
+  const running = new Set(from.model.hosts.flatMap(({ roles }) => roles));
+  return from.registry.plugins
+    .flatMap(({ procedures = {} }) => Object.entries(procedures))
+    .flatMap(([role, { needs }]) => (running.has(role) && needs?.(from.model, to.model)) || []);
+}
+
+/** Returns the host's roles after the rollout. A master stays put if its host was only guessed in both clusters. */
+function rolesAfter(host: HostPlan, wanted: HostPlan, old: UserCluster, next = old): string[] {
+  const masters = masterRoleQuorums(old.cluster.registry.plugins);
+  const guessedHosts = ({ hosts }: UserCluster, role: string) =>
+    hosts.flatMap(({ name, daemons }) =>
+      daemons.some((daemon) => daemon.role === role && daemon.isGuessed) ? name : [],
+    );
+  return [...new Set([...wanted.roles, ...host.roles])].filter((role) => {
+    const [was, is] = [guessedHosts(old, role), guessedHosts(next, role)];
+    const isWanted = wanted.roles.includes(role);
+    if (!masters.has(role) || was.length !== is.length) return isWanted;
+    return was.includes(host.name) || (isWanted && !is.includes(host.name));
+  });
+}
+
+export function daemonChanges({ cluster, target }: RolloutClusters) {
+  const [before, after] = [listDaemons(cluster.model.hosts), listDaemons(target.hosts)];
+  return { added: subtractDaemons(after, before), removed: subtractDaemons(before, after) };
+}
+
+/** @throws QuorateError rehearse/unsupported if `changes` is not empty */
+export function throwUnsupported(changes: readonly { what: string; why: string }[]): void {
+  throwAll(changes.map(({ what, why }) => new QuorateError('rehearse/unsupported', { what, why })));
+}
+
+export function hostNamed(hosts: readonly HostPlan[], name: string): HostPlan | undefined {
+  return hosts.find((host) => host.name === name);
+}
+
+/** Picks a client host without daemons in either cluster. In the returned `after`, it has the new client files. */
+function withClients(old: readonly HostPlan[], next: readonly HostPlan[]) {
+  const isSpare = ({ name, roles }: HostPlan) =>
+    roles.length === 0 && Boolean(hostNamed(next, name)?.roles.length);
+  const { client, everyHost } = ensureClientHost(old.filter((host) => !isSpare(host)));
+  const before = [...everyHost, ...old.filter(isSpare)];
+  if (hostNamed(next, client)) return { client, before, after: next };
+  const ofNext = ensureClientHost(next);
+  const { conf } = hostNamed(ofNext.everyHost, ofNext.client)!;
+  const own = { ...hostNamed(before, client)!, conf, roles: [] };
+  return { client, before, after: withFreeAddresses([...next, own]) };
+}
+
+/** Reassigns duplicate addresses, which occur because the two clusters number their hosts separately. */
+function withFreeAddresses(hosts: readonly HostPlan[]): HostPlan[] {
+  const taken = new Set<string>();
+  return hosts.map((host, at) => {
+    const address = taken.has(host.address) ? `198.18.${at >> 7}.${(at % 128) + 1}` : host.address;
+    taken.add(address);
+    return { ...host, address };
+  });
+}
+
+/** Returns the workers to omit. From each group of workers that are alike in both clusters, only a few are kept. */
+function alikeWorkers(
+  before: readonly HostPlan[],
+  after: readonly HostPlan[],
+  { cluster, hosts }: UserCluster,
+): RolloutClusters['leftOut'] {
+  // User-defined stages may refer to any host, so keep all hosts.
+  if ([...cluster.stages.values()].some(({ at }) => at)) return [];
+  const masters = masterRoleQuorums(cluster.registry.plugins);
+  const sides = [before, after].map((all) => ({
+    byName: new Map(all.map((host) => [host.name, host])),
+    likeness: new HostEquivalence(all, cluster.registry.plugins),
+  }));
+  const workers = [
+    ...new Map([...after, ...before].map((host) => [host.name, host])).values(),
+  ].filter(({ name }) => {
+    const roles = sides.flatMap(({ byName }) => byName.get(name)?.roles ?? []);
+    return roles.length > 0 && !roles.some((role) => masters.has(role));
+  });
+  const kindOf = ({ name }: HostPlan) =>
+    sides.map(({ byName, likeness }) => byName.has(name) && likeness.of(byName.get(name)!)).join();
+  const racks = new Map(hosts.map(({ name, rack }) => [name, rack]));
+  return groupBy(workers, kindOf).flatMap((group) => {
+    const few = pickRepresentativeHosts(group, (name) => racks.get(name));
+    const others = group.filter((host) => !few.includes(host)).map(({ name }) => name);
+    return others.length > 0 ? { like: few[0]!.name, hosts: others } : [];
+  });
+}

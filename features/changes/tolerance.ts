@@ -1,0 +1,102 @@
+/** Finds the changes after which fewer daemons may fail at once. Single failures cannot show that. */
+
+import { groupBy, maxBy } from '../../core/base/util/lists.ts';
+import { type ClusterPlan, type HostPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
+import type { SettingChange } from '../../core/plugin/declarations/procedure.ts';
+import type { Vote } from '../../core/plugin/declarations/service.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { masterRoleQuorums, voteOf } from '../../core/scenario/single-points.ts';
+
+/** Workers without data only share the load, so that more than this many are a matter of capacity. */
+const USUAL_REPLICAS = 3;
+
+export interface LowerTolerance {
+  readonly role: string;
+  /** How many daemons of the role may fail at once, whichever they are. */
+  readonly before: number;
+  readonly after: number;
+}
+
+export function listLowerTolerances(
+  old: ClusterPlan,
+  next: ClusterPlan,
+  registry: Registry,
+): LowerTolerance[] {
+  const ofMasters = [...masterRoleQuorums(registry.plugins)].flatMap(([role, needs]) => {
+    const toleranceOf = (hosts: readonly HostPlan[]) => {
+      const votes = hosts.map((host) => voteOf(host, role, registry.plugins));
+      const voters = votes.filter(({ weight }) => weight > 0);
+      return (needs === 'one' ? voters.length : failuresToEndQuorum(voters)) - 1;
+    };
+    const groups = groupsOf(role, next, registry);
+    return groupsOf(role, old, registry).flatMap((was) => {
+      const is = maxBy(groups, (hosts) => hosts.filter((host) => hasHost(was, host)).length);
+      return is ? { role, before: toleranceOf(was), after: toleranceOf(is) } : [];
+    });
+  });
+  const ofWorkers = registry.plugins.flatMap(({ service }) =>
+    (service?.workers ?? []).map((role) => {
+      // A lower number of replicas is judged as a key.
+      const replicas = service?.replicas?.(next) ?? USUAL_REPLICAS;
+      const toleranceOf = (side: ClusterPlan) => Math.min(replicas, hostsOf(role, side).length) - 1;
+      return { role, before: toleranceOf(old), after: toleranceOf(next) };
+    }),
+  );
+  // The loss of a whole role is a refusal of its own.
+  return [...ofMasters, ...ofWorkers].filter(({ before, after }) => after < before && after >= 0);
+}
+
+export function describeLowerTolerance({ role, before, after }: LowerTolerance): string {
+  return `the number of ${role}s that may fail at once falls from ${before} to ${after}`;
+}
+
+/** Whether a list of masters, such as a connect string, gets shorter and drops one that keeps running. */
+export function dropsRunningMaster(
+  { key, before = '', after = '' }: SettingChange,
+  old: ClusterPlan,
+  next: ClusterPlan,
+  { plugins }: Registry,
+): boolean {
+  if (key === undefined) return false;
+  const [was, is] = [hostsIn(before, old), hostsIn(after, next)];
+  if (is.length === 0 || is.length >= was.length) return false;
+  const listed = [...masterRoleQuorums(plugins).keys()].filter((role) =>
+    was.every(({ roles }) => roles.includes(role)),
+  );
+  const stays = (role: string) => was.every((host) => hasHost(hostsOf(role, next), host));
+  return listed.length > 0 && listed.every(stays);
+}
+
+function hostsIn(list: string, { hosts }: ClusterPlan): HostPlan[] {
+  const words = list.split(/[\s,;:/]+/);
+  return hosts.filter((host) => words.some((word) => word !== '' && isNamed(host, word)));
+}
+
+/** A quorum ends once half of the groups have lost half of their weight. */
+function failuresToEndQuorum(votes: readonly Vote[]): number {
+  const ofGroups = groupBy(votes, ({ group = '' }) => group).map((members) => {
+    const weights = members.map(({ weight }) => weight).sort((a, b) => b - a);
+    return weights.findIndex((_, at) => 2 * sum(weights.slice(0, at + 1)) >= sum(weights)) + 1;
+  });
+  return sum(ofGroups.sort((a, b) => a - b).slice(0, Math.ceil(ofGroups.length / 2)));
+}
+
+/** The hosts of each ensemble or nameservice. */
+function groupsOf(role: string, cluster: ClusterPlan, { roles }: Registry): HostPlan[][] {
+  return groupBy(
+    hostsOf(role, cluster),
+    (host) => roles.get(role)?.definition.group?.(host, cluster) ?? '',
+  );
+}
+
+function hostsOf(role: string, { hosts }: ClusterPlan): HostPlan[] {
+  return hosts.filter(({ roles }) => roles.includes(role));
+}
+
+function hasHost(hosts: readonly HostPlan[], { name }: HostPlan): boolean {
+  return hosts.some((host) => isNamed(host, name));
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
+}

@@ -1,0 +1,146 @@
+/**
+ * Remembers the points of the storms that passed, and chooses where the next chain adds its fault. The sweep tries each
+ * combination of point and fault once, by a shortest route. Deep chains in between start from the least explored states.
+ */
+
+import { getOrCreate } from '../../../core/base/util/maps.ts';
+import type { Point } from '../../../core/diagnosis/trace/point.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { mayInject, obeysRules } from '../storm/budget.ts';
+import { paceOf } from '../storm/pace.ts';
+import { drawnFaults, type Storm } from '../storm/storm.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { Link, pointName } from './link.ts';
+import { isAnswerToRead, type PointFault, pointFaultsOf } from './point-faults.ts';
+import { actionsBefore } from './windows.ts';
+
+const MAX_CHAIN_FAULTS = 4;
+const DEEP_EVERY = 3;
+/** For each site and depth. Bounds the memory and the time of a choice. */
+const MAX_ROUTES = 16;
+
+/** A storm that reaches a point after `depth` faults and commands. */
+interface Route {
+  readonly point: Point;
+  readonly storm: Storm;
+  readonly depth: number;
+  readonly lastFault: string | undefined;
+}
+
+/** A fault at a site: a point on any host, in one state of its daemon. */
+interface Combination extends Pick<Route, 'point' | 'depth'> {
+  readonly name: string;
+  readonly site: string;
+  readonly fault: PointFault;
+}
+
+export class Chains {
+  /** By site, and then by what is known of the service's state there. */
+  private readonly routes = new Map<string, Map<string, Route>>();
+  private readonly combinations = new Map<string, Combination>();
+  private readonly draws = { sweep: new Map<string, number>(), deep: new Map<string, number>() };
+  private readonly faults: readonly PointFault[];
+  private drawn = 0;
+
+  constructor(private readonly subject: ScenarioUnderTest) {
+    this.faults = pointFaultsOf(subject);
+  }
+
+  /** The names of the combinations that runs have shown, and that the rules allow. */
+  get known(): string[] {
+    return [...this.combinations.keys()];
+  }
+
+  learn(storm: Storm, points: readonly Point[]): void {
+    const { usersKinds } = this.subject.generator;
+    const random = new RandomStream(this.drawn, 'rules');
+    for (const point of points) {
+      const earlier = drawnFaults({ actions: actionsBefore(storm, point) });
+      if (earlier.length >= Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults)) continue;
+      // A command or a custom fault can change what routine code does, so the points after it count separately.
+      const { kind = '', victims } = earlier[0] ?? {};
+      const isSeparate = earlier.length === 1 && (!victims || usersKinds.includes(kind));
+      const site = `${pointName(point)} of ${point.state} ${point.role}${isSeparate ? ` after ${kind}` : ''}`;
+      const route = { point, storm, depth: earlier.length, lastFault: earlier.at(-1)?.kind };
+      this.addRoute(site, route);
+      for (const fault of this.faults) {
+        const name = `${fault.name} at ${site}`;
+        if (!this.combinations.has(name) && this.extend(route, fault, random))
+          this.combinations.set(name, { name, site, point, fault, depth: route.depth });
+      }
+    }
+  }
+
+  /** Returns undefined if no route allows the combination whose turn it is. */
+  next(random: RandomStream): Storm | undefined {
+    const isDeep = ++this.drawn % DEEP_EVERY === 0;
+    const counts = this.draws[isDeep ? 'deep' : 'sweep'];
+    const draws = (key: string) => counts.get(key) ?? 0;
+    const count = (key: string) => counts.set(key, draws(key) + 1);
+    const [combination] = ranked([...this.combinations.values()], random, (one) => [
+      ...turnKeys(one).map(draws),
+      Number(isAnswerToRead(one.point)),
+      draws(pointName(one.point)),
+      isDeep ? 0 : one.depth,
+    ]);
+    if (!combination) return undefined;
+    const { name, site, point, fault } = combination;
+    for (const key of [...turnKeys(combination), pointName(point)]) count(key);
+    const all = [...this.routes.get(site)!.values()].filter(({ depth }) => !isDeep || depth > 0);
+    const routes = ranked(all, random, (route) => [
+      route.depth + (isDeep ? draws(route.point.situation) : 0),
+      isDeep ? draws(`after ${route.lastFault}`) : 0,
+      this.failoversUntil(route),
+    ]);
+    for (const route of routes) {
+      const chain = this.extend(route, fault, random);
+      if (!chain) continue;
+      for (const key of [route.point.situation, `after ${route.lastFault}`]) count(key);
+      return isDeep ? chain : { ...chain, combination: name };
+    }
+    return undefined;
+  }
+
+  /** A newer route replaces one that is no shorter, since it has another seed or other times. */
+  private addRoute(site: string, route: Route): void {
+    const routes = getOrCreate(this.routes, site, () => new Map<string, Route>());
+    const { host, kind, previous, situation } = route.point;
+    const context = [host, kind, previous, situation, route.depth, route.lastFault].join('|');
+    const known = routes.get(context);
+    if (known && this.failoversUntil(route) > this.failoversUntil(known)) return;
+    routes.set(context, route);
+    const alike = [...routes].filter(([, { depth }]) => depth === route.depth);
+    if (alike.length > MAX_ROUTES) routes.delete(alike[0]![0]);
+  }
+
+  private failoversUntil({ point }: Route): number {
+    return Math.floor(point.atMs / paceOf(this.subject).failoverMs);
+  }
+
+  /** Returns undefined if the fault does not fit the point, or if the rules forbid it. */
+  private extend({ storm, point, depth }: Route, fault: PointFault, random: RandomStream) {
+    if (!fault.fits(point)) return undefined;
+    const link = new Link(this.subject, actionsBefore(storm, point), point, random);
+    fault.add(link);
+    const added = drawnFaults(link).slice(depth);
+    const isAllowed = added.every((action) => mayInject(action, this.subject));
+    const fits = added.length > 0 && depth + added.length <= MAX_CHAIN_FAULTS;
+    if (!isAllowed || !fits || !obeysRules(link, this.subject)) return undefined;
+    const { subject, seed, uptimeUs, keys } = storm;
+    return { subject, seed, uptimeUs, keys, actions: link.actions };
+  }
+}
+
+/** No combination repeats while another is untried. Faults take turns, and each visits all points before a second state. */
+function turnKeys({ name, fault, point }: Combination): string[] {
+  return [name, fault.name, `${fault.name} at ${pointName(point)} of ${point.role}`];
+}
+
+/** Sorts by the first rank that differs, and equal items at random. */
+function ranked<T>(items: readonly T[], random: RandomStream, ranksOf: (item: T) => number[]): T[] {
+  return random
+    .shuffle(items)
+    .map((item) => ({ item, ranks: ranksOf(item) }))
+    .sort((a, b) => a.ranks.reduce((order, rank, at) => order || rank - b.ranks[at]!, 0))
+    .map(({ item }) => item);
+}

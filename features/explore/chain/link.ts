@@ -1,0 +1,233 @@
+/** Builds the steps that add one fault at a point to the steps that lead there. */
+
+import type { Daemon, Point } from '../../../core/diagnosis/trace/point.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { mayInject, obeysRules } from '../storm/budget.ts';
+import { untilEvent } from '../storm/fault-generator.ts';
+import { drawFailovers, paceOf } from '../storm/pace.ts';
+import {
+  createWaitAction,
+  HEAL_EVERYTHING_ACTION,
+  IF_POSSIBLE,
+  type Plain,
+  RESTART_DAEMONS_ACTION,
+  type StormAction,
+  untimed,
+} from '../storm/storm.ts';
+import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
+
+/** Long enough for the timeline to inject a fault, and too short for a time-out. */
+const HOLD = '10ms';
+const OFF_MS = 100;
+/** The faults that last until a step ends them. */
+const LASTING: readonly string[] = ['pause', 'partition', 'power-off', 'hold-call'];
+
+/** What happens at a point, without its host and state. */
+export function pointName({ kind, name, path, place }: Point): string {
+  if (kind === 'state') return `state ${name}`;
+  return [name, path, place && `(${place})`].filter(Boolean).join(' ');
+}
+
+export class Link {
+  readonly actions: StormAction[];
+  private readonly mark: NonNullable<StormAction['link']>;
+
+  constructor(
+    readonly subject: ScenarioUnderTest,
+    private readonly before: readonly StormAction[],
+    readonly point: Point,
+    private readonly random: RandomStream,
+  ) {
+    this.actions = [...before];
+    this.mark = { role: point.role, point: pointName(point), host: point.host };
+  }
+
+  chance(percent: number): boolean {
+    return this.random.chance(percent * 10_000);
+  }
+
+  pick<T>(items: readonly T[]): T {
+    return this.random.pick(items);
+  }
+
+  ofProcess(kind: string, { host, role }: Daemon): StormAction {
+    const { roles } = this.subject.cluster.hosts.find(({ name }) => name === host)!;
+    const process = roles.filter((name) => name === role).length > 1 ? `each ${role}` : role;
+    return faultAction(kind, { process, host }, [host], role);
+  }
+
+  ofRole(kind: string, role: string): StormAction {
+    const hosts = hostsWithRole(this.subject, (name) => name === role);
+    return faultAction(kind, { process: `each ${role}` }, hosts, role);
+  }
+
+  ofHosts(kind: string, hosts: readonly string[], options: Plain = {}): StormAction {
+    return faultAction(kind, { host: oneOrList(hosts), ...options }, hosts);
+  }
+
+  powerOff(hosts: readonly string[], options: Plain = {}): StormAction {
+    return this.ofHosts('power-off', hosts, options);
+  }
+
+  drawn(kind: string): StormAction | undefined {
+    const { host, role } = this.point;
+    const fault = this.subject.generator.fault(kind, this.random, { host, role });
+    return fault && untimed(fault);
+  }
+
+  /** Cuts a host off from these others, or from all if the list has none. */
+  cut(host: string, from: readonly string[]): StormAction {
+    const others = from.filter((other) => other !== host);
+    const between = [host, others.length > 0 ? oneOrList(others) : 'rest'];
+    return faultAction('partition', { between }, [host]);
+  }
+
+  /** Injects one of the faults of a call. */
+  disturbCall(kind: string): void {
+    const { host, role } = this.point;
+    this.add(faultAction(kind, this.callOptions, [host], role), this.untilFired);
+  }
+
+  /** Injects a fault that hits the daemon of the point: inside its host if it can, so that it gets no further. */
+  strikeInside(fault: StormAction, beforePercent = 65): void {
+    const { kind, name, nthOnHost, nthOfProcess } = this.point;
+    const nth = fault.step.process ? nthOfProcess : nthOnHost;
+    if (nth === undefined || (kind !== 'event' && kind !== 'system-call'))
+      return this.strike(fault);
+    const place = { [kind === 'event' ? 'event' : 'call']: name, ...(nth > 1 && { nth }) };
+    // Before a sync the data is not yet safe, and after it nobody has been told.
+    const isBefore = kind === 'system-call' && name !== 'send' && this.chance(beforePercent);
+    const step = { ...fault.step, [isBefore ? 'before' : 'after']: place };
+    this.add({ ...fault, step }, this.untilFired);
+  }
+
+  /** Injects a fault as soon as the timeline learns of the point. A call waits for that in the network. */
+  strike(fault: StormAction): void {
+    const { kind, name, host, role, nthOnHost } = this.point;
+    if (kind === 'request')
+      return this.mayHoldCall ? this.holdCall(fault, { for: HOLD }) : this.strikeAtTime(fault);
+    const event =
+      kind === 'state' ? { event: EVENT_KIND.state, role, state: name } : { event: name };
+    const times = nthOnHost > 1 && { times: `at least ${nthOnHost}` };
+    this.add(this.until({ ...event, host, ...times }), fault);
+  }
+
+  /** Holds the call for as long as the fault lasts, if the rules allow that. */
+  strikeBeforeSending(fault: StormAction): void {
+    if (this.mayHoldCall) this.holdCall(fault, {});
+  }
+
+  strikeWithAny(faults: readonly StormAction[]): void {
+    const allowed = faults.filter((fault) => mayInject(fault, this.subject));
+    if (allowed.length > 0) this.strike(this.pick(allowed));
+  }
+
+  /** Ends the earlier faults while the new one lasts, and starts the daemons that are down. */
+  endEarlierFaults(): void {
+    this.endFaultsBefore(this.before.length);
+  }
+
+  /** Whether an earlier fault from a user's plugin has not been healed. */
+  get hasUsersFault(): boolean {
+    const { usersKinds } = this.subject.generator;
+    return this.before
+      .slice(this.lastHealing + 1)
+      .some(({ step }) => usersKinds.includes(String(step.fault)));
+  }
+
+  /** Ends the built-in faults, the new one too. */
+  endBuiltInFaults(): void {
+    this.endFaultsBefore(this.actions.length);
+  }
+
+  private get lastHealing(): number {
+    return this.before.findLastIndex(({ step }) => step === HEAL_EVERYTHING_ACTION.step);
+  }
+
+  private endFaultsBefore(end: number): void {
+    const healed = this.lastHealing;
+    for (const [at, action] of this.actions.slice(0, end).entries()) {
+      const { step, isOwn } = action;
+      const kind = String(step.fault);
+      if (at < healed || isOwn || step.for || step.as || !LASTING.includes(kind)) continue;
+      const as = `${kind}-${at + 1}`;
+      this.actions[at] = { ...action, step: { ...step, as } };
+      this.actions.push({ step: { heal: as } });
+    }
+    if (this.actions.slice(healed + 1).some(({ kind }) => kind === 'kill' || kind === 'power-off'))
+      this.actions.push(RESTART_DAEMONS_ACTION);
+  }
+
+  /** Cuts the power only for a moment, and starts the daemons again. */
+  reboot(options: Plain = {}): void {
+    const off = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
+    this.strikeInside(off, options.torn ? 100 : undefined);
+    this.actions.push(createWaitAction(2 * OFF_MS));
+    this.endEarlierFaults();
+  }
+
+  /** Ends the daemon of the point, so that its successor reads what it has left. */
+  replaceDaemon(): void {
+    const { host } = this.point;
+    const canKill = this.subject.kinds.includes('kill');
+    const loss = canKill ? this.ofProcess('kill', this.point) : this.powerOff([host]);
+    this.actions.push(loss, HEAL_EVERYTHING_ACTION);
+    this.wait(0.1, 0.3);
+  }
+
+  wait(minFailovers: number, maxFailovers: number): void {
+    const ms = drawFailovers(paceOf(this.subject), minFailovers, maxFailovers, this.random);
+    this.actions.push(createWaitAction(ms));
+  }
+
+  /** The rules of the storms apply also to a `hold-call` that only places another fault. */
+  private get mayHoldCall(): boolean {
+    const hold = faultAction('hold-call', {}, [this.point.host], this.point.role);
+    return mayInject(hold, this.subject) && obeysRules({ actions: [hold] }, this.subject);
+  }
+
+  private holdCall(fault: StormAction, lasts: Plain): void {
+    const hold = { fault: 'hold-call', ...this.callOptions, ...lasts, [IF_POSSIBLE]: true };
+    this.add({ step: hold }, this.untilFired, fault);
+  }
+
+  /** Nothing confirms that this meets the point, so its steps do not name it, and it does not count as hit. */
+  private strikeAtTime(fault: StormAction): void {
+    this.actions.push(createWaitAction(Math.max(1, Math.floor(this.point.delayMs))), fault);
+  }
+
+  private add(...actions: StormAction[]): void {
+    this.actions.push(...actions.map((action) => ({ ...action, link: this.mark })));
+  }
+
+  private get callOptions(): Plain {
+    const { host, name, path, caller, nthOnHost: nth } = this.point;
+    const filters = { ...(path !== '' && { path }), ...(caller !== '' && { in: caller }) };
+    return { host, method: name, ...filters, ...(nth > 1 && { nth }) };
+  }
+
+  private get untilFired(): StormAction {
+    return this.until({ event: EVENT_KIND.fired });
+  }
+
+  /** The limit leaves room for the timing to change, as it does when a finding is shrunk. */
+  private until(event: Plain): StormAction {
+    const withinMs = 1.5 * this.point.delayMs + paceOf(this.subject).failoverMs;
+    return { step: untilEvent(event, withinMs) };
+  }
+}
+
+function faultAction(
+  kind: string,
+  options: Plain,
+  hosts: readonly string[],
+  role?: string,
+): StormAction {
+  const step = { fault: kind, ...options, [IF_POSSIBLE]: true };
+  return { kind, step, victims: [{ hosts, hitsOne: false, role }], isUntimed: true };
+}
+
+function oneOrList(hosts: readonly string[]): string | readonly string[] {
+  return hosts.length === 1 ? hosts[0]! : hosts;
+}

@@ -1,0 +1,200 @@
+/** The faults that a chain can add at a point. They know kinds of points, and no service. */
+
+import type { Point } from '../../../core/diagnosis/trace/point.ts';
+import { systemOf } from '../storm/role-use.ts';
+import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
+import type { Link } from './link.ts';
+
+export interface PointFault {
+  readonly name: string;
+  fits(point: Point): boolean;
+  add(link: Link): void;
+}
+
+/** A guess from the name. Losing such an answer changes little, so that is tried last. */
+export function isAnswerToRead({ kind, name }: Point): boolean {
+  return kind === 'answer' && /\/(get|exists|list|read|multiRead|scan|fetch)/.test(name);
+}
+
+function isRequest({ kind }: Point): boolean {
+  return kind === 'request';
+}
+
+/** An answer is the same place as its request. At a system call, a step must be able to name the process. */
+function canSignal({ kind, nthOfProcess }: Point): boolean {
+  return kind === 'system-call' ? nthOfProcess !== undefined : kind !== 'answer';
+}
+
+function isSeenFromOutside({ kind }: Point): boolean {
+  return kind !== 'system-call' && kind !== 'answer';
+}
+
+/** Lets the others notice a loss and get over it. Those who were lost before mostly return meanwhile. */
+function outlast(link: Link, returnPercent: number): void {
+  if (link.chance(returnPercent)) link.endEarlierFaults();
+  link.wait(1.3, 1.8);
+  // A user's fault mostly switches code, which shows only while its daemon runs.
+  if (!link.hasUsersFault) return;
+  link.endBuiltInFaults();
+  link.wait(0.3, 0.6);
+}
+
+/** The next write often repairs what a failed call has left. With `isReplaced`, a successor reads it before that. */
+function failedCall(kind: 'lose-answer' | 'fail-call', isReplaced: boolean): PointFault {
+  return {
+    name: isReplaced ? `${kind} and restart` : kind,
+    fits: (point) => point.kind === (kind === 'lose-answer' ? 'answer' : 'request'),
+    add(link) {
+      link.disturbCall(kind);
+      if (!isReplaced) return link.wait(0.6, 1);
+      link.wait(0.03, 0.08);
+      link.replaceDaemon();
+    },
+  };
+}
+
+function signal(name: string, kind: 'kill' | 'pause', returnPercent: number): PointFault {
+  return {
+    name,
+    fits: canSignal,
+    add(link) {
+      link.strikeInside(link.ofProcess(kind, link.point));
+      outlast(link, returnPercent);
+    },
+  };
+}
+
+const OF_CALLS: readonly PointFault[] = [
+  failedCall('lose-answer', false),
+  failedCall('lose-answer', true),
+  failedCall('fail-call', false),
+  failedCall('fail-call', true),
+  {
+    name: 'hold-call',
+    fits: isRequest,
+    add(link) {
+      link.disturbCall('hold-call');
+      outlast(link, 50);
+    },
+  },
+];
+
+const OF_DAEMON: readonly PointFault[] = [
+  signal('kill', 'kill', 0),
+  // It is back before the others have noticed, and meets what it has left.
+  signal('kill and restart', 'kill', 100),
+  // At a call, the request goes out, and its answer is stale when the daemon reads it.
+  signal('pause', 'pause', 80),
+  {
+    name: 'pause before sending',
+    fits: isRequest,
+    add(link) {
+      link.strikeBeforeSending(link.ofProcess('pause', link.point));
+      outlast(link, 80);
+    },
+  },
+  // Clients still reach it.
+  {
+    name: 'partition',
+    fits: isSeenFromOutside,
+    add(link) {
+      const { host, peer } = link.point;
+      const onlyPeers = peer !== undefined && link.chance(50);
+      const others = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
+      link.strike(link.cut(host, others));
+      outlast(link, 80);
+    },
+  },
+  {
+    name: 'power-off',
+    fits: ({ kind }) => kind !== 'answer',
+    add(link) {
+      if (link.chance(50)) link.reboot();
+      else link.strikeInside(link.powerOff([link.point.host]));
+      outlast(link, 0);
+    },
+  },
+  // A daemon may start with half a record, and fail only on what it appends to that.
+  {
+    name: 'torn write',
+    fits: ({ kind, name }) => kind === 'system-call' && name === 'fsync',
+    add(link) {
+      link.reboot({ torn: true });
+      link.wait(1.3, 1.8);
+      link.replaceDaemon();
+    },
+  },
+  {
+    name: 'disk',
+    fits: ({ kind, name }) => kind === 'system-call' && name !== 'send',
+    add(link) {
+      const is = link.point.name === 'write' ? 'full' : 'failing';
+      link.strikeInside(link.ofHosts('disk', [link.point.host], { is }), 100);
+      link.wait(0.1, 1.5);
+    },
+  },
+  // A change of state often comes from a time-out, which a step of the clock can take back.
+  {
+    name: 'clock',
+    fits: ({ kind }) => kind === 'state',
+    add(link) {
+      const step = link.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
+      link.strike(link.ofHosts('clock', [link.point.host], step));
+      outlast(link, 0);
+    },
+  },
+  {
+    name: 'expire-session',
+    fits: (point) => isRequest(point) && point.name.startsWith('zookeeper/'),
+    add(link) {
+      link.strike(link.ofProcess('expire-session', link.point));
+      link.wait(0.3, 1);
+    },
+  },
+];
+
+const OF_OTHERS: readonly PointFault[] = [
+  {
+    name: 'loss of the peer',
+    fits: (point) => point.peer !== undefined && isSeenFromOutside(point),
+    add(link) {
+      const peer = link.point.peer!;
+      const daemons = hostsWithRole(link.subject, () => true);
+      const kill = link.ofProcess('kill', peer);
+      const pause = link.ofProcess('pause', peer);
+      const ofHost = [link.cut(peer.host, daemons), link.powerOff([peer.host])];
+      link.strikeWithAny([kill, kill, pause, ...ofHost]);
+      outlast(link, 40);
+    },
+  },
+  // All of the system that the daemon calls: ZooKeeper, or HDFS with its DataNodes.
+  {
+    name: 'loss of the storage',
+    fits: ({ kind, role, peer }) => kind === 'request' && peer !== undefined && peer.role !== role,
+    add(link) {
+      const { role } = link.point.peer!;
+      const system = (name: string) => systemOf(name, link.subject.registry);
+      const hosts = hostsWithRole(link.subject, (other) => system(other) === system(role));
+      const off = link.powerOff(hosts);
+      link.strikeWithAny([off, off, link.ofRole('kill', role), link.ofRole('pause', role)]);
+      link.wait(0.1, 1.5);
+    },
+  },
+];
+
+/** A fault or command of a user's plugin draws its own options, with the daemon of the point as its preferred target. */
+function ofUser(kind: string): PointFault {
+  return {
+    name: kind,
+    fits: isSeenFromOutside,
+    add(link) {
+      const fault = link.drawn(kind);
+      if (fault) link.strike(fault);
+      outlast(link, 30);
+    },
+  };
+}
+
+export function pointFaultsOf({ generator }: ScenarioUnderTest): PointFault[] {
+  return [...OF_CALLS, ...OF_DAEMON, ...OF_OTHERS, ...generator.usersKinds.map(ofUser)];
+}

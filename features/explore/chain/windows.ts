@@ -1,0 +1,36 @@
+/** The parts of a storm in which it only waits. A later storm can repeat the steps before one, and go on differently. */
+
+import type { Point, PointsRequest } from '../../../core/diagnosis/trace/point.ts';
+import { stormToScenario } from '../storm/scenario.ts';
+import {
+  HEAL_EVERYTHING_ACTION,
+  isUserAction,
+  type Storm,
+  type StormAction,
+} from '../storm/storm.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+
+/** Asks for the points of the user's own roles, or of all roles if there are none. */
+export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): PointsRequest {
+  const { actions } = storm;
+  const { timeline } = stormToScenario(storm, subject);
+  const first = actions.findLastIndex(isUserAction) + 1;
+  const isIdle = (at: number) =>
+    at >= first && !actions[at]?.link && Boolean(timeline[at]?.wait ?? timeline[at]?.expect);
+  const isHealed = timeline[actions.length]?.heal === HEAL_EVERYTHING_ACTION.step.heal;
+  // A chain could take the firing of a fault that nobody waits for as that of its own.
+  const armed = actions.findIndex(({ step, link }) => !link && (step.before ?? step.after));
+  const last = armed >= 0 ? armed : isHealed ? actions.length + 1 : actions.length - 1;
+  const windows = [...timeline.keys()]
+    .filter((at) => at <= last && isIdle(at) && !isIdle(at - 1))
+    .map((at) => {
+      const end = timeline.findIndex((_, later) => later > at && !isIdle(later));
+      return { step: `${at + 1}`, until: `${end < 0 ? timeline.length + 1 : end + 1}` };
+    });
+  return { roles: (subject.own ?? subject.targets).roles.map(({ role }) => role), windows };
+}
+
+/** Returns the steps of the storm before the window of this point. */
+export function actionsBefore({ actions }: Storm, { step }: Point): readonly StormAction[] {
+  return [...actions, HEAL_EVERYTHING_ACTION].slice(0, Number(step) - 1);
+}

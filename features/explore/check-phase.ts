@@ -1,0 +1,26 @@
+/** Tells from its checks and its place whether a step checks the service, as those of a saved finding do. */
+
+import type { Step } from '../../core/scenario/model.ts';
+import type { Check } from '../../core/scenario/step-parts.ts';
+import type { Phase } from '../trials/facts.ts';
+
+/** Returns the phase of `steps[at]`, or undefined if that step does not check the service. */
+export function phaseOfCheck(steps: readonly Step[], at: number): Phase | undefined {
+  const step = steps[at]!;
+  if (step.verb !== 'expect' || step.checks.length === 0) return undefined;
+  if (step.checks.every((check) => isOfClients(check) && !optionsOf(check).since))
+    return 'before-faults';
+  if (!step.checks.every((check) => isOfClients(check) || optionsOf(check).cluster))
+    return undefined;
+  const last = steps.slice(0, at).findLast(({ verb }) => verb !== 'wait' && verb !== 'expect');
+  if (last?.verb === 'heal' && last.word === 'everything') return 'after-healing';
+  return last?.verb === 'fault' && last.lasts === undefined ? 'during-fault' : undefined;
+}
+
+function optionsOf(check: Check): Readonly<Record<string, unknown>> {
+  return check.kind === 'check' ? check.options : {};
+}
+
+function isOfClients(check: Check): boolean {
+  return String(optionsOf(check).measure).endsWith('.unserved');
+}

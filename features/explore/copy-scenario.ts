@@ -1,0 +1,82 @@
+/** Copies parts of a user's scenario as plain data, with paths that are valid from the folder of the findings. */
+
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { toPosixPath } from '../../core/base/util/paths.ts';
+import type { SourceNode } from '../../core/plugin/values/source.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
+import type { Step } from '../../core/scenario/model.ts';
+import { watchedChecks } from '../../core/scenario/monitors.ts';
+import { isClusterName } from '../../core/scenario/named-clusters.ts';
+import type { StepSources } from '../../core/scenario/validate/scope-context.ts';
+import type { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { toPlainData } from '../trials/yaml-text.ts';
+import { phaseOfCheck } from './check-phase.ts';
+import type { Plain, StormAction } from './storm/storm.ts';
+
+/** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
+const PATH =
+  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ script$| use$/;
+
+/** Returns `path` as it should be written in a file in `folder`. */
+export function portablePath(folder: string, path: string): string {
+  if (isClusterName(path)) return path;
+  const relativePath = toPosixPath(relative(folder, path));
+  const [, top] = toPosixPath(resolve(path)).split('/');
+  // Use an absolute path if the two share only `/`. A relative one would be no shorter, and break if the file moves.
+  if (top !== toPosixPath(resolve(folder)).split('/')[1]) return toPosixPath(resolve(path));
+  return isAbsolute(relativePath) || relativePath.startsWith('../')
+    ? relativePath
+    : `./${relativePath}`;
+}
+
+/** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `folder`. */
+export function copyScenarioSection(folder: string, node: SourceNode, section: string): unknown {
+  return toPlainData(node, ({ text, block, at }, keys) => {
+    const place = [section, ...keys].join(' ');
+    const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
+    const isPath =
+      PATH.test(place) || isModelFile || (place === 'cluster plugins' && text.startsWith('.'));
+    if (!isPath || text.includes('\n') || isClusterName(text)) return text;
+    if (block) return `${text}\n`;
+    const packaged = findPackagedCluster(text, dirname(at.file), DISK_FILES);
+    return portablePath(folder, packaged ?? resolve(dirname(at.file), text));
+  });
+}
+
+/**
+ * Converts a timeline to one action per step. Loops and files are unrolled, and `choose` is decided, so that
+ * the shrinker can remove a step without changing what the others do.
+ */
+export function timelineToActions(
+  steps: readonly Step[],
+  { written, folder }: { readonly written: StepSources; readonly folder: string },
+  random: RandomStream | undefined,
+): StormAction[] {
+  return steps.flatMap((step, at) => {
+    if (step.skip !== undefined) return [];
+    if (random && step.verb === 'steps' && isPlainGroup(step)) {
+      const chosen = random.shuffle(step.steps).slice(0, step.choose);
+      const inner = step.steps.filter((candidate) => chosen.includes(candidate));
+      return timelineToActions(inner, { written, folder }, random);
+    }
+    const plain = copyScenarioSection(folder, written.get(step)!, 'timeline') as Plain;
+    return {
+      step: plain,
+      isOwn: true,
+      phase: phaseOfCheck(steps, at),
+      kind: step.verb === 'fault' ? step.fault : undefined,
+    };
+  });
+}
+
+/** Whether the group can be replaced by its steps without changing their meaning. */
+function isPlainGroup(group: Step<'steps'>): boolean {
+  const binds = (step: Step): boolean =>
+    step.as !== undefined || step.verb === 'let' || ('steps' in step && step.steps.some(binds));
+  const isWatched = (step: Step): boolean =>
+    step.verb === 'steps' && (watchedChecks(step).length > 0 || step.steps.some(isWatched));
+  const selects = (step: Step): boolean =>
+    step.verb === 'steps' && (step.over !== undefined || step.steps.some(selects));
+  return !binds(group) && !selects(group) && !isWatched(group) && group.notBefore === undefined;
+}

@@ -1,0 +1,109 @@
+/** Counts the states, transitions, kinds of faults and points that storms have reached. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import {
+  ENDED_STATE,
+  type RunCoverage,
+  STARTING_STATE,
+} from '../../core/diagnosis/trace/coverage.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+import { pointName } from './chain/link.ts';
+import type { Counts, Coverage, PointCounts } from './exploration.ts';
+import { type Storm, type StormAction, stormFaults } from './storm/storm.ts';
+import type { ScenarioUnderTest } from './subject.ts';
+
+type Tree = { readonly [key: string]: number | Tree };
+
+export function zeros(names: readonly string[]): Counts {
+  return Object.fromEntries(names.map((name) => [name, 0]));
+}
+
+/** Returns a coverage with every declared item at 0. */
+export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): Coverage {
+  const roles = [...registry.roles].filter(([role]) =>
+    cluster.hosts.some(({ roles }) => roles.includes(role)),
+  );
+  const transitions = roles.map(([role, { definition }]) => {
+    const { states, next } = definition;
+    const from = (state: string) =>
+      [...(next ? (next[state] ?? []) : states), ENDED_STATE].flatMap((to) =>
+        to === state ? [] : `${state} → ${to}`,
+      );
+    return [role, zeros([`${STARTING_STATE} → ${ENDED_STATE}`, ...states.flatMap(from)])];
+  });
+  return {
+    states: Object.fromEntries(
+      roles.map(([role, { definition }]) => [role, zeros(definition.states)]),
+    ),
+    transitions: Object.fromEntries(transitions),
+    kinds: zeros(kinds),
+    pairs: {},
+    points: {},
+  };
+}
+
+export function stormCoverage(storm: Storm, result: ScenarioResult, reach: RunCoverage): Coverage {
+  const { actions, combination } = storm;
+  const ones = (names: readonly string[]): Counts =>
+    Object.fromEntries(names.map((name) => [name, 1]));
+  const byRole = (rows: readonly (readonly string[])[]) => {
+    const all: Record<string, Counts> = {};
+    for (const [role = '', ...states] of rows)
+      all[role] = { ...all[role], [states.join(' → ')]: 1 };
+    return all;
+  };
+  const done = actions.filter(({ step }, at) =>
+    step.fault
+      ? reach.struck.includes(`${at + 1}`)
+      : !result.steps.some(({ path, skipped }) => path === `${at + 1}` && skipped),
+  );
+  // A point is hit only if each step of its link did its part: the point came, and the fault struck.
+  const links = unique(actions.flatMap(({ link }) => link ?? []));
+  const hit = links.filter((link) =>
+    actions.every((one) => one.link !== link || done.includes(one)),
+  );
+  const isTried = hit.at(-1) === links.at(-1) && done.includes(stormFaults(storm).at(-1)!);
+  return {
+    states: byRole(reach.states),
+    transitions: byRole(reach.transitions),
+    kinds: ones(done.flatMap(({ kind }) => kind ?? [])),
+    pairs: ones(reach.pairs),
+    points: pointCoverage(reach, hit),
+    combinations: ones(combination && isTried ? [combination] : []),
+  };
+}
+
+function pointCoverage(reach: RunCoverage, hits: readonly NonNullable<StormAction['link']>[]) {
+  const points: Record<string, Record<string, PointCounts>> = {};
+  const mark = (role: string, name: string, hit: number) => {
+    points[role] ??= {};
+    points[role][name] = { seen: 1, hit };
+  };
+  for (const point of reach.points ?? []) mark(point.role, pointName(point), 0);
+  for (const { role, point } of hits) mark(role, point, 1);
+  return points;
+}
+
+export function addCoverage(a: Coverage, b: Coverage): Coverage {
+  return addTrees(a as unknown as Tree, b as unknown as Tree) as unknown as Coverage;
+}
+
+function addTrees(a: Tree, b: Tree): Tree {
+  const sum = { ...a };
+  for (const [key, value] of Object.entries(b)) {
+    const known = sum[key];
+    sum[key] =
+      typeof value === 'number'
+        ? value + Number(known ?? 0)
+        : addTrees((known ?? {}) as Tree, value);
+  }
+  return sum;
+}
+
+/** Returns why nothing was tested, or undefined if something was. */
+export function untestedReason(storms: number, { kinds }: Coverage): string | undefined {
+  if (storms === 0) return 'No storm was run to its end.';
+  return Object.values(kinds).some((count) => count > 0)
+    ? undefined
+    : 'No fault could be injected. `-v` lists the steps that were skipped.';
+}

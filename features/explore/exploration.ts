@@ -1,0 +1,98 @@
+/** The result of `quorate explore`, as plain data. `--reporter json` writes it, and `merge-reports` joins it. */
+
+import type { Shard } from '../../core/report/reporter.ts';
+import type { ShownOperation } from '../../core/scenario/result.ts';
+import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
+import type { Harm } from '../trials/harm.ts';
+import type { OtherHarm } from '../trials/verdict.ts';
+
+export const EXPLORATION_SCHEMA = 'quorate-exploration/1';
+
+export interface Exploration {
+  /** The file that was explored. */
+  readonly path: string;
+  /** The name of its cluster. */
+  readonly cluster?: string | undefined;
+  /** The folder of the findings. */
+  readonly folder: string;
+  readonly seed: number;
+  readonly shard?: Shard | undefined;
+  /** Identifies the exploration. All of its shards have the same id. */
+  readonly id: string;
+  readonly passed: boolean;
+  readonly interrupted: boolean;
+  /** Set if nothing was tested, with the reason. Such an exploration does not pass. */
+  readonly untested?: string | undefined;
+  readonly storms: number;
+  readonly failed: number;
+  readonly wallTimeMs: number;
+  /** In the order in which they were found. */
+  readonly findings: readonly Finding[];
+  /** Harm in any run that no finding stands for. Set only if no finding is open. */
+  readonly otherHarms?: readonly OtherHarm[];
+  readonly coverage: Coverage;
+  /** What was not tried or checked, and where the real software may differ. */
+  readonly notes: readonly string[];
+}
+
+export interface Finding {
+  /** The name under which `nemesis.accept` can list this finding, such as `hdfs-ha/stale-read`. */
+  readonly cause: string;
+  /** A one-line description of the failure. */
+  readonly title: string;
+  /** The number of storms that failed this way. `first` is the first such storm, or 0 for the fault-free run. */
+  readonly storms: number;
+  readonly first: number;
+  /** The steps needed to reproduce the failure. */
+  readonly faults: readonly string[];
+  /** False if shrinking was cut short, so that some of `faults` may not be needed. */
+  readonly isMinimal?: boolean | undefined;
+  /** The lines of the failure report that explain it. */
+  readonly reasons: readonly string[];
+  /** The largest harm of each kind in its storms. */
+  readonly harms?: readonly Harm[];
+  /** If a history is not linearizable: the operations that prove it. */
+  readonly history?: readonly ShownOperation[] | undefined;
+  /** The explanation and the fix, if the cause is a known failure mode. */
+  readonly why?: string | undefined;
+  readonly cure?: string | undefined;
+  /** The configuration changes that fix the failure. */
+  readonly set?: readonly ConfEdit[] | undefined;
+  /** A safer alternative. Present only if the changes in `set` weaken safety. */
+  readonly saferFix?: string | undefined;
+  /** Whether the scenario passes with the changes in `set` applied. */
+  readonly isCured?: boolean | undefined;
+  /** The user's reason for accepting this finding, if `nemesis.accept` lists it. */
+  readonly accepted?: string | undefined;
+  /** The scenario that reproduces the finding. Absent for accepted findings. */
+  readonly scenario?: {
+    readonly file: string;
+    readonly text: string;
+    readonly steps: number;
+    /** True if `text` has placeholders for the passwords in the saved file. */
+    readonly isMasked?: boolean;
+  };
+}
+
+/** Each count is the number of storms that reached the item. */
+export interface Coverage {
+  /** Counts by role, then by state. */
+  readonly states: Readonly<Record<string, Counts>>;
+  /** Counts by role, then by transition, such as `standby → active`. */
+  readonly transitions: Readonly<Record<string, Counts>>;
+  /** Counts by kind of fault or command. */
+  readonly kinds: Counts;
+  /** Counts by pair of fault and the state it was injected in. Pairs that never occurred are absent. */
+  readonly pairs: Counts;
+  /** By role, then by point: in how many storms that passed it was seen, and in how many a fault fired at it. */
+  readonly points?: Readonly<Record<string, Readonly<Record<string, PointCounts>>>>;
+  /** Counts by known combination of fault and point, such as `kill at fsync of leader Broker`. 0 means untried. */
+  readonly combinations?: Counts;
+}
+
+export interface PointCounts {
+  readonly seen: number;
+  readonly hit: number;
+}
+
+export type Counts = Readonly<Record<string, number>>;

@@ -1,0 +1,238 @@
+/**
+ * `quorate explore`: runs storms, steers later ones by their coverage, and shrinks those that fail. docs/explore.md
+ * describes the result.
+ */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { didYouMean } from '../../core/plugin/values/names.ts';
+import type { Shard } from '../../core/report/reporter.ts';
+import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
+import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import type { TrialRunner } from '../trials/runner.ts';
+import { decideVerdict } from '../trials/verdict.ts';
+import { addCoverage, emptyCoverage, stormCoverage, untestedReason, zeros } from './coverage.ts';
+import type { Coverage, Exploration, Finding } from './exploration.ts';
+import { type Diagnosis, diagnose, fixAsConfLayer } from './finding/causes.ts';
+import { FindingCollector, type FindingsListener } from './finding/findings.ts';
+import { prepareScenarioUnderTest } from './open-subject.ts';
+import type { Storm } from './storm/storm.ts';
+import { StormGenerator } from './storm/storm-generator.ts';
+import type { ScenarioUnderTest } from './subject.ts';
+import { StormRunner, type Trial } from './trial.ts';
+
+export interface ExploreOptions {
+  /** The total number of storms across all shards. */
+  readonly runs: number;
+  readonly seed: number;
+  readonly shard: Shard | undefined;
+  readonly jobs: number;
+  readonly isGuided: boolean;
+  readonly vary: boolean;
+  /** Returns true if the exploration should stop at this finding. */
+  readonly isEnough: (finding: Finding) => boolean;
+  readonly verifiesDeterminism: boolean;
+  /** Returns true once no more storms should start. */
+  readonly isOver: () => boolean;
+}
+
+type StormTotals = Pick<Exploration, 'storms' | 'failed' | 'coverage'>;
+
+export interface ExploreListener extends FindingsListener {
+  onStorm(totals: StormTotals, number: number, trial: Trial): void;
+}
+
+export type ExploreResult = StormTotals &
+  Pick<Exploration, 'passed' | 'findings' | 'notes' | 'untested' | 'otherHarms'>;
+
+/**
+ * Storm N is generated once storm N − 32 has been evaluated, and storms are evaluated in order. This keeps the
+ * result independent of the thread count, and keeps up to 32 threads busy.
+ */
+export const MAX_STORMS_IN_FLIGHT = 32;
+/** The storms of a user's own service build on those just before them. So they begin with few, and gain one now and then. */
+const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
+const VERIFIED_EVERY = 20;
+
+interface Outcome {
+  readonly trial: Trial;
+  readonly diagnoses: readonly Diagnosis[];
+}
+
+interface NumberedStorm {
+  readonly number: number;
+  readonly storm: Storm;
+}
+
+/** @throws QuorateError explore/… */
+export async function explore(
+  scenarios: readonly LoadedScenario[],
+  runner: TrialRunner,
+  options: ExploreOptions,
+  listener: ExploreListener,
+): Promise<ExploreResult> {
+  const subjects: ScenarioUnderTest[] = [];
+  for (const [index, scenario] of scenarios.entries())
+    subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
+  return new Explorer(new StormRunner(runner, subjects), options, listener).run(
+    scenarios[0]!.model.file,
+  );
+}
+
+class Explorer {
+  private readonly guides: readonly StormGenerator[];
+  private readonly findings: FindingCollector;
+  private readonly notes: Set<string>;
+  /** The names of the caveats that have already been added to `notes`. */
+  private readonly caveats = new Set<string>();
+  /** Storms that have been generated but not yet evaluated, keyed by index. */
+  private readonly queue = new Map<number, NumberedStorm>();
+  private coverage: Coverage;
+  private drawn = 0;
+  private storms = 0;
+  private failed = 0;
+
+  constructor(
+    private readonly trials: StormRunner,
+    private readonly options: ExploreOptions,
+    private readonly listener: ExploreListener,
+  ) {
+    const { subjects } = trials;
+    this.guides = subjects.map((subject) => new StormGenerator(subject));
+    this.findings = new FindingCollector(trials, listener);
+    this.notes = new Set(subjects.flatMap(({ notes }) => notes));
+    this.coverage = subjects.map(emptyCoverage).reduce(addCoverage);
+  }
+
+  async run(path: string): Promise<ExploreResult> {
+    // Run each scenario without faults first, since storms are pointless if it fails even then.
+    for (const guide of this.guides) {
+      const outcome = await this.runAndDiagnose(guide.calm(), false);
+      await this.judge(0, outcome);
+      // Only the run shows whether there is a call for a fault to hit.
+      const { passed, interrupted } = outcome.trial.result;
+      if (passed && !interrupted && !guide.canInject)
+        throw new QuorateError('explore/nothing-to-strike', { path });
+    }
+    if (this.failed === 0) await this.runStorms();
+    else this.notes.add('No storms were run, since the run without one fails.');
+    const { storms, failed } = this;
+    const known = zeros(this.guides.flatMap(({ chains }) => chains.known));
+    const combinations = { ...known, ...this.coverage.combinations };
+    const coverage = { ...this.coverage, combinations };
+    const notes = [...this.notes, ...this.misspeltCauses()];
+    const { runs, shard } = this.options;
+    // With more shards than storms, some shards are empty. Do not report those as untested.
+    const isEmptyShard = shard !== undefined && shard.index > runs;
+    const untested = isEmptyShard ? undefined : untestedReason(storms, coverage);
+    const findings = this.findings.all;
+    const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
+      { holds: untested === undefined || 'unknown' },
+      ...this.findings.claims,
+    ]);
+    // Beside an open finding the list would depend on the storms that were still running, and add little.
+    const isListed =
+      otherHarms.length > 0 && findings.every(({ accepted }) => accepted !== undefined);
+    const totals = { storms, failed, findings, coverage, notes, untested };
+    return { passed: status === 'pass', ...totals, ...(isListed && { otherHarms }) };
+  }
+
+  private get hasBailed(): boolean {
+    return this.findings.all.some(this.options.isEnough);
+  }
+
+  private get stormsInFlight(): number {
+    if (!this.trials.subjects.some(({ own }) => own)) return MAX_STORMS_IN_FLIGHT;
+    const { first, everyStorms } = GROWING_FLIGHT;
+    return Math.min(MAX_STORMS_IN_FLIGHT, first + Math.floor(this.drawn / everyStorms));
+  }
+
+  private drawAhead(judged: number): void {
+    while (this.drawn < judged + this.stormsInFlight) this.draw();
+  }
+
+  private draw(): void {
+    const { runs, seed, isGuided, shard = { index: 1, count: 1 } } = this.options;
+    const index = this.drawn++;
+    const number = index * shard.count + shard.index;
+    if (number > runs) return;
+    const guide = this.guides[index % this.guides.length]!;
+    const storm = guide.next(new RandomStream(seed, `storm/${number}`), isGuided);
+    this.queue.set(index, { number, storm });
+  }
+
+  /** Runs storms in parallel and judges them in order. While one is shrunk, the others leave it a thread. */
+  private async runStorms(): Promise<void> {
+    const { jobs, isOver, verifiesDeterminism } = this.options;
+    this.drawAhead(0);
+    let running = 0;
+    let unjudgedFailures = 0;
+    const hasThread = () => unjudgedFailures === 0 || running < jobs - 1;
+    const scheduler = new OrderedScheduler({
+      count: Infinity,
+      jobs,
+      isReady: (index) => this.queue.has(index) && hasThread() && !isOver() && !this.hasBailed,
+      begin: async (index) => {
+        const { storm, number } = this.queue.get(index)!;
+        const verifies = verifiesDeterminism && number % VERIFIED_EVERY === 1;
+        running++;
+        const outcome = await this.runAndDiagnose(storm, verifies);
+        running--;
+        if (outcome.trial.symptom) unjudgedFailures++;
+        return outcome;
+      },
+    });
+    for (let index = 0; !this.hasBailed; index++) {
+      const outcome = await scheduler.take(index)?.report;
+      if (!outcome) break;
+      await this.judge(this.queue.get(index)!.number, outcome);
+      if (outcome.trial.symptom) unjudgedFailures--;
+      this.queue.delete(index);
+      this.drawAhead(index + 1);
+      scheduler.fill();
+    }
+  }
+
+  private async runAndDiagnose(storm: Storm, verifies: boolean): Promise<Outcome> {
+    const trial = await this.trials.run(storm, verifies);
+    return { trial, diagnoses: await diagnose(trial, this.trials) };
+  }
+
+  private async judge(number: number, { trial, diagnoses }: Outcome): Promise<void> {
+    const { storm, result, reach } = trial;
+    if (result.interrupted) return;
+    const guide = this.guides[storm.subject]!;
+    if (number > 0) this.storms++;
+    if (!result.passed) this.failed++;
+    if (reach) this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, reach));
+    const teaches = number === 0 || this.options.isGuided;
+    if (reach && result.passed) guide.learn(storm, teaches ? reach : { ...reach, points: [] });
+    for (const caveat of result.caveats ?? []) {
+      if (this.caveats.has(caveat.name)) continue;
+      this.caveats.add(caveat.name);
+      this.notes.add(`${caveat.text} (first in storm ${number}).`);
+    }
+    if (trial.symptom && diagnoses.length === 0)
+      this.notes.add(
+        `Storm ${number} failed, and its cause was not yet tested: ${trial.symptom.title}.`,
+      );
+    for (const diagnosis of diagnoses) {
+      const group = await this.findings.add(diagnosis, number);
+      // Apply a fix that worked to later storms. An accepted cause gets none, since the user runs the cluster unfixed.
+      if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
+      if (diagnosis.trial.symptom!.detail === 'during-fault') guide.avoidLossOf(storm);
+    }
+    const { storms, failed, coverage } = this;
+    this.listener.onStorm({ storms, failed, coverage }, number, trial);
+  }
+
+  /** Returns a note for each entry of `accept` that looks like a misspelt cause. */
+  private misspeltCauses(): string[] {
+    const names = this.findings.all.flatMap(({ cause, accepted }) => (accepted ? [] : cause));
+    const wanted = new Set(this.trials.subjects.flatMap(({ nemesis }) => nemesis.accept));
+    return [...wanted].flatMap(({ cause }) => {
+      const hint = didYouMean(cause, names);
+      return hint ? `\`accept\` has \`${cause}\`: ${hint}` : [];
+    });
+  }
+}

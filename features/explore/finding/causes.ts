@@ -1,0 +1,61 @@
+/** Tests whether a failed storm is a known failure mode, by running it again with that mode's fix. */
+
+import { failureReasons } from '../../../core/report/failure.ts';
+import { extractFailureFacts, faultFacts } from '../../trials/facts.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { isSameSymptom } from '../../trials/symptom.ts';
+import {
+  formatAction,
+  type Plain,
+  type Storm,
+  type StormAction,
+  stormFaults,
+  withoutActions,
+} from '../storm/storm.ts';
+import type { StormRunner, Trial } from '../trial.ts';
+
+export interface Diagnosis {
+  readonly trial: Trial;
+  readonly cause: ResolvedFailureMode | undefined;
+}
+
+/** Returns one diagnosis per cause of the storm's failure. There can be several, as one fix may reveal the next. */
+export async function diagnose(trial: Trial, trials: StormRunner): Promise<Diagnosis[]> {
+  const { storm, symptom, result } = trial;
+  if (!symptom) return [];
+  const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);
+  const faults = stormFaults(storm).map(({ step, kind }) => faultFacts(step, kind));
+  const evidence = {
+    facts: extractFailureFacts(result, faults, trial.phase),
+    report: [symptom.title, ...failureReasons(result.failure!), ...measures].join('\n'),
+  };
+  for (const cause of trials.subjects[storm.subject]!.causes) {
+    const fixed = cause.matches(evidence) && applyFixToStorm(storm, cause);
+    const after = fixed && (await trials.attempt(fixed));
+    if (after && !isSameSymptom(after.symptom, symptom))
+      return after.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(after, trials))];
+  }
+  return [{ trial, cause: undefined }];
+}
+
+/** Returns the keys that fix a failure mode, as a layer of `conf:`. */
+export function fixAsConfLayer({ set = [] }: ResolvedFailureMode): Plain {
+  const layer: Record<string, Plain> = {};
+  for (const { file, key, value } of set) layer[file] = { ...layer[file], [key]: value };
+  return layer;
+}
+
+/**
+ * Applies a failure mode's fix to the storm: adds its keys or, if it has none, removes the faults that trigger it.
+ * Returns undefined if the storm has no such fault or already has the keys.
+ */
+export function applyFixToStorm(storm: Storm, cause: ResolvedFailureMode): Storm | undefined {
+  const isToBlame = (action: StormAction) =>
+    action.kind !== undefined &&
+    cause.needs(faultFacts(action.step, action.kind), formatAction(action));
+  if (!stormFaults(storm).some(isToBlame)) return undefined;
+  if (!cause.set) return withoutActions(storm, isToBlame);
+  const layer = fixAsConfLayer(cause);
+  const isFixed = storm.keys.some((key) => JSON.stringify(key) === JSON.stringify(layer));
+  return isFixed ? undefined : { ...storm, keys: [...storm.keys, layer] };
+}

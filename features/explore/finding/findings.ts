@@ -1,0 +1,200 @@
+/** Groups failed storms by cause. The first storm of each group is shrunk and saved. */
+
+import { join, posix } from 'node:path';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import { failureReasons } from '../../../core/report/failure.ts';
+import { violationsOfKind } from '../../trials/facts.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
+import { isSameSymptom, slugify } from '../../trials/symptom.ts';
+import type { Claim } from '../../trials/verdict.ts';
+import type { Finding } from '../exploration.ts';
+import {
+  describeFaultVariant,
+  describeLink,
+  formatAction,
+  type Storm,
+  stormFaults,
+} from '../storm/storm.ts';
+import type { StormRunner, Trial } from '../trial.ts';
+import { applyFixToStorm, type Diagnosis, fixAsConfLayer } from './causes.ts';
+import { formatFindingFile } from './file.ts';
+import { relocateFailure } from './relocate.ts';
+import { shrink } from './shrink.ts';
+
+/** The failed storms that have the same cause. */
+export interface FindingGroup extends Diagnosis {
+  finding: Finding;
+}
+
+export interface FindingsListener {
+  /** Called when a storm fails in a new way. */
+  onFailure(number: number, title: string): void;
+  /** Saves a scenario file. If `text` is undefined, removes the draft that was saved during shrinking. */
+  onFile(path: string, text: string | undefined): void;
+}
+
+/** Caps the findings that fail in the same way. More rarely have a new cause, and each is expensive to shrink. */
+const MAX_PER_SYMPTOM = 3;
+
+export class FindingCollector {
+  private readonly groups: FindingGroup[] = [];
+
+  constructor(
+    private readonly trials: StormRunner,
+    private readonly listener: FindingsListener,
+  ) {}
+
+  get all(): Finding[] {
+    return this.groups.map(({ finding }) => finding);
+  }
+
+  /** An accepted finding excuses any amount of the harm that it lists. */
+  get claims(): Claim[] {
+    return this.all.map(({ accepted, harms = [] }) => ({
+      holds: accepted !== undefined,
+      shows: harms.map((harm) => ({ ...harm, amount: Infinity })),
+    }));
+  }
+
+  /** Adds a failed storm to its group. Returns the group only if it is new. */
+  async add(diagnosis: Diagnosis, number: number): Promise<FindingGroup | undefined> {
+    const known = this.groupOf(diagnosis);
+    if (known) return void countStorm(known, diagnosis);
+    const { cause } = diagnosis;
+    const { accepted, title } = this.findingOf(diagnosis, number);
+    // If neither the cause nor the error identifies the finding, name it after the faults that remain after shrinking.
+    const isNamed = cause !== undefined || diagnosis.trial.symptom!.isExact;
+    if (accepted === undefined) this.listener.onFailure(number, title);
+    const draft = this.fileOf(`storm-${number}`);
+    const keep = (trial: Trial) => {
+      const { scenario } = this.findingOf({ trial, cause }, number);
+      if (scenario) this.listener.onFile(draft, scenario.text);
+    };
+    keep(diagnosis.trial);
+    const { trial, isMinimal } =
+      accepted !== undefined && isNamed
+        ? { trial: diagnosis.trial, isMinimal: false }
+        : await shrink(diagnosis.trial, this.trials, keep);
+    const finding = withHarmsOf(this.findingOf({ trial, cause }, number, isMinimal), diagnosis);
+    const same = this.groups.find((group) => group.finding.cause === finding.cause);
+    if (!same && finding.scenario)
+      this.listener.onFile(finding.scenario.file, finding.scenario.text);
+    this.listener.onFile(draft, undefined);
+    if (same) return void countStorm(same, diagnosis);
+    this.groups.push({ trial, cause, finding: await this.withReplay(finding, trial, cause) });
+    return this.groups.at(-1);
+  }
+
+  private fileOf(name: string): string {
+    return toPosixPath(join(this.trials.runner.folder, `${name.replaceAll('/', '-')}.yaml`));
+  }
+
+  private groupOf({ trial, cause }: Diagnosis): FindingGroup | undefined {
+    if (cause) return this.groups.find((group) => group.cause?.id === cause.id);
+    const { symptom, storm } = trial;
+    const alike = this.groups.filter(
+      (group) => !group.cause && isSameSymptom(symptom, group.trial.symptom!),
+    );
+    const variants = stormFaults(storm).map(describeFaultVariant);
+    const open = alike.filter(({ finding }) => finding.accepted === undefined);
+    const explains = ({ trial }: FindingGroup) =>
+      symptom!.isExact ||
+      stormFaults(trial.storm).every((action) => variants.includes(describeFaultVariant(action)));
+    return alike.find(explains) ?? (open.length >= MAX_PER_SYMPTOM ? open[0] : undefined);
+  }
+
+  private findingOf({ trial, cause }: Diagnosis, first: number, isMinimal = false): Finding {
+    const { storm, result } = trial;
+    const { name: symptom, title, isExact, detail } = trial.symptom!;
+    const subject = this.trials.subjects[storm.subject]!;
+    const faults = stormFaults(storm);
+    const variants = [...new Set(faults.map(describeFaultVariant))].sort();
+    const after = isExact || faults.length === 0 ? '' : `-after-${slugify(variants.join(' and '))}`;
+    const others = this.groups.filter(
+      (group) =>
+        isExact && group.trial.symptom!.name === symptom && group.trial.symptom!.detail !== detail,
+    );
+    const name =
+      cause?.id ?? `${symptom}${after}${others.length > 0 ? `-${others.length + 1}` : ''}`;
+    const accepted = subject.nemesis.accept.find(
+      (entry) => entry.cause === name || (!cause && entry.cause === symptom),
+    )?.because;
+    const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
+    const header = { title, first, isMinimal, why: cause?.why, cure };
+    const keys = cause?.set && fixAsConfLayer(cause);
+    return {
+      cause: name,
+      storms: 1,
+      ...header,
+      accepted,
+      set: cause?.set?.map(({ file, key, value }) => ({ file, key, value })),
+      saferFix: cause?.saferFix,
+      faults: faultSteps(storm),
+      reasons: failureReasons(result.failure!),
+      history: result.failure!.history,
+      ...(accepted === undefined && {
+        scenario: {
+          file: this.fileOf(name),
+          ...formatFindingFile(trial, subject, { ...header, keys }),
+        },
+      }),
+    };
+  }
+
+  /** Makes the explanation cite the lines of the saved file and of users' code, mostly by running that file. Also tests the fix. */
+  private async withReplay(
+    finding: Finding,
+    { storm, result, isDetailed }: Trial,
+    cause: ResolvedFailureMode | undefined,
+  ): Promise<Finding> {
+    const { scenario } = finding;
+    if (!scenario) return finding;
+    const { runner } = this.trials;
+    const name = posix.basename(scenario.file);
+    const [model] = (await runner.read([[name, scenario.text]])).scenarios;
+    const fixed = cause?.set && applyFixToStorm(storm, cause);
+    const [again, after] = await Promise.all([
+      model && !isDetailed ? runner.run(model) : undefined,
+      fixed && this.trials.attempt(fixed),
+    ]);
+    const [ran] =
+      model && (!again || again.result.interrupted)
+        ? (await this.trials.load(storm)).scenarios
+        : [];
+    const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
+    return {
+      ...finding,
+      ...(failure && { reasons: failureReasons(failure), history: failure.history }),
+      ...(after && !after.result.interrupted && { isCured: after.result.passed }),
+    };
+  }
+}
+
+/** Lists one step for each fault. If another step places it, a comment names the point. */
+export function faultSteps(storm: Storm): string[] {
+  return stormFaults(storm).map((fault) => {
+    const { link } = fault;
+    const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
+    return formatAction(fault) + (isPlaced ? ` # at ${describeLink(link)}` : '');
+  });
+}
+
+/** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */
+function harmsOf({ trial: { harms, result }, cause }: Diagnosis): Harm[] {
+  const failed = violationsOfKind(result.failure?.violations ?? [], 'measure').map(
+    ({ measure }) => measure,
+  );
+  return harms.filter(
+    (harm) => isSevere(harm) && (cause || harm.kind !== 'loss' || failed.includes(harm.of)),
+  );
+}
+
+function withHarmsOf(finding: Finding, diagnosis: Diagnosis): Finding {
+  const harms = largestHarms([...(finding.harms ?? []), ...harmsOf(diagnosis)]);
+  return harms.length > 0 ? { ...finding, harms } : finding;
+}
+
+function countStorm(group: FindingGroup, diagnosis: Diagnosis): void {
+  group.finding = { ...withHarmsOf(group.finding, diagnosis), storms: group.finding.storms + 1 };
+}

@@ -1,0 +1,31 @@
+/** Makes the failure of a storm name the lines of its saved file, without running that file. */
+
+import { dirname } from 'node:path';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { Failure } from '../../../core/scenario/result.ts';
+
+interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** `ran` and `saved` are the same scenario, in two layouts. */
+export function relocateFailure(failure: Failure, ran: ScenarioModel, saved: ScenarioModel) {
+  const [from, to] = [placesOf(ran), placesOf(saved)];
+  const move = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(move);
+    if (typeof value !== 'object' || value === null) return value;
+    const { file, line } = value as Partial<Place>;
+    if (file === ran.at.file) return to[from.findIndex((place) => place.line === line)] ?? saved.at;
+    // The saved file has the cluster in itself.
+    if (file === ran.cluster.file && dirname(file) === dirname(ran.at.file)) return saved.at;
+    return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, move(part)]));
+  };
+  return move(failure) as Failure;
+}
+
+function placesOf({ timeline, workloads, eventually }: ScenarioModel): Place[] {
+  return [...timeline, ...workloads, ...eventually.flatMap(({ steps }) => steps)].map(
+    ({ at }) => at,
+  );
+}

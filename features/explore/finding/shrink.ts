@@ -1,0 +1,325 @@
+/** Minimises a failed storm while it keeps failing in the same way. */
+
+import { halves } from '../../../core/base/util/lists.ts';
+import { type FailureSignature, isSameSymptom } from '../../trials/symptom.ts';
+import { isWithinBudget } from '../storm/budget.ts';
+import {
+  createWaitAction,
+  formatStormDuration,
+  isUserAction,
+  type Plain,
+  parseMicrosOrZero,
+  type Storm,
+  type StormAction,
+  withoutActions,
+} from '../storm/storm.ts';
+import type { StormRunner, Trial } from '../trial.ts';
+import { pinRandomSelectors } from './pin-selectors.ts';
+
+/** After this many runs, shrinking only removes faults. */
+const MAX_RUNS = 60;
+/** Only durations above this are halved. Shorter ones save little time, and the failure often needs them. */
+const MIN_SECONDS = 5;
+/** Step options that the shrinker tries to remove. */
+const OPTIONAL_KEYS = ['before', 'after', 'ports', 'jitter', 'roles', 'torn'];
+/** A user's service that has not recovered after this many failovers and answers is unlikely to do so later. */
+const SHORT_LIMIT_FAILOVERS = 3;
+const MIN_SHORT_LIMIT_SECONDS = 30;
+
+interface Shrunk {
+  readonly trial: Trial;
+  readonly isMinimal: boolean;
+}
+
+/** Shrinks a failed storm. Passes each smaller storm to `onSmaller`, so that an interruption loses little progress. */
+export async function shrink(
+  failed: Trial,
+  trials: StormRunner,
+  onSmaller: (trial: Trial) => void,
+): Promise<Shrunk> {
+  const quick = await shrinkWithShortLimit(failed, trials);
+  if (quick) return quick;
+  const shrinker = new Shrinker(failed, trials, onSmaller);
+  // A determinism failure cannot be reproduced reliably, so it is not shrunk.
+  if (failed.result.failure?.kind !== 'executor/not-deterministic') await shrinker.run();
+  return { trial: shrinker.best, isMinimal: shrinker.isMinimal };
+}
+
+/**
+ * A run in which the service does not return spends most of its time waiting for it. So the storm is shrunk with a
+ * short limit. Returns undefined unless the result also fails with the full one.
+ */
+async function shrinkWithShortLimit(
+  failed: Trial,
+  trials: StormRunner,
+): Promise<Shrunk | undefined> {
+  const { own, nemesis } = trials.subjects[failed.storm.subject]!;
+  if (!own || !failed.phase || failed.symptom!.isExact) return undefined;
+  const { failoverMs, answerMs = 0 } = own.pace;
+  const paced = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
+  const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, paced);
+  if (seconds * 1e6 >= nemesis.within) return undefined;
+  const storm = { ...failed.storm, shortLimit: formatStormDuration(seconds * 1_000) };
+  const shrinker = new Shrinker({ ...failed, storm }, trials, () => {});
+  await shrinker.run();
+  // The failure may need a longer time to show in this way.
+  if (shrinker.best.storm === storm) return undefined;
+  const trial = await trials.runInDetail({ ...shrinker.best.storm, shortLimit: undefined });
+  const isConfirmed = isSameSymptom(trial.symptom, failed.symptom!);
+  return isConfirmed ? { trial, isMinimal: shrinker.isMinimal } : undefined;
+}
+
+class Shrinker {
+  private readonly symptom: FailureSignature;
+  private readonly tried = new Set<string>();
+  private isInterrupted = false;
+  /** True if removing any one of the remaining faults changes the failure. */
+  isMinimal = false;
+
+  constructor(
+    public best: Trial,
+    private readonly trials: StormRunner,
+    private readonly onSmaller: (trial: Trial) => void,
+  ) {
+    this.symptom = best.symptom!;
+  }
+
+  private get storm(): Storm {
+    return this.best.storm;
+  }
+
+  async run(): Promise<void> {
+    await this.tryChange({ uptimeUs: undefined });
+    await this.cutAfterFailure();
+    if (this.best.reach) await this.tryChange(pinRandomSelectors(this.storm, this.best.reach));
+    await this.tryChange({ skipsWaits: true });
+    await this.dropStepsNotRun();
+    if (this.storm.lasting)
+      await this.tryChange({ actions: this.storm.actions.filter(isUserAction) });
+    if (this.storm.isRepeated) await this.tryChange({ isRepeated: undefined });
+    if (this.storm.trigger) await this.tryChange({ trigger: undefined });
+    if (this.storm.paced) await this.shrinkShort();
+    else await this.shrinkLong();
+    this.isMinimal = !this.isInterrupted;
+    // Steps keep `if possible`: once the bug is fixed, what they wait for may no longer come.
+    const { actions } = this.storm;
+    const named = (action: StormAction) =>
+      actions.some(({ step }) => step.heal === action.step.as) ? action : withoutKey(action, 'as');
+    await this.tryChange({ actions: actions.map(named) });
+  }
+
+  /** A round or a chain has few steps, and its times matter. So only whole steps are tried. */
+  private async shrinkShort(): Promise<void> {
+    const withAllSteps = this.storm;
+    await this.dropEach(isFault);
+    // The service must survive a paused daemon, but not a call that never ends.
+    const isChecked = this.storm.actions.some(({ loss }) => loss);
+    for (const { link } of isChecked ? [] : this.storm.actions.filter(isLongHold))
+      await this.tryChange({ actions: withOnlyHold(this.storm.actions, link) });
+    await this.dropKeys();
+    await this.dropEach(
+      (action) => !isFault(action) && !action.isWarmUp && action.phase !== 'before-faults',
+    );
+    await this.dropClients();
+    for (let before = withAllSteps; before !== this.storm; await this.dropEach(isFault))
+      before = this.storm;
+  }
+
+  private async shrinkLong(): Promise<void> {
+    await this.dropRanges();
+    // Removing one step can make another unnecessary, so repeat until nothing changes.
+    for (let before: Storm | undefined; before !== this.storm; ) {
+      before = this.storm;
+      await this.dropEach(isFault);
+      if (this.tried.size > MAX_RUNS) continue;
+      await this.dropKeys();
+      await this.tryChange({ actions: withJoinedWaits(this.storm.actions) });
+      await this.tryChange({ uptimeUs: undefined });
+      await this.dropEach((action) => !isFault(action));
+      for (const at of this.storm.actions.keys()) await this.simplify(at);
+      await this.dropClients();
+    }
+  }
+
+  private async dropKeys(): Promise<void> {
+    for (const layer of this.storm.keys)
+      await this.tryChange({ keys: this.storm.keys.filter((key) => key !== layer) });
+  }
+
+  /** Removes what came after the failure, which a history shows only at the end. */
+  private async cutAfterFailure(): Promise<void> {
+    const { storm, result } = this.best;
+    const { atMs } = result.failure!;
+    const ended = result.steps.filter(({ setup, endMs }) => !setup && endMs <= atMs);
+    const count = Math.max(0, ...ended.map(({ path }) => Number.parseInt(path, 10)));
+    const actions = storm.actions.filter((action, at) => action.isOwn || at <= count);
+    if (actions.length < storm.actions.length)
+      await this.tryChange({ actions, skipsWaits: true, lasting: undefined });
+  }
+
+  /** Delta debugging: removes halves, quarters and then single faults, each with the waits before it. */
+  private async dropRanges(): Promise<void> {
+    const ranges: StormAction[][] = [[]];
+    for (const action of this.storm.actions.filter((candidate) => !candidate.isOwn)) {
+      ranges.at(-1)!.push(action);
+      if (action.kind !== undefined) ranges.push([]);
+    }
+    ranges.pop();
+    const drop = async (some: readonly StormAction[][]): Promise<void> => {
+      const gone = new Set(some.flat());
+      const before = this.storm;
+      await this.tryChange(withoutActions(before, (action) => gone.has(action)));
+      if (this.storm === before) await dropHalves(some);
+    };
+    const dropHalves = async (some: readonly StormAction[][]): Promise<void> => {
+      for (const part of halves(some)) await drop(part);
+    };
+    await dropHalves(ranges);
+  }
+
+  /** Removes steps that were skipped or come after the failure. A wait that timed out becomes a fixed delay. */
+  private async dropStepsNotRun(): Promise<void> {
+    const { storm, result } = this.best;
+    const actions = storm.actions.flatMap((action, at) => {
+      const ran = result.steps.find(({ path }) => path === `${at + 1}`);
+      const isRunning = result.steps.some(({ path }) => path === `${at}`);
+      if (!ran) return at === 0 || isRunning ? action : [];
+      if (ran.skipped === undefined) return action;
+      return 'wait' in action.step
+        ? createWaitAction(parseMicrosOrZero(action.step.within) / 1_000)
+        : [];
+    });
+    await this.tryChange({ actions });
+  }
+
+  /** Tries to remove each candidate, last to first, since earlier steps determine the timing of later ones. */
+  private async dropEach(isCandidate: (action: StormAction) => boolean): Promise<void> {
+    if (this.storm.lasting && isCandidate(this.storm.lasting))
+      await this.tryChange({ lasting: undefined });
+    for (let at = this.storm.actions.length - 1; at >= 0; at--) {
+      const { actions } = this.storm;
+      const action = actions[at];
+      if (action && isCandidate(action))
+        await this.tryChange({ actions: withoutStep(actions, at) });
+    }
+  }
+
+  private async simplify(at: number): Promise<void> {
+    const current = () => this.storm.actions[at]!;
+    const replace = (action: StormAction) =>
+      this.tryChange({ actions: this.storm.actions.with(at, action) });
+    const change = (step: Plain) => replace({ ...current(), step: { ...current().step, ...step } });
+    if (current().isOwn) return;
+    for (const key of ['for', 'wait']) {
+      for (let before: Storm | undefined; before !== this.storm; ) {
+        before = this.storm;
+        const seconds = Math.ceil(parseMicrosOrZero(current().step[key]) / 2e6);
+        if (seconds >= MIN_SECONDS) await change({ [key]: `${seconds}s` });
+      }
+    }
+    for (const key of OPTIONAL_KEYS) await replace(withoutKey(current(), key));
+    for (const host of [current().step.host].flat()) {
+      const others = [current().step.host].flat().filter((other) => other !== host);
+      if (others.length > 0) await change({ host: others.length === 1 ? others[0] : others });
+    }
+    const { process } = current().step;
+    if (typeof process === 'string') await change({ process: process.replace(/^each /, '') });
+  }
+
+  /** Removes the workloads and audits that the failure does not need. */
+  private async dropClients(): Promise<void> {
+    const { addsWorkloads, workloads, audits } = this.trials.subjects[this.storm.subject]!;
+    if (audits.length > 0 || this.storm.actions.some(({ audit }) => audit))
+      await this.tryChange({ skipsAudits: true });
+    const names = addsWorkloads ? Object.keys(workloads) : [];
+    for (const name of names) {
+      const { idle = [] } = this.storm;
+      if (idle.length + 1 < names.length && !idle.includes(name))
+        await this.tryChange({ idle: [...idle, name] });
+    }
+  }
+
+  /** Changes the best storm so far, and keeps the result if it fails in the same way. */
+  private async tryChange(change: Partial<Storm>): Promise<void> {
+    const storm = { ...this.storm, ...change };
+    const { nemesis, cluster } = this.trials.subjects[storm.subject]!;
+    if (keyOf(storm) === keyOf(this.storm) || !isWithinBudget(storm, nemesis.spare ?? [], cluster))
+      return;
+    const trial = await this.attempt(storm);
+    if (!trial || !isSameSymptom(trial.symptom, this.symptom)) return;
+    if (await this.failsWithoutFaults(storm)) return;
+    this.best = trial;
+    this.onSmaller(trial);
+  }
+
+  /** Whether a check now lacks a setup step, a client or time. The finding would then fail even after its bug is fixed. */
+  private async failsWithoutFaults(storm: Storm): Promise<boolean> {
+    const own = ({ actions }: Storm) => actions.filter(({ isOwn, kind }) => isOwn && !kind).length;
+    const { idle, skipsWaits } = this.storm;
+    const lacksStep = own(storm) < own(this.storm);
+    if (!lacksStep && storm.idle === idle && storm.skipsWaits === skipsWaits) return false;
+    const calmSymptom = async (one: Storm) =>
+      (await this.attempt(withoutActions(one, isFault)))?.symptom;
+    const symptom = await calmSymptom(storm);
+    if (!symptom) return this.isInterrupted;
+    return (lacksStep && isSameSymptom(symptom, this.symptom)) || !(await calmSymptom(this.storm));
+  }
+
+  private async attempt(storm: Storm): Promise<Trial | undefined> {
+    if (this.isInterrupted) return undefined;
+    this.tried.add(keyOf(storm));
+    const trial = await this.trials.attempt(storm);
+    this.isInterrupted = trial?.result.interrupted ?? false;
+    return trial;
+  }
+}
+
+function isFault({ kind }: StormAction): boolean {
+  return kind !== undefined;
+}
+
+/** Whether the step holds a call for as long as its caller is paused. The failure may need only that. */
+function isLongHold({ step, kind }: StormAction): boolean {
+  return step.fault === 'hold-call' && kind === undefined && step.for === undefined;
+}
+
+function withOnlyHold(actions: readonly StormAction[], link: StormAction['link']): StormAction[] {
+  return actions
+    .filter((action) => action.link !== link || !isFault(action))
+    .map((action) =>
+      action.link === link && isLongHold(action) ? { ...action, kind: 'hold-call' } : action,
+    );
+}
+
+/** A fault goes with the steps that place it and heal it. The steps that place it go together, too. */
+function withoutStep(actions: readonly StormAction[], gone: number): StormAction[] {
+  const { link, step, kind } = actions[gone]!;
+  const isOfLink = (action: StormAction) =>
+    link !== undefined && action.link === link && (kind !== undefined || !isFault(action));
+  const heals = (action: StormAction) => step.as !== undefined && action.step.heal === step.as;
+  return actions
+    .filter((action, at) => at !== gone && !isOfLink(action) && !heals(action))
+    .map((action) => (link && action.link === link ? { ...action, link: undefined } : action));
+}
+
+function keyOf({ actions, lasting, ...others }: Storm): string {
+  return JSON.stringify([actions.map(({ step }) => step), lasting?.step, others]);
+}
+
+function withoutKey(action: StormAction, key: string): StormAction {
+  const { [key]: _, ...step } = action.step;
+  return key in action.step && !action.isOwn ? { ...action, step } : action;
+}
+
+function withJoinedWaits(actions: readonly StormAction[]): StormAction[] {
+  const plainWait = (action: StormAction | undefined) =>
+    action && Object.keys(action.step).length === 1
+      ? parseMicrosOrZero(action.step.wait) / 1_000
+      : 0;
+  return actions.reduce<StormAction[]>((joined, action) => {
+    const [before, own] = [plainWait(joined.at(-1)), plainWait(action)];
+    return before > 0 && own > 0
+      ? joined.with(-1, createWaitAction(before + own))
+      : joined.concat(action);
+  }, []);
+}

@@ -1,0 +1,38 @@
+/** Merges the explorations of several shards, for `merge-reports`. */
+
+import { groupBy } from '../../core/base/util/lists.ts';
+import { harmId } from '../trials/harm.ts';
+import { addCoverage } from './coverage.ts';
+import type { Exploration, Finding } from './exploration.ts';
+
+export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
+  const sum = (value: (exploration: Exploration) => number) =>
+    shards.reduce((all, shard) => all + value(shard), 0);
+  const byCause = new Map<string, Finding>();
+  const found = shards.flatMap(({ findings }) => findings);
+  for (const finding of found.toSorted((a, b) => a.first - b.first)) {
+    const known = byCause.get(finding.cause);
+    const isSmaller = (finding.scenario?.steps ?? 0) < (known?.scenario?.steps ?? 0);
+    const storms = finding.storms + (known?.storms ?? 0);
+    byCause.set(finding.cause, { ...(known && !isSmaller ? known : finding), storms });
+  }
+  const listed = shards.flatMap(({ otherHarms = [] }) => otherHarms);
+  const otherHarms = groupBy(listed, harmId).map((group) => ({
+    ...group.reduce((most, harm) => (harm.amount > most.amount ? harm : most)),
+    runs: group.reduce((all, { runs }) => all + runs, 0),
+  }));
+  return {
+    ...shards[0]!,
+    shard: undefined,
+    passed: shards.every(({ passed }) => passed),
+    untested: shards.find(({ untested }) => untested)?.untested,
+    interrupted: shards.some(({ interrupted }) => interrupted),
+    storms: sum(({ storms }) => storms),
+    failed: sum(({ failed }) => failed),
+    wallTimeMs: Math.max(...shards.map(({ wallTimeMs }) => wallTimeMs)),
+    findings: [...byCause.values()],
+    ...(otherHarms.length > 0 && { otherHarms }),
+    coverage: shards.map(({ coverage }) => coverage).reduce(addCoverage),
+    notes: [...new Set(shards.flatMap(({ notes }) => notes))],
+  };
+}

@@ -1,0 +1,288 @@
+/** Prepares a user's scenario for storms: adds clients, finds the targets of faults, and runs it once. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { RunCoverage } from '../../core/diagnosis/trace/coverage.ts';
+import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
+import { formatDuration } from '../../core/plugin/values/duration.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { FAILING_WATCH_WORDS } from '../../core/scenario/monitors.ts';
+import { DEFAULT_NEMESIS } from '../../core/scenario/nemesis.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
+import { LIMITS_OPTIONS } from '../../core/scenario/validate/sections.ts';
+import { entryOf } from '../../core/scenario/validate/shape.ts';
+import { LINUX_WRITE_BACK_US } from '../../core/simulator/host/disk/write-back.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { listFailureModes } from '../trials/failure-modes.ts';
+import { applyClusterLayers, requireFirstScenario, type TrialRunner } from '../trials/runner.ts';
+import { listServices, measuresThatMustBeZero, type TestedService } from '../trials/services.ts';
+import { copyScenarioSection, timelineToActions } from './copy-scenario.ts';
+import { withOwnService } from './own-service.ts';
+import { FaultGenerator, isAllowed } from './storm/fault-generator.ts';
+import { isUsersPlugin } from './storm/role-use.ts';
+import { stormToScenario } from './storm/scenario.ts';
+import type { Plain, Storm, StormAction } from './storm/storm.ts';
+import { CHECK_NAMES, UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
+import { findFaultTargets, survivableFaults } from './storm/targets.ts';
+import type { ScenarioUnderTest } from './subject.ts';
+
+const COPIED_KEYS = ['start', 'uptime', 'let', ...FAILING_WATCH_WORDS, 'without'];
+const MAX_SEED = 999_999;
+/** The per-host event limit that detects livelocks: about 10 times the most that a bundled cluster's storm needs. */
+const MAX_EVENTS = 2_000_000;
+
+/** Runs the scenario once without a storm, to find the checks that pass. `index` is its index in the file's matrix. */
+export async function prepareScenarioUnderTest(
+  loaded: LoadedScenario,
+  index: number,
+  runner: TrialRunner,
+  vary: boolean,
+): Promise<ScenarioUnderTest> {
+  const subject = await observeSubject(loaded, index, runner, vary);
+  if (subject.kinds.length === 0)
+    throw new QuorateError('explore/nothing-to-strike', { path: loaded.model.file });
+  return subject;
+}
+
+async function observeSubject(
+  loaded: LoadedScenario,
+  index: number,
+  runner: TrialRunner,
+  vary: boolean,
+): Promise<ScenarioUnderTest> {
+  const runWithoutStorm = async (addsWorkloads: boolean) => {
+    const subject = await buildSubject(loaded, index, runner, { vary, addsWorkloads });
+    const storm = { ...subject.baseStorm(new RandomStream(0, 'calm')), seed: subject.seed };
+    const { timeline, ...script } = stormToScenario(storm, subject);
+    const steps = [...timeline.slice(0, storm.actions.length), { wait: '10s' }];
+    const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };
+    const { result, reach } = await runner.run(
+      requireFirstScenario(await runner.load(subject.written, trial)),
+      { keepFootprints: true },
+    );
+    const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, reach });
+    return { subject: built, result, reach };
+  };
+  const hasOwn = loaded.model.workloads.length > 0;
+  const first = await runWithoutStorm(!hasOwn);
+  if (first.result.passed || hasOwn || loaded.model.timeline.length === 0)
+    return withOwnService(withPassingChecks(first), first, runner);
+  const second = await runWithoutStorm(false);
+  const note = 'The timeline fails beside the usual clients, so there are none. Add `workloads:`.';
+  if (!second.result.passed) return withPassingChecks(first);
+  return withOwnService(withPassingChecks(second, note), second, runner);
+}
+
+/** Drops the checks that fail without a fault, since they would fail in every storm. */
+function withPassingChecks(
+  { subject, result }: { readonly subject: ScenarioUnderTest; readonly result: ScenarioResult },
+  ...notes: string[]
+): ScenarioUnderTest {
+  const { registry } = subject;
+  const harms = result.workloads.flatMap(({ name, workload, measures }) => {
+    const ownMeasures = registry.workloads.get(workload)!.definition.measures;
+    const all = measuresThatMustBeZero(ownMeasures);
+    if (result.passed && !measures.lost)
+      notes.push(`The workload \`${name}\` does not verify its results, so losses are not seen.`);
+    return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
+  });
+  for (const [name, { definition }] of registry.measures) {
+    if (definition.isHarm && name in result.measures) harms.push(name);
+  }
+  const [whole] = result.sightings;
+  const isWhole = whole?.seenMs !== undefined;
+  if (result.passed && !isWhole)
+    notes.push(`Daemons are not checked after a storm, since without a fault ${whole?.saw}.`);
+  if (Object.keys(subject.workloads).length === 0)
+    notes.push('No workload runs, so nothing checks that clients are served or that data is kept.');
+  const startMs = result.steps.findLast(({ setup }) => setup)?.endMs ?? 0;
+  // If no workload waits for the daemons, delay the first fault until they are up.
+  const isEarly = result.workloads.length === 0 && (whole?.seenMs ?? 0) > startMs;
+  const baseStorm = isEarly
+    ? (random: RandomStream) => afterStartup(subject.baseStorm(random))
+    : subject.baseStorm;
+  return { ...subject, harms, isWhole, baseStorm, notes: [...subject.notes, ...notes] };
+}
+
+function afterStartup(storm: Storm): Storm {
+  const step = { expect: { cluster: 'whole' }, within: '1m' };
+  return storm.actions.length > 0 ? storm : { ...storm, actions: [{ step, isOwn: true }] };
+}
+
+interface BuildOptions {
+  readonly vary: boolean;
+  readonly addsWorkloads: boolean;
+  /** The coverage of the run without a fault. */
+  readonly reach?: RunCoverage | undefined;
+}
+
+async function buildSubject(
+  { model, root, written: steps, cluster: own }: LoadedScenario,
+  index: number,
+  runner: TrialRunner,
+  { vary, addsWorkloads, reach }: BuildOptions,
+): Promise<ScenarioUnderTest> {
+  const { folder } = runner;
+  const { registry } = own;
+  const nemesis = model.nemesis ?? DEFAULT_NEMESIS;
+  const plain = (key: string) => {
+    const node = entryOf(root, key)?.value;
+    return node && copyScenarioSection(folder, node, key);
+  };
+  const { tested, idle } = addsWorkloads ? chooseServices(own) : { tested: [], idle: [] };
+  const usual = defaultWorkloads(tested, own.model);
+  const client = clientOf(own.model, Object.keys(usual).length > 0);
+  const isNew = !own.model.hosts.some(({ name }) => name === client);
+  // Write `--software` and the write-back into the cluster, so that saved findings reproduce as they are.
+  const { software } = own.model;
+  const written = applyClusterLayers(plain('cluster'), [
+    ...(isNew ? [{ hosts: { [client]: {} } }] : []),
+    ...(software ? [{ software }] : []),
+    { disk: { 'write-back': writeBackOfStorms(own) } },
+  ]);
+  const { cluster } = requireFirstScenario(await runner.load(written, { timeline: [] }));
+  const workloads = { ...(plain('workloads') as Record<string, Plain>) };
+  for (const [key, workload] of Object.entries(usual))
+    workloads[key] = { ...workload, host: client };
+  const clients = Object.values(workloads).flatMap(({ host }) => host as string | string[]);
+  const plugins = registry.plugins.flatMap(({ name, storms }) =>
+    storms ? { name, ...storms } : [],
+  );
+  const targets = findFaultTargets(cluster, registry, nemesis, clients, reach);
+  const commands = plugins.flatMap((plugin) =>
+    (plugin.commands?.(cluster, client, Object.values(workloads)) ?? []).map((command) => ({
+      ...command,
+      plugin: plugin.name,
+    })),
+  );
+  const isValid = async (actions: readonly StormAction[]) => {
+    const script = { workloads, let: plain('let'), timeline: actions.map(({ step }) => step) };
+    return (await runner.load(written, script)).problems.length === 0;
+  };
+  const whole = new FaultGenerator(registry, targets, commands, nemesis);
+  const invalid: string[] = [];
+  for (const kind of whole.kinds) {
+    if (!(await isValid([whole.fault(kind, new RandomStream(0, kind))!]))) invalid.push(kind);
+  }
+  const generator = new FaultGenerator(registry, targets, commands, {
+    kinds: whole.kinds,
+    except: invalid,
+  });
+  const ofCalls = [...registry.faults].flatMap(([kind, { definition }]) =>
+    definition.isAtCall && isAllowed(kind, nemesis) ? kind : [],
+  );
+  if (targets.roles.length === 0)
+    throw new QuorateError('explore/nothing-to-strike', { path: model.file });
+  const ownActions = (random?: RandomStream) =>
+    timelineToActions(model.timeline, { written: steps, folder }, random);
+  const unrolls = await isValid(ownActions(new RandomStream(0, 'calm')));
+  const prepares = addsWorkloads && model.start === 'running';
+  const withClients = plugins.filter(({ name }) => idle.length === 0 || isUsersPlugin(name));
+  const prepared = withClients.flatMap((plugin) => (prepares && plugin.prepare?.(cluster)) || []);
+  const works = Object.keys(workloads).length > 0 ? [{ name: CHECK_NAMES['before-faults'] }] : [];
+  const hasHistory = Object.values(workloads).some(
+    ({ workload }) => registry.workloads.get(workload as string)?.definition.model !== undefined,
+  );
+  const hasDefaultLimit = cluster.limits.events === Number(LIMITS_OPTIONS.events.default);
+  return {
+    cluster,
+    registry,
+    nemesis,
+    written,
+    workloads,
+    addsWorkloads,
+    targets,
+    generator,
+    kinds: [...generator.kinds, ...ofCalls],
+    seed: model.seed,
+    variesUptime: !model.uptime && !STAGES_BEFORE_RUNNING.includes(model.start),
+    head: Object.fromEntries(COPIED_KEYS.map((key) => [key, plain(key)])),
+    eventually: [plain('eventually') ?? []].flat(),
+    audits: withClients.flatMap((plugin) => (prepares && plugin.audits?.(cluster, client)) || []),
+    harms: [],
+    isWhole: false,
+    maxEvents: hasDefaultLimit ? MAX_EVENTS : cluster.limits.events,
+    lasting: survivableFaults(cluster, registry, targets).filter(({ kind }) =>
+      generator.kinds.includes(kind!),
+    ),
+    variations: [
+      ...plugins.flatMap(
+        ({ keys }) => ((vary || nemesis.vary) && keys?.(cluster).map((key) => [key])) || [],
+      ),
+      ...Object.entries(nemesis.keys ?? {}).flatMap(([file, keys]) =>
+        Object.entries(keys).map(([key, values]) =>
+          values.map((value) => ({ [file]: { [key]: value } })),
+        ),
+      ),
+    ],
+    causes: listFailureModes(registry, cluster),
+    notes: [
+      ...(idle.length > 0 ? [idleServicesNote(idle)] : []),
+      ...invalid.map(
+        (kind) => `The example of \`${kind}\` does not fit this cluster. Give it a \`draw\`.`,
+      ),
+    ],
+    baseStorm: (random) => ({
+      subject: index,
+      seed: random.int(1, MAX_SEED),
+      keys: [],
+      actions: [
+        ...prepared.map((step) => ({ step, isOwn: true })),
+        ...ownActions(unrolls ? random : undefined),
+        ...(hasHistory ? [UNTIL_WRITTEN_ACTION] : []),
+        ...works.map((step) => ({ step, isOwn: true, phase: 'before-faults' as const })),
+      ],
+    }),
+  };
+}
+
+/** A missing fsync in the user's own code should show whenever the power fails, and not only just after the write. */
+function writeBackOfStorms({ model, registry }: LoadedCluster): string {
+  const hasOwnRole = model.hosts
+    .flatMap(({ roles }) => roles)
+    .some((role) => isUsersPlugin(registry.roles.get(role)!.plugin));
+  const { writeBack = hasOwnRole ? 'never' : LINUX_WRITE_BACK_US } = model.disk;
+  return writeBack === 'never' ? writeBack : formatDuration(writeBack);
+}
+
+/** If the user's plugins have workloads, the systems below them get no clients, which would take most of the time. */
+function chooseServices({
+  model,
+  registry,
+}: LoadedCluster): Record<'tested' | 'idle', TestedService[]> {
+  const all = listServices(registry.plugins, model);
+  const own = all.filter(({ plugin }) => isUsersPlugin(plugin.name));
+  const tested = Object.keys(defaultWorkloads(own, model)).length > 0 ? own : all;
+  return { tested, idle: all.filter((service) => !tested.includes(service)) };
+}
+
+function idleServicesNote(idle: readonly TestedService[]): string {
+  const names = idle.map(({ name }) => name).join(', ');
+  return `Only the workload of your plugin runs. To run clients of ${names} too, list all under \`workloads:\`.`;
+}
+
+function defaultWorkloads(
+  services: readonly TestedService[],
+  model: ClusterPlan,
+): Record<string, Plain> {
+  const entries = services.flatMap(({ plugin, handle, workload }) =>
+    Object.entries(plugin.storms?.workloads?.(model) ?? { [handle]: workload }),
+  );
+  const isTaken = (name: string) => model.hosts.some((host) => host.name === name);
+  return Object.fromEntries(
+    entries.flatMap(([key, workload]) =>
+      workload ? [[isTaken(key) ? `${key}-1` : key, workload]] : [],
+    ),
+  );
+}
+
+/**
+ * Picks the host that runs the workloads: one without daemons, or else a new host. Uses the last existing host
+ * instead of a new one if the cluster has only one host, or if no workloads are added (`isNeeded` is false).
+ */
+function clientOf({ hosts }: ClusterPlan, isNeeded: boolean): string {
+  const idle = hosts.findLast(({ roles }) => roles.length === 0);
+  if (idle || hosts.length === 1 || !isNeeded) return (idle ?? hosts.at(-1)!).name;
+  return hosts.some(({ name }) => name === 'client') ? 'explore-client' : 'client';
+}

@@ -1,0 +1,110 @@
+/** Observes a user's own roles without a fault and in one failover, and aims the storms at what they use. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import { RandomStream } from '../../core/simulator/kernel/random.ts';
+import { requireFirstScenario, type TrialOutput, type TrialRunner } from '../trials/runner.ts';
+import { obeysRules } from './storm/budget.ts';
+import { failoverActions, type MeasuredRun, readPace } from './storm/pace.ts';
+import {
+  isUsersPlugin,
+  type ObservedRuns,
+  readRoleUse,
+  systemOf,
+  systemsReachedFrom,
+} from './storm/role-use.ts';
+import { stormToScenario } from './storm/scenario.ts';
+import { withoutLongWait } from './storm/storm.ts';
+import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
+import type { OwnRole, ScenarioUnderTest } from './subject.ts';
+import { buildStormCluster } from './trial.ts';
+
+/** Returns the subject unchanged if faults can hit no role of the user. `calm` is the run without a fault. */
+export async function withOwnService(
+  subject: ScenarioUnderTest,
+  calm: Pick<TrialOutput, 'result' | 'reach'>,
+  runner: TrialRunner,
+): Promise<ScenarioUnderTest> {
+  const { targets, registry } = subject;
+  const ofUser = targets.roles.filter(({ role }) =>
+    isUsersPlugin(registry.roles.get(role)!.plugin),
+  );
+  const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
+  if (!main || !calm.result.passed || !calm.reach) return subject;
+  const failover = await runFailover(subject, main, runner);
+  const runs = { calm: calm.reach, failover: failover?.reach };
+  const roles = ofUser.map((target) => {
+    const use = readRoleUse(target.role, runs, registry);
+    // A user who asks for faults of disks may know of a write that these runs did not reach.
+    const usesDisk = use.usesDisk || (subject.nemesis.kinds?.includes('disk') ?? false);
+    return { ...target, use: { ...use, usesDisk } };
+  });
+  const own = { roles, pace: readPace(main, calm.result, failover) };
+  return { ...withoutUnused(subject, roles, runs), own };
+}
+
+async function runFailover(
+  subject: ScenarioUnderTest,
+  role: TargetRole,
+  runner: TrialRunner,
+): Promise<MeasuredRun | undefined> {
+  const losses = subject.lasting.filter((loss) => obeysRules({ actions: [loss] }, subject));
+  const actions = failoverActions(role, losses);
+  if (actions.length === 0) return undefined;
+  const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));
+  const storm = { ...base, actions: [...base.actions, ...actions], skipsWaits: true };
+  const written = buildStormCluster(storm, subject, true);
+  const loaded = await runner.load(written, stormToScenario(storm, subject));
+  const output = await runner.run(requireFirstScenario(loaded), { keepFootprints: true });
+  return { ...output, step: `${base.actions.length + 1}` };
+}
+
+/** Takes the systems that nothing uses out of the targets, unless the user has chosen the targets or the kinds of faults. */
+function withoutUnused(
+  subject: ScenarioUnderTest,
+  own: readonly OwnRole[],
+  runs: ObservedRuns,
+): ScenarioUnderTest {
+  const { registry, nemesis } = subject;
+  const unused = nemesis.targets || nemesis.kinds ? [] : unusedSystems(subject, own, runs);
+  const roles = subject.targets.roles
+    .filter(({ role }) => !unused.includes(systemOf(role, registry)!))
+    .map((target) => own.find(({ role }) => role === target.role) ?? target);
+  const isHit = (host: string, role?: string) =>
+    roles.some((target) => (role ?? target.role) === target.role && target.hosts.includes(host));
+  const hosts = subject.targets.hosts.filter((host) => isHit(host));
+  const targets: FaultTargets = { ...subject.targets, roles, hosts };
+  const generator = subject.generator.aimedAt(
+    targets,
+    (name) => !unused.includes(rootPluginOf(name)),
+  );
+  const isOfCall = (kind: string) => registry.faults.get(kind)?.definition.isAtCall;
+  const notes = unused.map(
+    (system) =>
+      `No fault aims at \`${system}\`, since your service did not connect to it. \`nemesis.targets\` overrides that.`,
+  );
+  return {
+    ...subject,
+    targets,
+    generator,
+    kinds: subject.kinds.filter((kind) => generator.kinds.includes(kind) || isOfCall(kind)),
+    lasting: subject.lasting.filter(({ victims = [] }) =>
+      victims.every((victim) => victim.hosts.some((host) => isHit(host, victim.role))),
+    ),
+    notes: [...subject.notes, ...notes],
+  };
+}
+
+/** Only the user's own clients show what the service needs. Other clients, or none, test the whole cluster. */
+function unusedSystems(
+  { registry, targets, workloads }: ScenarioUnderTest,
+  own: readonly OwnRole[],
+  runs: ObservedRuns,
+): string[] {
+  const clients = Object.values(workloads).map(({ workload }) => String(workload));
+  const isUsers = (client: string) => isUsersPlugin(registry.workloads.get(client)!.plugin);
+  if (clients.length === 0 || !clients.every(isUsers)) return [];
+  const used = systemsReachedFrom([...own.map(({ role }) => role), ...clients], runs, registry);
+  const deployed = unique(targets.roles.map(({ role }) => systemOf(role, registry)!));
+  return deployed.filter((system) => !used.includes(system));
+}

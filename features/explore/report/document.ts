@@ -1,0 +1,282 @@
+/** The report of `quorate explore`, as a document. */
+
+import { basename } from 'node:path';
+import { compact } from '../../../core/base/util/lists.ts';
+import { pluginNames } from '../../../core/plugin/loading/registry.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { reduceForPage } from '../../../core/redaction/sources.ts';
+import {
+  type Block,
+  type Check,
+  type Field,
+  list,
+  type Panel,
+  pairsBlock,
+  type ReplayFiles,
+  type ReportDocument,
+  section,
+  type Table,
+} from '../../../core/report/document/document.ts';
+import { capitalized, describeEdit } from '../../../core/report/document/wording.ts';
+import { drawHistorySvg } from '../../../core/report/history-svg.ts';
+import { humanDuration, pluralize } from '../../../core/report/units.ts';
+import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
+import { loadProject } from '../../import/load-project.ts';
+import { describeOtherHarm, otherHarmChecks, otherHarmsSection } from '../../trials/report.ts';
+import {
+  type Counts,
+  type Coverage,
+  EXPLORATION_SCHEMA,
+  type Exploration,
+  type Finding,
+} from '../exploration.ts';
+
+const MAX_RISKS = 3;
+
+export function explorationDocument(
+  exploration: Exploration,
+  mask = new SecretMask(),
+): ReportDocument {
+  const { path, cluster, passed, findings, interrupted, untested, notes, storms, failed } =
+    exploration;
+  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const { overview, missed, reached } = coverageBlocks(exploration.coverage);
+  const progress = section('Progress', list(progressOf(exploration)));
+  const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
+  const explanations = section('Why each fails', open.map(findingPanel));
+  const fixes = (isSafe: boolean) =>
+    open
+      .filter(({ saferFix }) => (saferFix === undefined) === isSafe)
+      .flatMap(({ cause, set = [] }) => set.map((key) => `${describeEdit(key)} (${cause})`));
+  const harmed = otherHarmChecks(exploration.otherHarms);
+  const acceptedHarms = findings.flatMap(({ cause, accepted, harms = [] }) =>
+    accepted === undefined
+      ? []
+      : harms.map(({ text }) => `With the accepted cause ${cause}, ${text}.`),
+  );
+  const harms = [
+    ...otherHarmsSection(exploration.otherHarms),
+    ...section('Accepted harm', list(acceptedHarms)),
+  ];
+  const stopped = interrupted ? 'stopped' : untested;
+  const failure = stopped ? { message: stopped, blocks: [] } : undefined;
+  return {
+    command: 'explore',
+    path,
+    name: cluster ? `Cluster ${cluster}` : basename(path),
+    status: passed ? 'pass' : open.length > 0 || harmed.length > 0 ? 'fail' : 'unknown',
+    verdict: verdictOf(exploration),
+    scope: `A storm is a run with several overlapping faults; ${failed} failed. Seed ${exploration.seed}, ${humanDuration(exploration.wallTimeMs)}.`,
+    scores:
+      storms > 0 && !untested
+        ? [{ label: 'storms survived', value: Math.max(0, storms - failed), total: storms }]
+        : [],
+    sections: [
+      ...section('Largest risks', risks(open), 'highlights'),
+      ...table,
+      ...explanations,
+      ...harms,
+      ...progress,
+      ...section('Notes', list(notes), 'details'),
+      ...section('Coverage', overview, 'details'),
+      ...section('Not reached', missed, 'appendix'),
+      ...section('Reached (number of storms)', reached, 'appendix'),
+    ],
+    brief: {
+      details: [
+        ...explanations,
+        ...harms,
+        ...section('Coverage', overview),
+        ...section('Notes', list(notes)),
+      ],
+      summary: [
+        ...progress,
+        ...table,
+        ...section('What to change', list(fixes(true))),
+        ...section('Your decision: changes that weaken safety', list(fixes(false))),
+      ],
+    },
+    checks: [{ name: 'the storms are run', failure }, ...findings.map(checkOf), ...harmed],
+    json: {
+      schema: EXPLORATION_SCHEMA,
+      data: {
+        ...exploration,
+        findings: findings.map((finding) => withMaskedScenario(finding, mask)),
+      },
+    },
+    replays: () => replaysOf(findings, mask),
+  };
+}
+
+function withMaskedScenario(finding: Finding, mask: SecretMask): Finding {
+  const { scenario } = finding;
+  if (!scenario) return finding;
+  const text = mask.inReplayedFile(scenario.text);
+  return text === scenario.text
+    ? finding
+    : { ...finding, scenario: { ...scenario, text, isMasked: true } };
+}
+
+function checkOf(finding: Finding): Check {
+  const { cause: name, title, scenario, accepted = '' } = finding;
+  return scenario
+    ? { name, failure: { message: title, blocks: [findingPanel(finding)] } }
+    : { name, skipped: accepted };
+}
+
+/** Loads the files to replay the findings. Undefined if the cluster's files are missing, as in `merge-reports`. */
+async function replaysOf(
+  findings: readonly Finding[],
+  mask: SecretMask,
+): Promise<ReplayFiles | undefined> {
+  const texts = new Map(
+    findings.flatMap(({ scenario }) => (scenario ? [[scenario.file, scenario.text]] : [])),
+  );
+  const loaded = texts.size > 0 && (await loadProject([...texts.keys()], { texts }));
+  if (!loaded || loaded.scenarios.length === 0) return undefined;
+  const { files, isChanged } = reduceForPage(
+    loaded,
+    new SecretMask(loaded.sources, loaded.scenarios, mask),
+  );
+  return {
+    files,
+    isReduced: isChanged,
+    plugins: pluginNames([...loaded.registries.values()]),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
+    folder: process.cwd(),
+  };
+}
+
+function verdictOf(exploration: Exploration): string {
+  const { findings, storms, interrupted, untested, wallTimeMs } = exploration;
+  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const accepted = findings.length - open.length;
+  const fixed = open.filter(({ isCured }) => isCured).length;
+  const found = `${open.length > 0 ? pluralize(open.length, 'finding') : 'nothing found'} in ${pluralize(storms, 'storm')}`;
+  const harm = exploration.otherHarms?.find(({ fails }) => fails);
+  const clauses = [
+    harm && describeOtherHarm(harm),
+    interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
+    untested?.replace(/\.$/, ''),
+    fixed > 0 ? `${found}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix` : found,
+    accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
+  ];
+  return clauses.filter(Boolean).join('; ');
+}
+
+/** Says how far the sweep got. The estimate assumes the rate so far, and cannot include points that are yet to be seen. */
+function progressOf({ coverage, wallTimeMs }: Exploration): string[] {
+  const counts = Object.values(coverage.combinations ?? {});
+  const tried = counts.filter((count) => count > 0).length;
+  const text = `Tried ${tried} of ${pluralize(counts.length, 'known combination')} of point and fault.`;
+  if (tried === 0) return counts.length > 0 ? [text] : [];
+  if (tried === counts.length) return [text, 'A longer search tries more sequences of them.'];
+  const minutes = Math.ceil(((counts.length - tried) * wallTimeMs) / tried / 60_000);
+  return [text, `The rest would take about ${minutes} min more, and may reveal new points.`];
+}
+
+/** Returns panels for the findings that occurred in the most storms. */
+function risks(open: readonly Finding[]): Panel[] {
+  const frequent = open.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
+  return frequent.map(({ cause, title, why, cure, storms, first, scenario }) => ({
+    heading: cause,
+    figure: {
+      text: first > 0 ? `in ${pluralize(storms, 'storm')}` : 'without a storm',
+      tone: 'bad',
+      scenario: scenario?.file,
+    },
+    blocks: [{ text: why ?? `${capitalized(title)}.` }, ...(cure ? [{ text: cure }] : [])],
+  }));
+}
+
+function tableOf(findings: readonly Finding[]): Table {
+  const rows = findings.map(
+    ({ cause, title, storms, first, accepted, scenario, isCured }): Field[] => [
+      scenario
+        ? { text: `✗ ${cause}`, tone: 'bad', note: title, scenario: scenario.file }
+        : { text: `✓ ${cause}`, note: `accepted: ${accepted}` },
+      { text: `${storms}`, tone: scenario && 'bad', scenario: scenario?.file },
+      { text: `${first}` },
+      { text: scenario ? `${scenario.steps}` : '' },
+      scenario ? fixField(isCured) : { text: '' },
+    ],
+  );
+  return { head: ['', 'storms', 'first storm', 'steps', 'fix'], rows };
+}
+
+function fixField(isCured: boolean | undefined): Field {
+  if (isCured === undefined) return { text: 'none tested' };
+  return isCured ? { text: '✓ passes', tone: 'fixed' } : { text: 'not enough', tone: 'near' };
+}
+
+function findingPanel(finding: Finding): Panel {
+  const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
+  const tried = isCured
+    ? ' The scenario passes with it.'
+    : ' The scenario then fails in another way.';
+  return {
+    heading: cause,
+    blocks: compact<Block>([
+      { text: `${capitalized(title)}. ${stepsText(finding)}` },
+      faults.length > 0 && { quote: faults },
+      { text: why ?? 'The failure report:' },
+      { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
+      cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },
+      finding.set?.length && { edits: finding.set },
+      saferFix && { text: `This change weakens safety. The safe way: ${saferFix}` },
+      ...pairsBlock([['Replay', scenario && `\`quorate run ${scenario.file}\``]]),
+    ]),
+  };
+}
+
+function stepsText({ faults, isMinimal = true }: Finding): string {
+  if (faults.length === 0) return 'It needs no fault.';
+  if (!isMinimal) return 'Shrinking was cut short, so it may need fewer steps than these:';
+  return faults.length === 1
+    ? 'It needs this step:'
+    : `It needs each of these ${faults.length} steps:`;
+}
+
+function coverageBlocks(coverage: Coverage): Record<'overview' | 'missed' | 'reached', Block[]> {
+  const { states, transitions, kinds, pairs, points = {} } = coverage;
+  const hits = (role: string): Counts =>
+    Object.fromEntries(Object.entries(points[role] ?? {}).map(([name, { hit }]) => [name, hit]));
+  const names = (counts: Counts, isReached: boolean) =>
+    Object.keys(counts).filter((name) => counts[name]! > 0 === isReached);
+  const share = (counts: Counts) =>
+    `${names(counts, true).length} of ${Object.keys(counts).length}`;
+  const counted = (counts: Counts) =>
+    names(counts, true)
+      .map((name) => `${name} (${counts[name]})`)
+      .join(', ');
+  const roles = Object.keys(states);
+  const withPoints = roles.filter((role) => points[role]);
+  const rows = roles.map((role) => [role, share(states[role]!), share(transitions[role] ?? {})]);
+  const ofPoints = (text: (counts: Counts) => string) =>
+    withPoints.map((role) => [`points of ${role}`, text(hits(role))] as const);
+  const missed = roles.map((role) => {
+    const never = names(states[role]!, false);
+    // Omit transitions to or from an unreached state, since the state itself is already listed.
+    const ways = names(transitions[role] ?? {}, false).filter(
+      (way) => !way.split(' → ').some((state) => never.includes(state)),
+    );
+    return [role, [...never, ...ways].join(', ')] as const;
+  });
+  const reached = roles.map(
+    (role) => [role, counted({ ...states[role], ...transitions[role] })] as const,
+  );
+  const table = {
+    head: ['', 'states', 'transitions'],
+    rows: rows.map((row) => row.map((text) => ({ text }))),
+  };
+  const text = `${share(kinds)} kinds of faults were injected, in ${pluralize(Object.keys(pairs).length, 'pair')} of fault and state.`;
+  return {
+    overview: [{ text }, ...(rows.length > 0 ? [table] : [])],
+    missed: pairsBlock([
+      ...missed,
+      ...ofPoints((counts) => names(counts, false).sort().join(', ')),
+      ['faults', names(kinds, false).join(', ')],
+    ]),
+    reached: pairsBlock([...reached, ...ofPoints(counted), ['faults', counted(kinds)]]),
+  };
+}

@@ -1,0 +1,94 @@
+/** Checks that a storm respects the `nemesis` section. Assumes the worst case for victims chosen during the run. */
+
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { Quantifier, Selector } from '../../../core/plugin/matchers/selector.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import {
+  drawnFaults,
+  parseMicrosOrZero,
+  RESTART_DAEMONS_ACTION,
+  type Storm,
+  type StormAction,
+  type Victim,
+} from './storm.ts';
+
+/** The assumed time from a daemon's start command until it serves again. */
+const START_MICROS = 15_000_000;
+
+interface Downtime {
+  readonly victims: readonly Victim[];
+  readonly faultEndsAt: number;
+  endsAt: number;
+}
+
+export function mayInject(
+  { kind, victims = [] }: StormAction,
+  { kinds, targets }: ScenarioUnderTest,
+): boolean {
+  const mayBeHit = ({ hosts, role }: Victim) => {
+    const allowed = role ? targets.roles.find((one) => one.role === role)?.hosts : targets.hosts;
+    return hosts.every((host) => allowed?.includes(host));
+  };
+  return kinds.includes(kind!) && victims.every(mayBeHit);
+}
+
+/** Whether the storm adds a fault, and respects `nemesis.faults` and `nemesis.spare`. */
+export function obeysRules(
+  storm: Pick<Storm, 'actions' | 'lasting'>,
+  { nemesis, cluster }: ScenarioUnderTest,
+): boolean {
+  const { faults, spare = [] } = nemesis;
+  const drawn = drawnFaults(storm).length;
+  return drawn > 0 && drawn <= faults && isWithinBudget(storm, spare, cluster);
+}
+
+/** Whether the storm respects `nemesis.spare`. A victim counts as down until the first restart after its fault ends. */
+export function isWithinBudget(
+  { actions, lasting }: Pick<Storm, 'actions' | 'lasting'>,
+  spare: readonly Selector[],
+  cluster: ClusterPlan,
+): boolean {
+  const fits = (victims: readonly Victim[]) =>
+    spare.every((selector) => isSpared(selector, victims, cluster));
+  const downtimes: Downtime[] = [];
+  let now = 0;
+  for (const { step, victims, isUntimed } of actions) {
+    now += parseMicrosOrZero(step.wait);
+    if (step === RESTART_DAEMONS_ACTION.step) {
+      for (const downtime of downtimes.filter(({ faultEndsAt }) => faultEndsAt < now))
+        downtime.endsAt = Math.min(downtime.endsAt, now + START_MICROS);
+    }
+    if (!victims) continue;
+    // Treat a fault as never ending if its times are not known in advance.
+    const isTimed = !(step.before || step.after || isUntimed);
+    const faultEndsAt = isTimed ? now + parseMicrosOrZero(step.for) : Infinity;
+    downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
+    if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))
+      return false;
+  }
+  return fits(lasting?.victims ?? []);
+}
+
+function isSpared(selector: Selector, victims: readonly Victim[], cluster: ClusterPlan): boolean {
+  if (selector.kind === 'host') return !victims.some(({ hosts }) => hosts.includes(selector.name));
+  if (selector.kind !== 'role') return true;
+  const { role, quantifier } = selector;
+  const all = cluster.hosts.flatMap(({ name, roles }) => (roles.includes(role) ? name : []));
+  const relevant = victims.filter(
+    (victim) => (victim.role ?? role) === role && victim.hosts.some((host) => all.includes(host)),
+  );
+  const named = all.filter((host) =>
+    relevant.some((victim) => !victim.hitsOne && victim.hosts.includes(host)),
+  );
+  const down = Math.min(
+    all.length,
+    named.length + relevant.filter(({ hitsOne }) => hitsOne).length,
+  );
+  return down === 0 || all.length - down >= minCountOf(quantifier, all.length);
+}
+
+function minCountOf(quantifier: Quantifier, of: number): number {
+  if (typeof quantifier === 'object') return quantifier.count;
+  const majority = Math.floor(of / 2) + 1;
+  return { any: 1, majority, minority: of - majority, one: of, each: of }[quantifier];
+}

@@ -1,0 +1,314 @@
+/** Draws random faults, operator commands and waits. It knows the kinds of faults, but no specific bug. */
+
+import { type FaultDefinition, faultLasts } from '../../../core/plugin/declarations/define.ts';
+import type { FaultRandom, OperatorCommand } from '../../../core/plugin/declarations/storms.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { areBuiltIn, STEP_KEYS } from '../../../core/plugin/loading/reserved.ts';
+import type { Nemesis } from '../../../core/scenario/nemesis.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { BLACKOUT_FAULT, drawBlackout } from './blackout.ts';
+import {
+  createWaitAction,
+  formatStormDuration,
+  IF_POSSIBLE,
+  type Plain,
+  parseMicrosOrZero,
+  RESTART_DAEMONS_ACTION,
+  type StormAction,
+} from './storm.ts';
+import {
+  type FaultTargets,
+  mayHit,
+  NoTargetError,
+  type PreferredTarget,
+  StormRandom,
+  type TargetRole,
+} from './storm-random.ts';
+
+type Range = readonly [minMs: number, maxMs: number];
+
+/** Fault duration ranges in ms: below any time-out, around a session time-out, around an RPC time-out, above most. */
+const BRIEF: Range = [50, 3_000];
+const SESSION: Range = [3_000, 15_000];
+const CALL: Range = [15_000, 70_000];
+const LONG: Range = [70_000, 150_000];
+const DURATIONS = [BRIEF, SESSION, SESSION, SESSION, CALL, CALL, CALL, LONG];
+const GAPS = [BRIEF, BRIEF, BRIEF, SESSION, SESSION, CALL];
+const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
+
+/** Faults that can be triggered by a system call or an event. They get double weight, like partitions. */
+const SEVERE: readonly string[] = ['kill', 'power-off', 'pause'];
+/** Faults that rarely change the state of a healthy cluster. */
+const MILD: readonly string[] = ['delay', 'loss', 'clock'];
+const CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
+
+type KindRules = Pick<Nemesis, 'kinds' | 'except'>;
+
+interface FaultDuringCommand {
+  readonly command: StormAction;
+  readonly trigger: Plain;
+  readonly lasting: StormAction;
+}
+
+export class FaultGenerator {
+  /** The kinds of faults and commands that have a target in this cluster. */
+  readonly kinds: readonly string[];
+
+  constructor(
+    private readonly registry: Registry,
+    private readonly targets: FaultTargets,
+    private readonly commands: readonly (OperatorCommand & { readonly plugin: string })[],
+    rules: KindRules,
+  ) {
+    const all = new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)]);
+    this.kinds = [...all].filter(
+      (kind) => isAllowed(kind, rules) && this.fault(kind, new RandomStream(0, kind)),
+    );
+  }
+
+  /** Returns a generator for other targets, with the faults and commands of only some plugins. */
+  aimedAt(targets: FaultTargets, isKept: (plugin: string) => boolean): FaultGenerator {
+    const { registry, kinds } = this;
+    const commands = this.commands.filter(({ plugin }) => isKept(plugin));
+    const except = [...registry.faults].flatMap(([kind, { plugin }]) =>
+      isKept(plugin) ? [] : kind,
+    );
+    return new FaultGenerator(registry, targets, commands, { kinds, except });
+  }
+
+  /** The kinds that come from users' plugins. */
+  get usersKinds(): string[] {
+    return this.kinds.filter((kind) => {
+      const source =
+        this.registry.faults.get(kind) ?? this.commands.find((one) => one.kind === kind);
+      return !areBuiltIn([source!.plugin]);
+    });
+  }
+
+  /** Picks a small subset of fault kinds for one storm, so that those kinds often interact (swarm testing). */
+  pickKinds(random: RandomStream): readonly string[] {
+    const weighted = this.kinds.flatMap((kind) => {
+      const plugin = this.registry.faults.get(kind)?.plugin;
+      const isUsers = plugin !== undefined && !areBuiltIn([plugin]);
+      return isUsers || SEVERE.includes(kind) || kind === 'partition' ? [kind, kind] : kind;
+    });
+    return [...new Set(random.shuffle(weighted))].slice(0, random.int(2, 4));
+  }
+
+  /** Draws a fault of the given kind. `draw` replaces its own. Returns undefined if it has no possible target. */
+  fault(
+    kind: string,
+    random: RandomStream,
+    preferred: PreferredTarget = {},
+    draw?: (random: FaultRandom) => Plain,
+  ): StormAction | undefined {
+    const registered = this.registry.faults.get(kind);
+    if (!registered) return random.pick(this.commands.filter((command) => command.kind === kind));
+    const { definition, plugin } = registered;
+    const targets = kind === 'disk' ? withDisks(this.targets) : this.targets;
+    const faultRandom = new StormRandom(random, targets, preferred);
+    const roles = this.rolesOf(plugin);
+    try {
+      const drawOwn = () =>
+        definition.draw
+          ? definition.draw(faultRandom)
+          : drawFromExample(definition, faultRandom, roles);
+      const options = draw ? draw(faultRandom) : drawOwn();
+      if (!options) return undefined;
+      const lasts = faultLasts(definition) && { for: drawDuration(random) };
+      const step = { fault: kind, ...options, ...lasts, [IF_POSSIBLE]: true };
+      return { kind, step, victims: faultRandom.victims };
+    } catch (error) {
+      if (error instanceof NoTargetError) return undefined;
+      throw error;
+    }
+  }
+
+  /** Draws the fault that follows `before`, preceded by any waits and restarts. */
+  next(
+    kinds: readonly string[],
+    before: StormAction | undefined,
+    random: RandomStream,
+  ): StormAction[] {
+    const kind = random.pick(kinds);
+    const chance = (percent: number) => random.chance(percent * 10_000);
+    const last = before && chance(50) ? targetOf(before) : {};
+    const again = last.host && chance(40) ? { host: last.host } : last;
+    // Start most faults before the previous one ends, since overlapping faults find the most bugs.
+    const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
+    const gaps = lastsMs > 0 && chance(60) ? [[1, Math.ceil(lastsMs * 0.7)] as const] : GAPS;
+    // Nothing can start on a host without power, so a restart waits until that fault ends.
+    const isOff = before?.kind === 'power-off';
+    const restart = before && chance(lastsMs > 0 && !isOff ? 15 : 50) ? [this.restart(random)] : [];
+    const pauseMs = isOff && restart.length > 0 ? lastsMs + 1_000 : drawMs(gaps, random);
+    const delay = before && (isOff || !chance(15)) ? [createWaitAction(pauseMs)] : [];
+    const affected = before ? this.rolesAffectedBy(before, restart[0]) : [];
+    if (affected.length > 0 && chance(30)) {
+      const target = random.pick(affected);
+      const preferred = { role: target.role, state: random.pick(target.states) };
+      const fault = this.fault(kind, random, preferred);
+      const start = restart.flatMap((action) => [...delay, action]);
+      return fault ? [...start, { step: untilState(preferred) }, fault] : [];
+    }
+    const fault = this.fault(kind, random, again);
+    if (!fault) return [];
+    const trigger = { call: random.pick(CALLS), nth: random.int(1, 6) };
+    const triggered =
+      chance(20) && withTrigger(fault, { [random.pick(['before', 'after'])]: trigger });
+    const start = restart.flatMap((action) => [action, createWaitAction(drawMs(GAPS, random))]);
+    return [...delay, ...start, triggered || fault];
+  }
+
+  /** Draws a restart. Half of the time some roles stay down, so that daemons start without their dependencies. */
+  restart(random: RandomStream): StormAction {
+    const all = this.targets.roles.map(({ role }) => role);
+    const roles = all.filter(() => random.int(0, 1));
+    const isPart = roles.length > 0 && roles.length < all.length && random.int(0, 1);
+    return isPart ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
+  }
+
+  /**
+   * Draws an operator's command, and a fault from `losses` to inject while the command runs. The fault must hit a
+   * daemon of the command's plugin. Returns undefined if there is no such pair.
+   */
+  faultDuringCommand(
+    losses: readonly StormAction[],
+    random: RandomStream,
+  ): FaultDuringCommand | undefined {
+    const kinds = this.kinds.filter((kind) => !this.registry.faults.has(kind));
+    if (kinds.length === 0) return undefined;
+    const kind = random.pick(kinds);
+    const command = random.pick(this.commands.filter((candidate) => candidate.kind === kind));
+    const roles = this.rolesOf(command.plugin);
+    const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
+    // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
+    const ofLeaders = near.filter(hitsLeader);
+    const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
+    if (pool.length === 0) return undefined;
+    const loss = random.pick(pool);
+    const { role, states } = this.targets.roles.find(
+      ({ role }) => role === loss.victims![0]!.role,
+    )!;
+    if (states.length === 0 || random.int(0, 2) === 0)
+      return { command, trigger: this.gap(random).step, lasting: loss };
+    const state = random.pick(states);
+    const { host } = loss.step as PreferredTarget;
+    if (host) return { command, trigger: untilState({ host, role, state }), lasting: loss };
+    const lasting = { ...loss, step: { ...loss.step, process: `any ${state} ${role}` } };
+    return { command, trigger: untilState({ role, state }), lasting };
+  }
+
+  /** Draws `count` blackouts in a row, or none if the rules of the storms leave no host whose power may fail. */
+  blackouts(count: number, hasClients: boolean, random: RandomStream): StormAction[] {
+    if (!this.kinds.includes(BLACKOUT_FAULT) || this.targets.hosts.length === 0) return [];
+    return Array.from({ length: count }, () =>
+      drawBlackout(this.targets, hasClients, random),
+    ).flat();
+  }
+
+  withNewDuration(action: StormAction, random: RandomStream): StormAction {
+    if (action.isOwn || action.step.for === undefined) return action;
+    return { ...action, step: { ...action.step, for: drawDuration(random) } };
+  }
+
+  gap(random: RandomStream, isLast = false): StormAction {
+    return createWaitAction(drawMs(isLast ? LAST_GAPS : GAPS, random));
+  }
+
+  /** Returns the roles likely to change state after an action. Waiting on any other role would mostly time out. */
+  private rolesAffectedBy(
+    { kind = '', victims = [] }: StormAction,
+    restart: StormAction | undefined,
+  ): TargetRole[] {
+    if (MILD.includes(kind)) return [];
+    const started = restart?.step.roles as readonly string[] | undefined;
+    return this.targets.roles.filter((target) => {
+      const { role, states, leads } = target;
+      const isHit = victims.some((victim) => mayHit(victim, target));
+      const changes = restart
+        ? isHit && (started?.includes(role) ?? true)
+        : leads && (isHit || victims.length === 0);
+      return changes && states.length > 0;
+    });
+  }
+
+  private rolesOf(plugin: string): string[] {
+    return [...this.registry.roles].flatMap(([role, registered]) =>
+      registered.plugin === plugin ? role : [],
+    );
+  }
+}
+
+export function isAllowed(kind: string, { kinds, except }: KindRules): boolean {
+  return (kinds?.includes(kind) ?? true) && !except?.includes(kind);
+}
+
+/** Leaves out the roles that are known to write nothing, and the hosts that run no other. */
+function withDisks(targets: FaultTargets): FaultTargets {
+  const roles = targets.roles.filter(({ use }) => use?.usesDisk ?? true);
+  const hosts = targets.hosts.filter((host) => roles.some((role) => role.hosts.includes(host)));
+  return { ...targets, roles, hosts };
+}
+
+export function hitsLeader({ victims }: StormAction): boolean {
+  return victims?.[0]?.hitsOne === true;
+}
+
+export function untilState(preferred: PreferredTarget, withinMs = 15_000): Plain {
+  return untilEvent({ event: EVENT_KIND.state, ...preferred }, withinMs);
+}
+
+/** Builds a step that waits for an event, and goes on without it after a time, which it rounds to two digits. */
+export function untilEvent(wait: Plain, withinMs: number): Plain {
+  const within = formatStormDuration(Math.ceil(Number(withinMs.toPrecision(2))));
+  return { wait, within, [IF_POSSIBLE]: true };
+}
+
+/** Makes a fault fire on a system call or event. Undefined if its kind does not allow that or it hits several hosts. */
+export function withTrigger(fault: StormAction, trigger: Plain): StormAction | undefined {
+  const { [IF_POSSIBLE]: _, ...step } = fault.step;
+  if (!SEVERE.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
+  return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
+}
+
+/** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */
+function targetOf({ victims: [victim] = [] }: StormAction): PreferredTarget {
+  return victim?.selectedBy ?? { host: victim?.hosts[0], role: victim?.role };
+}
+
+function drawDuration(random: RandomStream): string {
+  return formatStormDuration(drawMs(DURATIONS, random));
+}
+
+/** Draws a duration from one of the ranges, rounded to two significant digits. */
+function drawMs(ranges: readonly Range[], random: RandomStream): number {
+  return Number(random.int(...random.pick(ranges)).toPrecision(2));
+}
+
+/** Draws a fault that has no `draw` function, by randomizing its `example`. `roles` are its plugin's roles. */
+function drawFromExample(
+  { options, example }: FaultDefinition,
+  faultRandom: FaultRandom,
+  roles: readonly string[],
+) {
+  const drawn = Object.fromEntries(
+    Object.entries(example).filter(([key]) => !STEP_KEYS.includes(key)),
+  );
+  const isSelector = (name: string) => options[name]?.kind === 'selector';
+  const target = () => faultRandom.process(...roles);
+  for (const [name, type] of Object.entries(options)) {
+    const choices = type.schema().enum;
+    if (type.kind === 'choice' && Array.isArray(choices)) drawn[name] = faultRandom.pick(choices);
+    else if ([drawn[name]].flat().includes('rest') && type.kind === 'list')
+      drawn[name] = [faultRandom.host(), 'rest'];
+    else if (isSelector(name) && name !== 'process') {
+      const { process, host } = target();
+      drawn[name] = [host ?? process].flat()[0];
+    }
+  }
+  if (!isSelector('process')) return drawn;
+  const { process, host } = target();
+  if (isSelector('host')) return { ...drawn, process, host: host ?? process };
+  return { ...drawn, process: process.replace(/^each/, 'any') };
+}

@@ -1,0 +1,90 @@
+/** Measures how fast a user's own service reacts, so that its storms wait no longer than it needs. */
+
+import type { RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
+import { hitsLeader, untilEvent, untilState } from './fault-generator.ts';
+import { createWaitAction, type StormAction } from './storm.ts';
+import type { TargetRole } from './storm-random.ts';
+
+export interface Pace {
+  /** The time in which the service gets over the loss of one daemon. */
+  readonly failoverMs: number;
+  /** The longest time between two answers to clients without a fault. Undefined if there are no clients. */
+  readonly answerMs: number | undefined;
+}
+
+/** Assumed if the service survives no loss, or nothing shows when it has got over one. */
+const USUAL_FAILOVER_MS = 2_000;
+/** A failover that needs no time-out says little about the other time-outs. */
+const MIN_FAILOVER_MS = 200;
+const MAX_ELECTION_MS = 60_000;
+/** Without a leader there is no event to wait for, so the whole time is simulated. */
+const MAX_OUTAGE_MS = 15_000;
+
+/** The built-in roles are not measured. Most of their time-outs are shorter than this. */
+const BUILT_IN_PACE: Pace = { failoverMs: 20_000, answerMs: undefined };
+
+export function paceOf({ own }: { readonly own?: { readonly pace: Pace } | undefined }): Pace {
+  return own?.pace ?? BUILT_IN_PACE;
+}
+
+/** Draws a time in ms from `min` to `max` failovers, rounded to two significant digits. */
+export function drawFailovers(pace: Pace, min: number, max: number, random: RandomStream): number {
+  const ms = (pace.failoverMs * random.int(min * 1_000, max * 1_000)) / 1_000;
+  return Math.max(1, Math.round(Number(ms.toPrecision(2))));
+}
+
+export function untilFailover({ failoverMs }: Pace): StormAction {
+  return createWaitAction(Math.ceil(failoverMs / 100) * 100);
+}
+
+/** Waits until clients have had so many answers, or for a moment if there are no clients. */
+export function untilAnswers({ answerMs, failoverMs }: Pace, count: number): StormAction {
+  if (answerMs === undefined) return createWaitAction(Math.round(failoverMs / 4));
+  const times = count > 1 && { times: `at least ${count}` };
+  const answers = { event: WORKLOAD_KIND.ended, end: 'acknowledged', ...times };
+  return { step: untilEvent(answers, failoverMs + count * answerMs) };
+}
+
+/** Returns the steps of one failover of the role, or none. Prefers a pause, which only a time-out can detect. */
+export function failoverActions(
+  { role, leads }: TargetRole,
+  losses: readonly StormAction[],
+): StormAction[] {
+  const own = losses.filter(({ victims }) => victims![0]!.role === role);
+  const loss = own.find(({ kind }) => kind === 'pause') ?? own[0];
+  if (!loss) return [];
+  return hitsLeader(loss)
+    ? [loss, { step: untilState({ role, state: leads }, MAX_ELECTION_MS) }]
+    : [loss, createWaitAction(MAX_OUTAGE_MS)];
+}
+
+export interface MeasuredRun {
+  readonly result: ScenarioResult;
+  readonly reach?: RunCoverage | undefined;
+  /** The path of the step that injected the fault. */
+  readonly step: string;
+}
+
+/** Reads the pace from the run without a fault, and from one with `failoverActions`. */
+export function readPace(
+  { role, leads }: TargetRole,
+  calm: ScenarioResult,
+  failover: MeasuredRun | undefined,
+): Pace {
+  const moments = failover?.reach?.moments.filter(({ step }) => step === failover.step) ?? [];
+  const elected = moments.find((one) => one.role === role && one.state && one.state === leads);
+  const outageMs = failover && longestMs(failover.result, 'longest-outage');
+  const endedMs = outageMs !== undefined && outageMs < MAX_OUTAGE_MS ? outageMs : undefined;
+  return {
+    failoverMs: Math.max(MIN_FAILOVER_MS, elected?.delayMs ?? endedMs ?? USUAL_FAILOVER_MS),
+    answerMs: longestMs(calm, 'longest-gap'),
+  };
+}
+
+function longestMs({ workloads }: ScenarioResult, measure: string): number | undefined {
+  const micros = workloads.flatMap(({ measures }) => measures[measure]?.value ?? []);
+  return micros.length > 0 ? Math.max(...micros) / 1_000 : undefined;
+}

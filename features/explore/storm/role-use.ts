@@ -1,0 +1,75 @@
+/** Derives from the footprints of runs whether a user's role writes to its disk, and which systems it depends on. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import type { RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
+import type { Footprint } from '../../../core/diagnosis/trace/footprints.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import {
+  areBuiltIn,
+  NODE_ONLY_PLUGIN,
+  rootPluginOf,
+} from '../../../core/plugin/loading/reserved.ts';
+
+export interface RoleUse {
+  /** Whether the role has changed its own disk at any time. */
+  readonly usesDisk: boolean;
+  /** The ports on which it listens, and those to which it connects. */
+  readonly ports: readonly number[];
+  /** The plugins whose daemons it needs, directly or through others, and its own. */
+  readonly systems: readonly string[];
+}
+
+export interface ObservedRuns {
+  readonly calm: RunCoverage;
+  readonly failover: RunCoverage | undefined;
+}
+
+export function isUsersPlugin(plugin: string): boolean {
+  return plugin === NODE_ONLY_PLUGIN || !areBuiltIn([plugin]);
+}
+
+export function systemOf(role: string, { roles }: Registry): string | undefined {
+  const plugin = roles.get(role)?.plugin;
+  return plugin && rootPluginOf(plugin);
+}
+
+export function readRoleUse(role: string, runs: ObservedRuns, registry: Registry): RoleUse {
+  const own = footprintsOf(runs).filter(({ program }) => program === role);
+  return {
+    usesDisk: own.some(({ changesDisk }) => changesDisk),
+    ports: unique(own.flatMap(({ listensOn, connectsTo }) => [...listensOn, ...connectsTo])),
+    systems: systemsReachedFrom([role], runs, registry),
+  };
+}
+
+/** A system counts as a whole, since it may need a daemon to which nobody connects. */
+export function systemsReachedFrom(
+  programs: readonly string[],
+  runs: ObservedRuns,
+  registry: Registry,
+): string[] {
+  const reached = new Set(programs);
+  const systems = new Set<string>();
+  for (const program of reached) {
+    for (const role of peersOf(program, runs, registry)) reached.add(role);
+    const system = systemOf(program, registry);
+    if (system === undefined) continue;
+    systems.add(system);
+    for (const role of registry.roles.keys())
+      if (systemOf(role, registry) === system) reached.add(role);
+  }
+  return [...systems];
+}
+
+function footprintsOf({ calm, failover }: ObservedRuns): Footprint[] {
+  return [...(calm.footprints ?? []), ...(failover?.footprints ?? [])];
+}
+
+/** Returns the roles to which a program connects. */
+function peersOf(caller: string, runs: ObservedRuns, { roles }: Registry): string[] {
+  const all = footprintsOf(runs);
+  const called = all.flatMap(({ program, connectsTo }) => (program === caller ? connectsTo : []));
+  return all.flatMap(({ program, listensOn }) =>
+    roles.has(program) && listensOn.some((port) => called.includes(port)) ? program : [],
+  );
+}

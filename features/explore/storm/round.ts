@@ -1,0 +1,161 @@
+/** Builds one round of faults from steps that name their victims by state, and wait at the service's own pace. */
+
+import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { hostsWithRole, type OwnRole, type ScenarioUnderTest } from '../subject.ts';
+import { untilState } from './fault-generator.ts';
+import { drawFailovers, type Pace, untilAnswers } from './pace.ts';
+import { type RoleUse, systemOf } from './role-use.ts';
+import {
+  createWaitAction,
+  HEAL_EVERYTHING_ACTION,
+  type Plain,
+  RESTART_DAEMONS_ACTION,
+  type StormAction,
+  untimed,
+} from './storm.ts';
+import type { PreferredTarget } from './storm-random.ts';
+
+/** The ways to take a daemon away from its peers. `cut-off` is a partition that leaves it with its clients. */
+export type Loss = 'cut-off' | 'partition' | 'pause' | 'kill' | 'power-off';
+
+export type Pattern = (round: Round) => void;
+
+export const CRASHES: readonly Loss[] = ['kill', 'power-off'];
+const ANY_LOSS: readonly Loss[] = ['cut-off', 'cut-off', 'partition', 'pause', 'kill', 'power-off'];
+/** One failover was measured. Another takes longer if its time-outs are random, or if an election has no winner. */
+const MAX_FAILOVERS = 2.5;
+const OFF_MS = 100;
+
+export class Round {
+  readonly actions: StormAction[] = [];
+  /** Without a leader, two hosts of the role stand for the leader and its successor. */
+  readonly leader: PreferredTarget;
+  readonly successor: PreferredTarget;
+  readonly follower: PreferredTarget;
+  readonly followers: PreferredTarget;
+  readonly all: PreferredTarget;
+
+  constructor(
+    private readonly subject: ScenarioUnderTest,
+    private readonly pace: Pace,
+    private readonly target: OwnRole,
+    readonly random: RandomStream,
+  ) {
+    const { role, hosts, states, leads } = target;
+    const { standing, rankIs } = subject.registry.roles.get(role)!.definition;
+    const [first, second = first] = random.shuffle(hosts);
+    const led = leads !== undefined && states.includes(leads);
+    const following = led ? states.filter((state) => standing?.[state] === undefined) : [];
+    this.leader = led ? { role, state: leads } : { role, host: first };
+    // A leader that is cut off still says that it leads, and only a rank tells its successor from it.
+    const successor = { ...this.leader, ...(rankIs === undefined && { count: 'any' as const }) };
+    this.successor = led ? successor : { role, host: second };
+    this.follower =
+      following.length > 0 ? { role, state: random.pick(following) } : { role, host: second };
+    this.followers = { ...this.follower, count: 'each' };
+    this.all = { role, count: 'each' };
+  }
+
+  get use(): RoleUse {
+    return this.target.use;
+  }
+
+  /** The hosts of the systems that the role needs, with or without those of its own. */
+  storageHosts({ withOwn }: { readonly withOwn: boolean }): string[] {
+    const { registry } = this.subject;
+    const own = systemOf(this.target.role, registry);
+    const systems = this.use.systems.filter((system) => withOwn || system !== own);
+    return hostsWithRole(this.subject, (role) => systems.includes(systemOf(role, registry)!));
+  }
+
+  chance(percent: number): boolean {
+    return this.random.chance(percent * 10_000);
+  }
+
+  drawMs(minFailovers: number, maxFailovers: number): number {
+    return drawFailovers(this.pace, minFailovers, maxFailovers, this.random);
+  }
+
+  wait(minFailovers: number, maxFailovers: number): void {
+    this.actions.push(createWaitAction(this.drawMs(minFailovers, maxFailovers)));
+  }
+
+  untilAnswers(min: number, max = min): void {
+    this.actions.push(untilAnswers(this.pace, this.random.int(min, max)));
+  }
+
+  untilElected(): void {
+    if (this.leader.state === undefined) return this.wait(0.5, 1.5);
+    this.actions.push({ step: untilState(this.leader, MAX_FAILOVERS * this.pace.failoverMs) });
+  }
+
+  /** Injects a fault that lasts until it is healed, unless the rules of the storms forbid its kind. */
+  inject(kind: string, target: PreferredTarget, draw?: (random: FaultRandom) => Plain): void {
+    this.actions.push(...this.fault(kind, target, draw));
+  }
+
+  /** Turns the power off and on, and starts the daemons. Other faults go on. */
+  reboot(target: PreferredTarget): void {
+    for (const fault of this.fault('power-off', target)) {
+      const step = { ...fault.step, for: `${OFF_MS}ms` };
+      this.actions.push({ ...fault, step }, createWaitAction(2 * OFF_MS), RESTART_DAEMONS_ACTION);
+    }
+  }
+
+  /** Injects a fault of any kind with the options that it draws itself, or runs a command. */
+  injectAny(target: PreferredTarget): void {
+    const [kind] = this.subject.generator.pickKinds(this.random);
+    if (kind) this.inject(kind, target);
+  }
+
+  lose(target: PreferredTarget, ways: readonly Loss[] = ANY_LOSS): void {
+    const { kinds } = this.subject.generator;
+    const allowed = ways.filter((way) => kinds.includes(way === 'cut-off' ? 'partition' : way));
+    const way = allowed.length > 0 ? this.random.pick(allowed) : undefined;
+    if (way === 'cut-off') this.partition(target, this.hostsWith({ daemons: true }));
+    else if (way === 'partition' && this.chance(75))
+      this.inject(way, target, (random) => ({ between: [random.host(), 'rest'] }));
+    else if (way) this.inject(way, target);
+  }
+
+  /** Cuts the clients off from a daemon, so that they turn to the others. */
+  hideFromClients(target: PreferredTarget): void {
+    this.partition(target, this.hostsWith({ daemons: false }));
+  }
+
+  /** Makes each `fsync` take a part of a failover. A role without a disk writes through its links. */
+  slowDisk(target: PreferredTarget): void {
+    if (!this.use.usesDisk) return this.slowLinks(target);
+    const micros = this.drawMs(0.03, this.random.pick([0.2, 0.6])) * 1_000;
+    const factor = Math.max(2, Math.round(micros / Math.max(1, this.subject.cluster.disk.fsync)));
+    this.inject('disk', target, (random) => ({ host: random.host(), is: 'slow', factor }));
+  }
+
+  /** Delays the packets between a daemon and its peers, by so little that their calls still succeed. */
+  slowLinks(target: PreferredTarget): void {
+    const [peers, by] = [this.hostsWith({ daemons: true }), `${this.drawMs(0.02, 0.15)}ms`];
+    this.inject('delay', target, (random) => ({ between: [random.host(), peers], by }));
+  }
+
+  heal(): void {
+    this.actions.push(HEAL_EVERYTHING_ACTION);
+  }
+
+  private partition(target: PreferredTarget, others: readonly string[]): void {
+    if (others.length > 0)
+      this.inject('partition', target, (random) => ({ between: [random.host(), others] }));
+  }
+
+  private hostsWith({ daemons }: { readonly daemons: boolean }): string[] {
+    const { hosts } = this.subject.cluster;
+    return hosts.flatMap(({ name, roles }) => (roles.length > 0 === daemons ? name : []));
+  }
+
+  private fault(kind: string, target: PreferredTarget, draw?: (random: FaultRandom) => Plain) {
+    const { generator } = this.subject;
+    const fault =
+      generator.kinds.includes(kind) && generator.fault(kind, this.random, target, draw);
+    return fault ? [untimed(fault)] : [];
+  }
+}

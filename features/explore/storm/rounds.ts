@@ -1,0 +1,146 @@
+/**
+ * Draws the rounds against a user's own service: failovers and blackouts, whose faults belong together and need no
+ * exact point. They are derived from roles and states, and know no protocol.
+ */
+
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import type { OwnRole, OwnService, ScenarioUnderTest } from '../subject.ts';
+import { CRASHES, type Loss, type Pattern, Round } from './round.ts';
+import { RESTART_DAEMONS_ACTION, type StormAction } from './storm.ts';
+import type { PreferredTarget } from './storm-random.ts';
+
+const SILENCES: readonly Loss[] = ['cut-off', 'cut-off', 'cut-off', 'pause'];
+
+/** A leader is replaced without knowing it, and clients come back to it. */
+function deposedLeader(round: Round): void {
+  const { leader, successor, followers, all, random } = round;
+  const stepClockBack = (target: PreferredTarget) => {
+    const behind = random.pick([`${round.drawMs(4, 12)}ms`, '1h']);
+    round.inject('clock', target, (dice) => ({ host: dice.host(), behind }));
+  };
+  const clock = random.pick(['back', 'back later', 'back later', 'any', 'right', 'right']);
+  round.lose(leader, SILENCES);
+  if (clock === 'back') stepClockBack(leader);
+  if (clock === 'any') round.inject('clock', random.pick([leader, followers]));
+  round.untilElected();
+  round.untilAnswers(3, 10);
+  // No state names the former leader for certain by now.
+  if (clock === 'back later') stepClockBack(all);
+  if (round.chance(75)) round.hideFromClients(successor);
+  round.wait(1.5, 2.5);
+}
+
+/** Each new leader is lost before its work has spread, and those before it return with what only they have. */
+function shortReigns(round: Round): void {
+  const { leader, successor, followers, all, random } = round;
+  round.lose(leader);
+  for (let reigns = random.pick([1, 1, 2, 3]); reigns > 0; reigns--) {
+    round.untilElected();
+    if (round.chance(30)) round.wait(0.002, 0.05);
+    else if (round.chance(25)) round.untilAnswers(1);
+    const restarted = random.pick([undefined, undefined, followers, all]);
+    if (restarted) round.lose(restarted, CRASHES);
+    round.heal();
+    if (restarted !== all) round.lose(successor);
+  }
+  round.untilElected();
+  round.untilAnswers(1, 3);
+}
+
+/** An election is slow, so that its steps overlap with each other and with clients. */
+function slowElection(round: Round): void {
+  const { leader, follower, all, random } = round;
+  if (round.chance(25)) {
+    round.lose(all, CRASHES);
+    round.heal();
+    if (round.chance(50)) round.lose({ ...all, count: 'any' }, SILENCES);
+  } else round.lose(leader);
+  if (round.chance(25)) round.slowLinks(all);
+  else round.slowDisk(random.pick([all, follower]));
+  round.untilElected();
+  round.untilAnswers(2, 5);
+}
+
+/** Right after an answer, all daemons lose what they have not synced. The leader may return after the others. */
+function blackout(round: Round): void {
+  const { leader, followers, all } = round;
+  if (round.chance(30)) round.slowDisk(round.random.pick([all, followers]));
+  round.untilAnswers(1, 8);
+  if (round.chance(70)) {
+    round.lose(all, ['power-off']);
+    round.heal();
+  } else {
+    round.lose(leader, ['cut-off']);
+    round.reboot(followers);
+    round.untilElected();
+  }
+  round.untilAnswers(4, 10);
+}
+
+/** Right after an answer, the systems below lose what they have not synced, and the role has to read it back. */
+function storageBlackout(round: Round): void {
+  const hosts = round.storageHosts({ withOwn: round.chance(80) });
+  round.untilAnswers(1);
+  round.lose({ hosts }, ['power-off']);
+}
+
+/** A follower misses writes, and returns just when the leader is lost. */
+function laggingFollower(round: Round): void {
+  round.lose(round.follower);
+  round.untilAnswers(3, 12);
+  round.heal();
+  if (round.chance(30)) round.wait(0.01, 0.3);
+  round.lose(round.leader);
+  round.untilElected();
+  round.untilAnswers(2, 5);
+}
+
+/** Faults of any kind, including those of plugins. An empty target can be any daemon of the cluster. */
+function anyFaults(round: Round): void {
+  const { leader, successor, follower, random } = round;
+  round.injectAny(random.pick([leader, leader, follower, {}]));
+  for (let more = random.int(0, 3); more > 0; more--) {
+    round.wait(0, random.pick([0.1, 1.5]));
+    round.injectAny(random.pick([successor, follower, {}]));
+    if (round.chance(30)) round.actions.push(RESTART_DAEMONS_ACTION);
+  }
+  round.wait(0.3, 1.5);
+}
+
+/** A pattern that is listed twice is drawn twice as often. */
+function patternsOf({ hosts, leads, use }: OwnRole): Pattern[] {
+  const hasStorage = use.systems.length > 1;
+  const hasState = use.usesDisk || !hasStorage;
+  const patterns = [anyFaults];
+  if (hasStorage) patterns.push(storageBlackout);
+  if (hasState) patterns.push(blackout);
+  if (hosts.length === 1) return patterns;
+  if (hasState) patterns.push(laggingFollower);
+  if (leads !== undefined)
+    patterns.push(deposedLeader, deposedLeader, shortReigns, shortReigns, slowElection);
+  else if (hasState) patterns.push(deposedLeader, shortReigns, blackout, blackout);
+  return patterns;
+}
+
+/** Deals the patterns of all roles at random, each before any comes again. */
+export class Rounds {
+  private left: { readonly role: OwnRole; readonly pattern: Pattern }[] = [];
+
+  constructor(
+    private readonly subject: ScenarioUnderTest,
+    private readonly own: OwnService,
+  ) {}
+
+  /** Returns the steps of one round. The rules of the storms may forbid some of its faults, or all. */
+  next(random: RandomStream): StormAction[] {
+    const { roles, pace } = this.own;
+    if (this.left.length === 0)
+      this.left = random.shuffle(
+        roles.flatMap((role) => patternsOf(role).map((pattern) => ({ role, pattern }))),
+      );
+    const { role, pattern } = this.left.pop()!;
+    const round = new Round(this.subject, pace, role, random);
+    pattern(round);
+    return round.actions;
+  }
+}

@@ -1,0 +1,323 @@
+/**
+ * Generates the next storm, guided by coverage. Runs are deterministic, so a storm with the prefix of an
+ * earlier one reaches the same states, and can inject a fault in the least covered of them.
+ */
+
+import type { EventAfterStep, RunCoverage } from '../../../core/diagnosis/trace/coverage.ts';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import { pickUptimeUs, TRIAL_UPTIME } from '../../../core/scenario/uptime.ts';
+import { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { Chains } from '../chain/chains.ts';
+import type { OwnService, ScenarioUnderTest } from '../subject.ts';
+import { obeysRules } from './budget.ts';
+import { checkedLoss, withEnding } from './ending.ts';
+import { hitsLeader, withTrigger } from './fault-generator.ts';
+import { untilAnswers, untilFailover } from './pace.ts';
+import { Rounds } from './rounds.ts';
+import {
+  CHECK_NAMES,
+  createWaitAction,
+  formatStormDuration,
+  HEAL_EVERYTHING_ACTION,
+  IF_POSSIBLE,
+  isUserAction,
+  type Plain,
+  type Storm,
+  type StormAction,
+  stormFaults,
+  withoutLongWait,
+} from './storm.ts';
+
+/** A kind of event at which a fault can be injected, such as the change of a NameNode to `active`. */
+interface InjectionPoint {
+  /** How many storms have injected a fault at it. */
+  tried: number;
+  readonly isState: boolean;
+  /** The storm that reached this point in the fewest steps, keyed by the kind of the preceding fault. */
+  readonly reachedBy: Map<string | undefined, { storm: Storm; moment: EventAfterStep }>;
+}
+
+const MAX_CORPUS = 500;
+const MAX_FAILURES = 2;
+/** After this many draws with no fault, too many faults or a `nemesis.spare` violation, the base storm is run. */
+const MAX_DRAWS = 200;
+/** Events later than this after a fault are not used as injection points, since the faults would not overlap. */
+const MAX_DELAY_MS = 120_000;
+/**
+ * Random faults rarely lose data, so the storms that aim at it come at fixed intervals: often at first, and then
+ * rarely.
+ */
+const AIMED = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
+/** A loss is seen only if it is read before the next write, so such a storm repeats its fault. */
+const MAX_REPEATS = 4;
+/** For built-in roles, every fourth storm is a chain. It lies between those that aim at data. */
+const CHAIN_TURN = { every: 4, at: 2 };
+/** One storm in so many is a round: more if the service stands alone, since it then has few kinds of points. */
+const ROUND_EVERY = { alone: 2, withStorage: 4 };
+/** One round in so many begins after an uptime, which multiplies its cost. No chain builds on it. */
+const UPTIME_EVERY = 20;
+const CALM_MS = 30_000;
+const WARM_UP_ANSWERS = 6;
+
+export class StormGenerator {
+  private readonly seen = new Set<string>();
+  /** Storms that reached new coverage. */
+  private readonly corpus: Storm[] = [];
+  private readonly points = new Map<string, InjectionPoint>();
+  private readonly fixes: Plain[] = [];
+  /** For each survivable fault, the number of consecutive storms in which the cluster did not survive it. */
+  private readonly failures = new Map<StormAction | undefined, number>();
+  readonly chains: Chains;
+  private readonly rounds: Rounds | undefined;
+  /** The kinds of commands that have not yet started a chain. */
+  private readonly commandsLeft: string[];
+  private drawn = 0;
+  private drawnRounds = 0;
+
+  constructor(private readonly subject: ScenarioUnderTest) {
+    this.chains = new Chains(subject);
+    this.rounds = subject.own && new Rounds(subject, subject.own);
+    this.commandsLeft = subject.generator.kinds.filter(
+      (kind) => !subject.registry.faults.has(kind),
+    );
+  }
+
+  /** The storm without a fault. The first chains begin with it. */
+  calm(): Storm {
+    const { own, seed } = this.subject;
+    const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
+    if (!own) return base;
+    const watch = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
+    return { ...base, actions: [...warmedUp(base, own).actions, watch], paced: { repair: '1s' } };
+  }
+
+  /** False if the rules allow only faults at calls, and no run has shown a call. */
+  get canInject(): boolean {
+    return this.subject.generator.kinds.length > 0 || this.chains.known.length > 0;
+  }
+
+  /** Records the coverage of a storm that passed. */
+  learn(storm: Storm, { pairs, transitions, moments, points = [] }: RunCoverage): void {
+    this.failures.delete(checkedLoss(storm));
+    // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
+    if (storm.trigger) return;
+    if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
+    if (storm.paced || stormFaults(storm).every(isUserAction)) return;
+    const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
+    let newFeatures = [...pairs, ...transitions.map(String)].filter(isNew).length;
+    for (const moment of moments) {
+      const action = storm.actions[stepOf(moment) - 1];
+      const isHealing = stepOf(moment) === storm.actions.length + 1;
+      const name = `${moment.role} ${moment.state ? `${moment.from} ${moment.state}` : moment.event}`;
+      if (!(action || isHealing) || moment.delayMs > MAX_DELAY_MS) continue;
+      const isState = moment.state !== undefined;
+      const point = this.points.get(name) ?? { tried: 0, isState, reachedBy: new Map() };
+      this.points.set(name, point);
+      const known = point.reachedBy.get(action?.kind)?.moment;
+      if (!known) newFeatures++;
+      if (!known || stepOf(moment) <= stepOf(known))
+        point.reachedBy.set(action?.kind, { storm, moment });
+    }
+    if (newFeatures > 0 && this.corpus.push(storm) > MAX_CORPUS) this.corpus.shift();
+  }
+
+  /** Records that the cluster did not survive the storm's loss. Such runs are slow, so it is retried only once. */
+  avoidLossOf(storm: Storm): void {
+    const loss = checkedLoss(storm);
+    this.failures.set(loss, (this.failures.get(loss) ?? 0) + 1);
+  }
+
+  /** Applies these configuration changes to most later storms, so that a known cause does not hide other causes. */
+  addFix(keys: Plain): void {
+    this.fixes.push(keys);
+  }
+
+  next(random: RandomStream, isGuided: boolean): Storm {
+    const short = this.nextShort(++this.drawn, random);
+    if (short) return short;
+    // Faults at calls need a chain, and the rules have forbidden each one that was drawn.
+    if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
+    const aimed = this.blackouts(this.drawn, random);
+    if (aimed && obeysRules(aimed, this.subject)) return aimed;
+    for (let draws = 0; draws < MAX_DRAWS; draws++) {
+      const choice = isGuided && this.corpus.length > 0 ? random.int(0, 2) : 0;
+      const storm =
+        (random.int(0, 7) === 0 && this.duringCommand(random)) ||
+        [this.fresh, this.targeted, this.mutated][choice]!.call(this, random);
+      if (obeysRules(storm, this.subject)) return storm;
+    }
+    return this.subject.baseStorm(random);
+  }
+
+  /** Draws a round or a chain, if it is the turn of one and the rules allow one. */
+  private nextShort(number: number, random: RandomStream): Storm | undefined {
+    const { own, generator } = this.subject;
+    const isLong = !own && number % CHAIN_TURN.every !== CHAIN_TURN.at;
+    if (isLong && generator.kinds.length > 0) return undefined;
+    const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
+    const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
+    const [round, chain] = [() => this.round(random), () => this.chains.next(random)];
+    for (const draw of isRound ? [round, chain] : [chain, round]) {
+      for (let draws = 0; draws < MAX_DRAWS; draws++) {
+        const storm = draw();
+        if (storm && obeysRules(storm, this.subject))
+          return withEnding(storm, this.subject, this.losses, random);
+      }
+    }
+    return undefined;
+  }
+
+  /** The first rounds only run one command each, so that chains can start from it. */
+  private round(random: RandomStream): Storm | undefined {
+    const { own, generator } = this.subject;
+    if (!own) return undefined;
+    const base = warmedUp(this.baseStorm(random), own);
+    const kind = this.commandsLeft.pop();
+    if (kind) {
+      const command = [generator.fault(kind, random)!, untilFailover(own.pace)];
+      return { ...base, actions: [...base.actions, ...this.healingAfter(base), ...command] };
+    }
+    const round = { ...base, actions: [...base.actions, ...this.rounds!.next(random)] };
+    return ++this.drawnRounds % UPTIME_EVERY === 0 ? this.withUptime(round) : round;
+  }
+
+  private blackouts(number: number, random: RandomStream): Storm | undefined {
+    const { generator, nemesis, workloads } = this.subject;
+    const interval = number <= AIMED.earlyStorms ? AIMED.everyEarly : AIMED.everyLater;
+    if (number % interval !== 0) return undefined;
+    const baseStorm = this.baseStorm(random);
+    const count = Math.min(MAX_REPEATS, nemesis.faults);
+    const actions = generator.blackouts(count, Object.keys(workloads).length > 0, random);
+    return { ...baseStorm, actions: [...baseStorm.actions, ...actions] };
+  }
+
+  private fresh(random: RandomStream): Storm {
+    const { generator, nemesis } = this.subject;
+    const baseStorm = this.baseStorm(random);
+    const kinds = generator.pickKinds(random);
+    const actions: StormAction[] = [];
+    // Favor short storms, since in a long one a later restart wipes the in-memory damage of an earlier fault.
+    const draw = () => random.int(Math.min(2, nemesis.faults), nemesis.faults);
+    const count = Math.min(draw(), draw());
+    for (let at = 0; at < count; at++)
+      actions.push(...generator.next(kinds, actions.at(-1), random));
+    const all = [...baseStorm.actions, ...actions, generator.gap(random, true)];
+    return { ...this.withUptime(baseStorm), actions: all, ...this.drawLasting(random) };
+  }
+
+  /** Derived storms inherit the uptime. */
+  private withUptime(storm: Storm): Storm {
+    if (!this.subject.variesUptime) return storm;
+    return { ...storm, uptimeUs: pickUptimeUs(TRIAL_UPTIME, storm.seed) };
+  }
+
+  /** Draws a storm with a single survivable fault that strikes during an operator's command. */
+  private duringCommand(random: RandomStream): Storm | undefined {
+    const baseStorm = this.baseStorm(random);
+    const { generator, isWhole } = this.subject;
+    const drawn = generator.faultDuringCommand(this.losses, random);
+    if (!drawn || (stormFaults(baseStorm).length > 0 && !isWhole)) return undefined;
+    const { command, ...end } = drawn;
+    const actions = [...baseStorm.actions, ...this.healingAfter(baseStorm), command];
+    return { ...baseStorm, actions, ...end };
+  }
+
+  /** Heals the faults of the user's timeline, so that the next fault is the only active one. */
+  private healingAfter(baseStorm: Storm): StormAction[] {
+    if (stormFaults(baseStorm).length === 0 || !this.subject.isWhole) return [];
+    const within = formatDuration(this.subject.nemesis.within);
+    const whole = { name: CHECK_NAMES['after-healing'], expect: { cluster: 'whole' }, within };
+    return [HEAL_EVERYTHING_ACTION, { step: whole, phase: 'after-healing' }];
+  }
+
+  private baseStorm(random: RandomStream): Storm {
+    const { variations } = this.subject;
+    const keys = [
+      ...variations.flatMap((choices) => (random.int(0, 1) ? [random.pick(choices)] : [])),
+      ...this.fixes.filter(() => random.int(0, 4) > 0),
+    ];
+    return { ...this.subject.baseStorm(random), keys };
+  }
+
+  /** Replays an earlier storm up to a rarely used injection point, and injects a fault there. */
+  private targeted(random: RandomStream): Storm {
+    const { generator } = this.subject;
+    const ofStates = random.int(0, 1) === 0;
+    const all = [...this.points.values()].filter(({ isState }) => isState === ofStates);
+    if (all.length === 0) return this.fresh(random);
+    const point = [0, 1, 2]
+      .map(() => random.pick(all))
+      .reduce((rarest, other) => (other.tried < rarest.tried ? other : rarest));
+    point.tried++;
+    const { storm, moment } = random.pick([...point.reachedBy.values()]);
+    const { host, role, state, event, delayMs } = moment;
+    const preferred = random.int(0, 3) > 0 ? { host, role } : {};
+    const kinds = generator.pickKinds(random);
+    const fault = generator.fault(random.pick(kinds), random, preferred);
+    if (!fault) return this.fresh(random);
+    const wait = { event, host, ...(state !== undefined && { role, state }) };
+    const within = formatStormDuration((Math.ceil(delayMs / 10_000) + 1) * 10_000);
+    const triggered =
+      preferred.host && !state && random.int(0, 1) && withTrigger(fault, { after: { event } });
+    const injection = triggered
+      ? [triggered]
+      : [{ step: { wait, within, [IF_POSSIBLE]: true } }, fault];
+    const count = stepOf(moment);
+    const lastUserStep = storm.actions.findLastIndex(isUserAction) + 1;
+    const before = storm.actions.slice(0, Math.max(count, lastUserStep));
+    const healing = count > storm.actions.length ? [HEAL_EVERYTHING_ACTION] : [];
+    // Half of the time add a second fault, since the states that follow the injected fault are also new.
+    const more = random.int(0, 1) ? generator.next(kinds, fault, random) : [];
+    const actions = [...before, ...healing, ...injection, ...more, generator.gap(random, true)];
+    return { ...storm, actions, ...this.drawLasting(random) };
+  }
+
+  /** Mutates an earlier storm: adds a fault, and changes the durations of some others. */
+  private mutated(random: RandomStream): Storm {
+    const { generator } = this.subject;
+    const storm = random.pick(this.corpus);
+    const actions = storm.actions.map((action) =>
+      random.int(0, 2) ? action : generator.withNewDuration(action, random),
+    );
+    const earliest = Math.min(actions.findLastIndex(isUserAction) + 2, actions.length);
+    const at = random.int(earliest, actions.length);
+    const before = actions.slice(0, at).findLast(({ victims }) => victims);
+    const more = generator.next(generator.pickKinds(random), before, random);
+    actions.splice(
+      at,
+      random.int(0, 1),
+      ...more,
+      ...random.pick([[], [], [generator.restart(random)]]),
+    );
+    const end = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
+    return { ...storm, actions: [...actions, ...end], ...this.drawLasting(random) };
+  }
+
+  /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */
+  private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
+    const choice = random.int(0, 3);
+    const isRepeated = choice > 1;
+    const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
+    const losses =
+      choice === 0 ? [] : this.losses.filter((loss) => !isRepeated || isFailover(loss));
+    return losses.length > 0
+      ? { lasting: random.pick(losses), isRepeated }
+      : { lasting: undefined, isRepeated: false };
+  }
+
+  private get losses(): StormAction[] {
+    return this.subject.lasting.filter((action) => (this.failures.get(action) ?? 0) < MAX_FAILURES);
+  }
+}
+
+/** Clients first write something that can be lost. That takes a few answers, and not the usual long wait. */
+function warmedUp(storm: Storm, { pace }: OwnService): Storm {
+  const { actions } = withoutLongWait(storm);
+  const answers = untilAnswers(pace, WARM_UP_ANSWERS);
+  return { ...storm, actions: [...actions, { ...answers, isOwn: true, isWarmUp: true }] };
+}
+
+/** Returns the 1-based number of the action that precedes this event. */
+function stepOf({ step }: EventAfterStep): number {
+  return Number.parseInt(step, 10);
+}

@@ -1,0 +1,147 @@
+/** A storm as plain data: a list of actions, which the generator builds and the shrinker shortens. */
+
+import { parseDuration } from '../../../core/plugin/values/duration.ts';
+import { syntheticSpan, toSourceNode } from '../../../core/scenario/load/plain.ts';
+import { formatFlow } from '../../../core/scenario/load/write-yaml.ts';
+import type { Phase } from '../../trials/facts.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+
+export type { Plain };
+
+export interface Storm {
+  /** The index of the scenario under test in the file's matrix. */
+  readonly subject: number;
+  readonly seed: number;
+  /** How long the cluster idles first. Never set if the user's files have an `uptime`. */
+  readonly uptimeUs?: number | undefined;
+  /** Layers of `conf:` that override the cluster's configuration. */
+  readonly keys: readonly Plain[];
+  readonly actions: readonly StormAction[];
+  /** A final fault, injected after healing. It stays active until the clients have recovered. */
+  readonly lasting?: StormAction | undefined;
+  /** If true, `lasting` is injected a second time after healing, so that leadership fails over and back. */
+  readonly isRepeated?: boolean | undefined;
+  /** A `wait` step that times `lasting` to strike during a command. If set, the storm has no other fault. */
+  readonly trigger?: Plain | undefined;
+  /** Workloads that the shrinker disabled, since the failure reproduces without them. */
+  readonly idle?: readonly string[];
+  readonly skipsAudits?: boolean;
+  /** Set for a round or a chain. A wait that it has replaces the usual one before that check of a recovery. */
+  readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
+  /** For a chain of the sweep: the fault and point that it tries. */
+  readonly combination?: string;
+  /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */
+  readonly skipsWaits?: boolean;
+  /** A shorter limit for a recovery, with which the shrinker tries its candidates. No finding has it. */
+  readonly shortLimit?: string | undefined;
+}
+
+/** The names of the steps that check the service. */
+export const CHECK_NAMES: Readonly<Record<Phase, string>> = {
+  'before-faults': 'clients work',
+  'after-healing': 'service returns',
+  'during-fault': 'service returns while the fault lasts',
+};
+
+/** One step of the timeline. */
+export interface StormAction {
+  readonly step: Plain;
+  /** The kind of fault or operator command. Undefined for waits, restarts and checks. */
+  readonly kind?: string | undefined;
+  /** True if the step comes from the user's timeline. */
+  readonly isOwn?: boolean;
+  /** True for the wait in which clients write something that a round or a chain can lose. */
+  readonly isWarmUp?: boolean;
+  /** Set if the step checks that the service works. */
+  readonly phase?: Phase | undefined;
+  /** For a check before healing: the survivable fault that justifies it. */
+  readonly loss?: StormAction;
+  /** The steps that put one fault of a chain at its point share this object. */
+  readonly link?: Readonly<Record<'role' | 'point' | 'host', string>> | undefined;
+  /** True for a fault that lasts until a step heals it, whenever that is. */
+  readonly isUntimed?: boolean;
+  readonly victims?: readonly Victim[];
+  readonly audit?: Plain | undefined;
+  readonly undo?: Plain | undefined;
+  readonly stops?: boolean | undefined;
+  readonly conf?: Plain | undefined;
+}
+
+/** The hosts and role that a fault may hit. */
+export interface Victim {
+  readonly hosts: readonly string[];
+  /** True if the fault hits only one of `hosts`, chosen during the run. */
+  readonly hitsOne: boolean;
+  /** If set, the fault hits only this daemon, not the whole host. */
+  readonly role?: string | undefined;
+  /** With `hitsOne`: the role and state that select the host. */
+  readonly selectedBy?: { readonly role: string; readonly state: string };
+}
+
+export const IF_POSSIBLE = 'if possible';
+export const RESTART_DAEMONS_ACTION: StormAction = { step: { heal: 'daemons' } };
+export const HEAL_EVERYTHING_ACTION: StormAction = { step: { heal: 'everything' } };
+/** A history without a write does not pass, so even slow clients get the time for one before the first fault. */
+export const UNTIL_WRITTEN_ACTION: StormAction = { step: { wait: '30s' }, isOwn: true };
+
+export function withoutLongWait(storm: Storm): Storm {
+  return withoutActions(storm, (action) => action === UNTIL_WRITTEN_ACTION);
+}
+
+/** Makes a fault last until a step heals it. */
+export function untimed({ step: { for: _, ...step }, ...fault }: StormAction): StormAction {
+  return { ...fault, step, isUntimed: true };
+}
+
+export function createWaitAction(ms: number): StormAction {
+  return { step: { wait: formatStormDuration(ms) } };
+}
+
+/** Formats a duration in ms or fractional seconds, which are easier to read and add up than minutes. */
+export function formatStormDuration(ms: number): string {
+  return ms < 1_000 ? `${ms}ms` : `${ms / 1_000}s`;
+}
+
+/** Parses a duration to microseconds. Returns 0 for any other value, such as a wait for an event. */
+export function parseMicrosOrZero(text: unknown): number {
+  const parsed = typeof text === 'string' && parseDuration(text);
+  return parsed && 'value' in parsed ? parsed.value : 0;
+}
+
+export function isUserAction(action: StormAction): boolean {
+  return action.isOwn === true;
+}
+
+/** Returns the storm's faults and operator commands in order, with `lasting` last. */
+export function stormFaults({
+  actions,
+  lasting,
+}: Pick<Storm, 'actions' | 'lasting'>): StormAction[] {
+  return [...actions, ...(lasting ? [lasting] : [])].filter(({ kind }) => kind !== undefined);
+}
+
+export function drawnFaults(storm: Pick<Storm, 'actions' | 'lasting'>): StormAction[] {
+  return stormFaults(storm).filter(({ isOwn }) => !isOwn);
+}
+
+export function withoutActions(storm: Storm, isGone: (action: StormAction) => boolean): Storm {
+  const { actions, lasting } = storm;
+  return {
+    ...storm,
+    actions: actions.filter((action) => !isGone(action)),
+    lasting: lasting && !isGone(lasting) ? lasting : undefined,
+  };
+}
+
+/** The kind of a fault with its variant: `disk full`, `clock behind`. */
+export function describeFaultVariant({ kind, step }: StormAction): string {
+  return [kind, step.is, step.behind && 'behind'].filter(Boolean).join(' ');
+}
+
+export function describeLink({ point, role, host }: NonNullable<StormAction['link']>): string {
+  return `\`${point}\` of the ${role} on ${host}`;
+}
+
+export function formatAction({ step: { [IF_POSSIBLE]: _, ...step } }: StormAction): string {
+  return formatFlow(toSourceNode(step, syntheticSpan(''))) ?? JSON.stringify(step);
+}

@@ -1,0 +1,132 @@
+/** Runs one storm, and classifies its failure. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { RunCoverage } from '../../core/diagnosis/trace/coverage.ts';
+import { blankFailure } from '../../core/scenario/blank.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+import type { Phase } from '../trials/facts.ts';
+import type { Harm } from '../trials/harm.ts';
+import {
+  applyClusterLayers,
+  requireFirstScenario,
+  type TrialOutput,
+  type TrialRunner,
+} from '../trials/runner.ts';
+import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
+import { pointsRequestOf } from './chain/windows.ts';
+import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
+import type { Storm } from './storm/storm.ts';
+import type { ScenarioUnderTest } from './subject.ts';
+
+export interface Trial {
+  readonly storm: Storm;
+  readonly result: ScenarioResult;
+  /** The coverage of the run. Undefined if its thread had to be terminated. */
+  readonly reach: RunCoverage | undefined;
+  /** How the storm failed. Undefined if it passed or was interrupted. */
+  readonly symptom: FailureSignature | undefined;
+  /** Set if a step failed that checks the service. */
+  readonly phase: Phase | undefined;
+  readonly harms: readonly Harm[];
+  /** True if the run has noted the lines of users' code, as `quorate run` does. A search leaves that out. */
+  readonly isDetailed?: boolean;
+}
+
+/** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
+export function buildStormCluster(
+  { keys, actions }: Storm,
+  subject: ScenarioUnderTest,
+  isLimited: boolean,
+): unknown {
+  const needed = new Set(actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])));
+  const layers = [...[...needed].map((text) => JSON.parse(text)), ...keys];
+  const limits = isLimited ? [{ limits: { events: subject.maxEvents } }] : [];
+  return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
+}
+
+/** Bounds the memory of an exploration that runs for hours. Scenarios repeat within the shrinking of one storm. */
+const MAX_REMEMBERED_RUNS = 200;
+
+const LONG_TAIL = '1m';
+
+function hasEmptyHistory({ failure }: ScenarioResult): boolean {
+  return failure?.exit === 1 && failure.kind.startsWith('history/');
+}
+
+export class StormRunner {
+  /** By cluster and scenario, oldest first. Storms that differ as data can be the same scenario. */
+  private readonly outputs = new Map<string, Promise<TrialOutput>>();
+
+  constructor(
+    readonly runner: TrialRunner,
+    readonly subjects: readonly ScenarioUnderTest[],
+  ) {}
+
+  /** With `verifies`, reruns the storm in threads and compares traces. @throws QuorateError explore/invalid-storm */
+  async run(storm: Storm, verifies = false): Promise<Trial> {
+    const scenario = requireFirstScenario(await this.load(storm));
+    const trial = await this.runScenario(storm, scenario);
+    const { result } = trial;
+    // A short storm can end before slow clients have written and read. That is no failure of the service.
+    if (storm.paced && storm.paced.repair !== LONG_TAIL && hasEmptyHistory(result))
+      return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
+    if (!verifies || !result.passed) return trial;
+    const { result: other } = await this.runner.run(scenario, { executor: 'threads' });
+    if (other.interrupted || other.traceHash === result.traceHash) return trial;
+    // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
+    if (other.failure?.exit === 3)
+      return { ...trial, result: other, symptom: classifyFailure(other) };
+    const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
+    const { code, message, hint } = new QuorateError('executor/not-deterministic', parameters);
+    const failure = blankFailure({ kind: code, by: code, message, at: scenario.at });
+    const failed = {
+      ...result,
+      passed: false,
+      failure: { ...failure, cure: hint, exit: 3 as const },
+    };
+    return { ...trial, result: failed, symptom: classifyFailure(failed) };
+  }
+
+  /** Runs the storm. Returns undefined if it is invalid, as when a step refers to a step that was shrunk away. */
+  async attempt(storm: Storm): Promise<Trial | undefined> {
+    const { scenarios, problems } = await this.load(storm);
+    return problems.length === 0 ? this.runScenario(storm, scenarios[0]!) : undefined;
+  }
+
+  /** Runs a storm that is known to be valid, with all that a failure report needs. */
+  async runInDetail(storm: Storm): Promise<Trial> {
+    const output = await this.runner.run(requireFirstScenario(await this.load(storm)));
+    return { ...this.trialOf(storm, output), isDetailed: true };
+  }
+
+  load(storm: Storm): ReturnType<TrialRunner['load']> {
+    return this.runner.load(...this.sourceOf(storm));
+  }
+
+  private sourceOf(storm: Storm): Parameters<TrialRunner['load']> {
+    const subject = this.subjects[storm.subject]!;
+    return [buildStormCluster(storm, subject, true), stormToScenario(storm, subject)];
+  }
+
+  private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
+    const { outputs } = this;
+    const subject = this.subjects[storm.subject]!;
+    const key = JSON.stringify(this.sourceOf(storm));
+    const output =
+      outputs.get(key) ??
+      this.runner.run(scenario, { keepPoints: pointsRequestOf(storm, subject) });
+    outputs.set(key, output);
+    if (outputs.size > MAX_REMEMBERED_RUNS) outputs.delete(outputs.keys().next().value!);
+    return output;
+  }
+
+  private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
+    return this.trialOf(storm, await this.runOnce(storm, scenario));
+  }
+
+  private trialOf(storm: Storm, { result, reach, harms }: TrialOutput): Trial {
+    const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
+    return { storm, result, reach, harms, phase, symptom: classifyFailure(result, phase) };
+  }
+}

@@ -1,0 +1,165 @@
+/** Formats the cluster file that an import produces, and that of a project, which only names its source. */
+
+import { resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { relativeReference } from '../../core/base/util/paths.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { Versions } from '../../core/plugin/declarations/releases.ts';
+import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
+import { CLUSTER_FILE, type ImportedCluster } from './imported.ts';
+import type { ConfLayer } from './layers.ts';
+
+const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
+
+export interface HostEntry {
+  readonly name: string;
+  /** The YAML keys and values of the host's entry in the cluster file. */
+  readonly words: {
+    readonly ip?: string | undefined;
+    readonly aliases?: readonly string[] | undefined;
+    readonly rack?: string | undefined;
+    readonly roles?: readonly string[] | undefined;
+    readonly daemons?: readonly string[] | undefined;
+  };
+  readonly conf: readonly ConfLayer[];
+  readonly remark?: string | undefined;
+}
+
+export interface ClusterEntries {
+  readonly plugins: readonly string[];
+  readonly software?: Versions;
+  readonly hosts: readonly HostEntry[];
+  readonly conf: readonly ConfLayer[];
+  readonly without?: readonly { readonly warning: string; readonly because: string }[];
+  /** Assumptions of the import that are not tied to a `conf:` layer. */
+  readonly remarks?: readonly string[];
+  readonly assumed?: readonly Assumption[];
+  readonly diskGb?: number | undefined;
+  /** In milliseconds, by role. */
+  readonly startTimes?: Readonly<Record<string, number>> | undefined;
+  readonly restartPolicies?: readonly RestartPolicy[];
+}
+
+export function formatClusterFile(entries: ClusterEntries): string {
+  const { plugins, software = {}, hosts, conf, without = [], remarks = [] } = entries;
+  return `# yaml-language-server: $schema=./schemas/cluster.json
+#
+# \`npx quorate explain ${CLUSTER_FILE}\` lists the daemons of each host, and says why they run there.
+${remarks.map(comment).join('')}plugins: ${flow(plugins)}
+${Object.keys(software).length > 0 ? stringify({ software }) : ''}hosts:
+${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${diskText(entries)}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
+}
+
+/** The empty entries of the hosts and the comments show what can be corrected. */
+export function formatProjectFile({ path, into, hosts, assumed }: ImportedCluster): string {
+  const entries = hosts.map(({ name, daemons }) => {
+    const guessed = daemons.flatMap(({ role, isGuessed }) => (isGuessed ? role : []));
+    const remark = guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined;
+    return hostText({ name, words: {}, conf: [], remark });
+  });
+  const open = assumed.filter(
+    ({ affects }) => !['none', 'machine'].includes(affects?.verdicts ?? ''),
+  );
+  const settled = unique(open.map(({ why }) => `#   - ${JSON.stringify(why)}\n`));
+  const doubts = `# These assumptions can leave verdicts unknown. List one only when you have checked that it does no harm.
+# settled:
+${settled.join('')}`;
+  return `# yaml-language-server: $schema=./schemas/cluster.json
+#
+# Every command reimports the source and then applies the corrections in this file.
+# \`npx quorate explain ${CLUSTER_FILE}\` shows the result.
+source: ${flow(relativeReference(into, resolve(path)))}
+# A host takes \`rack\`, \`site\`, \`ip\` and \`daemons\`, or is \`removed\`. An empty entry changes nothing.
+hosts:
+${indented(entries.join(''))}${open.length > 0 ? doubts : ''}`;
+}
+
+function diskText({ diskGb }: ClusterEntries): string {
+  return diskGb === undefined ? '' : `disk: { capacity: ${diskGb}GB }\n`;
+}
+
+function restartPoliciesText({ restartPolicies = [] }: ClusterEntries): string {
+  const lines = restartPolicies.map((policy) => `  - ${flow(policy)}\n`);
+  return lines.length > 0 ? `restart-policies:\n${lines.join('')}` : '';
+}
+
+function restartTimesText({ startTimes = {} }: ClusterEntries): string {
+  const times = Object.entries(startTimes).map(([role, ms]) => [role, `${ms}ms`]);
+  if (times.length === 0) return '';
+  return (
+    comment('How long the most recent startup took.') +
+    stringify({ 'restart-times': Object.fromEntries(times) })
+  );
+}
+
+/** Keeps the assumptions that affect verdicts, so that this file gives the same ones as its source. */
+function unknownText({ assumed = [] }: ClusterEntries): string {
+  const open = uniqueBy(assumed, ({ why }) => why).filter(
+    ({ affects }) => affects?.verdicts !== 'none',
+  );
+  const unknown = open.map(({ why, supply, affects }) => ({ because: why, supply, ...affects }));
+  if (unknown.length === 0) return '';
+  return (
+    comment(
+      'Verdicts that depend on these are unknown. Correct this file, then delete the entry.',
+    ) + stringify({ unknown }, NO_WRAPPING)
+  );
+}
+
+function standInsText({ assumed = [] }: ClusterEntries): string {
+  const entries = uniqueBy(assumed, ({ why }) => why).flatMap(({ why, supply, touches }) =>
+    touches?.length ? { because: why, supply, services: touches } : [],
+  );
+  if (entries.length === 0) return '';
+  return (
+    comment('If one of these services does not work without a fault, the verdict is unknown.') +
+    stringify({ 'stand-ins': entries }, NO_WRAPPING)
+  );
+}
+
+function hostText({ name, words, conf, remark }: HostEntry): string {
+  const parts = Object.entries(words).flatMap(([word, value]) =>
+    value ? [`${word}: ${flow(value)}`] : [],
+  );
+  const end = remark === undefined ? '\n' : ` # ${remark}\n`;
+  if (conf.length === 0)
+    return `${flow(name)}: ${parts.length > 0 ? `{ ${parts.join(', ')} }` : '{}'}${end}`;
+  return `${flow(name)}:${end}${indented(parts.map((part) => `${part}\n`).join('') + confText(conf))}`;
+}
+
+/** Formats the `conf:` section. Each assumed layer gets a comment with the reason for it. */
+function confText(all: readonly ConfLayer[]): string {
+  const layers = all.filter(
+    (layer) => typeof layer === 'string' || Object.keys(layer.conf).length > 0,
+  );
+  const [first, ...more] = layers;
+  if (first === undefined) return '';
+  if (more.length === 0 && typeof first === 'string')
+    return stringify({ conf: first }, NO_WRAPPING);
+  const items = layers.map((layer) =>
+    typeof layer === 'string'
+      ? stringify([layer], NO_WRAPPING)
+      : comment(layer.why) + stringify([layer.conf], NO_WRAPPING),
+  );
+  return `conf:\n${indented(items.join(''))}`;
+}
+
+/** Formats a YAML comment with one sentence per line. A line break in an imported name cannot escape the comment. */
+function comment(text: string): string {
+  return text === ''
+    ? ''
+    : `# ${text.replace(/\s+/g, ' ').replace(/(?<=\.) (?=[A-Z`])/g, '\n# ')}\n`;
+}
+
+function flow(value: string | object): string {
+  return stringify(value, {
+    ...NO_WRAPPING,
+    collectionStyle: 'flow',
+    flowCollectionPadding: false,
+  }).trim();
+}
+
+function indented(text: string): string {
+  return text.replace(/^(?=.)/gm, '  ');
+}

@@ -1,0 +1,69 @@
+/** Hands the Java options in the variables of containers to their daemons, through the scripts that these read first. */
+
+import { compact, unique } from '../../core/base/util/lists.ts';
+import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import { singleQuoted } from '../../core/plugin/values/shell-words.ts';
+import type { Host } from './hosts.ts';
+import type { ConfLayers } from './layers.ts';
+
+/** The real container may get a value for this, from a Secret or from a script. */
+const REFERENCE = /\$[({A-Z]/;
+
+interface Options {
+  readonly variable: string;
+  readonly script: string;
+  readonly name: string;
+  readonly words: readonly string[];
+}
+
+export function addContainerOptions(
+  hosts: readonly Host[],
+  plugins: readonly PluginDefinition[],
+  layers: ConfLayers,
+): Assumption[] {
+  const all: Options[] = [];
+  for (const host of hosts) {
+    for (const options of optionsOf(host, plugins)) {
+      const value = options.words.filter((word) => !REFERENCE.test(word)).join(' ');
+      layers.prependLine(
+        host.name,
+        options.script,
+        `export ${options.name}=${singleQuoted(value)}`,
+      );
+      all.push(options);
+    }
+  }
+  const incomplete = all.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
+  const names = (some: readonly Options[], part: 'variable' | 'script') =>
+    formatList(unique(some.map((options) => options[part])));
+  return compact<Assumption>([
+    all.length > 0 &&
+      stated(
+        `The Java options that containers have in ${names(all, 'variable')} are set in ${names(all, 'script')} here.`,
+      ),
+    incomplete.length > 0 && {
+      why: `Options in ${names(incomplete, 'variable')} refer to other variables, and are left out.`,
+      affects: { verdicts: 'defaults' },
+      supply: 'these options with their values',
+    },
+  ]);
+}
+
+/** Sorted, so that the order of the variables in the source makes no difference. */
+function optionsOf({ machine }: Host, plugins: readonly PluginDefinition[]): Options[] {
+  const containers = machine?.start?.containers.filter(({ isInit }) => !isInit) ?? [];
+  const withDaemons = containers.filter(({ roles }) => roles.length > 0);
+  const found: Options[] = [];
+  for (const { image, variables } of withDaemons.length > 0 ? withDaemons : containers) {
+    for (const variable of [...variables.keys()].sort()) {
+      const [place] = compact(
+        plugins.map(({ importing }) => importing?.javaOptions?.(variable, image)),
+      );
+      const words = variables.get(variable)?.match(/\S+/g);
+      if (place && words) found.push({ variable, name: variable, ...place, words });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,110 @@
+/** Loads drafts of the cluster file during an import, to reuse the loader's validation and merging of files. */
+
+import { SIZE_LIMITS } from '../../core/base/errors/limits.ts';
+import type { HostPlan, NamedHost } from '../../core/plugin/declarations/define.ts';
+import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
+import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
+import type { Host } from './hosts.ts';
+import { CLUSTER_FILE, type ImportProblems } from './imported.ts';
+import type { ImportInput } from './input.ts';
+import type { ConfLayers } from './layers.ts';
+import type { PluginChoice } from './plugins.ts';
+
+/** A dummy host, which gets the files that are shared by all hosts. */
+const OTHER_HOST = 'any-other-host';
+
+/** The configuration files known so far for each host. */
+export interface HostFiles {
+  of(host: Host): HostPlan;
+  /** The shared files, for hosts without host-specific ones. */
+  readonly anywhere: HostPlan;
+  readonly named: readonly NamedHost[];
+}
+
+export interface LoadedDraft {
+  readonly plan: ClusterModel;
+  /** The text of each file, keyed by its path in the project. */
+  readonly files: ReadonlyMap<string, string>;
+  /** All that the loader has read, such as included files, by their paths from the project. */
+  readonly loaded: ReadonlyMap<string, string>;
+}
+
+/** Thrown to abort an import with these problems. */
+export class ImportAborted {
+  constructor(readonly found: ImportProblems) {}
+}
+
+type Entries = Omit<ClusterEntries, 'plugins' | 'conf'>;
+
+export class DraftLoader {
+  constructor(
+    private readonly input: ImportInput,
+    readonly choice: PluginChoice,
+    readonly layers: ConfLayers,
+    private readonly into: string,
+  ) {}
+
+  /** Loads only the hosts with host-specific files, plus a dummy for the shared files. @throws ImportAborted */
+  async files(): Promise<HostFiles> {
+    const { layers } = this;
+    const hosts = [OTHER_HOST, ...layers.hostsWithOwn].map((name) => ({
+      name,
+      words: {},
+      conf: layers.ofHost(name),
+    }));
+    // Hosts without roles would all be taken for the servers of one ensemble, whose size is limited.
+    const loaded: HostPlan[] = [];
+    for (let at = 0; at < hosts.length; at += SIZE_LIMITS.ensemble.most) {
+      const { plan } = await this.load({ hosts: hosts.slice(at, at + SIZE_LIMITS.ensemble.most) });
+      loaded.push(...plan.hosts);
+    }
+    // Leaves out the files that plugins generate from roles, and the addresses that the loader assigns.
+    const sourceFiles = layers.files;
+    const plans = loaded.map((host): HostPlan => {
+      const files = Object.entries(host.conf).filter(([name]) => sourceFiles.has(name));
+      return { ...host, address: '', conf: Object.fromEntries(files) };
+    });
+    const anywhere = plans[0]!;
+    const byName = new Map(plans.map((host) => [host.name, host]));
+    return {
+      anywhere,
+      named: plans.flatMap((host) =>
+        this.choice.loaded.flatMap((plugin) => plugin.namedHosts?.(host) ?? []),
+      ),
+      of: ({ name, address = '', aliases }) => ({
+        ...(byName.get(name) ?? anywhere),
+        name,
+        address,
+        aliases: [...aliases],
+      }),
+    };
+  }
+
+  /** @throws ImportAborted */
+  async load(entries: Entries): Promise<LoadedDraft> {
+    const result = await this.tryLoad(entries);
+    if ('plan' in result) return result;
+    throw new ImportAborted(result);
+  }
+
+  async tryLoad(entries: Entries): Promise<LoadedDraft | ImportProblems> {
+    const { layers } = this;
+    const plugins = this.choice.listed.map(({ name }) => name);
+    const files = new Map([
+      [CLUSTER_FILE, formatClusterFile({ ...entries, plugins, conf: layers.ofCluster() })],
+    ]);
+    for (const [path, { text }] of layers.derived) files.set(path, text);
+    const { clusters, problems, sources } = await loadScenarios([CLUSTER_FILE], {
+      cwd: this.into,
+      texts: new Map([...this.input.edited, ...files]),
+    });
+    if (clusters[0] && problems.length === 0) return { plan: clusters[0], files, loaded: sources };
+    // Remove duplicates, since problems in several extracted files can map to the same line of the user's files.
+    const located = problems.map((problem) => layers.locateInSource(problem));
+    return {
+      problems: [...new Map(located.map((problem) => [JSON.stringify(problem), problem])).values()],
+      sources: new Map([...sources, ...this.input.sources.texts]),
+    };
+  }
+}

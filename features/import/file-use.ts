@@ -1,0 +1,65 @@
+/** Says of every file of a source whether the import has used it, and if not, why. */
+
+import { existsSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { unique } from '../../core/base/util/lists.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
+import type { SourceFile } from './imported.ts';
+import type { ImportInput } from './input.ts';
+import type { PluginCatalog } from './systems.ts';
+
+/** The texts of a source by name, which notes those that a plugin asks for, such as a list of workers. */
+export class WatchedTexts extends Map<string, string> {
+  readonly asked = new Map<string, string>();
+
+  override get(name: string): string | undefined {
+    const text = super.get(name);
+    // A script counts only if it is then installed or run.
+    const isScript = text?.startsWith('#!') || /\.(sh|py)$/.test(name);
+    if (text !== undefined && !isScript) this.asked.set(name, text);
+    return text;
+  }
+}
+
+export interface UsedFiles {
+  /** Absolute paths. */
+  readonly paths: readonly string[];
+  /** Each file of the source counts that has the base name and the text of one of these. */
+  readonly texts: readonly (readonly [path: string, text: string])[];
+}
+
+export function accountForFiles(
+  input: ImportInput,
+  systems: PluginCatalog,
+  used: UsedFiles,
+): SourceFile[] {
+  const confFiles = new Set(systems.confFilesAmong(input.paths));
+  const usedPaths = findUsed(input, used);
+  const usedNames = new Set([...usedPaths].map((path) => basename(path)));
+  const useOf = (path: string): SourceFile['use'] => {
+    if (usedPaths.has(path)) return 'used';
+    if (isEmpty(path)) return 'empty';
+    if (usedNames.has(basename(path))) return 'other-version';
+    return confFiles.has(path) ? 'left-out' : 'unread';
+  };
+  // Beside a file that the user has named, only configuration files could be taken for a part of the source.
+  const all = unique([...(input.file ? [input.file, ...confFiles] : input.paths), ...usedPaths]);
+  const files: SourceFile[] = [
+    ...all.map((path) => ({ path: input.nameOf(path), use: useOf(path) })),
+    ...input.skipped.map((path) => ({ path: `${input.nameOf(path)}/`, use: 'skipped' as const })),
+  ];
+  return files.sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+function findUsed(input: ImportInput, { paths, texts }: UsedFiles): Set<string> {
+  const byName = new Map<string, Set<string | undefined>>();
+  for (const [path, text] of texts) getOrCreate(byName, basename(path), () => new Set()).add(text);
+  const equal = [...input.paths, ...input.readPaths].filter((path) =>
+    byName.get(basename(path))?.has(input.text(path)),
+  );
+  return new Set([...unique(paths).filter((path) => input.text(path) !== undefined), ...equal]);
+}
+
+function isEmpty(path: string): boolean {
+  return existsSync(path) && statSync(path).size === 0;
+}

@@ -1,0 +1,180 @@
+/** Detects a cluster's software versions from container image tags, distribution names and paths. */
+
+import { existsSync, realpathSync } from 'node:fs';
+import { toPosixPath } from '../../core/base/util/paths.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import {
+  declaredProducts,
+  fullVersion,
+  type Product,
+  releaseLine,
+  runningProducts,
+  VERSION_PATTERN,
+  type Versions,
+} from '../../core/plugin/declarations/releases.ts';
+import { compareVersions, versionNumbers } from '../../core/simulator/host/release.ts';
+import type { SourceContents } from './reading.ts';
+
+interface Evidence {
+  readonly version: string;
+  /** Where the version was found, as a phrase for messages: "the image `apache/hadoop:3.4.1`". */
+  readonly shownBy: string;
+  /** The name of the file that has it, if one does. */
+  readonly file?: string;
+}
+
+export interface FoundRelease extends Evidence {
+  readonly product: Product;
+  /** Equally strong evidence for other release lines. */
+  readonly conflicts: readonly Evidence[];
+}
+
+const VERSION = String.raw`(\d+\.\d+(?:\.\d+)?(?:-hadoop[23]\b)?)`;
+/** Matches a distribution's name and version, as in `HDP-2.6`, `/usr/hdp/3.1.5.0-152` or `CDH-6.3.2`. */
+const DISTRIBUTION = /\b(HDP|CDH|BIGTOP)[-/](\d+\.\d+)(\.\d+)?(?:\.\d+)*/gi;
+const COMMENT = /<!--.*?-->|^\s*#.*?$/gms;
+const PROSE_FILE = /^(README|NOTICE|LICENSE|CHANGE)/i;
+/** Matches images of third-party tools, whose tags are not versions of the product. */
+const TOOL_IMAGE = /exporter|operator|navigator|proxy|-ui\b/;
+
+/** Returns the detected release of each product. @param texts the text of each input file, keyed by name */
+export function findReleases(
+  plugins: readonly PluginDefinition[],
+  { software = [], copies, releases = [] }: SourceContents,
+  texts: ReadonlyMap<string, string>,
+): FoundRelease[] {
+  const files = [...texts]
+    .filter(([name]) => !PROSE_FILE.test(name))
+    .map(([name, text]) => ({ name, where: ` in \`${name}\``, text: text.replace(COMMENT, '') }));
+  const inFiles = (find: (place: Place) => Evidence[]): Evidence[] =>
+    files.flatMap((place) => find(place).map((found) => ({ ...found, file: place.name })));
+  // Resolve symlinks, since `/opt/hadoop` often points to a folder that has the version in its name.
+  const folders = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
+    where: ', where the files are',
+    // Keep the path of a file that does not exist yet because a patch would create it.
+    text: toPosixPath(existsSync(path) ? realpathSync(path) : path),
+  }));
+  return declaredProducts(plugins).flatMap((product) => {
+    // Strongest evidence first. Paths in files come last, since data folders keep their names after an upgrade.
+    const kinds = [
+      releases.flatMap(({ role, version }) =>
+        runningProducts(plugins, [role]).includes(product) && VERSION_PATTERN.test(version)
+          ? { version, shownBy: 'its daemons' }
+          : [],
+      ),
+      software.flatMap((image) => inImage(product, image)),
+      software.flatMap((stack) => inDistribution(product, stack, 'the stack', '')),
+      inFiles(({ text }) => baseImagesIn(text).flatMap((image) => inImage(product, image))),
+      folders.flatMap((folder) => inPaths(product, folder)),
+      inFiles((file) => inVariables(product, file)),
+      inFiles((file) => inPaths(product, file)),
+    ];
+    const plausible = kinds.map((kind) =>
+      kind.filter(({ version }) => isPlausible(product, version)),
+    );
+    const found = plausible.find((kind) => kind.length > 0) ?? [];
+    const [oldest, ...others] = found.toSorted((a, b) => compareVersions(a.version, b.version));
+    if (!oldest) return [];
+    const lines = new Map(others.map((other) => [releaseLine(other.version), other]));
+    lines.delete(releaseLine(oldest.version));
+    const version = fullVersion(product, oldest.version);
+    return { ...oldest, version, product, conflicts: [...lines.values()] };
+  });
+}
+
+/** Notes the products of a distribution whose releases are not known, as one Cloudera release may jump three of Hadoop. */
+export function unknownReleases(
+  products: readonly Product[],
+  found: readonly FoundRelease[],
+  { software = [] }: SourceContents,
+  texts: ReadonlyMap<string, string>,
+): Assumption[] {
+  const files = [...texts].flatMap(([name, text]) =>
+    PROSE_FILE.test(name) ? [] : text.replace(COMMENT, ''),
+  );
+  const [sign] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
+  if (sign === undefined) return [];
+  return products
+    .filter((product) => !found.some((release) => release.product === product))
+    .map(({ name, title, modelled }) => ({
+      why: `It is not known which ${title} \`${sign}\` has. ${modelled} is simulated.`,
+      summary: `${title} ${modelled}`,
+      affects: { verdicts: 'defaults' },
+      supply: `\`--software ${name}=VERSION\`, or the URL of the running cluster instead`,
+    }));
+}
+
+export function versionsByProduct(found: readonly FoundRelease[]): Versions {
+  return Object.fromEntries(found.map(({ product, version }) => [product.name, version]));
+}
+
+/** Describes which version was assumed and why, for reports and the cluster file. */
+export function describeRelease({ product, version, shownBy, conflicts }: FoundRelease): string {
+  const found = `The cluster has ${product.title} ${version}, going by ${shownBy}.`;
+  if (conflicts.length === 0) return found;
+  const others = conflicts.map((other) => `${other.version} by ${other.shownBy}`).join(', and ');
+  return `${found} It is the oldest of several: there is also ${others}.`;
+}
+
+function baseImagesIn(text: string): string[] {
+  return [...text.matchAll(/^FROM\s+(?:--\S+\s+)?(\S+)/gm)].map(([, image = '']) => image);
+}
+
+function isPlausible({ oldest, covered }: Product, version: string): boolean {
+  const nextMajor = versionNumbers(covered.at(-1)!)[0] + 1;
+  return compareVersions(version, oldest) >= 0 && versionNumbers(version)[0] <= nextMajor;
+}
+
+/** Finds the version in the product's own image. Skips images like `spark:3.5.0-hadoop3.2` that have only a client. */
+function inImage({ name }: Product, image: string): Evidence[] {
+  const [, repository = '', tag = ''] = /([^/:@]+):([^/:@]+)(?:@.*)?$/.exec(image) ?? [];
+  const isOwn = new RegExp(`^(apache-|docker-)?${name}`).test(repository);
+  if (!isOwn || TOOL_IMAGE.test(repository)) return [];
+  // A tag may start with the image's own version, as in `2.0.0-hadoop3.2.1-java8`, so try `<name><version>` first.
+  const [, version] =
+    new RegExp(`${name}[-_]?${VERSION}`).exec(tag) ?? new RegExp(`^v?${VERSION}`).exec(tag) ?? [];
+  return version ? [{ version, shownBy: `the image \`${repository}:${tag}\`` }] : [];
+}
+
+function inDistribution(product: Product, text: string, what: string, where: string): Evidence[] {
+  return [...text.matchAll(DISTRIBUTION)].flatMap(([sign, vendor = '', line, patch = '']) => {
+    const stack = `${vendor.toUpperCase()}-${line}`;
+    const version = product.distributions[stack + patch] ?? product.distributions[stack];
+    return version ? { version, shownBy: `${what} \`${sign}\`${where}` } : [];
+  });
+}
+
+interface Place {
+  readonly text: string;
+  /** A phrase that says where the text was found. It is appended to a message. */
+  readonly where: string;
+}
+
+/** Finds versions in variables such as `HADOOP_VERSION=3.3.6` and `HADOOP_HOME=/opt/hadoop-3.3.6`. */
+function inVariables({ name }: Product, { text, where }: Place): Evidence[] {
+  const value = `(?:VERSION[= ]["']?|HOME[= ]\\S*/(?:apache-)?${name}[-_]?)${VERSION}`;
+  const pattern = new RegExp(`\\b(?=(${name}_[A-Z]+))${name}_${value}`, 'gi');
+  return [...text.matchAll(pattern)].map(([, variable, version = '']) => ({
+    version,
+    shownBy: `\`${variable}\`${where}`,
+  }));
+}
+
+/** Finds versions in the names of folders and archives of the product, or of a distribution. */
+function inPaths(product: Product, { text, where }: Place): Evidence[] {
+  // Skip matches after `//`, which are host names such as `hadoop3.10.example.com`.
+  const pattern = new RegExp(`(?<=(?<!/)/)(?:apache-)?${product.name}[-_/]?${VERSION}`, 'g');
+  // The name of a download, as in `COPY zookeeper-3.4.14.tar.gz` or `DISTRO_NAME=zookeeper-3.4.10`.
+  const download = new RegExp(
+    `(?<=[\\s="'])(?:apache-)?${product.name}-(\\d+\\.\\d+\\.\\d+)(?=-bin|\\.t|[\\s"'])`,
+    'g',
+  );
+  const own = [...text.matchAll(pattern), ...text.matchAll(download)].map(
+    ([sign, version = '']) => ({
+      version,
+      shownBy: `the path \`${sign}\`${where}`,
+    }),
+  );
+  return [...own, ...inDistribution(product, text, 'the path', where)];
+}

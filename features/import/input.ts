@@ -1,0 +1,188 @@
+/** The files at the path that the user names. Texts are read when they are first needed. */
+
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, dirname, relative, resolve, sep } from 'node:path';
+import type { Facts, Text } from '../../core/base/errors/message.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { ErrorCode } from '../../core/base/errors/table.ts';
+import { type DiskListing, listFilesBelow } from '../../core/base/input/directory.ts';
+import { isGeneratedFolder } from '../../core/base/output/directory.ts';
+import { looksLikeOutput } from '../../core/base/output/marks.ts';
+import { toPosixPath } from '../../core/base/util/paths.ts';
+import { problem } from '../../core/plugin/values/problem.ts';
+import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { Sources } from '../../core/scenario/load/sources.ts';
+import { isMistypedUrl, isUrl, withoutCredentials } from './live/address.ts';
+
+const MAX_FILES = 20_000;
+/** Larger files are not read. The limit is well above the few megabytes of a large cluster's export. */
+const MAX_FILE_BYTES = 20_000_000;
+
+export class ImportInput {
+  /** The folder that the user named, or the parent of the named file. */
+  readonly folder: string;
+  /** Set if the user named a file. */
+  readonly file: string | undefined;
+  /** All files below `folder`; those nearer to the top come first. */
+  readonly paths: readonly string[];
+  /** Further names that links give to folders. {@link below} has their files. */
+  readonly aliases: readonly string[];
+  /** The folders whose files are not in `paths`, except those that Quorate has written. */
+  readonly skipped: readonly string[];
+  /** Whether the folder has no links and nothing that was skipped. */
+  readonly isPlain: boolean;
+  readonly problems: Problem[] = [];
+  readonly sources: Sources;
+  /** The project's files that containers mount, also those that no reader asks for. */
+  readonly mounted = new Set<string>();
+  readonly #outside = new Map<string, readonly string[]>();
+  /** Path -> why it cannot be read. */
+  readonly #brokenLinks = new Map<string, string>();
+
+  /**
+   * @param edited absolute path -> a text that is read instead of the file, which need not exist
+   * @throws QuorateError import/no-such-path, import/too-many-files
+   */
+  constructor(
+    readonly path: string,
+    readonly edited: ReadonlyMap<string, string> = new Map(),
+  ) {
+    this.sources = new Sources(DISK_FILES, process.cwd(), edited);
+    const full = resolve(path);
+    // A running cluster has no files.
+    const kind = isUrl(path) ? 'folder' : DISK_FILES.kindOf(full);
+    if (!kind && isMistypedUrl(path))
+      throw new QuorateError('import/bad-url', { url: withoutCredentials(path) });
+    if (!kind) throw new QuorateError('import/no-such-path', { path });
+    this.file = kind === 'file' ? full : undefined;
+    this.folder = this.file ? dirname(full) : full;
+    const { files, aliases, skipped, unreadable, isPlain } = isUrl(path)
+      ? { files: [], aliases: [], skipped: [], unreadable: [], isPlain: false }
+      : this.#list(this.folder);
+    const added = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
+    this.paths = [...files, ...added];
+    this.aliases = this.file ? [] : aliases;
+    const closed = unreadable
+      .map((entry) => entry.path)
+      .filter((other) => !this.#brokenLinks.has(other));
+    this.skipped = this.file ? [] : [...skipped, ...closed];
+    this.isPlain = isPlain && added.length === 0;
+    if (this.paths.length > MAX_FILES && !this.file)
+      throw new QuorateError('import/too-many-files', { path, most: MAX_FILES });
+  }
+
+  /** The files of the folder that the user named. Empty if the user named a file. */
+  get folderFiles(): readonly string[] {
+    return this.file ? [] : this.paths;
+  }
+
+  /** The file that the user named, or else the files of the folder whose names match. */
+  candidates(name: RegExp): readonly string[] {
+    return this.file ? [this.file] : this.paths.filter((path) => name.test(basename(path)));
+  }
+
+  /** The files below a folder, which may be outside of the input. */
+  below(folder: string): readonly string[] {
+    const listed = this.paths.filter((path) => path.startsWith(folder + sep));
+    // A folder with several names is listed under one of them only.
+    if (!this.isOutside(folder) && listed.length > 0) return listed;
+    if (!this.#outside.has(folder)) this.#outside.set(folder, this.#list(folder).files);
+    return this.#outside.get(folder)!;
+  }
+
+  /** Broken links count as files, so that a source which needs one reports it. */
+  #list(folder: string): DiskListing {
+    const listing = listFilesBelow(folder, { maxFiles: MAX_FILES, skips: isOwnOutput });
+    const { files, unreadable } = listing;
+    const broken = unreadable.filter(({ path }) => path !== folder && !DISK_FILES.kindOf(path));
+    for (const { path, why } of broken) this.#brokenLinks.set(path, why);
+    return { ...listing, files: [...files, ...broken.map(({ path }) => path)] };
+  }
+
+  isOutside(path: string): boolean {
+    return !(path + sep).startsWith(this.folder + sep);
+  }
+
+  /** Returns a file's text, or undefined if the file is missing, too large or binary. */
+  text(path: string): string | undefined {
+    const read = this.#read(path);
+    return read && 'text' in read ? read.text : undefined;
+  }
+
+  /** The files that were read so far, if only to find out what they are. */
+  get readPaths(): string[] {
+    return [...this.sources.texts.keys()].map((name) => resolve(name));
+  }
+
+  /** The files of the folder and all others that were read. A checksum or a size stands in for one that is no text. */
+  allTexts(): Map<string, string> {
+    const standIn = (path: string) => {
+      const { size = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {};
+      try {
+        if (size > MAX_FILE_BYTES) return `${size} bytes`;
+        return createHash('sha256').update(readFileSync(path)).digest('hex');
+      } catch {
+        return `${size} bytes that cannot be read`;
+      }
+    };
+    return new Map(
+      [...this.folderFiles, ...this.readPaths, ...this.mounted].map((path) => [
+        this.nameOf(path),
+        this.text(path) ?? this.#brokenLinks.get(path) ?? standIn(path),
+      ]),
+    );
+  }
+
+  /** Like {@link text}, but reports a problem if the file cannot be read. */
+  readRequired(path: string): string | undefined {
+    const read = this.#read(path);
+    if (!read || 'text' in read) return read?.text;
+    return this.report('input/unreadable', { path: basename(path), why: read.why }, this.at(path));
+  }
+
+  #read(path: string) {
+    if (this.edited.has(path)) return { text: this.edited.get(path)! };
+    const why = this.#brokenLinks.get(path);
+    if (why) return { why };
+    if (DISK_FILES.kindOf(path) !== 'file') return undefined;
+    if (statSync(path).size > MAX_FILE_BYTES) return { why: 'it is larger than 20 MB' };
+    return this.sources.read(this.sources.nameOf(path));
+  }
+
+  /** The span from an offset in a file to the end of its line. */
+  at(path: string, offset = 0): Span {
+    const text = this.text(path) ?? '';
+    const lines = text.slice(0, offset).split('\n');
+    const length = Math.max(1, /^.*/.exec(text.slice(offset, offset + 200))![0].length);
+    const file = this.sources.nameOf(path);
+    return { file, line: lines.length, column: lines.at(-1)!.length + 1, length };
+  }
+
+  report(code: ErrorCode, parameters: Facts, at: Span, hint?: Text): undefined {
+    const found = problem(code, parameters, at, hint);
+    const key = JSON.stringify(found);
+    if (!this.problems.some((other) => JSON.stringify(other) === key)) this.problems.push(found);
+    return undefined;
+  }
+
+  reportUnsupported(field: string, why: string, at: Span, hint?: Text): void {
+    this.report('import/unsupported-field', { field, why }, at, hint);
+  }
+
+  /** The path for messages: relative to the input folder. */
+  nameOf(path: string): string {
+    return toPosixPath(relative(this.folder, path));
+  }
+}
+
+/** Projects also call them `dockerfile`, `Dockerfile.base` or `base.Dockerfile`. */
+export function isDockerfile(path: string): boolean {
+  return /^dockerfile|\.dockerfile$/i.test(basename(path));
+}
+
+/** Saved rows contain changed copies of the user's files, and reports name hosts. */
+function isOwnOutput(path: string, kind: 'file' | 'folder'): boolean {
+  return kind === 'file' ? looksLikeOutput(path) : isGeneratedFolder(path);
+}

@@ -1,0 +1,195 @@
+/** Turns the files of a source into the layers of `conf:`: one for the cluster, and one for each host that differs. */
+
+import { basename, posix, resolve } from 'node:path';
+import { relativeReference } from '../../core/base/util/paths.ts';
+import type { MissingConf } from '../../core/plugin/declarations/define.ts';
+import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import type { HostRegistry } from './hosts.ts';
+import type { ImportInput } from './input.ts';
+import type { ConfFile } from './reading.ts';
+import type { PluginCatalog } from './systems.ts';
+
+/** A folder path, or inline files. For inline files, `why` explains an assumed value and is empty for user input. */
+export type ConfLayer = string | Pick<MissingConf, 'why' | 'conf'>;
+
+/** The folder for files that were extracted from a source, such as a ConfigMap. */
+const DERIVED = 'imported';
+
+export class ConfLayers {
+  /** The files that were extracted from the source, keyed by their path in the project. */
+  readonly derived = new Map<string, ConfFile>();
+  /** The files and keys that plugins add. */
+  readonly assumed: MissingConf[] = [];
+  /** The paths in `derived`, by the name and the text of their files. */
+  readonly #paths = new Map<string, string>();
+  /** The default version of each file, by name. Hosts use it unless they have their own version. */
+  readonly #shared = new Map<string, ConfFile>();
+  /** The files that differ from the shared version, by host and then by file name. */
+  readonly #own = new Map<string, Map<string, ConfFile>>();
+
+  constructor(
+    private readonly input: ImportInput,
+    private readonly systems: PluginCatalog,
+    private readonly into: string,
+    copies: readonly ConfFile[],
+    hosts: HostRegistry,
+  ) {
+    const weight = (copy: ConfFile) =>
+      copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
+    const shares = new Map<string, number>();
+    for (const { text, hosts: own = [] } of copies)
+      shares.set(text, (shares.get(text) ?? 0) + own.length);
+    // Use the version with the most keys as the default for hosts that lack the file, such as the client host.
+    const ranked = copies.map((copy) => ({
+      copy,
+      weight: weight(copy),
+      share: shares.get(copy.text)!,
+    }));
+    ranked.sort(
+      (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,
+    );
+    for (const { copy } of ranked)
+      if (!this.#shared.has(copy.name)) this.#shared.set(copy.name, copy);
+    for (const copy of copies) {
+      for (const name of (copy.hosts ?? []).flatMap((host) => hosts.find(host)?.name ?? []))
+        this.add(copy, name);
+    }
+  }
+
+  /** Gives a file to one host, or makes it the shared version. */
+  add(copy: ConfFile, host?: string): void {
+    if (host === undefined) {
+      this.#shared.set(copy.name, copy);
+      return;
+    }
+    const own = this.#own.get(host) ?? new Map<string, ConfFile>();
+    if (copy.text === this.#shared.get(copy.name)?.text) own.delete(copy.name);
+    else this.#own.set(host, own.set(copy.name, copy));
+  }
+
+  /** Gives a host its own version of a script, which begins with this line. */
+  prependLine(host: string, name: string, line: string): void {
+    const rest = this.#own.get(host)?.get(name) ?? this.#shared.get(name);
+    const locate: ConfFile['locate'] = (at, key) => {
+      if (!rest || at.line === 1) return undefined;
+      const inRest = { ...at, line: at.line - 1 };
+      return rest.path ? { ...inRest, file: this.nameOf(rest.path) } : rest.locate?.(inRest, key);
+    };
+    const text = `${line}\n${rest?.text ?? ''}`;
+    this.add({ name, text, locate, edit: () => 'It has no keys.' }, host);
+  }
+
+  get hostsWithOwn(): readonly string[] {
+    return [...new Set([...this.#own.keys(), ...this.assumed.flatMap(({ host }) => host ?? [])])];
+  }
+
+  /** The names of the files that come from the source or from a plugin. */
+  get files(): ReadonlySet<string> {
+    return new Set([
+      ...this.#shared.keys(),
+      ...[...this.#own.values()].flatMap((own) => [...own.keys()]),
+      ...this.assumed.flatMap(({ conf }) => Object.keys(conf)),
+    ]);
+  }
+
+  /** The whole files that plugins add, by name or path. */
+  get assumedTexts(): [string, string][] {
+    return this.assumed
+      .flatMap(({ conf }) => Object.entries(conf))
+      .filter((entry): entry is [string, string] => typeof entry[1] === 'string');
+  }
+
+  /** The user's files that containers mount at a path that the configuration names. Their own names may be others. */
+  get mountedPaths(): string[] {
+    const named = [...this.derived.values()].filter(({ name }) => posix.isAbsolute(name));
+    return this.input.readPaths.filter((path) =>
+      named.some(({ text }) => text && text === this.input.text(path)),
+    );
+  }
+
+  ofCluster(): ConfLayer[] {
+    const copies = [...this.#shared.values()];
+    const written = copies.length === 0 ? [] : [this.#wholeFolder(copies) ?? this.#listed(copies)];
+    return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
+  }
+
+  /** Returns a host's layers. Repeats the assumed keys for a host-specific file, which replaces the shared layers. */
+  ofHost(host: string): ConfLayer[] {
+    const own = this.#own.get(host) ?? new Map<string, ConfFile>();
+    const repeated = this.assumed.flatMap(({ conf, host: only }) => {
+      const files = Object.entries(conf).filter(([name]) => own.has(name) && only === undefined);
+      return files.length > 0 ? [{ why: '', conf: Object.fromEntries(files) }] : [];
+    });
+    const written = own.size > 0 ? [this.#listed([...own.values()], host)] : [];
+    return [...written, ...repeated, ...this.assumed.filter((conf) => conf.host === host)];
+  }
+
+  /** Moves a problem in an extracted file to the location of the value in the source. */
+  locateInSource(problem: Problem): Problem {
+    const copy = this.derived.get(problem.at.file);
+    if (!copy) return { ...problem, at: { ...problem.at, file: this.nameOf(problem.at.file) } };
+    const key = this.systems
+      .keysIn(copy.name, copy.text)
+      .findLast(({ line }) => line <= problem.at.line)?.key;
+    return { ...problem, at: copy.locate?.(problem.at, key) ?? problem.at };
+  }
+
+  /** Whether a key of an extracted file has a value that none of the user's files has as a whole. */
+  isComposed({ file, line }: Span): boolean {
+    const copy = this.derived.get(file);
+    const entry =
+      copy && this.systems.keysIn(copy.name, copy.text).findLast((key) => key.line <= line);
+    if (!entry) return false;
+    const value = entry.value.trim().replace(/[^\w\s]/g, '\\$&');
+    const whole = new RegExp(`(^|[\\s="'>])${value}($|[\\s"'<,}\\]])`);
+    return !this.input.readPaths.some((path) => whole.test(this.input.text(path) ?? ''));
+  }
+
+  /** Converts one of the loader's project-relative paths to a path relative to the current folder. */
+  nameOf(file: string): string {
+    const path = resolve(this.into, file);
+    return DISK_FILES.kindOf(path) && this.input.paths.includes(path)
+      ? this.input.sources.nameOf(path)
+      : file;
+  }
+
+  #listed(copies: readonly ConfFile[], host?: string): ConfLayer {
+    const pathOf = (copy: ConfFile) => {
+      if (copy.path) return relativeReference(this.into, copy.path);
+      const equal = this.#paths.get(copy.name + copy.text);
+      const path = equal ?? posix.join(DERIVED, host ?? '', posix.normalize(copy.name));
+      if (!equal) this.#derive(path, copy);
+      return `./${path}`;
+    };
+    const sorted = copies.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+    return { why: '', conf: Object.fromEntries(sorted.map((copy) => [copy.name, pathOf(copy)])) };
+  }
+
+  /** Records a file as extracted from the source, along with the files that it includes. */
+  #derive(path: string, copy: ConfFile): void {
+    this.derived.set(path, copy);
+    if (!this.#paths.has(copy.name + copy.text)) this.#paths.set(copy.name + copy.text, path);
+    for (const [, name = ''] of copy.text.matchAll(
+      /\bhref\s*=\s*["'](?:\.\/|(?:file:)?\/(?:[^"']*\/)?)?([\w.-]+)["']/g,
+    )) {
+      const text = copy.beside?.(name);
+      const target = posix.join(posix.dirname(path), name);
+      if (text !== undefined && !this.derived.has(target))
+        this.#derive(target, { name, text, beside: copy.beside, edit: copy.edit });
+    }
+  }
+
+  /** Returns the input folder as a layer, if the loader would find exactly these files in it. */
+  #wholeFolder(copies: readonly ConfFile[]): string | undefined {
+    const { input, systems } = this;
+    const isInPlace = ({ path, name }: ConfFile) =>
+      path && basename(path) === name && input.paths.includes(path);
+    if (input.file || !input.isPlain || !copies.every(isInPlace)) return undefined;
+    const found = systems.confFilesAmong(input.paths);
+    const isSame = found.every(
+      (path) => this.#shared.get(basename(path))?.text === input.text(path),
+    );
+    return isSame ? relativeReference(this.into, input.folder) : undefined;
+  }
+}

@@ -1,0 +1,125 @@
+/** The addresses of a running cluster that the user gives, and where connections to them go. */
+
+import { BlockList, isIP } from 'node:net';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { DaemonAddress } from '../../../core/plugin/declarations/published.ts';
+
+export interface GivenAddress extends DaemonAddress {
+  /** `user:password` for HTTP Basic. */
+  readonly login?: string;
+  /** The value of `?user.name=`, for Hadoop's simple authentication. */
+  readonly userName?: string;
+}
+
+/** As in curl: an empty part on the left matches any, and an empty one on the right stays as it is. */
+export interface ConnectTo {
+  readonly host: string;
+  readonly port: string;
+  readonly toHost: string;
+  readonly toPort: string;
+}
+
+const DEFAULT_PORTS = { http: 80, https: 443, zk: 2181 } as const;
+const CONNECT_TO = /^(\[[^\]]*\]|[^:]*):(\d*):(\[[^\]]*\]|[^:]*):(\d*)$/;
+const MAX_PORT = 65_535;
+
+/** Link-local addresses, where clouds serve credentials. No daemon of a cluster is there. */
+const NEVER = new BlockList();
+NEVER.addSubnet('169.254.0.0', 16);
+NEVER.addSubnet('fe80::', 10, 'ipv6');
+
+export function isUrl(text: string): boolean {
+  return /^[a-z][a-z\d]+:\/\//i.test(text);
+}
+
+/** Whether an argument that is no file was meant as a URL: `nn1:9870`, `user:password@nn1`, `http//nn1`. */
+export function isMistypedUrl(text: string): boolean {
+  return /^[\w.-]+:\d+([/,]|$)|^[^/\\]{2,}:.*@|^(https?|zk)[:;/]\//i.test(text);
+}
+
+/** An argument for a message. Drops all that may be a password or a token, however the URL is mistyped. */
+export function withoutCredentials(text: string): string {
+  if (!isUrl(text) && !isMistypedUrl(text)) return text;
+  return text.replace(/^([a-z]+[:;]?\/+)?.*@/is, '$1').replace(/\?.*/s, '');
+}
+
+/** Reads URLs that commas separate. In `zk://a:2181,b:2181`, the second has the scheme of the first. */
+export function parseAddresses(text: string): GivenAddress[] {
+  return text.split(/,(?=[a-z]+:\/\/)/i).flatMap((url) => {
+    const [, servers] = /^zk:\/\/([^/@]*)(\/|$)/i.exec(url) ?? [];
+    return (servers?.split(',').map((server) => `zk://${server}`) ?? [url]).map(parseAddress);
+  });
+}
+
+/** @throws QuorateError import/bad-url */
+function parseAddress(text: string): GivenAddress {
+  const url = URL.canParse(text.trim()) ? new URL(text.trim()) : undefined;
+  const scheme = url?.protocol.slice(0, -1) ?? '';
+  // A `#`, `?` or `/` in a password ends the host early, and a part of the password would pass for the port.
+  const rest = url && url.pathname + url.search.replace(/\buser\.name=[^&]*/, '') + url.hash;
+  if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || rest?.includes('@'))
+    throw new QuorateError('import/bad-url', { url: withoutCredentials(text) });
+  const path = scheme === 'zk' ? '' : url.pathname.replace(/\/+$/, '');
+  const known = scheme as DaemonAddress['scheme'];
+  const userName = url.searchParams.get('user.name');
+  const decoded = (part: string) =>
+    new URLSearchParams(`v=${part.replace(/[+&]/g, encodeURIComponent)}`).get('v');
+  return {
+    scheme: known,
+    host: withoutBrackets(url.hostname),
+    port: url.port === '' ? DEFAULT_PORTS[known] : Number(url.port),
+    ...(path && { path }),
+    ...(url.username && { login: `${decoded(url.username)}:${decoded(url.password)}` }),
+    ...(userName && { userName }),
+  };
+}
+
+/** The address as a URL, without credentials. */
+export function formatAddress({ scheme, host, port, path = '' }: DaemonAddress): string {
+  return `${scheme}://${isIP(host) === 6 ? `[${host}]` : host}:${port}${path}`;
+}
+
+/** @throws QuorateError import/bad-connect-to */
+export function parseConnectTo(text: string): ConnectTo {
+  const [all, host = '', port = '', toHost = '', toPort = ''] = CONNECT_TO.exec(text.trim()) ?? [];
+  if (!all || Math.max(Number(port), Number(toPort)) > MAX_PORT)
+    throw new QuorateError('import/bad-connect-to', { text });
+  return { host: withoutBrackets(host), port, toHost: withoutBrackets(toHost), toPort };
+}
+
+/** Returns where the connection goes. The first rule that matches counts. */
+export function destinationOf({ host, port }: DaemonAddress, rules: readonly ConnectTo[]) {
+  const rule = rules.find(
+    (other) =>
+      ['', host.toLowerCase()].includes(other.host.toLowerCase()) &&
+      ['', `${port}`].includes(other.port),
+  );
+  return { host: rule?.toHost || host, port: Number(rule?.toPort || port) };
+}
+
+/** Whether a daemon can be there. Other daemons name it, so the text may be anything. */
+export function isContactable({ host, port }: Omit<DaemonAddress, 'scheme'>): boolean {
+  const family = isIP(host);
+  const isHost =
+    family === 0 ? /^\w[\w.-]*$/.test(host) : !NEVER.check(host, family === 4 ? 'ipv4' : 'ipv6');
+  return isHost && Number.isInteger(port) && port > 0 && port <= MAX_PORT;
+}
+
+/** The given address whose credentials may go to this one: the same host, and no less protected. */
+export function credentialsFor(
+  address: DaemonAddress,
+  given: readonly GivenAddress[],
+): GivenAddress | undefined {
+  const fitting = given.filter(
+    ({ host, scheme, login, userName }) =>
+      (login || userName) &&
+      host.toLowerCase() === address.host.toLowerCase() &&
+      (scheme === address.scheme || (scheme === 'http' && address.scheme === 'https')),
+  );
+  const samePort = fitting.filter(({ port }) => port === address.port);
+  return samePort.find(({ path }) => path === address.path) ?? samePort[0] ?? fitting[0];
+}
+
+function withoutBrackets(host: string): string {
+  return host.replace(/^\[(.*)\]$/, '$1');
+}

@@ -1,0 +1,271 @@
+/** Rebuilds the configuration files of each host from the keys that its daemons publish, without their secrets. */
+
+import { basename } from 'node:path';
+import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
+import type { DaemonReport, PublishedKey } from '../../../core/plugin/declarations/published.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import { ConfFileReducer } from '../../../core/redaction/redacted-files.ts';
+import { Secrets } from '../../../core/redaction/secrets.ts';
+import { shortName } from '../hosts.ts';
+import type { ConfFile } from '../reading.ts';
+import { DEFAULTS_FILE, HIDDEN_VALUE, isSetByUser } from '../sources/conf-page.ts';
+import type { PluginCatalog } from '../systems.ts';
+import { type FoundDaemon, reportOf } from './crawl.ts';
+
+export const CANNOT_PATCH =
+  'A running cluster has no files here. Change the key where its hosts get their files.';
+const MAX_NAMES = 4;
+
+interface Setting {
+  readonly file: string;
+  readonly key: string;
+  readonly value: string;
+  /** False if the daemon set the key, so that the file may have another value, or none. */
+  readonly isWritten: boolean;
+}
+
+interface Reader {
+  readonly host: string;
+  readonly role: string;
+  readonly settings: readonly Setting[];
+  /** The files that the daemon has loaded. */
+  readonly files: ReadonlySet<string>;
+  /** The keys that the daemon set itself, or whose variables it has no value for. */
+  readonly overwritten: ReadonlySet<string>;
+}
+
+export function hostFiles(
+  daemons: readonly FoundDaemon[],
+  systems: PluginCatalog,
+): { copies: ConfFile[]; assumptions: Assumption[] } {
+  const readers = daemons.flatMap((daemon) => {
+    const report = reportOf(daemon);
+    return report ? readerOf(daemon.host, report, systems) : [];
+  });
+  const read = new Map(
+    groupBy(readers, ({ host }) => host).map((own) => [own[0]!.host, settingsOf(own, readers)]),
+  );
+  const all = new Map(read);
+  const namingOwnHost = new Set(
+    [...read].flatMap(([host, own]) => own.filter((setting) => isOfHost(setting, host, read))),
+  );
+  for (const own of groupBy(daemons, ({ host }) => host)) {
+    const { host } = own[0]!;
+    // A daemon that was not read has the files of one that was, unless its host has shown them.
+    for (const { role } of own) {
+      const model = readers.find((reader) => reader.role === role);
+      const present = all.get(host) ?? [];
+      const lacking = (model ? read.get(model.host)! : []).filter(
+        ({ file }) => !present.some((other) => other.file === file),
+      );
+      const moved = lacking.map((setting) =>
+        namingOwnHost.has(setting)
+          ? { ...setting, value: renamed(setting.value, model!.host, host) }
+          : setting,
+      );
+      all.set(host, [...present, ...moved]);
+    }
+  }
+  const assumptions = [
+    ...differences(readers, daemons, systems),
+    ...hiddenKeys(daemons, systems),
+    ...unfilledKeys(daemons, systems),
+  ];
+  return { copies: [...filesOf(all, systems), ...scriptsOf(daemons)], assumptions };
+}
+
+function readerOf(
+  host: string,
+  { role, keys, version }: DaemonReport,
+  systems: PluginCatalog,
+): Reader {
+  const unfilled = keys.filter((key) => lacksValue(key, systems));
+  const visible = keys.filter((key) => !HIDDEN_VALUE.test(key.value) && !unfilled.includes(key));
+  const fileIn = ({ from }: PublishedKey) => [basename(from)].find((name) => systems.hasKeys(name));
+  // A key from an included file belongs to the site file that has such keys.
+  const isWritten = (key: PublishedKey) =>
+    !key.isAssumed &&
+    !DEFAULTS_FILE.test(key.from) &&
+    (fileIn(key) !== undefined || isSetByUser(key.from));
+  const set = visible.filter(({ from }) => !DEFAULTS_FILE.test(from));
+  const byProgram = set.filter((key) => !isWritten(key)).map(({ key }) => key);
+  const values = new Map(set.map(({ key, value }) => [key, value]));
+  const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
+  const restored = systems.hints.flatMap(
+    (hints) => hints.keysBeforeStart?.(values, byProgram) ?? [],
+  );
+  const isOfUse = (key: PublishedKey) =>
+    DEFAULTS_FILE.test(key.from)
+      ? systems.isOtherDefault(role, version, key)
+      : !own.includes(key.key) && (isWritten(key) || key.isAssumed || systems.isAddress(key.key));
+  const settings = [...visible.filter(isOfUse), ...restored].flatMap((key): Setting[] => {
+    const file = fileIn(key) ?? systems.fileOf(key.key);
+    return file
+      ? [
+          {
+            file,
+            key: key.key,
+            value: key.value,
+            isWritten: isWritten(key) || DEFAULTS_FILE.test(key.from),
+          },
+        ]
+      : [];
+  });
+  const files = keys.flatMap(
+    (key) =>
+      fileIn(key) ?? (DEFAULTS_FILE.test(key.from) ? key.from.replace('-default', '-site') : []),
+  );
+  const overwritten = new Set([...byProgram, ...unfilled.map(({ key }) => key)]);
+  return { host, role, settings, files: new Set(files), overwritten };
+}
+
+function lacksValue({ key, isUnfilled }: PublishedKey, systems: PluginCatalog): boolean {
+  return isUnfilled === true && systems.needsValue(systems.fileOf(key) ?? '', key);
+}
+
+/** The settings of a host. Where its daemons have overwritten a key, the other daemons show what the file has. */
+function settingsOf(own: readonly Reader[], all: readonly Reader[]): Setting[] {
+  const written = (readers: readonly Reader[]) =>
+    readers.flatMap(({ settings }) => settings.filter(({ isWritten }) => isWritten));
+  const overwritten = new Set(own.flatMap((reader) => [...reader.overwritten]));
+  const isAbsent = ({ file, key }: Setting, readers: readonly Reader[]) =>
+    readers.some((reader) => reader.files.has(file) && !reader.overwritten.has(key));
+  const candidates = [
+    ...written(own),
+    ...written(all).filter((setting) => overwritten.has(setting.key) && !isAbsent(setting, own)),
+    ...own.flatMap(({ settings }) =>
+      settings.filter((setting) => !setting.isWritten && !isAbsent(setting, all)),
+    ),
+  ];
+  return groupBy(candidates, ({ file, key }) => `${file} ${key}`).map((group) => group[0]!);
+}
+
+function renamed(value: string, from: string, to: string): string {
+  const names = [from, shortName(from)].map((name) => name.replace(/[.]/g, '\\.'));
+  return value.replace(new RegExp(`(?<![\\w.-])(${names.join('|')})(?![\\w.-])`, 'g'), to);
+}
+
+/** Whether the value names its own host, as `dfs.datanode.hostname` does: another host has its own name there. */
+function isOfHost(
+  { key, value }: Setting,
+  host: string,
+  read: ReadonlyMap<string, readonly Setting[]>,
+): boolean {
+  return [...read].some(
+    ([other, settings]) =>
+      other !== host &&
+      settings.some(
+        (setting) => setting.key === key && setting.value === renamed(value, host, other),
+      ),
+  );
+}
+
+/** Reports the simulated keys on which daemons of one role disagree, apart from the names of their own hosts. */
+function differences(
+  readers: readonly Reader[],
+  daemons: readonly FoundDaemon[],
+  systems: PluginCatalog,
+): Assumption[] {
+  const found = groupBy(readers, ({ role }) => role).flatMap((peers) => {
+    const settings = peers
+      .flatMap((reader) => reader.settings)
+      .filter(({ file, key, isWritten }) => isWritten && systems.isSimulated(file, key));
+    return uniqueBy(settings, ({ key }) => key).flatMap(({ file, key }) => {
+      const valueOn = (reader: Reader) =>
+        reader.settings.find((setting) => setting.key === key)?.value.trim() ?? '';
+      const showing = peers.filter(
+        ({ files, overwritten }) => files.has(file) && !overwritten.has(key),
+      );
+      const groups = groupBy(showing, valueOn).sort((a, b) => b.length - a.length);
+      const isAlike =
+        groupBy(showing, (reader) => renamed(valueOn(reader), reader.host, '')).length < 2;
+      if (groups.length < 2 || isAlike) return [];
+      const odd = groups[0]!.length > groups[1]!.length ? groups.slice(1) : groups;
+      return { key, role: peers[0]!.role, hosts: odd.flat().map(({ host }) => host) };
+    });
+  });
+  return groupBy(found, ({ hosts }) => hosts.join()).map((group) => {
+    const why = `These keys differ between hosts, on ${formatList(group[0]!.hosts, 'and', MAX_NAMES)}: ${formatList(unique(group.map(({ key }) => key)), 'and', MAX_NAMES)}.`;
+    const hasUnread = daemons.some(
+      (daemon) =>
+        !daemon.answer && daemon.state !== 'dead' && group.some(({ role }) => role === daemon.role),
+    );
+    if (!hasUnread) return stated(`${why} Each host has its own here.`);
+    const supply = 'the URL of one worker of each kind, too';
+    return {
+      why: `${why} The workers that were not read may have still others.`,
+      affects: { verdicts: 'defaults' },
+      supply,
+    };
+  });
+}
+
+function hiddenKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): Assumption[] {
+  const keys = daemons
+    .flatMap((daemon) => reportOf(daemon)?.keys ?? [])
+    .filter(
+      ({ key, value, from }) =>
+        HIDDEN_VALUE.test(value) &&
+        isSetByUser(from) &&
+        systems.isSimulated(systems.fileOf(key) ?? basename(from), key),
+    );
+  if (keys.length === 0) return [];
+  const why = `The daemons hide ${formatList(unique(keys.map(({ key }) => key)), 'and', MAX_NAMES)}, which are unset here.`;
+  return [{ why, affects: { verdicts: 'failures' }, supply: 'the configuration files instead' }];
+}
+
+/** Only the daemons that read a key need its variables, so it is enough that one has filled them in. */
+function unfilledKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): Assumption[] {
+  const all = daemons.flatMap((daemon) => reportOf(daemon)?.keys ?? []);
+  const isFilled = (name: string) =>
+    all.some(({ key, from, isUnfilled }) => key === name && !isUnfilled && isSetByUser(from));
+  const names = unique(all.filter((key) => lacksValue(key, systems)).map(({ key }) => key));
+  const open = names.filter((name) => !isFilled(name));
+  if (open.length === 0) return [];
+  const why = `No daemon that was read has values for the variables in ${formatList(open, 'and', MAX_NAMES)}, which are unset here.`;
+  return [{ why, supply: 'their values, in the files that `quorate init --conf URL` writes' }];
+}
+
+function filesOf(
+  settings: ReadonlyMap<string, readonly Setting[]>,
+  systems: PluginCatalog,
+): ConfFile[] {
+  const files = [...settings].flatMap(([host, own]) =>
+    groupBy(
+      own.toSorted((a, b) => (a.key < b.key ? -1 : 1)),
+      ({ file }) => file,
+    ).map((group) => ({
+      host,
+      name: group[0]!.file,
+      keys: group.map(({ key, value }) => [key, value] as const),
+    })),
+  );
+  const versions = groupBy(files, ({ name, keys }) => name + keys.join('\n'));
+  const hosts = versions.map(([first]) => {
+    const { name, keys } = first!;
+    return systems.parseUnchecked([{ name, text: systems.formatFile(name, keys) }]);
+  });
+  const reducer = new ConfFileReducer(
+    [{ registry: systems.registry, model: { hosts, plugins: [] } }],
+    new Secrets(),
+    '',
+  );
+  return versions.map((version, at) => {
+    const { name } = version[0]!;
+    const text = reducer.reducePlan(name, hosts[at]!.conf[name]);
+    return { name, text, hosts: version.map(({ host }) => host), edit: () => CANNOT_PATCH };
+  });
+}
+
+/** Joins the lines of `-env.sh` scripts. Their variables are named after the daemon, so all hosts can share them. */
+function scriptsOf(daemons: readonly FoundDaemon[]): ConfFile[] {
+  const lines = daemons
+    .flatMap((daemon) => Object.entries(reportOf(daemon)?.scripts ?? {}))
+    .filter(([, text]) => text !== '');
+  return groupBy(lines, ([name]) => name).map((group) => ({
+    name: group[0]![0],
+    text: unique(group.map(([, text]) => text)).join(''),
+    edit: () => CANNOT_PATCH,
+  }));
+}

@@ -1,0 +1,77 @@
+/** Answers that the user saved in files such as `nn1_9870.jmx`, and the commands that save them. */
+
+import { basename } from 'node:path';
+import type { Ask, DaemonAddress, Question } from '../../../core/plugin/declarations/published.ts';
+import type { ImportInput } from '../input.ts';
+import { argvToShellLine } from '../sources/probe-command.ts';
+import { formatAddress } from './address.ts';
+
+export const PAGES_FOLDER = 'pages';
+/** Every web daemon is asked for `/jmx`, and every server of ZooKeeper for `srvr`. */
+const FIRST_ANSWER = /^(https_)?([^+]+)_(\d+)(\+.*)?\.(jmx|srvr)$/;
+
+export function savedAddresses(input: ImportInput): DaemonAddress[] {
+  return input.folderFiles.flatMap((path) => {
+    const [, secure, host, port, folder, kind] = FIRST_ANSWER.exec(basename(path)) ?? [];
+    // `nc` leaves an empty file if it cannot connect.
+    if (!host || !input.text(path)?.trim()) return [];
+    return {
+      scheme: kind === 'srvr' ? 'zk' : secure ? 'https' : 'http',
+      host,
+      port: Number(port),
+      path: folder?.replaceAll('+', '/'),
+    } as const;
+  });
+}
+
+/** Adds the path of each file that is asked for to `used`. */
+export function askSavedFiles(input: ImportInput, used: Set<string>): Ask {
+  return async (address, question) => {
+    const names = [address, { ...address, scheme: 'http' } as const].map((at) =>
+      fileName(at, question),
+    );
+    const path = input.folderFiles.find((other) => names.includes(basename(other)));
+    if (path !== undefined) used.add(path);
+    const text = path === undefined ? undefined : input.text(path);
+    return text?.trim() ? text : { failure: 'not-saved' };
+  };
+}
+
+export function saveCommand(address: DaemonAddress, question: Question): string {
+  const { kind, isJson } = question;
+  // One file has all beans.
+  const text = isJson ? question.text : question.text.replace(/\?.*/, '');
+  const { host, port } = address;
+  const file = `${PAGES_FOLDER}/${fileName(address, question)}`;
+  if (kind === 'page')
+    return argvToShellLine([
+      'curl',
+      '-fsS',
+      '--negotiate',
+      '-u',
+      ':',
+      ...(isJson ? ['-H', 'Accept: application/json'] : []),
+      '--create-dirs',
+      '-o',
+      file,
+      formatAddress(address) + text,
+    ]);
+  const read =
+    kind === 'word'
+      ? `echo ${text} | ${argvToShellLine(['nc', host, `${port}`])}`
+      : argvToShellLine([
+          'zkCli.sh',
+          '-server',
+          `${host}:${port}`,
+          kind === 'data' ? 'get' : 'ls',
+          text,
+        ]);
+  return `mkdir -p ${PAGES_FOLDER} && ${read} > ${argvToShellLine([file])}`;
+}
+
+/** The name keeps the scheme and the path, so that the commands for further pages have them too. */
+function fileName({ scheme, host, port, path = '' }: DaemonAddress, question: Question): string {
+  const page = question.text.replace(/\?.*/, '').split('/').at(-1);
+  const daemon = `${scheme === 'https' ? 'https_' : ''}${host}_${port}${path.replaceAll('/', '+')}`;
+  return `${daemon}.${page}${question.isJson ? '-json' : ''}`;
+}

@@ -1,0 +1,54 @@
+/** Fills in the variables of `/conf`, whose XML has each value as it was written, such as `${zk.session}`. */
+
+import type {
+  NoAnswer,
+  PublishedBean,
+  PublishedKey,
+  Question,
+} from '../../../core/plugin/declarations/published.ts';
+import { DEFAULTS_FILE } from '../sources/conf-page.ts';
+
+/** As JSON, the page has the values that the daemon uses. Hadoop 2.7 goes by the query, later releases by a header. */
+const FILLED_PAGE: Question = { kind: 'page', text: '/conf?format=json', isJson: true };
+const VARIABLE = /\$\{([^}$\s]+)\}/g;
+
+/**
+ * A reference to another key stays, so that it still follows that key in a snapshot.
+ * @param runtime the bean with the system properties, which serve if the daemon has no such page
+ */
+export async function withVariablesFilled(
+  keys: readonly PublishedKey[],
+  runtime: PublishedBean,
+  ask: (question: Question) => Promise<string | NoAnswer>,
+): Promise<readonly PublishedKey[]> {
+  const names = new Set(keys.map(({ key }) => key));
+  const properties = valuesByKey(runtime.SystemProperties);
+  const needsDaemon = (value: string) =>
+    [...value.matchAll(VARIABLE)].some(([, name = '']) => properties.has(name) || !names.has(name));
+  const open = keys.filter(({ from, value }) => !DEFAULTS_FILE.test(from) && needsDaemon(value));
+  if (open.length === 0) return keys;
+  const filled = valuesIn(await ask(FILLED_PAGE));
+  return keys.map((key) => {
+    if (!open.includes(key)) return key;
+    const value =
+      filled.get(key.key) ??
+      key.value.replace(VARIABLE, (all, name) => properties.get(name) ?? all);
+    return { ...key, value, isUnfilled: needsDaemon(value) };
+  });
+}
+
+function valuesIn(page: string | NoAnswer): Map<string, string> {
+  try {
+    return valuesByKey(typeof page === 'string' && JSON.parse(page).properties);
+  } catch {
+    // A proxy may have dropped the header, and then the page is XML again.
+    return new Map();
+  }
+}
+
+function valuesByKey(list: unknown): Map<string, string> {
+  const entries: { key: string; value: unknown }[] = Array.isArray(list) ? list : [];
+  return new Map(
+    entries.flatMap(({ key, value }) => (typeof value === 'string' ? [[key, value]] : [])),
+  );
+}

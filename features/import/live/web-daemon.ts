@@ -1,0 +1,147 @@
+/** Reads the pages `/conf` and `/jmx`, which all daemons of Hadoop and HBase have. */
+
+import type {
+  Ask,
+  DaemonAddress,
+  DaemonReport,
+  NoAnswer,
+  PublishedBean,
+  PublishedHints,
+  PublishedKey,
+} from '../../../core/plugin/declarations/published.ts';
+import { keysOfPage } from '../sources/conf-page.ts';
+import type { PluginCatalog } from '../systems.ts';
+import { withVariablesFilled } from './variables.ts';
+
+export const WEB_QUESTIONS = ['/conf', '/jmx'].map((text) => ({ kind: 'page', text }) as const);
+const RUNTIME = 'java.lang:type=Runtime';
+/** Hadoop writes numbers as Java prints them, although JSON has no such words. */
+const NO_NUMBER = /([:[,]\s*)(?:NaN|-?Infinity)(?=\s*[,\]}])/g;
+/** What a server may answer below a path that is not the daemon's. */
+const ELSEWHERE: readonly NoAnswer['failure'][] = ['missing', 'web-page', 'invalid', 'status'];
+const MAX_PATH_SEGMENTS = 8;
+
+type Candidate = readonly [role: string, hints: PublishedHints];
+type Found = { readonly candidate: Candidate; readonly beans: readonly PublishedBean[] };
+
+/**
+ * Finds the folder of the pages. The path of a URL may be that of a gateway, or of any page of the daemon, such as
+ * `/cluster/apps`. If no folder has them, returns the one whose failure says the most.
+ */
+export async function findPages(given: DaemonAddress, ask: Ask): Promise<DaemonAddress> {
+  const segments = given.path?.split('/').slice(0, MAX_PATH_SEGMENTS) ?? [];
+  let best = given;
+  for (let count = segments.length; count > 0; count--) {
+    const address = { ...given, path: segments.slice(0, count).join('/') || undefined };
+    const keys = await readKeys(address, ask);
+    if (!('failure' in keys)) return address;
+    if (ELSEWHERE.includes(keys.failure)) continue;
+    // Only a login is asked for at any path. Another try would wait again, or count against an account.
+    if (keys.failure !== 'login' && keys.failure !== 'redirect') return address;
+    best = address;
+  }
+  return best;
+}
+
+/** @param expected the role that another daemon names at this address */
+export async function readWebDaemon(
+  address: DaemonAddress,
+  ask: Ask,
+  systems: PluginCatalog,
+  expected?: string,
+): Promise<DaemonReport | NoAnswer> {
+  const written = await readKeys(address, ask);
+  if ('failure' in written) return written;
+  const candidates = systems.hints
+    .flatMap(({ daemons = {} }) => Object.entries(daemons))
+    .flatMap(([role, { published }]): Candidate[] => (published ? [[role, published]] : []))
+    .sort(([a], [b]) => Number(b === expected) - Number(a === expected));
+  const found = await identify(address, ask, candidates, expected);
+  if ('failure' in found) return found;
+  const [role, hints] = found.candidate;
+  const bean = (part: string) => found.beans.find(({ name }) => String(name).includes(part)) ?? {};
+  try {
+    const keys = await withVariablesFilled(written, bean(RUNTIME), (page) => ask(address, page));
+    const values = Object.fromEntries(keys.map(({ key, value }) => [key, value]));
+    const name = 'core-site.xml';
+    const plan = {
+      ...systems.parseUnchecked([]),
+      conf: { [name]: { name, path: name, text: '', keys: values } },
+    };
+    const facts = await hints.read?.({ address, plan, ask, bean });
+    const named = systems.hints.flatMap(({ members }) => members?.(plan) ?? []);
+    // A name with a variable in it is no host.
+    const members = [
+      ...(facts?.members ?? []),
+      ...named.filter(({ host }) => !host.includes('${')),
+    ];
+    return { ...facts, role, keys, members };
+  } catch (error) {
+    // Whatever is at this address sent values that no daemon has.
+    return { failure: 'invalid', detail: `${(error as Error).name} in its keys or beans` };
+  }
+}
+
+async function readKeys(address: DaemonAddress, ask: Ask): Promise<PublishedKey[] | NoAnswer> {
+  const page = await ask(address, WEB_QUESTIONS[0]!);
+  if (typeof page !== 'string') return page;
+  try {
+    const keys = keysOfPage(page);
+    return keys.length > 0 ? keys : unreadable(page, '`/conf` has no keys');
+  } catch {
+    return unreadable(page, '`/conf` is no complete XML');
+  }
+}
+
+/** Tells the role by its first bean, and reads its others. All of `/jmx` can take a large daemon minutes. */
+async function identify(
+  address: DaemonAddress,
+  ask: Ask,
+  candidates: readonly Candidate[],
+  expected: string | undefined,
+): Promise<Found | NoAnswer> {
+  let failure: NoAnswer = { failure: 'invalid', detail: '`/jmx` has no bean of a known daemon' };
+  for (const candidate of candidates) {
+    const [first, ...others] = candidate[1].beans;
+    const beans = await readBeans(address, ask, first);
+    if ('failure' in beans) {
+      failure = beans;
+      break;
+    }
+    if (beans.length === 0) continue;
+    for (const query of [...others, RUNTIME]) {
+      const more = await readBeans(address, ask, query);
+      if ('failure' in more) return more;
+      beans.push(...more);
+    }
+    return { candidate, beans };
+  }
+  for (const candidate of candidates.filter(([role]) => role === (expected ?? role))) {
+    const answer = await candidate[1].isWithoutBeans?.({ address, ask });
+    if (answer === true) return { candidate, beans: [] };
+    if (answer && answer.failure === 'not-saved') return answer;
+  }
+  return failure;
+}
+
+async function readBeans(
+  address: DaemonAddress,
+  ask: Ask,
+  query: string,
+): Promise<PublishedBean[] | NoAnswer> {
+  const page = await ask(address, { kind: 'page', text: `/jmx?qry=${query}` });
+  if (typeof page !== 'string') return page;
+  // A saved page has all beans.
+  const wanted = new RegExp(`^${query.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
+  try {
+    const { beans } = JSON.parse(page.replace(NO_NUMBER, '$1null')) as { beans: PublishedBean[] };
+    return beans.filter(({ name }) => wanted.test(String(name)));
+  } catch {
+    return unreadable(page, '`/jmx` is no complete list of beans');
+  }
+}
+
+function unreadable(page: string, detail: string): NoAnswer {
+  const isHtml = /<(!doctype html|html|body|form)\b/i.test(page.slice(0, 1_000));
+  return isHtml ? { failure: 'web-page' } : { failure: 'invalid', detail };
+}

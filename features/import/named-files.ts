@@ -1,0 +1,153 @@
+/** Puts files of the source at the paths by which its configuration names them, such as a JAAS file or a list of hosts. */
+
+import { basename, posix } from 'node:path';
+import {
+  type Assumption,
+  stated,
+  weighedAsGuess,
+} from '../../core/plugin/declarations/assumption.ts';
+import type { ImportSource, PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { DraftLoader, HostFiles } from './draft.ts';
+import type { Host, HostRegistry } from './hosts.ts';
+import type { ImportInput } from './input.ts';
+import type { ConfFile, Mount, SourceContents, StartedContainer } from './reading.ts';
+import { servicesOf } from './stand-ins.ts';
+import type { PluginCatalog } from './systems.ts';
+
+type Found = Pick<ConfFile, 'text' | 'path'>;
+
+export class NamedFiles {
+  readonly #placed = new Set<string>();
+  /** The paths of needed files that the source lacks, each with the plugin that needs it. */
+  readonly #missing = new Map<string, PluginDefinition>();
+  /** The paths for which several different files fit equally well, each with the names of these. */
+  readonly #ambiguous = new Map<string, readonly string[]>();
+
+  constructor(
+    private readonly input: ImportInput,
+    private readonly reading: SourceContents,
+    private readonly hosts: HostRegistry,
+    private readonly plugins: readonly PluginDefinition[],
+    private readonly systems: PluginCatalog,
+  ) {}
+
+  /** Adds the named files to the draft, then those that they name in turn. @throws ImportAborted */
+  async addTo(draft: DraftLoader, source: ImportSource): Promise<HostFiles> {
+    const files = await draft.files();
+    const own = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
+    const before = this.#placed.size;
+    for (const plan of [files.anywhere, ...own.map(files.of)]) {
+      for (const plugin of this.plugins) {
+        for (const { path, isNeeded } of plugin.importing?.namedFiles?.(plan, source) ?? []) {
+          const isThere = Object.values(plan.conf).some((file) => file.path === path);
+          if (isThere || this.#placed.has(path) || this.#missing.has(path)) continue;
+          if (this.#place(path, draft)) this.#placed.add(path);
+          else if (isNeeded) this.#missing.set(path, plugin);
+        }
+      }
+    }
+    return this.#placed.size > before ? this.addTo(draft, source) : files;
+  }
+
+  get assumptions(): Assumption[] {
+    const placed = `These files stand where the configuration names them: ${formatList([...this.#placed])}.`;
+    const missing = [...this.#missing].map(([path, plugin]) => ({
+      ...weighedAsGuess(`The configuration names \`${path}\`, which the source does not have.`),
+      supply: `\`${posix.basename(path)}\`, beside the other files`,
+      touches: servicesOf([plugin], this.plugins),
+    }));
+    const ambiguous = [...this.#ambiguous].map(([path, [chosen, ...others]]) => ({
+      why: `Several different files may be \`${path}\`. It is taken to be \`${chosen}\`.`,
+      supply: `the folder without ${formatList(others)}, or with a folder for each host`,
+    }));
+    const unmounted = [...this.#placed].flatMap((path) => this.#unmounted(path) ?? []);
+    return [
+      ...(this.#placed.size > 0 ? [stated(placed)] : []),
+      ...missing,
+      ...ambiguous,
+      ...unmounted,
+    ];
+  }
+
+  /** A stock image has none of the user's files, so the real daemon may lack what is placed here. */
+  #unmounted(path: string): Assumption | undefined {
+    const lacksIt = ({ image, variables, mounts, isInit }: StartedContainer) =>
+      !isInit &&
+      this.systems.isStockImage(image) &&
+      [...variables.values()].some((value) => value.includes(`=${path}`)) &&
+      !mounts.some((mount) => covers(mount, path));
+    const host = this.hosts.all.find(({ machine }) => machine?.start?.containers.some(lacksIt));
+    if (!host) return undefined;
+    return {
+      why: `A variable of \`${host.name}\` names \`${path}\`, but its container mounts nothing there.`,
+      supply: 'a mount for that file',
+    };
+  }
+
+  /** Returns false if the source has no such file. */
+  #place(path: string, { layers }: DraftLoader): boolean {
+    const name = posix.basename(path);
+    const candidates = this.input.paths.filter((other) => basename(other) === name);
+    const ownedBy = (host?: Host) => candidates.filter((other) => this.#ownerOf(other) === host);
+    const own = this.hosts.all.flatMap((host) => {
+      const found = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
+      return found ? { ...found, host: host.name } : [];
+    });
+    const inline = this.reading.texts?.get(name);
+    const isEverywhere = own.length > 0 && own.length === this.hosts.all.length;
+    const common = this.#bestFor(path, isEverywhere && this.reading.machines ? [] : ownedBy());
+    const shared = common ?? own[0] ?? (inline === undefined ? undefined : { text: inline });
+    if (!shared) return false;
+    const copyOf = (found: Found) => ({ ...found, name: path, edit: () => 'It has no keys.' });
+    layers.add(copyOf(shared));
+    for (const found of own) layers.add(copyOf(found), found.host);
+    return true;
+  }
+
+  /** The host in whose folder a file lies. */
+  #ownerOf(file: string): Host | undefined {
+    const folders = this.input.nameOf(file).split('/').slice(0, -1);
+    return folders.map((name) => this.hosts.find(name)).find(Boolean);
+  }
+
+  /** Prefers the file whose folders end like those of the named path, then one beside the configuration. */
+  #bestFor(named: string, candidates: readonly string[]): Found | undefined {
+    const { input, reading } = this;
+    const folderOf = (path: string) => posix.dirname(input.nameOf(path));
+    const ranked = candidates.flatMap((path) => {
+      const text = input.text(path);
+      const isBeside = reading.copies.some(
+        (copy) => copy.path && folderOf(copy.path) === folderOf(path),
+      );
+      const rank = 2 * equalLastParts(named, input.nameOf(path)) + Number(isBeside);
+      return text === undefined ? [] : { path, text, rank };
+    });
+    const [best] = ranked.sort((a, b) => b.rank - a.rank);
+    if (!best) return undefined;
+    const rivals = ranked.filter(({ rank, text }) => rank === best.rank && text !== best.text);
+    const names = [best, ...rivals].map(({ path }) => input.nameOf(path));
+    if (rivals.length > 0) this.#ambiguous.set(named, names);
+    return best;
+  }
+}
+
+/** The file that a container of the host has mounted at this path, whatever its name is outside. */
+function mountedAt(path: string, { machine }: Host): Found | undefined {
+  const text = (machine?.start?.containers ?? [])
+    .flatMap(({ mounts }) => mounts)
+    .filter((mount) => covers(mount, path))
+    .map((mount) => mount.texts?.().get(path.slice(mount.target.length + 1)))
+    .findLast((mounted) => mounted !== undefined);
+  return text === undefined ? undefined : { text };
+}
+
+function covers({ target }: Mount, path: string): boolean {
+  return `${path}/`.startsWith(`${target}/`);
+}
+
+function equalLastParts(first: string, second: string): number {
+  const parts = first.split('/').reverse();
+  const others = second.split('/').reverse();
+  return parts.findIndex((part, at) => part !== others[at]);
+}

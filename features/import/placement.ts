@@ -1,0 +1,154 @@
+/** Decides which daemons run on which host: from the source, else from the files, else by a plugin's guess. */
+
+import type { Text } from '../../core/base/errors/message.ts';
+import {
+  type Assumption,
+  outside,
+  weighedAsGuess,
+} from '../../core/plugin/declarations/assumption.ts';
+import type {
+  DraftCluster,
+  DraftHost,
+  ImportSource,
+  PluginDefinition,
+} from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { HostFiles } from './draft.ts';
+import type { Host, HostRegistry } from './hosts.ts';
+import { servicesOf } from './stand-ins.ts';
+
+/** Shared by all guesses about where daemons run, so that a run names them together. */
+export const PLACEMENT_SUMMARY = 'daemon placement';
+
+export class Placement {
+  readonly assumptions: Assumption[] = [];
+  /** The roles of each host. A role maps to true if its placement there is a guess. */
+  readonly #roles = new Map<Host, Map<string, boolean>>();
+
+  /**
+   * `written` are the user's files, and `completed` are the same files plus the keys that plugins assume.
+   * @param standIns the names of hosts that are a part of a machine in `written`, and so no guess
+   */
+  constructor(
+    private readonly plugins: readonly PluginDefinition[],
+    private readonly known: HostRegistry,
+    private readonly source: ImportSource,
+    written: HostFiles,
+    private readonly completed: HostFiles,
+    standIns: readonly string[],
+  ) {
+    for (const host of known.all) this.#roles.set(host, new Map());
+    const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
+    for (const [role] of hinted) {
+      const read = new Set(this.#implied(role, written));
+      const implied = this.#implied(role, completed);
+      const shown = new Set(known.all.filter(({ machine }) => machine?.roles.includes(role)));
+      const likely = known.all.filter(({ machine }) => machine?.likely?.includes(role));
+      const open = implied.filter(({ machine }) => machine && !machine.isExact);
+      const inside = [...shown, ...(implied.length > 0 ? open : likely)];
+      // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
+      const elsewhere = inside.length > 0 ? [] : implied.filter(({ machine }) => !machine);
+      for (const host of [...inside, ...elsewhere])
+        this.#roles
+          .get(host)!
+          .set(role, !read.has(host) && !shown.has(host) && !standIns.includes(host.name));
+    }
+    for (const [role, { place }] of hinted) if (place) this.#correct(role, place(this.cluster));
+    if (source.listsHosts) this.#describeUnusualHosts();
+  }
+
+  /** The hosts that have a daemon. */
+  get hosts(): Host[] {
+    return this.known.all.filter((host) => this.rolesOf(host).size > 0);
+  }
+
+  /** Returns the host's roles. A role maps to true if its placement there is a guess. */
+  rolesOf(host: Host): ReadonlyMap<string, boolean> {
+    return this.#roles.get(host) ?? new Map();
+  }
+
+  /** The plugins' view of the cluster: the hosts that have daemons or could be given some. */
+  get cluster(): DraftCluster {
+    const usable = this.known.all.filter(
+      (host) =>
+        this.rolesOf(host).size > 0 ||
+        !this.source.listsHosts ||
+        (host.machine && !host.machine.isExact),
+    );
+    const hosts = usable.map((host): DraftHost => {
+      const { roles = [], likely = [], kind } = host.machine ?? {};
+      return {
+        ...this.completed.of(host),
+        roles: [...this.rolesOf(host).keys()],
+        shown: [...roles, ...likely],
+        kind,
+        rack: host.rack,
+      };
+    });
+    return { hosts, source: this.source };
+  }
+
+  /** The hosts to which the files assign a role. A rule that would match every host is ignored. */
+  #implied(role: string, files: HostFiles): Host[] {
+    const { runsOn } = this.plugins.flatMap(({ roles = {} }) => roles[role] ?? [])[0]!;
+    const decided = runsOn?.(files.anywhere)
+      ? []
+      : this.known.all.filter((host) => runsOn?.(files.of(host)));
+    const isOpen = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
+    const named = files.named
+      .filter((host) => isOpen && host.role === role)
+      .flatMap(({ name }) => this.known.find(name) ?? []);
+    return [...new Set([...decided, ...named])];
+  }
+
+  #correct(role: string, placed: { hosts: readonly DraftHost[]; why?: string } | undefined): void {
+    if (!placed) return;
+    const names = new Set(placed.hosts.map(({ name }) => name));
+    let isNew = false;
+    for (const [host, roles] of this.#roles) {
+      if (!names.has(host.name)) roles.delete(role);
+      else if (!roles.has(role) && !host.machine?.isExact) {
+        roles.set(role, placed.why !== undefined || !host.machine?.roles.includes(role));
+        isNew = true;
+      }
+    }
+    if (!isNew || placed.why === undefined) return;
+    const owners = this.plugins.filter(({ roles = {} }) => role in roles);
+    const supply = owners[0]?.importing?.daemons?.[role]?.namedIn;
+    const touches = servicesOf(owners, this.plugins);
+    this.assumptions.push({
+      ...weighedAsGuess(placed.why),
+      summary: PLACEMENT_SUMMARY,
+      ...(supply && { supply }),
+      touches,
+    });
+  }
+
+  #describeUnusualHosts(): void {
+    const describe = (
+      assume: (names: Text, hosts: string[]) => Assumption,
+      matches: (host: Host) => boolean,
+    ) => {
+      const names = this.known.all.filter(matches).map(({ name }) => name);
+      if (names.length > 0) this.assumptions.push(assume(formatList(names), names));
+    };
+    const isIdle = (host: Host) => this.rolesOf(host).size === 0;
+    const unlisted = 'The files name hosts that the source does not have.';
+    describe(
+      (names) => outside(`These hosts run nothing that is simulated, and are left out: ${names}.`),
+      (host) => host.machine !== undefined && isIdle(host),
+    );
+    describe(
+      (names) => weighedAsGuess(`${unlisted} They are taken to exist elsewhere: ${names}.`),
+      (host) => !host.machine && !isIdle(host),
+    );
+    describe(
+      (names, hosts) => ({
+        why: `${unlisted} Nothing runs there: ${names}.`,
+        affects: { verdicts: 'failures', hosts },
+        supply: 'a copy of `/etc/hosts`, if these are other names of its hosts',
+      }),
+      (host) => !host.machine && isIdle(host),
+    );
+  }
+}

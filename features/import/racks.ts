@@ -1,0 +1,282 @@
+/**
+ * Keeps two facts apart: where each host stands, which is its `rack`, and what the masters believe, which follows from
+ * the user's keys. A stand-in replaces only a script or a table that these keys name.
+ */
+
+import { isIPv4 } from 'node:net';
+import { basename, posix } from 'node:path';
+import { compact, unique } from '../../core/base/util/lists.ts';
+import {
+  type Assumption,
+  equivalent,
+  outside,
+  stated,
+} from '../../core/plugin/declarations/assumption.ts';
+import type {
+  HostPlan,
+  MissingConf,
+  PluginDefinition,
+  RackedHost,
+  Topology,
+} from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { Corrections } from '../../core/scenario/source.ts';
+import { correctHosts } from './corrections.ts';
+import type { Host, HostRegistry } from './hosts.ts';
+import type { ImportInput } from './input.ts';
+import { assignAddresses } from './named-hosts.ts';
+import {
+  isShellScript,
+  likelyPaths,
+  runTopologyScript,
+  type TopologyScript,
+} from './scripts/topology-script.ts';
+
+/** A script that searches a table takes a time that grows with the square of the hosts. */
+const MAX_HOSTS = 500;
+const MAX_LISTED = 6;
+/** An address that is reserved for documentation. The answer for it is what the script says if it knows nothing. */
+const STRANGER = '192.0.2.0';
+
+export const OWN_RACKS =
+  'the `rack` of each host, in the cluster file that `quorate init --conf` writes';
+
+const ALL_IN_DEFAULT_RACK =
+  'The source has all hosts in the default rack, so its topology script is left out.';
+const AS_IN_SOURCE = 'A table tells the masters the racks that the source names.';
+const AS_BY_SCRIPT = 'A table tells the masters what the topology script has answered.';
+/** NameNodes up to Hadoop 3.2 publish no racks. */
+const UNPUBLISHED: Assumption = {
+  why: 'The NameNode knows racks, but does not publish them, so no rack fails here.',
+  affects: { verdicts: 'hosts' },
+  supply: 'the URL of the active ResourceManager too, or the table of racks beside the saved pages',
+};
+
+interface AskedHost {
+  readonly name: string;
+  readonly address?: string | undefined;
+}
+
+export interface ScriptRacks {
+  /** By host name. Empty unless there are several racks. */
+  readonly racks: ReadonlyMap<string, string>;
+  readonly assumptions: readonly Assumption[];
+  readonly hasRun?: boolean;
+}
+
+/** Returns how the first host that configures racks does so. */
+export function findTopology(
+  plugins: readonly PluginDefinition[],
+  hosts: readonly HostPlan[],
+): Topology | undefined {
+  for (const host of hosts) {
+    const [found] = plugins.flatMap(({ importing }) => importing?.topology?.(host) ?? []);
+    if (found) return found;
+  }
+  return undefined;
+}
+
+export interface RackSource {
+  readonly input: ImportInput;
+  readonly texts: ReadonlyMap<string, string>;
+  readonly plugins: readonly PluginDefinition[];
+  readonly known: HostRegistry;
+  /** The rows of the source's tables. */
+  readonly racked: readonly RackedHost[];
+  /** True if running daemons know racks, of which they may publish only some. */
+  readonly isPublished: boolean;
+  readonly corrections: Corrections;
+  filesOf(host: Host): HostPlan;
+}
+
+export interface ImportedRacks {
+  readonly assumptions: readonly Assumption[];
+  readonly conf: readonly MissingConf[];
+  /** The script and its files, if it was run. */
+  readonly usedTexts: TopologyScript['files'];
+}
+
+/** Gives the hosts their racks, and addresses to those with a rack. */
+export async function importRacks(
+  hosts: readonly Host[],
+  source: RackSource,
+): Promise<ImportedRacks> {
+  const { input, plugins, known, racked, isPublished } = source;
+  const plans = hosts.map(source.filesOf);
+  const master = plans.find((plan) => findTopology(plugins, [plan])) ?? plans[0]!;
+  const topology = findTopology(plugins, [master]);
+  const listed = compact(known.all.map(({ machine }) => machine?.rack));
+  const inSource = [...listed, ...racked.map(({ rack }) => rack)];
+  const isOff = topology?.turnedOff && inSource.length > 0 && inSource.every(isDefaultRack);
+  const ofHosts = racksOf(hosts);
+  const isTold = ofHosts.size > 0 && (isPublished || topology?.turnedOff !== undefined);
+  const script = isOff || isTold ? undefined : topology?.script;
+  const files = script ? scriptFiles(script, input, source.texts) : new Map();
+  const found = script ? await racksOfScript(topology!, files, hosts) : undefined;
+  for (const host of hosts) host.rack ??= found?.racks.get(host.name);
+  correctHosts(known, source.corrections, 'rack');
+  const isUseless =
+    topology?.table !== undefined && isTableUseless(topology.table, master, hosts, source);
+  assignAddresses(hosts);
+
+  const standIn = (racks: ScriptRacks['racks'], assumption: Assumption): MissingConf[] => {
+    const rows = hosts.flatMap(({ name, address }) => {
+      const rack = racks.get(name);
+      return rack && address ? { name, address, rack } : [];
+    });
+    if (rows.length === 0) return [];
+    const files = plugins.flatMap(({ importing }) => importing?.rackStandIn?.(master, rows) ?? []);
+    return files.map((own) => ({ ...assumption, ...own }));
+  };
+  const belief = (): MissingConf[] => {
+    if (isOff) return [{ ...stated(ALL_IN_DEFAULT_RACK), ...topology.turnedOff! }];
+    // A cluster manager that lists racks writes the keys itself.
+    if (isTold || (!topology && listed.length > 0))
+      return standIn(ofHosts, equivalent(AS_IN_SOURCE));
+    if (found?.racks.size) return standIn(found.racks, equivalent(AS_BY_SCRIPT));
+    if (!topology || (topology.table !== undefined && !isUseless)) return [];
+    return standIn(racksOf(hosts), unseenMapping(topology));
+  };
+  return {
+    conf: belief(),
+    assumptions: compact([
+      ...(found?.assumptions ?? []),
+      ...ambiguousFiles(files, input),
+      isPublished && inSource.length + racksOf(hosts).size === 0 && UNPUBLISHED,
+    ]),
+    usedTexts: found?.hasRun ? files : new Map(),
+  };
+}
+
+function racksOf(hosts: readonly Host[]): Map<string, string> {
+  return new Map(hosts.flatMap(({ name, rack }) => (rack ? [[name, rack]] : [])));
+}
+
+function isDefaultRack(rack: string): boolean {
+  return /^\/default(-rack)?$/.test(rack);
+}
+
+/** True if the source lacks the table, or if its addresses may be those of hosts that have none here. */
+function isTableUseless(
+  table: string,
+  { conf }: HostPlan,
+  hosts: readonly Host[],
+  { racked, known }: RackSource,
+): boolean {
+  if (!Object.values(conf).some(({ path }) => path === table)) return true;
+  const hasUnknownAddress = racked.some(({ name }) => isIPv4(name) && !known.find(name));
+  return hasUnknownAddress && hosts.some(({ rack, address }) => rack && !address);
+}
+
+function unseenMapping({ key }: Topology): Assumption {
+  return {
+    why: `What \`${key}\` names cannot be asked here. It is taken to tell the \`rack\` of each host.`,
+    affects: { verdicts: 'racks' },
+    supply:
+      'it as a table or a shell script, with a copy of `/etc/hosts`; or list this under `settled`',
+  };
+}
+
+/** Without the rack of each daemon, the loss of a rack may hit more than it does here. */
+export function unrackedDaemons(
+  hosts: readonly { name: string; rack?: string; daemons: readonly unknown[] }[],
+): Assumption[] {
+  const servers = hosts.filter(({ daemons }) => daemons.length > 0);
+  const names = servers.filter(({ rack }) => !rack).map(({ name }) => name);
+  if (names.length === 0 || names.length === servers.length) return [];
+  const why = `No rack is known for ${formatList(names, 'and', MAX_LISTED)}, so the loss of a rack spares them here.`;
+  return [{ why, affects: { verdicts: 'racks' }, supply: OWN_RACKS }];
+}
+
+/** The script and its tables are found by name alone, so the cluster may use another file of that name. */
+function ambiguousFiles(files: TopologyScript['files'], input: ImportInput): Assumption[] {
+  const names = unique([...files.keys()].map((path) => posix.basename(path)));
+  return names.flatMap((name) => {
+    const paths = input.paths.filter((path) => basename(path) === name);
+    if (new Set(paths.map((path) => input.text(path))).size < 2) return [];
+    const listed = paths.map((path) => input.nameOf(path));
+    return {
+      why: `The racks depend on \`${name}\`, and the files of that name differ: ${formatList(listed, 'and', MAX_LISTED)}.`,
+      affects: { verdicts: 'racks' },
+      supply: `the folder with only the \`${name}\` that the cluster uses`,
+    };
+  });
+}
+
+/** Returns a script of the source and the files that it names, each where the script looks for it. */
+function scriptFiles(
+  script: string,
+  input: ImportInput,
+  texts: ReadonlyMap<string, string>,
+): Map<string, string> {
+  const paths = new Map(input.paths.toReversed().map((path) => [basename(path), path]));
+  const read = (name: string) => texts.get(name) ?? input.text(paths.get(name) ?? '');
+  const path = posix.resolve('/', script);
+  const text = read(posix.basename(path));
+  if (text === undefined) return new Map();
+  const files = new Map([[path, text]]);
+  if (!isShellScript(path, text)) return files;
+  const code = text.replace(/^\s*#.*/gm, '');
+  for (const name of new Set(code.match(/\w[\w.-]*/g))) {
+    const named = read(name);
+    if (named === undefined) continue;
+    for (const place of likelyPaths(name, path, code)) files.set(place, named);
+  }
+  return files;
+}
+
+/** Asks for addresses, as a master does. Names are asked only where addresses are missing or tell no racks. */
+export async function racksOfScript(
+  { script = '', variables = {} }: Topology,
+  files: TopologyScript['files'],
+  hosts: readonly AskedHost[],
+): Promise<ScriptRacks> {
+  const subject = `The topology script \`${script}\``;
+  const none = (why: string) => ({
+    racks: new Map(),
+    assumptions: [outside(`${subject} ${why}.`)],
+  });
+  if (hosts.length > MAX_HOSTS) return none(`is not run for more than ${MAX_HOSTS} hosts`);
+  const lines = hosts.flatMap(({ name, address }) => (address ? `${address} ${name}\n` : []));
+  const runnable = {
+    path: posix.resolve('/', script),
+    variables,
+    files: new Map([['/etc/hosts', lines.join('')], ...files]),
+  };
+  const questions = [hosts.map(({ name, address = name }) => address)];
+  if (lines.length > 0) questions.push(hosts.map(({ name }) => name));
+  for (const args of questions) {
+    const answers = await runTopologyScript(runnable, [...args, STRANGER]);
+    if ('obstacle' in answers) return none(`cannot be run here: ${answers.obstacle}`);
+    const racks = knownRacks(hosts, answers);
+    if (new Set(racks.values()).size < 2) continue;
+    const isByName = hosts.some(({ address }, at) => address !== args[at]);
+    return { racks, hasRun: true, assumptions: isByName ? [askedByName(subject)] : [] };
+  }
+  const hint =
+    lines.length < hosts.length
+      ? '. It may need the addresses of the hosts: put a copy of `/etc/hosts` beside it'
+      : '';
+  return { ...none(`names no two different racks${hint}`), hasRun: true };
+}
+
+/** The last answer is that for {@link STRANGER}. Hosts that share a default such as `/default-rack` share no real rack. */
+function knownRacks(
+  hosts: readonly AskedHost[],
+  answers: readonly (string | undefined)[],
+): Map<string, string> {
+  const racks = new Map<string, string>();
+  for (const [at, { name }] of hosts.entries()) {
+    const rack = answers[at];
+    if (rack && !(rack === answers.at(-1) && /default|unknown/i.test(rack))) racks.set(name, rack);
+  }
+  return racks;
+}
+
+function askedByName(subject: string): Assumption {
+  return {
+    why: `${subject} tells racks for the names of hosts. The real cluster passes it addresses, and may learn no racks.`,
+    affects: { verdicts: 'racks' },
+    supply: 'a copy of `/etc/hosts` with addresses that the script knows',
+  };
+}

@@ -1,0 +1,58 @@
+/** Turns the restart policies of containers into those of the cluster file, or into a doubt. */
+
+import { compact, groupBy } from '../../core/base/util/lists.ts';
+import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
+import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
+import type { Pod } from './pods.ts';
+
+const MAX_NAMED_HOSTS = 4;
+
+export function restartPoliciesOf(
+  hosts: readonly HostPlan[],
+  pods: ReadonlyMap<string, Pod>,
+): { policies: RestartPolicy[]; assumptions: Assumption[] } {
+  const known: RestartPolicy[] = [];
+  const doubted: string[] = [];
+  for (const { name, roles: all } of hosts) {
+    const { restart, kind, lostFolders } = pods.get(name) ?? {};
+    if (!restart || all.length === 0) continue;
+    // Kubernetes makes a new container, which may lack the data that no persistent volume has.
+    const mayLoseData = kind === 'pod' && lostFolders !== undefined;
+    const roles = all.filter((role) => !mayLoseData && restart.roles.includes(role));
+    const runtime = kind === 'pod' ? 'kubernetes' : 'docker';
+    if (roles.length < all.length) doubted.push(name);
+    if (roles.length > 0)
+      known.push({
+        hosts: [name],
+        roles,
+        runtime,
+        restart: restart.when,
+        retries: restart.retries,
+      });
+  }
+  const policies = groupBy(known, (policy) => JSON.stringify({ ...policy, hosts: [] })).map(
+    (alike) => ({ ...alike[0]!, hosts: hostsOf(alike) }),
+  );
+  return { policies, assumptions: describe(hostsOf(known), doubted) };
+}
+
+function hostsOf(policies: readonly RestartPolicy[]): string[] {
+  return policies.flatMap(({ hosts }) => hosts);
+}
+
+function describe(known: readonly string[], doubted: readonly string[]): Assumption[] {
+  const names = (hosts: readonly string[]) => formatList(hosts, 'and', MAX_NAMED_HOSTS);
+  return compact<Assumption>([
+    known.length > 0 &&
+      stated(
+        `A restart policy starts the daemons of ${names(known)} again when they end, except in a rehearsal.`,
+      ),
+    doubted.length > 0 && {
+      why: `A daemon that ends on ${names(doubted)} stays down here, since the source does not show how the restart policy brings it back.`,
+      affects: { verdicts: 'restarts', hosts: doubted },
+      supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
+    },
+  ]);
+}

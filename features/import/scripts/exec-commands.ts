@@ -1,0 +1,81 @@
+/** Finds the daemons that the scripts beside a project start in running containers, with `docker exec` or the like. */
+
+import { basename, resolve } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import { stated } from '../../../core/plugin/declarations/assumption.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { ImportInput } from '../input.ts';
+import { isScriptName, plainScript } from '../placeholders.ts';
+import type { SourceContents, SourceHost } from '../reading.ts';
+import { startedBy } from '../sources/container.ts';
+import type { PluginCatalog } from '../systems.ts';
+import { IN_CONTAINER } from './edits.ts';
+
+const EXEC = new RegExp(String.raw`(?:^|; *do )[ \t@]*(?:sudo +)?${IN_CONTAINER}(.*)`, 'gm');
+
+interface StartedDaemon {
+  readonly script: string;
+  readonly container: string;
+  readonly role: string;
+}
+
+/** Adds only roles that no container starts itself: for the others, such a command is a restart or a repair. */
+export function withExecutedDaemons(
+  input: ImportInput,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): SourceContents {
+  const { machines = [], documents = [], assumptions = [] } = reading;
+  // Any other host runs what the configuration gives it anyway.
+  const exact = machines.filter(({ start, isExact }) => start && isExact);
+  if (exact.length === 0) return reading;
+  const shown = new Set(machines.flatMap(({ roles }) => roles));
+  const added = input.folderFiles
+    .filter((path) => isScriptName(basename(path)) || basename(path) === 'Makefile')
+    .flatMap((path) => daemonsIn(input.nameOf(path), plainScript(input.text(path) ?? ''), systems))
+    .filter((daemon) => !shown.has(daemon.role) && exact.some((host) => runsOn(daemon, host)));
+  if (added.length === 0) return reading;
+  const listed = (field: keyof StartedDaemon) =>
+    formatList(unique(added.map((daemon) => daemon[field])));
+  const why = `${listed('role')} runs in ${listed('container')} only if it is started as in ${listed('script')}. That is taken to be done.`;
+  const withAdded = (host: SourceHost) => {
+    const own = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
+    return { ...host, roles: unique([...host.roles, ...own]) };
+  };
+  return {
+    ...reading,
+    machines: machines.map(withAdded),
+    documents: [...documents, ...added.map(({ script }) => resolve(input.folder, script))],
+    assumptions: [...assumptions, stated(why)],
+  };
+}
+
+function runsOn({ container }: StartedDaemon, { name, aliases = [] }: SourceHost): boolean {
+  return [name, ...aliases].includes(container);
+}
+
+function daemonsIn(script: string, text: string, systems: PluginCatalog): StartedDaemon[] {
+  const isStart = (command: string) =>
+    !/ (stop|status) /.test(command) &&
+    command.split(/[\s"'/]+/).some((word) => systems.launchers.includes(word));
+  const daemons: StartedDaemon[] = [];
+  for (const { 1: target = '', 2: line = '', index } of text.matchAll(EXEC)) {
+    // Without quotes, only the first command of the line runs in the container.
+    const commands = line.split(/[;&|]+/, /["']/.test(line) ? undefined : 1).filter(isStart);
+    for (const role of startedBy(commands.join(';'), systems))
+      for (const container of valuesOf(target, text.slice(0, index)))
+        daemons.push({ script, container, role });
+  }
+  return daemons;
+}
+
+/** The word itself or, for a variable, the words of the last `for` loop or assignment before it. */
+function valuesOf(written: string, before: string): string[] {
+  const word = written.replace(/["'{}]/g, '');
+  const [, name] = /^\$(\w+)$/.exec(word) ?? [];
+  if (name === undefined) return [word];
+  const settings = [
+    ...before.matchAll(new RegExp(`\\b(?:for ${name} in |${name}=)([^;\\n]*)`, 'g')),
+  ];
+  return settings.at(-1)?.[1]?.match(/[^\s"']+/g) ?? [];
+}

@@ -1,0 +1,58 @@
+/** Finds the scripts and supervisord programs that may run on a cluster's hosts, besides the commands of containers. */
+
+import { basename } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { ImportInput } from '../input.ts';
+import { isScriptName, plainScript } from '../placeholders.ts';
+import type { SourceContents } from '../reading.ts';
+import type { PluginCatalog } from '../systems.ts';
+import { scriptOf } from './run-containers.ts';
+
+/** The texts of everything in the source that may start a daemon, without comments. */
+export function startCommands(input: ImportInput, reading: SourceContents): string[] {
+  const containers = (reading.machines ?? []).flatMap(({ start }) => start?.containers ?? []);
+  const scripts = projectFiles(input, reading)
+    .filter((path) => isScriptName(basename(path)) || /(Makefile|\.(conf|ini|service))$/.test(path))
+    .map((path) => input.text(path) ?? '');
+  // An image's own entry point may be mounted from outside the project's folder.
+  for (const { target, texts } of containers.flatMap(({ mounts }) => mounts))
+    for (const [path, text] of texts?.() ?? [])
+      if (isScriptName(basename(path || target))) scripts.push(text);
+  return unique([...scripts, ...containers.map(scriptOf)]).map(plainScript);
+}
+
+/** Returns the doubt if supervisord may restart daemons. Its files do not say on which hosts they are installed. */
+export function supervisedDaemons(
+  input: ImportInput,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): Assumption[] {
+  const restartsDaemon = (section: string) => {
+    const [, command = ''] = /^command\s*=(.*)/m.exec(section) ?? [];
+    return (
+      section.startsWith('program:') &&
+      command.split(/[\s/"']+/).some((word) => systems.launchers.includes(word)) &&
+      !/^autorestart\s*=\s*false/im.test(section)
+    );
+  };
+  const files = projectFiles(input, reading)
+    .filter((path) => /\.(conf|ini)$/.test(path))
+    .filter((path) => input.text(path)?.split(/^\[/m).some(restartsDaemon))
+    .map((path) => input.nameOf(path));
+  if (files.length === 0) return [];
+  return [
+    {
+      why: `A daemon that ends stays down here, but supervisord may restart it, going by ${formatList(files)}.`,
+      affects: { verdicts: 'restarts' },
+      supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
+    },
+  ];
+}
+
+/** Files beside a named Compose file or manifest count only if an image may be built from them. */
+function projectFiles(input: ImportInput, { machines = [] }: SourceContents): readonly string[] {
+  if (machines.length === 0) return input.folderFiles;
+  return machines.some(({ start, isExact }) => start && !isExact) ? input.paths : [];
+}

@@ -1,0 +1,190 @@
+/** Runs the command of a container on a simulated host, up to the moment at which it starts its daemon. */
+
+import { posix } from 'node:path';
+import { LACKS_FILE, type Lack } from '../../../core/plugin/declarations/lacks.ts';
+import { runScenario } from '../../../core/runner/run.ts';
+import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { argvToShellLine } from '../sources/probe-command.ts';
+
+export interface Sandbox {
+  readonly hostName: string;
+  readonly domain: string | undefined;
+  readonly command: readonly string[];
+  readonly variables: ReadonlyMap<string, string>;
+  /** Absolute path -> text. */
+  readonly files: ReadonlyMap<string, string>;
+  readonly folders: readonly string[];
+  /** Paths of programs that start the daemon. Each is replaced by one that records how it was called. */
+  readonly launchers: readonly string[];
+  /** The files to return: those below these folders, and those whose names match these patterns of `find`. */
+  readonly keep: { readonly folders: readonly string[]; readonly names: readonly string[] };
+}
+
+export interface SandboxOutcome {
+  readonly files: ReadonlyMap<string, string>;
+  /** Undefined if no launcher was called. */
+  readonly launch?: {
+    readonly args: readonly string[];
+    readonly variables: ReadonlyMap<string, string>;
+  };
+  /** Undefined if the command did not end. */
+  readonly exit: number | undefined;
+}
+
+export interface Obstacle {
+  /** Why the real container may do something else, as a clause. */
+  readonly obstacle: string;
+  /** What the user can add to the source to remove it, as a phrase to follow "Supply". */
+  readonly supply?: string;
+}
+
+/** Like the folder of the host's own archives, which no container has either. */
+const OWN = '/quorate';
+export const SANDBOX_BIN = `${OWN}/bin`;
+const PATH = `${SANDBOX_BIN}:/usr/local/bin:/usr/bin:/bin`;
+/** The owners of a container's files, and its sshd, change no configuration. */
+const WITHOUT_EFFECT = ['chown', 'chgrp', 'service', '/etc/init.d/ssh', '/usr/sbin/sshd'];
+const LACKS: Readonly<Record<Lack['kind'], string>> = {
+  program: 'it needs the program',
+  file: 'it needs the file or folder',
+  variable: 'it needs the variable',
+  syntax: 'there is a syntax error in',
+  usage: 'it passes unknown arguments to',
+  failure: 'it fails in',
+};
+/** Formatting is followed by more of the script. Any other call is the daemon, which runs until the end. */
+const LAUNCHER = `#!/bin/bash
+case "$*" in *-format*|*-bootstrap*|*-initialize*) exit 0;; esac
+env > ${OWN}/variables
+printf '%s\\n' "$@" > ${OWN}/args
+sleep 1000
+`;
+
+export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | Obstacle> {
+  const result = await play([
+    { host: 'container', run: startLine(sandbox) },
+    { wait: '2m' },
+    { host: 'container', run: listingLine(sandbox), exit: 'any' },
+  ]);
+  const listing = result.steps.at(-1)?.commands[0]?.output ?? [];
+  const lines = listing.map(({ stream, text }) => (stream === 'stdout' ? text : '')).join('');
+  const files = new Map(
+    [...lines.matchAll(/^(\/.*):(\S*)$/gm)].map(([, path = '', text = '']) => [
+      path,
+      Buffer.from(text, 'base64').toString(),
+    ]),
+  );
+  const [lacks = '', exit, args, variables = ''] = ['lacks', 'exit', 'args', 'variables'].map(
+    (name) => files.get(`${OWN}/${name}`),
+  );
+  const assignments = [...variables.matchAll(/^([\w.-]+)=(.*(?:\n(?![\w.-]+=|$).*)*)/gm)];
+  const unmodelled = result.caveats?.[0]?.name.split(' (')[0];
+  if (unmodelled) return { obstacle: `\`${unmodelled}\` is not modelled` };
+  const obstacle = result.passed ? describeLack(lacks) : { obstacle: 'it does not end' };
+  if (obstacle) return obstacle;
+  return {
+    files: new Map([...files].filter(([path]) => !path.includes(`${OWN}/`))),
+    ...(args !== undefined && {
+      launch: {
+        args: args.split('\n'),
+        variables: new Map(assignments.map(([, name = '', value = '']) => [name, value])),
+      },
+    }),
+    exit: exit === undefined ? undefined : Number(exit),
+  };
+}
+
+/** Quotes only a plain name, since any other word of a script may be a secret. */
+function describeLack(lines: string): Obstacle | undefined {
+  const [first] = lines.split('\n');
+  if (!first) return undefined;
+  const { kind, name } = JSON.parse(first) as Lack;
+  const shown = `\`${/^[\w./-]+$/.test(name) ? name : '…'}\``;
+  const supply = kind === 'file' && `${shown} as a mounted file`;
+  return { obstacle: `${LACKS[kind]} ${shown}`, ...(supply && { supply }) };
+}
+
+function startLine({
+  hostName,
+  domain,
+  command,
+  variables,
+  files,
+  folders,
+  launchers,
+}: Sandbox): string {
+  const full = domain ? `${hostName}.${domain}` : hostName;
+  const answers = `-d|--domain) echo ${argvToShellLine([domain ?? ''])};; -f|--fqdn) echo ${argvToShellLine([full])};; *) echo ${argvToShellLine([hostName])};;`;
+  const all = new Map([
+    ...launchers.map((path) => [path, LAUNCHER] as const),
+    // A container's address is its name, as everywhere in an import.
+    [`${SANDBOX_BIN}/hostname`, `#!/bin/bash\ncase "$1" in ${answers} esac\n`],
+    ...WITHOUT_EFFECT.map((path) => [posix.resolve(SANDBOX_BIN, path), '#!/bin/bash\n'] as const),
+    ...['gosu', 'su-exec'].map(
+      (name) => [`${SANDBOX_BIN}/${name}`, '#!/bin/bash\nshift\nexec "$@"\n'] as const,
+    ),
+    ...files,
+  ]);
+  const environment = [
+    ...new Map([['PATH', PATH], ['HOME', '/root'], ['HOSTNAME', hostName], ...variables]),
+  ];
+  const argv = [
+    'env',
+    '-i',
+    ...environment.map(([name, value]) => `${name}=${name === 'PATH' ? PATH : value}`),
+    ...command,
+  ];
+  all.set(
+    `${OWN}/start`,
+    `cd /; touch ${LACKS_FILE}; chmod 666 ${LACKS_FILE}\n${argvToShellLine(argv)} </dev/null >/dev/null 2>&1\necho $? >${OWN}/exit\n`,
+  );
+  const parents = [...all.keys()].map((path) => posix.dirname(path));
+  const setup = [
+    argvToShellLine(['mkdir', '-p', ...new Set([...folders, ...parents])]),
+    ...[...all].map(
+      ([path, text]) => `echo '${toBase64(text)}' | base64 -d > ${argvToShellLine([path])}`,
+    ),
+    argvToShellLine(['chmod', '+x', ...all.keys()]),
+  ];
+  // In Base64, so that nothing in the user's text is taken for a placeholder of the scenario language.
+  return `echo '${toBase64(setup.join('\n'))}' | base64 -d | bash; bash ${OWN}/start &`;
+}
+
+function listingLine({ keep }: Sandbox): string {
+  const finds = [
+    argvToShellLine(['find', OWN, ...keep.folders, '-type', 'f']),
+    ...keep.names.map((name) => argvToShellLine(['find', '/', '-type', 'f', '-name', name])),
+  ];
+  return `{ ${finds.join('; ')}; } | while read -r path; do echo "$path:$(base64 -w0 "$path")"; done`;
+}
+
+function toBase64(text: string): string {
+  return Buffer.from(text).toString('base64');
+}
+
+async function play(timeline: readonly object[]): Promise<ScenarioResult> {
+  const scenario = {
+    name: 'start script',
+    cluster: { hosts: ['container'] },
+    start: 'bare',
+    timeline,
+  };
+  const file = 'start-script.yaml';
+  const { scenarios, problems } = await loadScenarios([file], {
+    texts: new Map([[file, JSON.stringify(scenario)]]),
+  });
+  if (!scenarios[0])
+    throw new Error(`The scenario of a start script is invalid: ${problems[0]?.message}`);
+  const { result } = await runScenario(scenarios[0], {
+    seed: 1,
+    executor: 'inline',
+    keepTrace: false,
+    watch: ProgressBoard.forLanes(2).shared,
+    interrupted: () => false,
+    onStep: () => {},
+    onProgress: () => {},
+  });
+  return result;
+}

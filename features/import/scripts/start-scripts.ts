@@ -1,0 +1,105 @@
+/**
+ * Finds the start scripts that write configuration. A container's script is run if everything in it is modelled.
+ * Any other such script makes the verdicts unknown.
+ */
+
+import { posix } from 'node:path';
+import { compact } from '../../../core/base/util/lists.ts';
+import { stated } from '../../../core/plugin/declarations/assumption.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { ImportInput } from '../input.ts';
+import type { ConfFile, SourceContents, SourceHost, StartedContainer } from '../reading.ts';
+import type { PluginCatalog } from '../systems.ts';
+import { scriptsOfFolder } from './directory-scripts.ts';
+import { withExecutedDaemons } from './exec-commands.ts';
+import { supervisedDaemons } from './project-scripts.ts';
+import { runContainers, scriptOf, writtenFile } from './run-containers.ts';
+
+/** Each host costs one run, or two. */
+const MAX_RUNS = 50;
+/** Names of containers that prepare the volumes of others. */
+const PREPARES = /init|setup|config/i;
+const SUPPLY =
+  'the URL of the running cluster instead, or a folder with only the configuration files of running hosts';
+
+export async function withStartScripts(
+  input: ImportInput,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): Promise<SourceContents> {
+  let { copies } = reading;
+  const texts = new Map(reading.texts);
+  // The report names what to supply for the first assumption, and that for a script settles the others too.
+  const assumptions = [
+    ...scriptsOfFolder(input, systems, reading),
+    ...(reading.assumptions ?? []),
+    ...supervisedDaemons(input, systems, reading),
+  ];
+  const ran: string[] = [];
+  const documents = [...(reading.documents ?? [])];
+  /** The services whose script could not be run. Their other replicas are not tried. */
+  const stuck = new Set<string>();
+  let runs = 0;
+  for (const machine of reading.machines ?? []) {
+    const { name, start, roles, likely = [] } = machine;
+    const file = start?.containers.flatMap((container) => writtenFile(container, systems) ?? [])[0];
+    const own = [...roles, ...likely];
+    if (!file || (own.length === 0 && !hasFiles(machine, copies) && !PREPARES.test(name))) continue;
+    if (stuck.has(start!.owner)) continue;
+    const outcome: Awaited<ReturnType<typeof runContainers>> =
+      runs++ < MAX_RUNS
+        ? await runContainers(name, start!, systems)
+        : { obstacle: `only ${MAX_RUNS} scripts are run` };
+    if ('obstacle' in outcome) {
+      stuck.add(start!.owner);
+      assumptions.push({
+        why: `The start script of \`${start!.owner}\` writes \`${file}\`, and cannot be run here: ${outcome.obstacle}.`,
+        ...(own.length > 0 && { affects: { verdicts: 'services', roles: own } }),
+        supply: outcome.supply ? `${outcome.supply}; or ${SUPPLY}` : SUPPLY,
+      });
+      continue;
+    }
+    ran.push(name);
+    documents.push(...start!.containers.flatMap((container) => inputsOf(container, input)));
+    copies = [...withoutHost(copies, name, outcome.copies), ...outcome.copies];
+    for (const [other, text] of outcome.texts) texts.set(other, text);
+  }
+  if (ran.length > 0)
+    assumptions.push(
+      stated(
+        `These hosts have the files that their start scripts write: ${formatList(ran, 'and', 4)}.`,
+      ),
+    );
+  return withExecutedDaemons(input, systems, { ...reading, copies, documents, texts, assumptions });
+}
+
+/** The user's files that a container mounts: its configuration, and those that its script names. */
+function inputsOf(container: StartedContainer, input: ImportInput): string[] {
+  const script = scriptOf(container);
+  const named = new Set<string | undefined>();
+  const origins: (string | undefined)[] = [];
+  for (const { target, texts, files = [] } of container.mounts) {
+    origins.push(...files.map(({ copy }) => copy.origin));
+    for (const [path, text] of texts?.() ?? [])
+      if (script.includes(posix.basename(path || target))) named.add(text);
+  }
+  return [...compact(origins), ...input.readPaths.filter((path) => named.has(input.text(path)))];
+}
+
+function hasFiles({ name }: SourceHost, copies: readonly ConfFile[]): boolean {
+  return copies.some(({ hosts }) => hosts?.includes(name));
+}
+
+/** Takes a host out of the files that `replacements` replace. */
+function withoutHost(
+  copies: readonly ConfFile[],
+  host: string,
+  replacements: readonly ConfFile[],
+): ConfFile[] {
+  return copies.flatMap((copy) => {
+    if (!copy.hosts?.includes(host) || !replacements.some(({ name }) => name === copy.name))
+      return copy;
+    const hosts = copy.hosts.filter((other) => other !== host);
+    return hosts.length > 0 ? { ...copy, hosts } : [];
+  });
+}

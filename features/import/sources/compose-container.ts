@@ -1,0 +1,288 @@
+/** The container of a Compose service: its image, command, variables and mounted files. */
+
+import { basename, dirname, join, posix, resolve, sep } from 'node:path';
+import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
+import type { DocumentNode } from '../document.ts';
+import { type ConfFile, type Mount, readConfFile } from '../reading.ts';
+import type { PluginCatalog } from '../systems.ts';
+import type { ComposeField, ComposeModel } from './compose-model.ts';
+import type { ContainerSpec, Variable } from './container.ts';
+import { readEnvFile } from './env-file.ts';
+import { visibleFiles } from './mounts.ts';
+
+/** A file that a service names, and that the project does not have. */
+export interface MissingFile {
+  readonly field: string;
+  readonly path: string;
+  readonly named: ComposeField;
+  /** True if Docker or another program manages the file, rather than the project. */
+  readonly isExternal?: boolean;
+}
+
+export class ComposeContainer {
+  readonly spec: ContainerSpec;
+  readonly missing: MissingFile[] = [];
+
+  constructor(
+    private readonly model: ComposeModel,
+    private readonly systems: PluginCatalog,
+    readonly service: ComposeField,
+    names: readonly string[],
+  ) {
+    const words = (field: ComposeField) => field.last.texts;
+    const hooks = (key: string) =>
+      service.get(key).items.map((hook) => words(hook.get('command')).join(' '));
+    const command = [...words(service.get('entrypoint')), ...words(service.get('command'))];
+    const image = imageOf(service);
+    const variables = this.#variables();
+    const { value: last } = service.definitions.at(-1)!;
+    this.spec = {
+      names,
+      image,
+      command,
+      argv: [service.get('entrypoint'), service.get('command')].flatMap(argvOf),
+      replacesEntrypoint: service.get('entrypoint').exists,
+      before: hooks('pre_start'),
+      after: hooks('post_start'),
+      variables,
+      ...visibleFiles(this.#mounts(service, []), { image, command, variables }),
+      setVariable: setterIn(last),
+    };
+  }
+
+  /** Returns the container's variables. `environment` overrides `env_file`, whose values may refer to `environment`. */
+  #variables(): Map<string, Variable> {
+    const { input, unset } = this.model;
+    const environment = environmentOf(this.service);
+    const variables = new Map<string, Variable>();
+    const earlier = new Map<string, string>();
+    for (const item of this.service.get('env_file').items) {
+      const named = item.isMap ? item.get('path') : item;
+      if (!named.exists) continue;
+      if (input.readRequired(named.path) === undefined && item.get('required').text !== 'false')
+        this.missing.push({ field: 'env_file', path: named.text ?? '', named });
+      const outer = (name: string) => named.scope.lookup(name) ?? environment.get(name)?.value;
+      this.model.envFiles.add(named.path);
+      const isRaw = item.get('format').text === 'raw';
+      const options = { earlier, isRaw, unset };
+      for (const [name, variable] of readEnvFile(input, named.path, outer, options)) {
+        variables.set(name, variable);
+        earlier.set(name, variable.value);
+      }
+    }
+    for (const [name, variable] of environment) {
+      if (variable) variables.set(name, variable);
+      else variables.delete(name);
+    }
+    return variables;
+  }
+
+  #mounts(service: ComposeField, chain: readonly ComposeField[]): Mount[] {
+    const inherited = service.get('volumes_from').items.flatMap((named) => {
+      const [name = ''] = (named.text ?? '').replace(/^container:/, '').split(':');
+      const other = serviceNamed(this.model, name)?.[1];
+      if (!other) this.missing.push({ field: 'volumes_from', path: name, named, isExternal: true });
+      return other && !chain.includes(other) ? this.#mounts(other, [...chain, service]) : [];
+    });
+    const volumes = service.get('volumes').items.map((volume) => ({
+      ...this.#volume(volume),
+      isPersistent: volume.get('type').text !== 'tmpfs',
+    }));
+    // `volumes_from` inherits only volumes.
+    if (chain.length > 0) return [...inherited, ...volumes];
+    const empty = service.get('tmpfs').texts.map((text) => ({ target: text.split(':')[0]! }));
+    const granted = ['configs', 'secrets'].flatMap((kind) =>
+      service.get(kind).items.map((grant) => this.#granted(kind, grant)),
+    );
+    return [...inherited, ...volumes, ...empty, ...granted];
+  }
+
+  #volume(volume: ComposeField): Mount {
+    // Split at colons, except the colon after a Windows drive letter.
+    const parts = volume.text?.match(/(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g) ?? [];
+    const [source = '', target] = volume.isMap
+      ? [volume.get('source').text, volume.get('target').text]
+      : parts;
+    if (target === undefined) return { target: source };
+    const isBind = volume.isMap ? volume.get('type').text === 'bind' : /^([./~]|.:)/.test(source);
+    const bound = resolve(volume.scope.folder, source.replaceAll('\\', '/'));
+    if (isBind) return this.#bound(bound, target, volume);
+    const options = this.model.root.get('volumes', source, 'driver_opts');
+    if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
+      return { target };
+    const path = join(options.get('device').path, volume.get('volume', 'subpath').text ?? '');
+    return this.#bound(path, target, volume);
+  }
+
+  /** Returns the mount for an item of `configs` or `secrets`. */
+  #granted(kind: string, grant: ComposeField): Mount {
+    const source = grant.text ?? grant.get('source').text ?? '';
+    const folder = kind === 'secrets' ? '/run/secrets' : '/';
+    const target = posix.resolve(folder, grant.get('target').text ?? source);
+    const name = this.systems.declaredName(basename(target));
+    const declared = this.model.root.get(kind, source);
+    if (declared.get('file').exists)
+      return this.#bound(declared.get('file').path, target, grant, kind);
+    if (!this.systems.files.has(name)) return { target };
+    const copy = this.#inline(name, declared);
+    if (!copy) this.missing.push({ field: kind, path: source, named: grant, isExternal: true });
+    return { target, files: copy ? [{ path: '', copy }] : [] };
+  }
+
+  #inline(name: string, declared: ComposeField): ConfFile | undefined {
+    const variable = declared.get('environment').text;
+    if (variable !== undefined) {
+      const text = declared.scope.lookup(variable);
+      const edit = () => `\`${name}\` is the value of the variable \`${variable}\`.`;
+      return text === undefined ? undefined : { name, text, edit, locate: () => declared.at() };
+    }
+    const { text, definitions } = declared.get('content');
+    if (text === undefined) return undefined;
+    const content = definitions.at(-1)!.value;
+    return {
+      name,
+      text,
+      locate: (at) => content.locateInFile(at),
+      edit: (files, key, value) =>
+        void files.change(content.file, (whole) =>
+          content.withScalar(whole, (old) => this.systems.withKey(name, old, key, escaped(value))),
+        ),
+    };
+  }
+
+  /** Reads a bind mount. Identifies a file by its target name, else its source name (scripts may rename it). */
+  #bound(path: string, target: string, named: ComposeField, field = 'volumes'): Mount {
+    const { systems } = this;
+    const { input } = this.model;
+    const kind = DISK_FILES.kindOf(path);
+    const isOfProject = !input.isOutside(path) || (kind === 'file' && named.text?.startsWith('..'));
+    if (kind && isOfProject)
+      for (const file of kind === 'file' ? [path] : input.below(path)) input.mounted.add(file);
+    if (kind !== 'folder') {
+      const name = [target, path]
+        .map((file) => systems.declaredName(basename(file)))
+        .find((candidate) => systems.files.has(candidate));
+      if (!kind && (name !== undefined || /(conf\w*|etc\/\w+)\/?$/.test(target)))
+        this.missing.push({ field, path: input.nameOf(path), named });
+      const copies = name === undefined ? [] : readConfFile(input, systems, path, name);
+      return {
+        target,
+        files: copies.map((copy) => ({ path: '', copy })),
+        texts: () => this.#texts(path, [path]),
+      };
+    }
+    // Skips mounts of the node's data and system folders.
+    const isOfMachine = dirname(path) === dirname(dirname(path)) || !/conf|etc/.test(target);
+    if (input.isOutside(path) && isOfMachine) return { target };
+    const below = systems.confFilesAmong(input.below(path));
+    // Duplicate file names suggest per-host subfolders that a script picks from, so read only the top level.
+    const isStore = new Set(below.map((other) => basename(other))).size < below.length;
+    const files = below
+      .filter((file) => !isStore || dirname(file) === path)
+      .flatMap((file) =>
+        readConfFile(input, systems, file).map((copy) => ({
+          path: file.slice(path.length + 1).replaceAll(sep, '/'),
+          copy,
+        })),
+      );
+    return { target, files, texts: () => this.#texts(path, input.below(path)) };
+  }
+
+  /** Reads the scripts, templates and configuration files of a mount, which may also have data. */
+  #texts(top: string, paths: readonly string[]): Map<string, string> {
+    const wanted = paths.filter(
+      (path) =>
+        path === top || /\.(sh|bash|py|xml|cfg|conf|properties|env|template|tmpl)$/.test(path),
+    );
+    return new Map(
+      wanted.flatMap((path) => {
+        const text = this.model.input.text(path);
+        return text === undefined ? [] : [[path.slice(top.length + 1).replaceAll(sep, '/'), text]];
+      }),
+    );
+  }
+}
+
+/** Returns a list as it is, and splits a text at blanks outside of quotes, as Compose does. */
+function argvOf({ last }: ComposeField): string[] {
+  if (last.text === undefined) return last.texts;
+  const words = last.text.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs) ?? [];
+  return words.map((word) =>
+    word.replace(
+      /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs,
+      (_, double, single, escaped) => double?.replace(/\\(.)/gs, '$1') ?? single ?? escaped,
+    ),
+  );
+}
+
+/** Finds a service by its name or its `container_name`. */
+export function serviceNamed(
+  model: ComposeModel,
+  name: string,
+): [string, ComposeField] | undefined {
+  return [...model.services].find(
+    ([own, service]) => own === name || service.get('container_name').text === name,
+  );
+}
+
+/** Returns the service's image. An image that the project builds gets a name that begins with `./`. */
+function imageOf(service: ComposeField): string {
+  const image = service.get('image').text;
+  const build = service.get('build');
+  if (!build.exists) return image ?? '';
+  const context = build.text ?? build.get('context').text ?? '.';
+  const file = build.get('dockerfile').text ?? service.get('dockerfile').text;
+  const parts = [context, file ?? [], build.get('target').text ?? []].flat();
+  return `./${image ?? parts.join('/').replace(/\/$/, '')}`;
+}
+
+/** Reads `environment`. A variable without a value takes the project's value, or is unset if there is none. */
+function environmentOf(service: ComposeField): Map<string, Variable | undefined> {
+  const variables = new Map<string, Variable | undefined>();
+  const { each } = service.get('environment');
+  for (const [at, definition] of each.entries()) {
+    // Compose resets a variable only in a map, and the first merge turns the map into a list.
+    const canReset = at === 1 && each[0]!.isMap;
+    const { value: written, scope } = definition.definitions[0]!;
+    const body = service.definitions.find(({ value }) => value.get('environment').is(written))!;
+    const set = setterIn(body.value);
+    const put = (name: string, place: DocumentNode, value = scope.lookup(name)) =>
+      variables.set(name, value === undefined ? undefined : { value, at: () => place.at(), set });
+    for (const [name, value] of written.entries) {
+      const { text } = definition.get(name);
+      if (value.tag !== '!reset')
+        put(name, value, value.isPlain && text === value.text ? normalizeScalar(text) : text);
+      else if (canReset) variables.delete(name);
+    }
+    for (const item of written.isMap ? [] : definition.items) {
+      const [, name, value] = /^([^=]+)(?:=(.*))?$/s.exec(item.text ?? '') ?? [];
+      if (name !== undefined) put(name, item.definitions[0]!.value, value);
+    }
+  }
+  return variables;
+}
+
+/** Mimics Compose, which parses an unquoted value as YAML and prints it again: `022` becomes 18. */
+function normalizeScalar(text: string | undefined): string | undefined {
+  if (text === undefined || /^-?[1-9]\d*$/.test(text)) return text;
+  if (/^(True|TRUE|False|FALSE)$/.test(text)) return text.toLowerCase();
+  const number = Number(text.replaceAll('_', '').replace(/^0(?=[0-7]+$)/, '0o'));
+  return /^[-+.]?\d/.test(text) && Number.isFinite(number) ? String(number) : text;
+}
+
+function escaped(value: string): string {
+  return value.replaceAll('$', () => '$$');
+}
+
+/** Returns a function that sets a variable in the `environment` of a service, which is a map, a list or missing. */
+function setterIn(service: DocumentNode): Variable['set'] {
+  return (files, name, value) =>
+    files.change(service.file, (text) => {
+      const environment = service.get('environment').findIn(text);
+      if (environment.isMap || !environment.exists)
+        return service.withEntry(text, ['environment', name], escaped(value));
+      const line = `${name}=${escaped(value)}`;
+      const item = environment.items.findLast((other) => other.text?.split('=')[0] === name);
+      return item ? item.withScalar(text, () => line) : environment.withItem(text, line);
+    });
+}

@@ -1,0 +1,109 @@
+/** Reads a daemon's `/conf` page, as XML or JSON. It has all keys, each with the file that set it. */
+
+import { basename } from 'node:path';
+import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { stated } from '../../../core/plugin/declarations/assumption.ts';
+import type { PublishedKey } from '../../../core/plugin/declarations/published.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import { DocumentNode } from '../document.ts';
+import type { ImportInput } from '../input.ts';
+import { confFileFromKeys, type LocatedValue, type SourceReader } from '../reading.ts';
+import { readFolder } from './directory.ts';
+
+interface PageKey extends LocatedValue {
+  readonly key: string;
+  readonly from: string;
+}
+
+const CANDIDATES = /^[^.]*$|conf|\.(xml|json|txt|html?)$/i;
+export const DEFAULTS_FILE = /-default\.xml$/;
+export const HIDDEN_VALUE = /^(<redacted>|<masked>|\*{6})$/;
+const CANNOT_PATCH =
+  'The page `/conf` is no file of the cluster. Change the key where its hosts get their files.';
+
+export const readConfPage: SourceReader = (input, systems) => {
+  const pages = input.candidates(CANDIDATES).flatMap((path) => {
+    const keys = systems.files.has(basename(path)) ? [] : keysOf(input, path);
+    return keys.length > 0 ? [{ path, keys }] : [];
+  });
+  if (pages.length === 0) return undefined;
+  const files = new Map<string, Map<string, LocatedValue>>();
+  for (const { keys } of pages) {
+    const set = keys.filter(
+      ({ from, value }) => !DEFAULTS_FILE.test(from) && !HIDDEN_VALUE.test(value),
+    );
+    const byProgram = set.filter(({ from }) => !isSetByUser(from)).map(({ key }) => key);
+    const values = new Map(set.map(({ key, value }) => [key, value]));
+    const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
+    for (const pageKey of set.filter(({ key }) => !own.includes(key))) {
+      const file = pageKey.from.includes('.xml')
+        ? basename(pageKey.from)
+        : systems.fileOf(pageKey.key);
+      if (file && systems.hasKeys(file))
+        files.set(file, (files.get(file) ?? new Map()).set(pageKey.key, pageKey));
+    }
+  }
+  // Also read files saved next to the `/conf` page, such as `workers`. They take precedence over the page.
+  const beside = readFolder(input, systems, input.folderFiles);
+  const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
+  if (lacking.length === 0) return undefined;
+  return {
+    ...beside,
+    source: `the page \`/conf\` in ${formatList(pages.map(({ path }) => input.nameOf(path)))}`,
+    documents: pages.map(({ path }) => path),
+    copies: [
+      ...beside.copies,
+      ...lacking.map(([name, keys]) => confFileFromKeys(systems, name, keys, () => CANNOT_PATCH)),
+    ],
+    assumptions: [
+      ...(beside.assumptions ?? []),
+      stated(
+        'All hosts have the keys of the page. Keys that it shows with their default have the default of the simulated release.',
+      ),
+    ],
+    editNew: () => () => CANNOT_PATCH,
+  };
+};
+
+/** Whether the source of a key is a file or `-D`. The ResourceManager of Hadoop 2.7 loads its files as streams. */
+export function isSetByUser(from: string): boolean {
+  return !DEFAULTS_FILE.test(from) && /\.xml|InputStream@|^from command line$/.test(from);
+}
+
+function keysOf(input: ImportInput, path: string): PageKey[] {
+  const text = input.text(path) ?? '';
+  if (/^\s*\{\s*"properties"\s*:\s*\[/.test(text)) {
+    const items = DocumentNode.allIn(input, path, true).flatMap(
+      (page) => page.get('properties').items,
+    );
+    return items.flatMap((item) => {
+      const [key, value, from] = ['key', 'value', 'resource'].map((name) => item.get(name).text);
+      return key && value && from ? [{ key, value, from, at: () => item.get('value').at() }] : [];
+    });
+  }
+  if (!text.includes('<configuration') || !text.includes('<source>')) return [];
+  try {
+    return keysOfPage(text).map(({ offset, ...key }) => ({
+      ...key,
+      at: () => input.at(path, offset),
+    }));
+  } catch (error) {
+    const { message, pos } = error as Error & { pos?: number };
+    const why = message.replace(/ \(line \d+.*/s, '');
+    input.report('import/syntax', { why }, input.at(path, pos));
+    return [];
+  }
+}
+
+/** Reads the page as XML. `offset` is the place of the value. @throws XmlError */
+export function keysOfPage(text: string): (PublishedKey & { readonly offset: number })[] {
+  const elements = (parent: XmlElement) =>
+    parent.children.filter((child) => child instanceof XmlElement);
+  return elements(parseXml(text, { includeOffsets: true }).root!).flatMap((property) => {
+    const [key, value, from] = ['name', 'value', 'source'].map((name) =>
+      elements(property).find((element) => element.name === name),
+    );
+    if (!key || !value || !from) return [];
+    return { key: key.text.trim(), value: value.text, from: from.text.trim(), offset: value.start };
+  });
+}

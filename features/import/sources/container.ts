@@ -1,0 +1,296 @@
+/** Finds the daemons and files of a container. Shared by the Docker Compose and Kubernetes readers. */
+
+import { resolve } from 'node:path';
+import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
+import type { Container } from '../../../core/plugin/declarations/define.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { Span } from '../../../core/plugin/values/source.ts';
+import {
+  type ConfFile,
+  confFileFromKeys,
+  type EditedFiles,
+  type KeySetter,
+  type LocatedValue,
+  type Mount,
+  type SourceHost,
+  type StartContext,
+  type StartedContainer,
+} from '../reading.ts';
+import type { PluginCatalog } from '../systems.ts';
+
+export interface Variable {
+  readonly value: string;
+  at?(): Span;
+  /** Sets this variable, or adds another one in the same place. */
+  set(files: EditedFiles, name: string, value: string): void;
+}
+
+export interface ContainerSpec {
+  /** The name of the Compose service or Kubernetes workload, followed by the container's own names and aliases. */
+  readonly names: readonly string[];
+  readonly image: string;
+  /** The container's argv: its entry point followed by its command. */
+  readonly command: readonly string[];
+  /** `command` with its texts split into words, if the source allows a whole command line in one text. */
+  readonly argv?: readonly string[];
+  /** True if the image's entry point is overridden, so none of its scripts runs before `command`. */
+  readonly replacesEntrypoint?: boolean;
+  /** The init containers of its pod. */
+  readonly first?: readonly ContainerSpec[];
+  readonly mounts?: readonly Mount[];
+  /** Commands that run before the main command, and after it has started. */
+  readonly before?: readonly string[];
+  readonly after?: readonly string[];
+  readonly variables: ReadonlyMap<string, Variable>;
+  readonly mounted: readonly ConfFile[];
+  /** Configuration files that are mounted at a path that the image does not read. */
+  readonly unread?: readonly { readonly path: string; readonly name: string }[];
+  /** Adds an environment variable to the container. Used when there is no existing variable to insert it next to. */
+  readonly setVariable: Variable['set'];
+}
+
+/** Images that start one daemon, and no others. */
+const ONE_DAEMON =
+  /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
+const PLAIN_COMMAND =
+  /^\s*((exec +)?(\S*\/)?(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo) [^&|]*)?$/;
+/** Matches commands that name a daemon without starting it, such as `hdfs namenode -format` or a wait for its port. */
+const STARTS_NO_DAEMON =
+  / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i;
+/** Variables with which users tell their own start scripts which daemon to run. */
+const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
+
+export function detectContainerDaemons(
+  { names, image, command, after = [], variables }: ContainerSpec,
+  systems: PluginCatalog,
+): Pick<SourceHost, 'roles' | 'likely' | 'isExact'> {
+  const text = command.join(' ');
+  const started = startedBy(text, systems);
+  const ofImage = systems.rolesIn(image.replace(/[:@][^/]*$/, '').replace(/.*\//, ''));
+  const own = started.length > 0 ? started : ofImage.length === 1 ? ofImage : [];
+  const roles = [...new Set([...own, ...startedBy(after.join(';'), systems)])];
+  const isScript = /\.sh\b/.test(text);
+  const isExact =
+    own.length > 0 &&
+    !isScript &&
+    ONE_DAEMON.test(image) &&
+    (started.length > 0 || text === '') &&
+    (image.includes('/') || systems.roleNamed(image.replace(/:.*/, '')).length > 0);
+  const roleNames = [...variables]
+    .filter(([name]) => ROLE_VARIABLE.test(name))
+    .map(([, { value }]) => value);
+  const scripts = command.flatMap((word) => word.match(/[\w-]+(?=\.sh\b)/g) ?? []);
+  const likely = isExact
+    ? []
+    : [...names, ...roleNames, ...scripts].flatMap((name) => systems.rolesIn(name));
+  return { roles, likely: [...new Set(likely)], isExact };
+}
+
+/** Whether the command itself names everything that starts: it runs no script and no background job. */
+export function hasExplicitCommand({ command, replacesEntrypoint }: ContainerSpec): boolean {
+  const text = command.join(' ').replace(/^\S*sh +-\w*c /, '');
+  return (
+    replacesEntrypoint === true && text.split(/&&|[;\n]/).every((part) => PLAIN_COMMAND.test(part))
+  );
+}
+
+/** The daemon that is known to be the container's main process. A script may start one in the background instead. */
+export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string | undefined {
+  const { roles, isExact } = detectContainerDaemons(spec, systems);
+  const text = spec.command
+    .join(' ')
+    .replace(/^\S*sh +-\w*c /, '')
+    .trim();
+  // A restart would run a formatting command again, too.
+  if (roles.length !== 1 || text.includes(' -format')) return undefined;
+  if (text === '') return isExact ? roles[0] : undefined;
+  const script = (mountedText(spec, text) ?? text).trim();
+  if (systems.hints.some((hints) => hints.endsInForeground?.(spec.image, script))) return roles[0];
+  // A container ends with its last command, so a daemon that this starts runs in the foreground.
+  const last = text.split(/[;&|\n]+/).at(-1) ?? '';
+  const words = last.split(/[\s/"']+/);
+  const isLaunched = systems.hints.some(({ launchers = [] }) =>
+    launchers.some((name) => words.includes(name)),
+  );
+  return isLaunched && startedBy(last, systems).length > 0 ? roles[0] : undefined;
+}
+
+function mountedText({ mounts = [] }: ContainerSpec, path: string): string | undefined {
+  const mount = mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
+  return mount?.texts?.().get(path.slice(mount.target.length + 1));
+}
+
+/** The roles that a command line starts. */
+export function startedBy(command: string, systems: PluginCatalog): string[] {
+  return command.split(/[;&|\n]+/).flatMap((part) => {
+    const words = part
+      .trim()
+      .split(/\s+/)
+      .map((word) => word.replace(/["']/g, ''));
+    if (STARTS_NO_DAEMON.test(part)) return [];
+    const daemons = words
+      .slice(1)
+      .filter((word) => /^[a-z_-]+$/i.test(word))
+      .flatMap((word) => systems.roleNamed(word));
+    return daemons.length > 0
+      ? daemons.slice(0, 1)
+      : systems.roleNamed(words.slice(0, 2).join(' ').replace(/.*\//, ''));
+  });
+}
+
+/** The variables and commands that the start scripts of these containers get. */
+export function containerStartContext(
+  specs: readonly ContainerSpec[],
+  systems: PluginCatalog,
+  domain?: string,
+): StartContext {
+  const started = (spec: ContainerSpec, isInit: boolean): StartedContainer => {
+    const { image, argv: command = spec.command, mounts = [], replacesEntrypoint = false } = spec;
+    const daemons = detectContainerDaemons(spec, systems);
+    const roles = [...new Set([...daemons.roles, ...(daemons.likely ?? [])])];
+    const confFiles: StartedContainer['confFiles'] = (written, values) => {
+      const kept = spec.mounted.filter(({ name }) => !written.some((copy) => copy.name === name));
+      const variables = new Map(
+        [...values].map(([name, value]) => [name, withValue(spec, name, value)]),
+      );
+      return containerFiles(
+        { ...spec, variables, mounted: [...kept, ...written] },
+        daemons.roles,
+        systems,
+      );
+    };
+    const variables = valuesOf(spec.variables);
+    const hooks = [spec.first ? [] : (spec.before ?? []), spec.after ?? []].flat().join('\n');
+    return {
+      image,
+      command,
+      replacesEntrypoint,
+      hooks,
+      isInit,
+      roles,
+      variables,
+      mounts,
+      confFiles,
+    };
+  };
+  return {
+    owner: specs[0]?.names[0] ?? '',
+    domain,
+    containers: [
+      ...(specs[0]?.first ?? []).map((spec) => started(spec, true)),
+      ...specs.map((spec) => started(spec, false)),
+    ],
+    variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
+    commands: specs.flatMap(({ before = [], command }) => [...before, command.join(' ')]),
+  };
+}
+
+/** The container's variable if it has this value, or else one that a script has set, and that a patch cannot reach. */
+function withValue({ variables }: ContainerSpec, name: string, value: string): Variable {
+  const own = variables.get(name);
+  return own?.value === value ? own : { value, set: () => {} };
+}
+
+function valuesOf(variables: Iterable<[string, Variable]>): Map<string, string> {
+  return new Map([...variables].map(([name, { value }]) => [name, value]));
+}
+
+function containerOf(
+  spec: ContainerSpec,
+  roles: readonly string[],
+  files: readonly ConfFile[],
+): Container {
+  const mounted = files.map(({ name }) => name);
+  return { ...spec, roles, variables: valuesOf(spec.variables), mounted };
+}
+
+/** Returns the mounted files, and those that the image generates from variables. `baked` are built into the image. */
+export function containerFiles(
+  spec: ContainerSpec,
+  roles: readonly string[],
+  systems: PluginCatalog,
+  baked: readonly ConfFile[] = [],
+): ConfFile[] {
+  const { variables, mounted } = spec;
+  const present = [...mounted, ...baked];
+  const container = containerOf(spec, roles, present);
+  const [assumption] = systems.hints.flatMap((hints) => hints.imageAssumption?.(container) ?? []);
+  const written = systems.hints
+    .flatMap((hints) => hints.imageKeys?.(container) ?? [])
+    .filter(({ file }) => systems.files.has(file));
+  const files = new Set(written.map(({ file }) => file));
+  const fromVariables = [...files].map((name) => {
+    const own = written.filter(({ file }) => file === name);
+    const below = present.find((copy) => copy.name === name);
+    const keys = new Map<string, LocatedValue>(
+      own.map(({ key, value, variable = '' }) => [key, { ...variables.get(variable), value }]),
+    );
+    const edit: KeySetter = (edited, key, value) => {
+      const last = own.findLast((imageKey) => imageKey.key === key);
+      const known = last?.variable;
+      if (last && !known && editInList(edited, variables, last, value)) return undefined;
+      if (known === undefined && below) return below.edit(edited, key, value);
+      const variable =
+        known ??
+        systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
+      if (variable === undefined)
+        return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
+      const others = [...own, ...written].map((imageKey) => imageKey.variable ?? '');
+      const beside = [variable, ...others].flatMap((candidate) => variables.get(candidate) ?? []);
+      return void (beside[0]?.set ?? spec.setVariable)(edited, variable, value);
+    };
+    const copy = confFileFromKeys(systems, name, keys, edit, below?.text);
+    return { ...copy, beside: below?.beside, origin: below?.origin, assumption };
+  });
+  return [...mounted.filter(({ name }) => !files.has(name)), ...fromVariables];
+}
+
+/** Edits `key=value` in a variable that lists several pairs, such as `ZOO_CFG_EXTRA`. Returns false if not found. */
+function editInList(
+  files: EditedFiles,
+  variables: ContainerSpec['variables'],
+  { key, value: old }: { readonly key: string; readonly value: string },
+  value: string,
+): boolean {
+  const pair = `${key}=${old}`;
+  const list = [...variables.values()].find((other) => other.value.split(/\s+/).includes(pair));
+  const file = list?.at?.().file;
+  if (file === undefined) return false;
+  // Edits the file's text, since the interpolated value of the variable may contain secrets.
+  files.change(resolve(file), (text) =>
+    text.replace(/[\w.]+=[^\s"'=,}\]]*(?!=|[^\s"',}\]])/g, (word) =>
+      word === pair ? `${key}=${value}` : word,
+    ),
+  );
+  return true;
+}
+
+/** Returns a setter that adds keys as environment variables, for a file that no container has yet. */
+export function createEnvironmentKeySetter(
+  specs: readonly ContainerSpec[],
+  systems: PluginCatalog,
+  file: string,
+): KeySetter {
+  return (files, key, value) => {
+    const changed = specs.filter((spec) => {
+      const container = containerOf(spec, [], []);
+      const [name] = systems.hints.flatMap(
+        (hints) => hints.variableFor?.(container, file, key) ?? [],
+      );
+      const [beside] = systems.hints
+        .flatMap((hints) => hints.imageKeys?.(container) ?? [])
+        .flatMap(({ variable = '' }) => spec.variables.get(variable) ?? []);
+      if (name !== undefined) (beside?.set ?? spec.setVariable)(files, name, value);
+      return name !== undefined;
+    });
+    return changed.length > 0 ? undefined : `No container has a \`${file}\`, or variables for one.`;
+  };
+}
+
+export function unreadFileNote(specs: readonly ContainerSpec[]): Assumption | undefined {
+  const paths = [...new Set(specs.flatMap(({ unread = [] }) => unread.map(({ path }) => path)))];
+  if (paths.length === 0) return undefined;
+  return stated(
+    `These files are mounted where their images do not read them: ${formatList(paths)}.`,
+  );
+}

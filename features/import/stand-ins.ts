@@ -1,0 +1,97 @@
+/** Records which services each stand-in of an import touches, so that the user's files are not blamed for it. */
+
+import { unique } from '../../core/base/util/lists.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { MissingConf, PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
+import { CLUSTER_FILE } from './imported.ts';
+
+const OWN_VALUES = 'the real values, in the cluster file that `quorate init --conf` writes';
+
+/** Whether the import chose this, although the source says nothing or something else. */
+export function isStandIn({ affects }: Assumption): boolean {
+  // Servers that shared a machine keep all their keys.
+  if (affects?.verdicts === 'machine') return false;
+  return affects?.verdicts !== 'none' || ['equivalent', 'guess'].includes(affects.because);
+}
+
+/** A stand-in touches the services of the plugin that adds it, and those that read its files. */
+export function withTouched(
+  missing: readonly MissingConf[],
+  author: PluginDefinition,
+  plugins: readonly PluginDefinition[],
+): MissingConf[] {
+  return missing.map((entry) => {
+    const files = Object.keys(entry.conf);
+    if (files.length === 0 || !isStandIn(entry)) return entry;
+    const owners = plugins.filter(({ configuration = {} }) =>
+      files.some((file) => file in configuration),
+    );
+    const supply = entry.supply ?? entry.guess?.supply;
+    const touches = servicesOf([author, ...owners], plugins);
+    return { ...entry, ...(supply && { supply }), touches };
+  });
+}
+
+/** The names of the services that these plugins are a part of. */
+export function servicesOf(
+  parts: readonly PluginDefinition[],
+  plugins: readonly PluginDefinition[],
+): string[] {
+  return plugins.flatMap(({ name, service, requires = {} }) => {
+    const isPart = (part: PluginDefinition) =>
+      rootPluginOf(part.name) === name || (!part.service && part.name in requires);
+    return service && parts.some(isPart) ? service.name : [];
+  });
+}
+
+/** The keys that an assumption sets, and the files whose whole text it gives. */
+export function assumedNames({ conf = {} }: Assumption & Partial<MissingConf>): string[] {
+  return Object.entries(conf).flatMap(([file, keys]) =>
+    typeof keys === 'string' ? file : Object.keys(keys),
+  );
+}
+
+/**
+ * Keeps the stand-ins of which the error names a key, a file or a quoted word.
+ * @param imported the same assumptions with their keys, which a cluster file does not keep
+ */
+export function standInsNamedIn(
+  error: string,
+  assumed: readonly Assumption[],
+  imported: readonly Assumption[] = [],
+): Assumption[] {
+  const words = new Set(error.match(/[\w./-]*\w/g));
+  return assumed.filter(({ why }) => {
+    const quoted = why.match(/(?<=`)[^`\s]+(?=`)/g) ?? [];
+    const set = imported.filter((one) => one.why === why).flatMap(assumedNames);
+    return [...quoted, ...set].some((name) => words.has(name));
+  });
+}
+
+/** Joins the stand-ins that touch a service, or any service, into one reason for doubt. Undefined if none does. */
+export function standInsOf(
+  assumed: readonly Assumption[],
+  service: string | undefined,
+): Assumption | undefined {
+  const touching = assumed.filter(({ touches }) =>
+    touches?.some((name) => name === (service ?? name)),
+  );
+  if (touching.length === 0) return undefined;
+  const supplies = unique(touching.map(({ supply = OWN_VALUES }) => supply));
+  return { why: unique(touching.map(({ why }) => why)).join(' '), supply: supplies.join('; or ') };
+}
+
+/** The assumptions that set the key at a place in the written cluster file. */
+export function assumptionsAt(
+  { file, line }: Span,
+  clusterLines: readonly string[],
+  missing: readonly MissingConf[],
+): MissingConf[] {
+  if (file !== CLUSTER_FILE) return [];
+  const [, key] = /^[\s-]*(\S+):(?:\s|$)/.exec(clusterLines[line - 1] ?? '') ?? [];
+  return missing.filter(({ conf }) =>
+    Object.values(conf).some((keys) => typeof keys !== 'string' && Object.hasOwn(keys, key ?? '')),
+  );
+}

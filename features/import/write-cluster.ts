@@ -1,0 +1,112 @@
+/** Writes the daemon placement into the cluster file, using as few YAML keys as possible. */
+
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { Versions } from '../../core/plugin/declarations/releases.ts';
+import { qualifiedName, unqualifiedName } from '../../core/plugin/loading/registry.ts';
+import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
+import type { HostEntry } from './cluster-file.ts';
+import type { DraftLoader, HostFiles, LoadedDraft } from './draft.ts';
+import type { Host } from './hosts.ts';
+import type { Placement } from './placement.ts';
+import type { PluginChoice } from './plugins.ts';
+
+export interface PlacedCluster {
+  readonly placement: Placement;
+  readonly client: string;
+  /** Assumptions of the import that are not tied to a configuration file. */
+  readonly remarks: readonly string[];
+  readonly software: Versions;
+  readonly assumed: readonly Assumption[];
+  readonly diskGb: number | undefined;
+  readonly startTimes: Readonly<Record<string, number>> | undefined;
+  readonly restartPolicies: readonly RestartPolicy[];
+}
+
+/** Loads the cluster with an explicit `daemons:` list on every host. @throws ImportAborted */
+export function loadWithExplicitDaemons(
+  draft: DraftLoader,
+  placed: PlacedCluster,
+): Promise<LoadedDraft> {
+  return draft.load(entriesOf(draft, placed, (host) => ({ daemons: rolesOf(placed, host) })));
+}
+
+/**
+ * Loads the cluster with roles derived from the configuration files, so that later edits to them take effect. Writes
+ * `roles:` only where the files assign none. Returns undefined if the files would place a daemon on the wrong host.
+ */
+export async function loadWithImpliedRoles(
+  draft: DraftLoader,
+  placed: PlacedCluster,
+  files: HostFiles,
+  { loaded, listed }: PluginChoice,
+): Promise<LoadedDraft | undefined> {
+  const { hosts } = placed.placement;
+  const isImplied = (role: string, host: Host) =>
+    loaded.some(({ roles }) => roles?.[role]?.runsOn?.(files.of(host)));
+  const claims = new Map<Host | undefined, string[]>();
+  for (const host of hosts) {
+    const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
+    if (own.length > 0) claims.set(host, own);
+  }
+  // Set `roles:` on at least one host, or a plugin with no configuration files would put its role on every host.
+  const needsClaim = loaded.some(
+    (definition) => definition.conf && definition.roles && !listed.includes(definition),
+  );
+  if (claims.size === 0 && needsClaim) claims.set(hosts[0], rolesOf(placed, hosts[0]).slice(0, 1));
+  const result = await draft.tryLoad(
+    entriesOf(draft, placed, (host) => ({ roles: claims.get(host) })),
+  );
+  const isRight = ({ roles }: HostPlan, at: number) =>
+    roles.toSorted().join() === rolesOf(placed, hosts[at]).sort().join();
+  return 'plan' in result && result.plan.hosts.every(isRight) ? result : undefined;
+}
+
+function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[] {
+  return host ? [...placement.rolesOf(host).keys()] : [];
+}
+
+/** Builds the cluster file's entries. `wordsOf` returns a host's YAML keys, and gets no host for the added client. */
+function entriesOf(
+  { layers, choice }: DraftLoader,
+  { placement, client, remarks, ...sections }: PlacedCluster,
+  wordsOf: (host?: Host) => HostEntry['words'],
+) {
+  const hosts = placement.hosts.map((host): HostEntry => {
+    const guessed = [...placement.rolesOf(host)].flatMap(([role, isGuessed]) =>
+      isGuessed ? role : [],
+    );
+    const aliases = host.aliases.size > 0 ? [...host.aliases] : undefined;
+    return {
+      name: host.name,
+      words: { ip: host.address, aliases, rack: host.rack, ...wordsOf(host) },
+      conf: layers.ofHost(host.name),
+      remark: guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined,
+    };
+  });
+  if (!hosts.some(({ name }) => name === client)) {
+    hosts.push({ name: client, words: wordsOf(), conf: [], remark: 'has no daemons' });
+  }
+  const bare = layers.assumed.filter(({ conf }) => Object.keys(conf).length === 0);
+  const without = layers.assumed.flatMap(({ without = [], why }) =>
+    without
+      .flatMap((name) => warningCodes(name, choice))
+      .map((warning) => ({ warning, because: why.replace(/\. .*/, '.') })),
+  );
+  return {
+    hosts,
+    ...sections,
+    remarks: [...remarks, ...bare.map(({ why }) => why)],
+    without,
+  };
+}
+
+/** A name without a plugin stands for that advice of every loaded plugin. */
+function warningCodes(name: string, { loaded }: PluginChoice): string[] {
+  if (name.includes('/')) return [name];
+  return loaded.flatMap((plugin) =>
+    Object.keys(plugin.advice ?? {})
+      .filter((key) => unqualifiedName(key) === name)
+      .map((key) => qualifiedName(plugin.name, 'advice', key)),
+  );
+}

@@ -1,0 +1,144 @@
+/**
+ * Loads scenario paths, any of which may be a course file or a folder with a `course.yaml`.
+ * A course expands to the files of its lessons.
+ */
+
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { toPosixPath } from '../../../core/base/util/paths.ts';
+import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { type ProblemSink, report } from '../../../core/plugin/values/problem.ts';
+import type { Problem, ScalarNode } from '../../../core/plugin/values/source.ts';
+import type { Course, CourseLesson, LocalizedTitle } from '../../../core/report/web/embedded.ts';
+import { lessonSections } from '../../../core/scenario/lesson.ts';
+import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
+import { readYaml } from '../../../core/scenario/load/read-yaml.ts';
+import { Sources } from '../../../core/scenario/load/sources.ts';
+import { allSteps } from '../../../core/scenario/model.ts';
+import { type LoadedFiles, type LoadOptions, loadProject } from '../../import/load-project.ts';
+import { type ParsedLesson, type ParsedTexts, readCourse } from './read-course.ts';
+
+export interface LoadedCourse {
+  /** Includes the sources and problems of the course files. */
+  readonly loaded: LoadedFiles;
+  /** The first course, without lessons that failed to load. */
+  readonly course: Course | undefined;
+  readonly courseFiles: readonly string[];
+}
+
+export async function loadCourse(
+  paths: readonly string[],
+  options: LoadOptions,
+): Promise<LoadedCourse> {
+  const sources = new Sources(DISK_FILES, options.cwd ?? process.cwd());
+  const roots = paths.length === 0 ? ['.'] : paths;
+  const texts = new Map(roots.flatMap((path) => courseAt(path, sources)));
+  const courseFiles = [...texts.keys()];
+  if (texts.size === 0) {
+    return { loaded: await loadProject(paths, options), course: undefined, courseFiles };
+  }
+  const problems: Problem[] = [];
+  const reporter: ProblemSink = { problem: (problem) => problems.push(problem) };
+  const courses = [...texts].flatMap(([name, text]) => {
+    const read = readYaml(name, text);
+    problems.push(...read.problems);
+    return (read.root && readCourse(read.root, reporter)) ?? [];
+  });
+  const lessons = courses.flatMap(({ chapters }) => chapters.flatMap((chapter) => chapter.lessons));
+  const files = new Map(
+    lessons.map((lesson) => [lesson, resolveLessonFile(lesson.file, sources, reporter)]),
+  );
+  const scenarioPaths = [
+    ...roots.filter((path) => !texts.has(sources.nameOf(path))),
+    ...[...files.values()].filter((file) => file !== undefined),
+  ];
+  // Skip loading if there are no paths, since the loader would default to the current folder.
+  const loaded = await loadProject(scenarioPaths, {
+    ...options,
+    stopped: () => scenarioPaths.length === 0,
+  });
+  const [course] = courses.map(({ chapters, ...written }) => ({
+    ...withDefaultTexts(written),
+    chapters: chapters.map((chapter) => ({
+      ...withDefaultTexts(chapter),
+      lessons: chapter.lessons.flatMap(
+        (lesson) => buildLesson(lesson, files.get(lesson), loaded, reporter) ?? [],
+      ),
+    })),
+  }));
+  problems.sort(({ at: a }, { at: b }) => a.line - b.line || a.column - b.column);
+  const others = scenarioPaths.length === 0 && problems.length > 0 ? [] : loaded.problems;
+  const all = {
+    sources: new Map([...loaded.sources, ...texts]),
+    problems: [...problems, ...others],
+  };
+  return { loaded: { ...loaded, ...all }, course, courseFiles };
+}
+
+/** Returns the file name and text if the path refers to a course. */
+function courseAt(path: string, sources: Sources): [string, string][] {
+  const isFolder = DISK_FILES.kindOf(resolve(sources.cwd, path)) === 'folder';
+  const name = sources.nameOf(isFolder ? join(path, 'course.yaml') : path);
+  const read = sources.read(name);
+  if (!read || !('text' in read)) return [];
+  const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
+  if (has('timeline|hosts|cluster|extends|steps')) return [];
+  // A `course.yaml` given by its path is a course. Other files need `chapters`, as they may belong to another tool.
+  const isCourse = has('chapters') || (!isFolder && basename(name) === 'course.yaml');
+  return isCourse ? [[name, read.text]] : [];
+}
+
+function resolveLessonFile(
+  { text, at }: ScalarNode,
+  sources: Sources,
+  reporter: ProblemSink,
+): string | undefined {
+  const name = sources.resolveFrom(at.file, toPosixPath(text));
+  const path = resolve(sources.cwd, name);
+  if (DISK_FILES.kindOf(path) === 'file') return name;
+  const home = sources.folderOf(at.file);
+  const searchFolder = DISK_FILES.kindOf(dirname(path)) === 'folder' ? dirname(path) : home;
+  const { files } = DISK_FILES.listRecursively(searchFolder);
+  const others = files.filter((file) => /\.ya?ml$/.test(file));
+  const names = others.map((file) => toPosixPath(relative(home, file)));
+  return report(reporter, 'course/no-such-lesson', { path: text }, at, didYouMean(text, names));
+}
+
+/** Returns undefined if the lesson's file is invalid; the scenario loader reports that. */
+function buildLesson(
+  written: ParsedLesson,
+  file: string | undefined,
+  { scenarios, clusters }: LoadedFiles,
+  reporter: ProblemSink,
+): CourseLesson | undefined {
+  const scenario = scenarios.find((scenarioModel) => scenarioModel.file === file);
+  const model = scenario ?? clusters.find((cluster) => cluster.file === file);
+  if (!model) return undefined;
+  const { exercise, timeline = [] } = scenario ?? {};
+  const known = allSteps(timeline).flatMap(({ name }) => name ?? []);
+  for (const { key, keyAt } of written.steps) {
+    if (known.includes(key)) continue;
+    const parameters = { name: key, file: model.file };
+    report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, known));
+  }
+  const sections = lessonSections(timeline);
+  return {
+    // An exercise is titled by its task, since its name would reveal the answer.
+    ...withDefaultTexts(written, exercise?.task ?? model.name, exercise?.zh?.task),
+    file: model.file,
+    kind: exercise ? 'exercise' : scenario ? 'scenario' : 'cluster',
+    lessonStart: sections[0]?.path,
+    level: written.level,
+    message: exercise?.message?.split('\n')[0],
+    steps: Object.fromEntries([
+      ...sections.flatMap(({ name, zh }) => (name && zh.name ? [[name, zh.name]] : [])),
+      ...written.steps.map(({ key, value }) => [key, (value as ScalarNode).text]),
+    ]),
+  };
+}
+
+function withDefaultTexts({ en, zh }: ParsedTexts, title = '', inChinese?: string): LocalizedTitle {
+  return {
+    en: { title: en.title ?? title, about: en.about },
+    zh: { title: zh.title ?? en.title ?? inChinese ?? title, about: zh.about ?? en.about },
+  };
+}

@@ -1,0 +1,73 @@
+/** Parses a student's submission into input lines. It is an answer file, a command list or a terminal log. */
+
+import { msg } from '../../../core/base/errors/message.ts';
+import { decodeText } from '../../../core/base/input/decode.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { type Answer, readAnswer, throwBadAnswer } from './answer.ts';
+
+export interface Submission {
+  readonly lines: readonly string[];
+  readonly saved: Answer | undefined;
+}
+
+/** Matches a shell prompt: Debian's `root@m1:~# `, Red Hat's `[root@m1 ~]# `, or a bare `$ `. */
+const SHELL_PROMPT = /^( *)(?:\w+@([\w.-]+):\S*[#$]|\[\w+@([\w.-]+) [^\]]*\][#$]|\$)(?: (.*)|$)/;
+const HISTORY_NUMBER = /^ *\d+ {2}/;
+
+/** @throws QuorateError exercise/bad-answer, InputError */
+export function parseSubmission(bytes: Uint8Array, registries: readonly Registry[]): Submission {
+  const text = decodeSubmittedText(bytes);
+  if (/\0|^%PDF|^\{\\rtf/.test(text)) throwBadAnswer(msg`[not-plain-text] it is not plain text`);
+  const saved = readAnswer(text);
+  if (saved) return { saved, lines: saved.steps.map((step) => `:step ${JSON.stringify(step)}`) };
+  if (/^timeline:/m.test(text))
+    throwBadAnswer(msg`[scenario-not-answer] it is a scenario, not an answer`);
+  const lines = text
+    .replaceAll('\u00a0', ' ')
+    .split(/\r\n?|\n/)
+    .filter((line) => !line.startsWith('```'));
+  if (lines.at(-1) === '') lines.pop();
+  return { saved, lines: commandsInLog(lines, programPrompt(registries)) ?? withoutNumbers(lines) };
+}
+
+/** Decodes submitted bytes. Falls back to GBK, which Chinese Windows uses for text and for file names in archives. */
+export function decodeSubmittedText(bytes: Uint8Array): string {
+  const decoded = decodeText('', bytes);
+  return 'text' in decoded ? decoded.text : new TextDecoder('gb18030').decode(bytes);
+}
+
+/** Matches bash's continuation prompt or the prompt of any plugin's command, and captures the input. */
+function programPrompt(registries: readonly Registry[]): RegExp {
+  const commands = registries.flatMap((registry) => [...registry.commands.values()]);
+  const prompts = new Set(
+    commands.flatMap(({ definition }) => definition.repl?.prompt.source ?? []),
+  );
+  return new RegExp(`^ *(?:${['>', ...prompts].join('|')})(?: (?<input>.*)|$)`);
+}
+
+/** Extracts the commands from a terminal log. Returns undefined if it has no prompts. */
+function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] | undefined {
+  const prompts = lines.map((line) => SHELL_PROMPT.exec(line));
+  if (prompts.every((match) => match === null)) return undefined;
+  // Accept only the least indented prompts. Indented ones belong to the exercise's description, not to the student.
+  const indent = prompts.reduce((min, match) => Math.min(min, match?.[1]?.length ?? min), Infinity);
+  return lines.flatMap((line, at) => {
+    const match = prompts[at];
+    if (!match) {
+      const atProgram = otherPrompt.exec(line);
+      return atProgram ? [atProgram.groups!.input ?? ''] : [];
+    }
+    const [, blanks, debian, redHat, command = ''] = match;
+    if (blanks!.length > indent) return [];
+    const host = debian ?? redHat;
+    if (host === undefined) return [command];
+    // Drop `exit` and `logout`, since each prompt already names the current host.
+    return /^\s*(exit|logout)\s*$/.test(command) ? [] : [`:host ${host}`, command];
+  });
+}
+
+/** Strips the numbers from the output of `history`. */
+function withoutNumbers(lines: readonly string[]): readonly string[] {
+  const isHistory = lines.every((line) => line.trim() === '' || HISTORY_NUMBER.test(line));
+  return isHistory ? lines.map((line) => line.replace(HISTORY_NUMBER, '')) : lines;
+}

@@ -1,0 +1,138 @@
+/** Formats an exercise's task, failing output, hints and verdict, for the terminal and the web UI. */
+
+import type { Style } from '../../../core/report/style.ts';
+import {
+  type ExerciseTexts,
+  exerciseHelpTexts,
+  SYMPTOM_HANDLE,
+} from '../../../core/scenario/exercise.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { CommandResult, StepResult } from '../../../core/scenario/result.ts';
+import type { ShellLine } from '../lesson/lines.ts';
+import type { InteractiveRunner } from '../shell/live-options.ts';
+import type { PlainStep } from '../shell/plain-step.ts';
+import { stripControlChars } from '../shell/shell-io.ts';
+import { exerciseName, formatAnswer } from './answer.ts';
+import { type ExerciseModel, type ExerciseVerdict, gradeSteps } from './grade.ts';
+import type { Solutions } from './solutions.ts';
+import { EXERCISE_MESSAGES, type ExerciseMessages, type Language } from './texts.ts';
+
+/** The maximum number of output lines shown for each command that demonstrates the exercise's problem. */
+const MAX_LINES = 12;
+
+export interface TutorOptions extends ExerciseModel {
+  readonly seed: number;
+  readonly language: Language;
+  readonly style: Style;
+  /** Starts a grading run, separate from the student's own. */
+  readonly run: InteractiveRunner;
+}
+
+export class Tutor {
+  readonly texts: ExerciseMessages;
+  hintsUsed = 0;
+  private readonly lesson: ExerciseTexts;
+  private symptom: readonly CommandResult[] = [];
+  private cached?: { readonly answer: string; readonly verdict: Promise<ExerciseVerdict> };
+
+  constructor(private readonly options: TutorOptions) {
+    const { scenario, language } = options;
+    this.texts = EXERCISE_MESSAGES[language];
+    this.lesson = (language === 'zh' ? scenario.exercise!.zh : undefined) ?? scenario.exercise!;
+  }
+
+  /** Called for each finished step. Saves the output of the step that demonstrates the exercise's problem. */
+  onStep({ path, byHand, commands }: StepResult): void {
+    const at = this.options.scenario.timeline.findIndex(({ as }) => as === SYMPTOM_HANDLE);
+    if (!byHand && path === String(at + 1) && at >= 0) this.symptom = commands;
+  }
+
+  /** Returns the problem description (failing commands with their output, or else the error message) and the task. */
+  task(): string[] {
+    const { style, scenario } = this.options;
+    const messages = scenario.exercise!.message?.split('\n') ?? [];
+    const typed = this.symptom.flatMap((command) => outputExcerpt(command, messages[0]));
+    const seen = typed.length > 0 ? typed : messages.slice(0, 1);
+    const shown =
+      seen.length > 0 ? [this.texts.symptom, ...seen.map((line) => `  ${line}`), ''] : [];
+    return [...shown, style.bold(this.texts.task(this.lesson.task))];
+  }
+
+  hint(): string[] {
+    const next = exerciseHelpTexts(this.lesson)[this.hintsUsed];
+    if (next !== undefined) this.hintsUsed++;
+    return [next ?? this.texts.noMoreHints];
+  }
+
+  /** Returns the explanation that is shown once the exercise is solved. */
+  explain({ own, intended }: Solutions): string[] {
+    const { texts, lesson } = this;
+    const part = (title: string, lines: readonly (string | undefined)[]) => {
+      const body = lines.flatMap((text) => stripControlChars(text ?? '').match(/.+/g) ?? []);
+      const indented = body.map((line) => `  ${line}`);
+      return body.length === 0 ? [] : ['', this.options.style.bold(title), ...indented];
+    };
+    const typed = ({ host, text, edit }: ShellLine) => [
+      host === undefined ? text : `${host}# ${text}`,
+      edit?.text.replace(/^(?=.)/gm, '  '),
+    ];
+    return [
+      ...part(texts.reason, [lesson.reason]),
+      ...part(texts.cure, [lesson.cure]),
+      ...part(texts.ownRepair, own.flatMap(typed)),
+      ...part(texts.intendedRepair, intended.flatMap(typed)),
+    ];
+  }
+
+  answer(steps: readonly PlainStep[]): string {
+    const { scenario, seed } = this.options;
+    return formatAnswer({ exercise: exerciseName(scenario.file), seed, steps });
+  }
+
+  verdict(steps: readonly PlainStep[]): Promise<ExerciseVerdict> {
+    const answer = this.answer(steps);
+    if (this.cached?.answer !== answer) {
+      this.cached = { answer, verdict: gradeSteps(this.options, steps, this.options.run) };
+    }
+    return this.cached.verdict;
+  }
+
+  async check(steps: readonly PlainStep[]): Promise<string[]> {
+    const { style, scenario, language } = this.options;
+    const { hold, points, problem } = await this.verdict(steps);
+    const goals = goalNames(scenario, language).map((name, at) => {
+      if (hold[at]) return `${style.green('✓')} ${name}`;
+      const isBroken = scenario.eventually[at]!.points === 0 && problem === undefined;
+      return isBroken
+        ? `${style.red('✗')} ${this.texts.goalBroken(name)}`
+        : `${style.red('○')} ${name}`;
+    });
+    const all = sum(scenario.eventually.map((goal) => goal.points));
+    const end = this.texts.points(sum(points), all);
+    return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];
+  }
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Names the goals without quoting their checks, which could reveal the answer. */
+export function goalNames({ eventually, exercise }: ScenarioModel, language: Language): string[] {
+  const isChinese = language === 'zh';
+  const { task } = (isChinese ? exercise!.zh : undefined) ?? exercise!;
+  return eventually.map(({ name, zh }, at) => {
+    const unnamed = eventually.length === 1 ? task : EXERCISE_MESSAGES[language].goal(at + 1);
+    return (isChinese ? zh : undefined) ?? name ?? unnamed;
+  });
+}
+
+function outputExcerpt({ output }: CommandResult, message: string | undefined): string[] {
+  const text = output.map((part) =>
+    part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text,
+  );
+  const [first = '', ...lines] = stripControlChars(text.join('')).trimEnd().split('\n');
+  if (lines.length <= MAX_LINES) return [first, ...lines];
+  const found = message === undefined ? -1 : lines.findIndex((line) => line.includes(message));
+  const end = found < 0 ? lines.length : Math.max(MAX_LINES, found + MAX_LINES / 2);
+  const shown = lines.slice(0, end).slice(-MAX_LINES);
+  return [first, ...(end > MAX_LINES ? ['…'] : []), ...shown, ...(end < lines.length ? ['…'] : [])];
+}

@@ -1,0 +1,81 @@
+/** Loads the input of `serve`: a cluster, optionally with a scenario whose timeline runs in real time. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { ClusterModel, ScenarioModel } from '../../core/scenario/model.ts';
+import { type LoadedFiles, loadProject } from '../import/load-project.ts';
+import type { BaseOverrides } from './shell/base.ts';
+import { loadBaseScenario } from './shell/load-base.ts';
+
+/** A file name, and the text if it should not be read from that file. */
+export interface NamedFile {
+  readonly name: string;
+  readonly text?: string | undefined;
+}
+
+export interface LoadServedOptions extends BaseOverrides {
+  readonly timeline: NamedFile | undefined;
+  readonly params: Readonly<Record<string, string>>;
+  readonly cwd: string;
+}
+
+export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings' | 'loaded'> {
+  readonly scenario: ScenarioModel;
+  readonly registry: Registry;
+  readonly seed: number;
+}
+
+/**
+ * Loads the cluster and optional timeline to serve. If they are invalid, returns the loaded files with their problems.
+ * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster, command-line/together
+ */
+export async function loadServedScenario(
+  file: NamedFile,
+  options: LoadServedOptions,
+): Promise<ServedScenario | LoadedFiles> {
+  const { timeline, start, seed, params, cwd } = options;
+  if (timeline && start !== undefined) {
+    throw new QuorateError('command-line/together', {
+      first: '`--timeline`',
+      second: '`--start`',
+      why: 'a timeline has its own start stage',
+      cure: 'Leave `--start` out, or write `start:` in the timeline.',
+    });
+  }
+  // Do not pass `--param` values to the cluster if they belong to a separate timeline file.
+  const clusterParams = timeline && timeline.name !== file.name ? {} : params;
+  const baseOptions = { ...options, flag: '`quorate serve`', params: clusterParams };
+  const base = await loadBaseScenario(file.name, { ...baseOptions, text: file.text });
+  if (!base.scenario) return base.files;
+  if (!timeline) {
+    const name = base.scenario.cluster.name;
+    return toServedScenario({ ...base.scenario, name, file: base.file }, base.files, seed);
+  }
+  const texts = new Map([file, timeline].flatMap(({ name, text }) => (text ? [[name, text]] : [])));
+  const files = await loadProject([timeline.name], { params, cwd, texts });
+  if (files.problems.length > 0) return files;
+  const [scenario, another] = files.scenarios;
+  if (!scenario) throw new QuorateError('serve/no-timeline', { file: timeline.name });
+  if (another) {
+    const count = files.scenarios.length;
+    throw new QuorateError('shell/one-scenario', { flag: '`--timeline`', count });
+  }
+  const [own, expected] = [scenario.cluster, base.scenario.cluster].map(withoutNameAndFile);
+  if (!isDeepStrictEqual(own, expected))
+    throw new QuorateError('serve/other-cluster', { timeline: timeline.name, file: base.file });
+  return toServedScenario(scenario, files, seed);
+}
+
+function toServedScenario(
+  scenario: ScenarioModel,
+  { registries, sources, warnings, loaded }: LoadedFiles,
+  seed: number | undefined,
+): ServedScenario {
+  const registry = registries.get(scenario.cluster)!;
+  return { scenario, registry, seed: seed ?? scenario.seed, sources, warnings, loaded };
+}
+
+function withoutNameAndFile({ file: _, name: __, ...cluster }: ClusterModel) {
+  return cluster;
+}

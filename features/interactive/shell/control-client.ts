@@ -1,0 +1,103 @@
+/** The HTTP client for the control endpoint of `quorate serve`, used by `quorate shell --attach`. */
+
+import { type IncomingMessage, request } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { Problem } from '../../../core/plugin/values/source.ts';
+import type {
+  HostState,
+  InteractiveEvent,
+  InteractiveRequest,
+} from '../../../core/runner/modes/interactive-client.ts';
+import type { StepAnswer } from '../../../core/runner/modes/served-run.ts';
+import type { CauseLink } from '../../../core/scenario/result.ts';
+import type { ShellState } from '../../serve/control/routes.ts';
+import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';
+
+interface ErrorResponse {
+  readonly error: { readonly message: string; readonly cure: string };
+  readonly problems?: readonly Omit<Problem, 'at'>[];
+}
+
+type QueryAnswer = Extract<InteractiveEvent, { kind: 'roles' | 'why' | 'trace' }>;
+
+const STATUS_PASSED = 200;
+const STATUS_STEP_FAILED = 422;
+
+export class ControlClient {
+  readonly url: string;
+  readonly #headers: Readonly<Record<string, string>>;
+
+  /** @throws QuorateError serve/not-reached, for an invalid address */
+  constructor(url: string, token: string | undefined) {
+    if (!/^http:\/\/(127\.0\.0\.1|localhost):\d+\/?$/.test(url)) {
+      const why = 'it is not an address like `http://127.0.0.1:40123`';
+      throw new QuorateError('serve/not-reached', { url, why });
+    }
+    this.url = url.replace(/\/$/, '');
+    this.#headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
+  }
+
+  state(): Promise<ShellState> {
+    return this.#call('/shell');
+  }
+
+  /** Answers `:roles`, `:why` and `:trace`. Returns undefined for other requests. */
+  async query(asked: InteractiveRequest): Promise<QueryAnswer | undefined> {
+    if (asked.kind === 'roles') {
+      const { hosts } = await this.#call<{ hosts: HostState[] }>('/hosts');
+      return { kind: 'roles', hosts };
+    }
+    if (asked.kind !== 'why' && asked.kind !== 'trace') return undefined;
+    const query = new URLSearchParams(asked.host === undefined ? {} : { host: asked.host });
+    if (asked.kind === 'why') {
+      const { causes } = await this.#call<{ causes: CauseLink[] }>(`/why?${query}`);
+      return { kind: 'why', links: causes };
+    }
+    query.set('count', String(asked.count));
+    const { events } = await this.#call<{ events: CauseLink[] }>(`/events?${query}`);
+    return { kind: 'trace', links: events };
+  }
+
+  /** Runs a step; resolves when it has ended. @throws InputError */
+  step(step: PlainStep): Promise<StepAnswer> {
+    return this.#call('/step', JSON.stringify(step));
+  }
+
+  async #call<T>(path: string, body?: string): Promise<T> {
+    const { status, answer } = await this.#fetchJson(path, body);
+    if (status === STATUS_PASSED || status === STATUS_STEP_FAILED) return answer as T;
+    const { error, problems } = answer as ErrorResponse;
+    if (problems)
+      throw new InputError(problems.map((problem) => ({ ...problem, at: NO_POSITION })));
+    throw new QuorateError('serve/refused', { why: error.message, cure: error.cure });
+  }
+
+  /**
+   * Sends a request and parses the JSON reply. Avoids `fetch`, which times out after 5 minutes and blocks some ports.
+   * @throws QuorateError serve/not-reached, also if the response is not JSON
+   */
+  async #fetchJson(path: string, body?: string): Promise<{ status?: number; answer: unknown }> {
+    const method = body === undefined ? 'GET' : 'POST';
+    const headers = { ...this.#headers, ...(body && { 'content-type': 'application/json' }) };
+    try {
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        request(this.url + path, { method, headers, agent: false }, resolve)
+          .on('error', reject)
+          .end(body);
+      });
+      return { status: response.statusCode, answer: JSON.parse(await text(response)) };
+    } catch (error) {
+      throw new QuorateError('serve/not-reached', { url: this.url, why: describeError(error) });
+    }
+  }
+}
+
+const NO_POSITION = { file: TYPED_FILE_NAME, line: 1, column: 1, length: 0 };
+
+function describeError(error: unknown): string {
+  if (error instanceof SyntaxError) return 'the server at this address is not a control endpoint';
+  const { code, message } = error as NodeJS.ErrnoException;
+  if (code === 'ECONNREFUSED') return 'the connection was refused';
+  return code === undefined ? message : `the connection failed (${code})`;
+}

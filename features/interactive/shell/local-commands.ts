@@ -1,0 +1,64 @@
+/** The colon commands that the shell handles without involving the run. */
+
+import { msg, type Text } from '../../../core/base/errors/message.ts';
+import type { Style } from '../../../core/report/style.ts';
+import { formatTimestamp } from '../../../core/report/units.ts';
+import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
+import type { ShellAction } from './colon-command.ts';
+import { commandUnavailableError } from './colon-command.ts';
+import { FAULT_COMMANDS } from './colon-faults.ts';
+import { formatHelp } from './format.ts';
+import type { PlainStep, TypedStep } from './plain-step.ts';
+import type { ShellIO } from './shell-io.ts';
+import type { TroubleHints } from './trouble-hints.ts';
+
+export interface ExerciseHooks {
+  task(): readonly string[];
+  hint(): readonly string[];
+  check(steps: readonly PlainStep[]): Promise<readonly string[]>;
+}
+
+export interface LocalCommandOptions {
+  readonly style: Style;
+  readonly io: Pick<ShellIO, 'history'>;
+  readonly exercise?: ExerciseHooks | undefined;
+  /** Provides hints for known error messages. Undefined in an exercise, where they would reveal the answer. */
+  readonly hints?: TroubleHints | undefined;
+  /** Describes where in the scenario file the run is paused. */
+  readonly describe?: (place: PauseState) => readonly Text[];
+  /** Writes the steps to a file and returns a confirmation. @throws QuorateError */
+  readonly save: (path: string, over: boolean, steps: readonly TypedStep[]) => readonly string[];
+}
+
+const NOT_IN_EXERCISES = ['let', 'step', ...FAULT_COMMANDS.map(({ name }) => name)];
+
+/** Runs a shell-local command and returns its output. Returns no lines for other commands. @throws QuorateError */
+export function runLocalCommand(
+  action: ShellAction,
+  place: PauseState,
+  steps: readonly TypedStep[],
+  { style, describe, save, io, exercise, hints }: LocalCommandOptions,
+): readonly Text[] {
+  switch (action.kind) {
+    case 'save':
+      return save(action.path, action.overwrite, steps);
+    case 'hint':
+    case 'task':
+    case 'check':
+      if (exercise) return action.kind === 'check' ? [] : exercise[action.kind]();
+      if (hints && action.kind === 'hint') return hints.explain();
+      throw commandUnavailableError(action.kind, msg`[not-exercise] this is not an exercise`);
+    case 'history':
+      return io.history.map((line, at) => `${String(at + 1).padStart(5)}  ${line}`);
+    case 'help':
+      return formatHelp(place.why !== 'end' && !exercise, style, exercise ? NOT_IN_EXERCISES : []);
+    case 'time':
+      return [
+        msg`[virtual-time-time] ${formatTimestamp(place.timeMs)} s of virtual time; time stops while you type`,
+      ];
+    case 'steps':
+      return describe?.(place) ?? [];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,89 @@
+/** The user's current host and terminal, and the conversion of lines typed there to steps. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { SELECTOR_KEYWORDS } from '../../../core/plugin/matchers/selector.ts';
+import type { PauseState, TerminalState } from '../../../core/runner/modes/interactive-client.ts';
+import type { PlainStep } from './plain-step.ts';
+
+export interface ShellLocation {
+  readonly host: string;
+  /** The terminal's name. Undefined for the host's default terminal. */
+  readonly terminal: string | undefined;
+  /** True if the terminal was opened for one program. When it exits, the user returns to the default terminal. */
+  readonly forProgram: boolean;
+}
+
+export function locationAtHost(host: string): ShellLocation {
+  return { host, terminal: undefined, forProgram: false };
+}
+
+export function locationInTerminal(
+  name: string,
+  { host }: ShellLocation,
+  { terminals }: PauseState,
+): ShellLocation {
+  const known = terminals.find((terminal) => terminal.name === name);
+  return { host: known?.host ?? host, terminal: name, forProgram: false };
+}
+
+export function findTerminalState(
+  { terminal }: ShellLocation,
+  place: PauseState,
+): TerminalState | undefined {
+  return place.terminals.find(({ name }) => name === terminal);
+}
+
+/** Returns `seat`, or the host's default terminal if the program that `seat` was opened for has exited. */
+export function currentLocation(seat: ShellLocation, place: PauseState): ShellLocation {
+  const ended = seat.forProgram && findTerminalState(seat, place)?.program === undefined;
+  return ended ? locationAtHost(seat.host) : seat;
+}
+
+/** Whether input at this location goes to a running program's stdin rather than to the shell. */
+export function isProgramReadingInput(seat: ShellLocation, place: PauseState): boolean {
+  return seat.terminal !== undefined && findTerminalState(seat, place)?.program !== undefined;
+}
+
+export function currentPrompt(seat: ShellLocation, place: PauseState): string {
+  const { host, terminal } = seat;
+  const known =
+    terminal === undefined ? place.prompts[host] : findTerminalState(seat, place)?.prompt;
+  return known || `root@${host}:~# `;
+}
+
+/** Converts a line typed at this location to a step. @throws QuorateError shell/no-power */
+export function lineToStep(line: string, seat: ShellLocation, place: PauseState): PlainStep {
+  const { host, terminal } = seat;
+  if (place.dark.includes(host)) throw new QuorateError('shell/no-power', { host });
+  if (terminal === undefined) return { host, run: line };
+  const known = findTerminalState(seat, place);
+  if (!known) return { host, terminal, run: line };
+  return known.program === undefined ? { terminal, run: line } : { terminal, type: line };
+}
+
+/** Moves a command that waits for keyboard input to a separate terminal. */
+export function moveToOwnTerminal(step: PlainStep, place: PauseState): PlainStep {
+  const { host, run, ...more } = step;
+  const [program = 'program'] = String(run).split(/\s+/);
+  const base = program
+    .replace(/^.*\//, '')
+    .replace(/\.\w+$/, '')
+    .replace(/[^\w-]/g, '');
+  const word = /^[A-Za-z]/.test(base) ? base : 'program';
+  const terminal = unusedName(word, place, ['main']);
+  const dir = /:(\/[^\s#$]*)[#$] $/.exec(place.prompts[String(host)] ?? '')?.[1];
+  return { host: host!, terminal, ...(dir !== undefined && { dir }), run: run!, ...more };
+}
+
+/** Returns `word`, with a numeric suffix if that name is taken. */
+export function unusedName(
+  word: string,
+  { names, terminals }: PauseState,
+  others: Iterable<string>,
+): string {
+  const bound = [...names.map(([name]) => name), ...terminals.map(({ name }) => name)];
+  const taken = new Set([...SELECTOR_KEYWORDS, ...bound, ...others]);
+  let name = word;
+  for (let number = 2; taken.has(name); number++) name = `${word}-${number}`;
+  return name;
+}

@@ -1,0 +1,90 @@
+/** Tab completion of commands, files and hosts in the shell, and at the prompts of plugins' interactive programs. */
+
+import type { ReplDefinition } from '../../../core/plugin/declarations/role.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import type { HostProbe } from '../../../core/simulator/host/control.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { ColonContext } from './colon-command.ts';
+import { currentPrompt, findTerminalState, type ShellLocation } from './location.ts';
+
+/** Reads the state of a host without advancing virtual time. */
+export type ProbeHost = (host: string, probe: HostProbe) => Promise<PlainValue>;
+
+/** Returns the candidates for the last word of the line. */
+export async function completeCommandLine(
+  line: string,
+  seat: ShellLocation,
+  context: ColonContext,
+  { commands }: Registry,
+  probe: ProbeHost,
+): Promise<readonly string[]> {
+  const word = /[^\s=:'"]*$/.exec(line)?.[0] ?? '';
+  const isFirst = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
+  const program = findTerminalState(seat, context.place)?.program;
+  const replOf = (name: string) => commands.get(name)?.definition.repl;
+  if (program !== undefined) {
+    const { commands = [], paths } = replOf(program) ?? {};
+    if (isFirst) return withSpace(commands);
+    return paths ? replPaths(word, paths, context.hosts, probe) : [];
+  }
+  const { folder, names } = await entries(word, seat, context, probe);
+  const files = names.map((name) => (name.endsWith('/') ? folder + name : `${folder + name} `));
+  if (isFirst && !word.includes('/')) return [...withSpace(context.words.commands), ...files];
+  const paths = line
+    .split(/[^\w.-]+/)
+    .map((name) => replOf(name)?.paths)
+    .find(Boolean);
+  if (paths && word.startsWith('/')) return replPaths(word, paths, context.hosts, probe);
+  return word.includes('/') ? files : [...files, ...withSpace(context.hosts)];
+}
+
+function withSpace(words: readonly string[]): string[] {
+  return words.map((word) => `${word} `);
+}
+
+/** Lists the directory that `word` points into. The path may be relative or start with `~`. */
+async function entries(word: string, seat: ShellLocation, context: ColonContext, probe: ProbeHost) {
+  const folder = word.slice(0, word.lastIndexOf('/') + 1);
+  const path = absoluteHostPath(folder, seat, context);
+  const names = await probe(seat.host, { kind: 'names', path });
+  const isHidden = (name: string) => name.startsWith('.') && !word.endsWith('.');
+  return {
+    folder,
+    names: Array.isArray(names) ? (names as string[]).filter((name) => !isHidden(name)) : [],
+  };
+}
+
+/** Makes a typed path absolute. The working directory is parsed from the prompt. */
+export function absoluteHostPath(
+  path: string,
+  seat: ShellLocation,
+  { place }: ColonContext,
+): string {
+  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(currentPrompt(seat, place))?.[1] ?? '~';
+  const full = /^[/~]/.test(path) ? path : `${cwd}/${path}`;
+  const parts: string[] = [];
+  for (const part of full.replace(/^~/, '/root').split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `/${parts.join('/')}`;
+}
+
+/** Completes a path inside an interactive program, such as a znode. Uses the first host that answers. */
+async function replPaths(
+  word: string,
+  { role, view }: NonNullable<ReplDefinition['paths']>,
+  hosts: readonly string[],
+  probe: ProbeHost,
+): Promise<string[]> {
+  if (!word.startsWith('/')) return [];
+  const parent = word.slice(0, word.lastIndexOf('/') + 1);
+  const argument = parent === '/' ? '/' : parent.slice(0, -1);
+  for (const host of hosts) {
+    const node = (await probe(host, { kind: 'view', program: role, view, argument })) as {
+      readonly children?: readonly string[];
+    } | null;
+    if (node?.children) return node.children.map((name) => parent + name);
+  }
+  return [];
+}

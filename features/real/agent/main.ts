@@ -1,0 +1,137 @@
+/**
+ * The agent: the first process of a real host. Everything that touches the host's files and processes
+ * happens here, inside the host's namespaces. When stdin closes, the agent exits, which shuts down the host.
+ */
+
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { originalTerminal } from '../../../core/simulator/host/control.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { changeHostsFile, installFiles } from './files.ts';
+import { LogFile } from './log-file.ts';
+import { Probes } from './probes.ts';
+import { DaemonWatcher } from './processes.ts';
+import { type AgentRequest, SANDBOX_PATHS, type SendReport } from './protocol.ts';
+import { Shell, type ShellSnapshot } from './shell.ts';
+import { Workloads } from './workloads.ts';
+
+const POLL_INTERVAL_MS = 100;
+
+const sendReport: SendReport = (report) => process.stdout.write(`${JSON.stringify(report)}\n`);
+const processes = new DaemonWatcher(sendReport);
+const probes = new Probes(sendReport, (program) => processes.find(program));
+const shells = new Map<string, Shell>();
+const snapshots = new Map<number, ShellSnapshot | undefined>();
+let shellsOpened = 0;
+let keyboards: readonly string[] = [];
+const workloads = new Workloads(sendReport);
+/** `tell` in `lib.sh` appends to it. */
+const launcherEvents = new LogFile(`${SANDBOX_PATHS.run}/events`);
+
+async function execute(request: AgentRequest): Promise<void> {
+  switch (request.verb) {
+    case 'place':
+      return installFiles(request.files);
+    case 'boot':
+      processes.roles = request.roles;
+      keyboards = request.keyboards;
+      return request.scripts.forEach(runScript);
+    case 'type':
+      return shellOf(request.terminal).type(request);
+    case 'input':
+      return shellOf(request.terminal).input(request.id, request.input);
+    case 'save-shell':
+      return saveShell(request.terminal, request.snapshot);
+    case 'restore-shell':
+      return shellOf(request.terminal).startAsCopy(snapshots.get(request.snapshot));
+    case 'close-shell':
+      return closeShell(request.terminal, request.original);
+    case 'edit':
+      return edit(request);
+    case 'address':
+      return changeHostsFile(request.change);
+    case 'signal':
+      return processes.signal(request.pid, request.signal);
+    case 'probe':
+      return probes.ask(request.id, request.probe);
+    case 'unprobe':
+      return probes.forget(request.id);
+    case 'workload':
+      return workloads.start(request.script, request.argv, request.env);
+    case 'command':
+      return workloads.stop(request.pid);
+    case 'order':
+      return probes.order(request.pid, request.name, request.argument);
+  }
+}
+
+function shellOf(terminal: string): Shell {
+  const known = shells.get(terminal);
+  if (known) return known;
+  const shell = new Shell({
+    terminal,
+    files: `${SANDBOX_PATHS.run}/terminal-${shellsOpened++}`,
+    hasKeyboard: keyboards.includes(originalTerminal(terminal)),
+    sendReport,
+    beforeEnd: reportChanges,
+  });
+  shells.set(terminal, shell);
+  return shell;
+}
+
+async function saveShell(terminal: string, snapshot: number): Promise<void> {
+  snapshots.set(snapshot, await shells.get(terminal)?.save(snapshot));
+}
+
+async function closeShell(terminal: string, original: string): Promise<void> {
+  const copy = shellOf(terminal);
+  await shells.get(original)?.merge(copy);
+  copy.close();
+  shells.delete(terminal);
+}
+
+/** Launchers come first: a unit is known to be stopped before its daemon is seen to end. */
+function reportChanges(): void {
+  for (const line of launcherEvents.newLines()) {
+    const [kind, data] = JSON.parse(line);
+    sendReport({ kind, data, pid: 0 });
+  }
+  processes.poll();
+}
+
+function runScript(script: string): void {
+  const { status, stderr } = spawnSync('bash', ['-e', script], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${script} failed: ${stderr.trim()}`);
+}
+
+function edit({ id, path, content, append }: Extract<AgentRequest, { verb: 'edit' }>): void {
+  let error = '';
+  try {
+    (append ? appendFileSync : writeFileSync)(path, content);
+  } catch (failure) {
+    error = (failure as Error).message;
+  }
+  sendReport({ kind: EVENT_KIND.edited, data: { id, path, error }, pid: 0 });
+}
+
+for (const folder of ['exits', 'views'])
+  mkdirSync(`${SANDBOX_PATHS.run}/${folder}`, { recursive: true });
+// Rename the process, so that `pkill node` in a scenario does not kill the agent.
+process.title = 'quorate-agent';
+process.on('SIGUSR2', reportChanges);
+writeFileSync(`${SANDBOX_PATHS.run}/agent.pid`, `${process.pid}`);
+createInterface({ input: process.stdin })
+  .on('line', (line) => {
+    const [done, request] = JSON.parse(line) as [number, AgentRequest];
+    execute(request).then(
+      () => sendReport({ done }),
+      (error: Error) => sendReport({ done, error: error.message }),
+    );
+  })
+  .on('close', () => process.exit(0));
+setInterval(() => {
+  reportChanges();
+  probes.poll();
+  for (const shell of shells.values()) shell.poll();
+}, POLL_INTERVAL_MS);

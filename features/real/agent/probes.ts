@@ -1,0 +1,102 @@
+/**
+ * Answers the timeline's queries for files, logs and views, and resends an answer when it changes. A view
+ * is served by a JVM, which reads `views/PID/ID.ask` and keeps `ID.answer` up to date. The commands of faults go there too.
+ */
+
+import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { HostProbe } from '../../../core/simulator/host/control.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import { readTextIfExists } from './files.ts';
+import type { DaemonWatcher } from './processes.ts';
+import { SANDBOX_PATHS, type SendReport } from './protocol.ts';
+
+/** If a paused or starting JVM has not answered within this time, the answer is null. */
+const ANSWER_TIMEOUT_MS = 1_000;
+
+interface Watch {
+  readonly probe: HostProbe;
+  readonly askedAtMs: number;
+  readonly onAnswer: () => void;
+  /** The path of the query's files, without the extension. */
+  question?: string;
+  last?: string;
+}
+
+export class Probes {
+  private readonly watched = new Map<number, Watch>();
+  private orders = 0;
+
+  constructor(
+    private readonly sendReport: SendReport,
+    private readonly find: DaemonWatcher['find'],
+  ) {}
+
+  /** Resolves when the first answer has been sent. */
+  ask(id: number, probe: HostProbe): Promise<void> {
+    return new Promise((onAnswer) => {
+      this.watched.set(id, { probe, askedAtMs: Date.now(), onAnswer });
+      this.poll();
+    });
+  }
+
+  forget(id: number): void {
+    const { question, onAnswer } = this.watched.get(id) ?? {};
+    onAnswer?.();
+    if (question) rmSync(`${question}.ask`, { force: true });
+    this.watched.delete(id);
+  }
+
+  /** Does not wait for the JVM, which may be paused. */
+  order(pid: number, name: string, argument: string): void {
+    handOver(`${SANDBOX_PATHS.run}/views/${pid}/order-${++this.orders}`, name, argument);
+  }
+
+  poll(): void {
+    for (const [id, watch] of this.watched) {
+      const answer = this.answer(id, watch);
+      const text = JSON.stringify(answer);
+      if (answer === undefined || text === watch.last) continue;
+      watch.last = text;
+      this.sendReport({ kind: EVENT_KIND.answered, data: { id, answer }, pid: 0 });
+      watch.onAnswer();
+    }
+  }
+
+  private answer(id: number, watch: Watch): PlainValue | undefined {
+    const { probe } = watch;
+    if (probe.kind === 'file') return fileAnswer(probe.path);
+    if (!('program' in probe)) return null;
+    const { pid, log } = this.find(probe.program);
+    if (probe.kind !== 'view') return log === undefined ? null : fileAnswer(log);
+    if (pid === undefined) return null;
+    const question = `${SANDBOX_PATHS.run}/views/${pid}/${id}`;
+    if (watch.question !== question) {
+      watch.question = question;
+      handOver(question, 'ask', `${probe.view}\n${probe.argument}`);
+    }
+    const answer = readTextIfExists(`${question}.answer`);
+    if (answer !== undefined) return JSON.parse(answer);
+    return Date.now() - watch.askedAtMs < ANSWER_TIMEOUT_MS ? undefined : null;
+  }
+}
+
+/** The file gets its extension last, so that the JVM never reads a part of it. */
+function handOver(path: string, extension: string, text: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+  renameSync(path, `${path}.${extension}`);
+}
+
+function fileAnswer(path: string): PlainValue {
+  try {
+    const status = statSync(path);
+    if (status.isDirectory()) return { directory: true };
+    // Read only regular files, because reading a pipe or a device could block forever.
+    const content = status.isFile() ? (readTextIfExists(path) ?? '') : '';
+    return { content, synced: content };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,71 @@
+/** The protocol between Quorate and the agent on a real host: one line of JSON per message. */
+
+import type { HostCommand, ShellCommand } from '../../../core/simulator/host/control.ts';
+import type { FileContent } from '../../../core/simulator/host/image.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+
+/** The paths of Quorate's files inside a host. Only `run` is writable, and a power-off empties it. */
+export const SANDBOX_PATHS = {
+  node: '/quorate/node',
+  agent: '/quorate/agent.cjs',
+  jdk: '/quorate/jdk',
+  plugins: '/quorate/plugins',
+  software: '/quorate/software',
+  built: '/quorate/built',
+  run: '/quorate/run',
+} as const;
+
+export type AgentRequest =
+  | Extract<
+      HostCommand,
+      { verb: 'type' | 'input' | 'edit' | 'signal' | 'probe' | 'unprobe' | 'command' | 'address' }
+    >
+  | ShellCommand
+  | { readonly verb: 'place'; readonly files: Readonly<Record<string, FileContent>> }
+  /** Runs the plugins' scripts, then starts monitoring the processes of these roles. */
+  | {
+      readonly verb: 'boot';
+      readonly scripts: readonly string[];
+      readonly roles: readonly string[];
+      /** The terminals in which steps can type to a running program. */
+      readonly keyboards: readonly string[];
+    }
+  /** The command of a fault, for the Java agent inside a daemon. */
+  | {
+      readonly verb: 'order';
+      readonly pid: number;
+      readonly name: string;
+      readonly argument: string;
+    }
+  | {
+      readonly verb: 'workload';
+      readonly script: string;
+      readonly argv: readonly string[];
+      readonly env: Readonly<Record<string, string>>;
+    };
+
+export interface HostEvent {
+  readonly kind: string;
+  readonly data: Readonly<Record<string, PlainValue>>;
+  readonly pid: number;
+  /** The client, file or region that an operation is for. */
+  readonly subject?: string;
+}
+
+export type AgentReport =
+  | HostEvent
+  | { readonly pid: number; readonly lines: readonly string[] }
+  /** Acknowledges the request with this number. */
+  | { readonly done: number; readonly error?: string };
+
+export type SendReport = (report: AgentReport) => void;
+
+/** Parses an agent's report. Decodes `{"long": "7"}` and `{"base64": "…"}`, as JSON lacks 64-bit ints and bytes. */
+export function parseReport(line: string): AgentReport {
+  return JSON.parse(line, (_, value) => {
+    if (typeof value?.long === 'string') return BigInt(value.long);
+    if (typeof value?.base64 === 'string')
+      return new Uint8Array(Buffer.from(value.base64, 'base64'));
+    return value;
+  });
+}

@@ -1,0 +1,236 @@
+/** A terminal of a real host: a login shell that keeps its working directory and variables between commands. */
+
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { TerminalInput } from '../../../core/simulator/host/control.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { Keyboard } from './keyboard.ts';
+import type { AgentRequest, SendReport } from './protocol.ts';
+import { Screen, STREAMS, type Stream } from './screen.ts';
+import { changesScript, restoreCommand, saveCommand } from './shell-state.ts';
+
+type Line = Extract<AgentRequest, { verb: 'type' }>;
+
+/** The marker that follows a command's output on both streams, with its exit code and the working directory. */
+const END = /\0quorate (\d+) ([^\0]*)\0/;
+/** The marker that follows a snapshot, on stdout. */
+const SAVED = '\0quorate saved\0';
+/** The maximum output per command, so that a command with endless output cannot exhaust memory. */
+const MAX_OUTPUT_CHARS = 16_000_000;
+/** Matches the line number that non-interactive bash adds to errors, and that an interactive shell would omit. */
+const LINE_NUMBER = /^-bash: (?:eval: )?line \d+: /gm;
+/** Duplicates stdout and stderr for the end markers, so that `exec >file` cannot redirect the markers. */
+const SETUP = 'shopt -s expand_aliases; cd; exec 61>&1 62>&2\n';
+/** As in an interactive shell, Ctrl-C ends the whole line and not the shell. */
+const ON_INTERRUPT = `trap 'QUORATE_EXIT=130; break 999 2>/dev/null' INT\n`;
+/** For how many polls a program must read the keyboard and print nothing, before it counts as waiting. */
+const QUIET_POLLS = 3;
+
+export interface ShellOptions {
+  readonly terminal: string;
+  /** The start of the paths of the shell's own files. */
+  readonly files: string;
+  /** Without a keyboard, a command that has no `stdin` reads an empty input. */
+  readonly hasKeyboard: boolean;
+  readonly sendReport: SendReport;
+  /** Called to report a command's effects before its exit is reported. */
+  readonly beforeEnd: () => void;
+}
+
+export interface ShellSnapshot {
+  /** The script that recreates the state. */
+  readonly path: string;
+  readonly directory: string;
+  readonly lastExit: number;
+}
+
+export class Shell {
+  private bash: ChildProcessWithoutNullStreams | undefined;
+  /** Queued command lines. The first is running. */
+  private readonly lines: Line[] = [];
+  private readonly keyboard: Keyboard | undefined;
+  private readonly screen = new Screen((stream, text) => this.reportOutput(stream, text));
+  /** The id of the latest input, whether to the shell or to a program. Output belongs to it. */
+  private lastTyped = 0;
+  private directory = '~';
+  private lastExit = 0;
+  private endedStreams = 0;
+  private outputChars = 0;
+  private quietPolls = 0;
+  private isWaiting = false;
+  /** The snapshot from which the next line starts. */
+  private restored: ShellSnapshot | undefined;
+  private isCopy = false;
+  /** In a copy: the state with which its bash started. */
+  private initial: ShellSnapshot | undefined;
+  private onSaved = () => {};
+
+  constructor(private readonly options: ShellOptions) {
+    if (options.hasKeyboard) this.keyboard = new Keyboard(`${options.files}.keyboard`);
+  }
+
+  type(line: Line): void {
+    if (this.lines.push(line) === 1) this.run(line);
+  }
+
+  input(id: number, input: TerminalInput): void {
+    const text = 'line' in input ? input.line : input.key;
+    this.begin(id, text, this.screen.prompt);
+    this.screen.typed(text);
+    // The program has ended since the timeline last heard of it.
+    if (this.lines.length === 0) this.reportEnd(255);
+    else if ('line' in input) this.keyboard?.type(`${text}\n`);
+    else if (input.key === '^D') this.keyboard?.endInput();
+    else if (this.bash?.pid) process.kill(-this.bash.pid, 'SIGINT');
+  }
+
+  /** Saves the state between two lines. Resolves with undefined if no bash is running. */
+  async save(name: number | string): Promise<ShellSnapshot | undefined> {
+    const { bash, restored, directory, lastExit } = this;
+    if (restored || !bash) return restored;
+    const path = `${this.options.files}.snapshot-${name}`;
+    await new Promise<void>((resolve) => {
+      this.onSaved = resolve;
+      const marker = SAVED.replaceAll('\0', '\\0');
+      bash.stdin.write(`${saveCommand(path)}; { builtin printf '${marker}'; } >&61 2>/dev/null\n`);
+    });
+    return this.bash && { path, directory, lastExit };
+  }
+
+  /** Without a snapshot, the copy starts as a login shell. */
+  startAsCopy(snapshot: ShellSnapshot | undefined): void {
+    this.restored = snapshot;
+    this.isCopy = true;
+  }
+
+  /** Applies what has changed in a copy of this shell since that copy started. */
+  async merge(copy: Shell): Promise<void> {
+    const [from, to] = [copy.initial, await copy.save('final')];
+    if (!from || !to || !this.bash) return;
+    const script = changesScript(readFileSync(from.path, 'utf8'), readFileSync(to.path, 'utf8'));
+    this.bash.stdin.write(`eval ${quoted(script)} 2>/dev/null || :\n`);
+    if (from.directory !== to.directory) this.directory = to.directory;
+    this.lastExit = to.lastExit;
+  }
+
+  /** Ends bash without running its traps. Background jobs keep running. */
+  close(): void {
+    this.bash?.kill('SIGKILL');
+    this.keyboard?.endInput();
+  }
+
+  /** Reports once for each input that a program has begun to wait for the next. */
+  poll(): void {
+    if (!this.keyboard || !this.bash?.pid) return;
+    if (this.isWaiting || this.lines.length === 0) return this.screen.flush();
+    const program = this.keyboard.readerIn(this.bash.pid);
+    this.quietPolls = program === undefined ? 0 : this.quietPolls + 1;
+    if (program === undefined || this.quietPolls < QUIET_POLLS) return;
+    this.isWaiting = true;
+    this.screen.flush();
+    this.report(EVENT_KIND.waits, { program });
+  }
+
+  private begin(id: number, text: string, prompt: string): void {
+    this.lastTyped = id;
+    this.outputChars = 0;
+    this.quietPolls = 0;
+    this.isWaiting = false;
+    this.report(EVENT_KIND.output, { stream: 'typed', text, prompt });
+  }
+
+  private run({ id, text, stdin, env, dir }: Line): void {
+    this.bash ??= this.open();
+    this.endedStreams = 0;
+    this.begin(id, text, `root@${process.env.HOSTNAME}:${this.directory}# `);
+    const setup = [
+      ...Object.entries(env).map(([name, value]) => `export ${quoted(`${name}=${value}`)}`),
+      ...(dir === null ? [] : [`cd ${quoted(dir)}`]),
+    ];
+    const plain = `eval ${quoted(text)}`;
+    const command = setup.length === 0 ? plain : `(${[...setup, plain].join(' && ')})`;
+    // The markers have overwritten `$?`. Behind `&&`, a failure does not end a shell with `set -e`.
+    const lastExit = this.lastExit === 0 ? '' : `(exit ${this.lastExit}) && :; `;
+    const line = `${lastExit}${command} <${this.inputFor(stdin)}; QUORATE_EXIT=$?`;
+    const breakable = this.keyboard ? `for _ in once; do ${line}; done` : line;
+    const end = `builtin printf '\\0quorate %d %s\\0' "$QUORATE_EXIT" "\${PWD/#$HOME/\\~}"`;
+    this.bash.stdin.write(`${breakable}; ${end} >&61; ${end} >&62\n`);
+  }
+
+  private setUpCopy(bash: ChildProcessWithoutNullStreams): void {
+    if (this.restored) {
+      bash.stdin.write(`${restoreCommand(this.restored.path)}\n`);
+      this.directory = this.restored.directory;
+      this.lastExit = this.restored.lastExit;
+      this.restored = undefined;
+    }
+    const path = `${this.options.files}.snapshot-initial`;
+    bash.stdin.write(`${saveCommand(path)}\n`);
+    this.initial = { path, directory: this.directory, lastExit: this.lastExit };
+  }
+
+  private inputFor(stdin: string | null): string {
+    if (stdin === null && this.keyboard) {
+      this.keyboard.open();
+      return this.keyboard.path;
+    }
+    const path = `${this.options.files}.stdin`;
+    writeFileSync(path, stdin ?? '');
+    return path;
+  }
+
+  private open(): ChildProcessWithoutNullStreams {
+    const bash = spawn('/bin/bash', ['-s'], { argv0: '-bash', cwd: '/', detached: true });
+    bash.stdin.on('error', () => {}).write(SETUP + (this.keyboard ? ON_INTERRUPT : ''));
+    if (this.isCopy) this.setUpCopy(bash);
+    for (const stream of STREAMS)
+      bash[stream].setEncoding('utf8').on('data', (text: string) => this.onOutput(stream, text));
+    bash.on('exit', (code) => {
+      this.bash = undefined;
+      this.directory = '~';
+      this.onSaved();
+      // Wait briefly for the shell's last output. The pipes may never close, since daemons inherit them.
+      setTimeout(() => this.ended(code ?? 137), 50);
+    });
+    return bash;
+  }
+
+  private onOutput(stream: Stream, chunk: string): void {
+    if (chunk.includes(SAVED)) this.onSaved();
+    const [before = '', code, directory = this.directory, after = ''] = chunk.split(END);
+    const text = (before + after).replace(SAVED, '').replace(LINE_NUMBER, 'bash: ');
+    this.directory = directory;
+    this.quietPolls = 0;
+    if (this.keyboard && this.outputChars <= MAX_OUTPUT_CHARS) this.screen.write(stream, text);
+    else this.reportOutput(stream, text);
+    if (code !== undefined && ++this.endedStreams === STREAMS.length) this.ended(Number(code));
+  }
+
+  private reportOutput(stream: Stream, text: string): void {
+    if (text === '' || this.outputChars > MAX_OUTPUT_CHARS) return;
+    this.outputChars += text.length;
+    this.report(EVENT_KIND.output, { stream, text });
+  }
+
+  private ended(code: number): void {
+    if (!this.lines.shift()) return;
+    this.lastExit = this.bash ? code : 0;
+    this.screen.flush();
+    this.options.beforeEnd();
+    this.reportEnd(code);
+    if (this.lines[0]) this.run(this.lines[0]);
+  }
+
+  private reportEnd(code: number): void {
+    this.report(EVENT_KIND.lineEnded, { code, prompt: '' });
+  }
+
+  private report(kind: string, data: Readonly<Record<string, string | number>>): void {
+    const { terminal, sendReport } = this.options;
+    sendReport({ kind, data: { terminal, id: this.lastTyped, ...data }, pid: 0 });
+  }
+}
+
+function quoted(text: string): string {
+  return `'${text.replaceAll("'", `'\\''`)}'`;
+}

@@ -1,0 +1,185 @@
+/** Finds the differences between the simulated and the real run of a scenario. */
+
+import { SECRET_MASK } from '../../../core/base/util/secret-names.ts';
+import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import { loadClusterRegistry } from '../../../core/runner/machines.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { loadRealPluginsFor } from '../plugins.ts';
+import { createOutputMask } from './mask.ts';
+import { compareMeasures } from './measures.ts';
+import {
+  type CommandOutcome,
+  type Difference,
+  type Findings,
+  haveSameResult,
+  type Outcome,
+  type StepOutcome,
+  statesAfter,
+} from './outcome.ts';
+import { SeedSampler, toleranceMs } from './seeds.ts';
+
+export interface ComparedRuns {
+  readonly simulated: Outcome;
+  readonly real: Outcome;
+  readonly slackMs: number;
+  /** Runs the simulation with another seed, to find out whether a difference in timing is due to chance. */
+  rerun?(seed: number): Promise<Outcome>;
+}
+
+/** The fraction of `slackMs` by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
+const SLACK_SHARE = 1 / 3;
+
+export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns): Promise<Findings> {
+  const { simulated, real } = sides;
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
+  const mask = createOutputMask(scenario.cluster, await loadRealPluginsFor(registry));
+  const ofCommands = simulated.steps.flatMap((step) => {
+    const other = real.steps.find(({ path }) => path === step.path);
+    if (other?.passed !== step.passed) return [];
+    // Only a saved outcome lacks its secrets. Otherwise, a different secret is a difference.
+    if (!JSON.stringify(other.commands ?? []).includes(SECRET_MASK))
+      return compareCommands(step, other, mask);
+    const secrets = new SecretMask(scenario);
+    return compareCommands(secrets.inData(step), secrets.inData(other), mask);
+  });
+  const seeds = new SeedSampler(simulated, scenario.seed, sides.rerun);
+  const inSteps = [...ofCommands, ...(await compareTimes(seeds, sides))];
+  const result = compareResults(simulated, real);
+  if (result.length > 0) return { differences: [...inSteps, ...result], ranges: [] };
+  const daemons = compareDaemons(simulated, real, scenario, registry);
+  const { differences, ranges } = await compareMeasures(scenario, registry, seeds, real);
+  return { differences: [...inSteps, ...daemons, ...differences], ranges };
+}
+
+/** Whether a slow machine explains a difference: the real side took longer, or missed a time limit. */
+export function isExplainedBySlowMachine({ what, real, isLate = false }: Difference): boolean {
+  return what === 'result' ? / within [\d.]+ s$|^it came too late$/.test(real[0]!) : isLate;
+}
+
+/** A saved outcome may have lost steps, and would then agree with whatever the simulation does in them. */
+function missingSteps(simulated: Outcome, real: Outcome): Difference[] {
+  const missing = simulated.steps.find(
+    ({ path }) => !real.steps.some((step) => step.path === path),
+  );
+  if (!missing) return [];
+  return [
+    { step: missing.path, what: 'result', simulated: ['passed'], real: ['has no such step'] },
+  ];
+}
+
+function compareResults(simulated: Outcome, real: Outcome): Difference[] {
+  if (haveSameResult(simulated, real)) return real.failure ? [] : missingSteps(simulated, real);
+  const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
+  const step = (first ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
+  const messages = ({ failure }: Outcome) => (failure?.step === step ? failure.said : ['passed']);
+  return [{ step, what: 'result', simulated: messages(simulated), real: messages(real) }];
+}
+
+function compareCommands(
+  step: StepOutcome,
+  other: StepOutcome,
+  mask: (line: string) => string,
+): Difference[] {
+  const exits = ({ commands = [] }: StepOutcome) => commands.map(({ exit }) => `${exit}`);
+  const lines = ({ commands = [] }: StepOutcome) =>
+    commands.flatMap((command) => maskedLines(command, mask));
+  return (['exit code', 'output'] as const).flatMap((what) => {
+    const read = what === 'output' ? lines : exits;
+    return diffLines({ step: step.path, what, simulated: read(step), real: read(other) });
+  });
+}
+
+function maskedLines(command: CommandOutcome, mask: (line: string) => string): string[] {
+  return (['stdout', 'stderr'] as const).flatMap((stream) =>
+    (command[stream] ?? []).map(mask).flatMap((line) => (line === '' ? [] : `${stream}: ${line}`)),
+  );
+}
+
+/** Compares only the final states. Earlier states depend on timing, so the scenario's checks test them. */
+function compareDaemons(
+  simulated: Outcome,
+  real: Outcome,
+  { cluster }: ScenarioModel,
+  registry: Registry,
+): Difference[] {
+  const planned = new Set(cluster.hosts.flatMap(({ roles }) => roles));
+  const unsettled = new Set([simulated, real].flatMap(unsettledRoles));
+  const daemons = (outcome: Outcome) =>
+    statesAfter(outcome).flatMap((line) => {
+      const [, role = '', state = ''] = line.split(' ');
+      const standing = registry.roles.get(role)?.definition.standing?.[state];
+      const leads = standing === 'leads' && !unsettled.has(role);
+      return planned.has(role) ? [leads ? `${state} ${role}` : role] : [];
+    });
+  const step = simulated.steps.at(-1)!.path;
+  return diffLines({ step, what: 'daemons', simulated: daemons(simulated), real: daemons(real) });
+}
+
+/** Returns the roles whose state changed just before the run ended, and so may not have settled. */
+function unsettledRoles(outcome: Outcome): string[] {
+  const endMs = outcome.steps.at(-1)!.endMs;
+  const earlier = outcome.steps.filter((step) => step.endMs < endMs - toleranceMs(0));
+  const before = statesAfter(outcome, earlier.length);
+  return statesAfter(outcome).flatMap((line) => (before.includes(line) ? [] : line.split(' ')[1]!));
+}
+
+/** Keeps the lines that appear in only one of the two runs. Ignores line order, which depends on thread scheduling. */
+function diffLines(whole: Difference): Difference[] {
+  const real = [...whole.real];
+  const simulated = whole.simulated.filter((line) => {
+    const at = real.indexOf(line);
+    if (at >= 0) real.splice(at, 1);
+    return at < 0;
+  });
+  return simulated.length + real.length === 0 ? [] : [{ ...whole, simulated, real }];
+}
+
+/** Finds the first wait after a fault whose real duration is outside the range of the simulated seeds. */
+async function compareTimes(
+  seeds: SeedSampler,
+  { real, slackMs }: ComparedRuns,
+): Promise<Difference[]> {
+  let hasStarted = false;
+  for (const [step, realMs] of waitsIn(real)) {
+    hasStarted ||= startsJvm(real, step);
+    const extraMs = slackMs * (hasStarted ? 1 : SLACK_SHARE);
+    const sample = await seeds.sample(
+      (outcome) => waitsIn(outcome).get(step),
+      (all) =>
+        realMs >= Math.min(...all) - toleranceMs(realMs) &&
+        realMs <= Math.max(...all) + toleranceMs(Math.max(...all)) + extraMs,
+    );
+    if (!sample || sample.agrees) continue;
+    const waitsMs = sample.values;
+    const [minMs, maxMs] = [Math.min(...waitsMs), Math.max(...waitsMs)];
+    const seconds = (ms: number) => (ms / 1_000).toFixed(1);
+    const range = `${seconds(minMs)} to ${seconds(maxMs)}`;
+    const simulated = [`${range} s after the fault, in ${waitsMs.length} seeds`];
+    const lines = [`${seconds(realMs)} s after the fault`];
+    return [{ step, what: 'time', simulated, real: lines, isLate: realMs > maxMs }];
+  }
+  return [];
+}
+
+/** Whether a new process, such as a YARN container, appeared during a step. */
+function startsJvm(outcome: Outcome, path: string): boolean {
+  const at = outcome.steps.findIndex((step) => step.path === path);
+  const [before, after] = [at, at + 1].map((count) =>
+    statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
+  );
+  return after!.some((process) => !before!.includes(process));
+}
+
+/** Maps each step's path to the ms from the last fault to its end. Omits steps after a command: JVM start-up varies. */
+function waitsIn({ steps }: Outcome): Map<string, number> {
+  const waits = new Map<string, number>();
+  let faultMs: number | undefined;
+  for (const { path, verb, passed, startMs, endMs } of steps) {
+    if (verb === 'fault' || verb === 'heal') faultMs = startMs;
+    else if (verb === 'run' || path.startsWith('end')) faultMs = undefined;
+    else if (faultMs !== undefined && passed) waits.set(path, endMs - faultMs);
+  }
+  return waits;
+}

@@ -1,0 +1,23 @@
+/** Chooses the real daemons whose errors are shown with a difference. */
+
+import type { DaemonErrors } from '../../../core/scenario/result.ts';
+import { type Outcome, statesAfter } from './outcome.ts';
+
+/**
+ * Returns the daemons that logged a warning or an error, the most concerned first: those that ended on the real side
+ * only, then those with errors, and last those with warnings. Within each group, the latest entry comes first.
+ */
+export function errorsByConcern(simulated: Outcome, real: Outcome): DaemonErrors[] {
+  const running = (outcome: Outcome, program: string) =>
+    statesAfter(outcome).filter((line) => line.split(' ')[1] === program);
+  // Hosts are not compared, since the winners of elections vary.
+  const hasEndedAlone = ({ host, program }: DaemonErrors) =>
+    running(real, program).length < running(simulated, program).length &&
+    !running(real, program).some((line) => line.split(' ')[0] === host);
+  const groupOf = (daemon: DaemonErrors) => {
+    if (hasEndedAlone(daemon)) return 0;
+    return daemon.entries.some(({ level }) => level !== 'WARN') ? 1 : 2;
+  };
+  const lastMs = ({ entries }: DaemonErrors) => entries.at(-1)?.atMs ?? 0;
+  return (real.errors ?? []).toSorted((a, b) => groupOf(a) - groupOf(b) || lastMs(b) - lastMs(a));
+}

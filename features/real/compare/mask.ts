@@ -1,0 +1,43 @@
+/** Masks the output that differs between any two runs of a command: dates, ids, ports and host names. */
+
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { RealDefinition } from '../../../core/plugin/real.ts';
+
+const MASKS: NonNullable<RealDefinition['masks']> = [
+  [
+    /\b((Mon|Tue|Wed|Thu|Fri|Sat|Sun) )?\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d([.,]\d+)?)?Z?/g,
+    '<date>',
+  ],
+  [/\b[A-Z][a-z]{2} [A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \S+ \d{4}/g, '<date>'],
+  // Java's short date format, as in `1/5/26, 3:10:46 PM GMT`.
+  [/\b\d+\/\d+\/\d\d,? \d+:\d\d:\d\d\s[AP]M \S+/g, '<date>'],
+  [/\b[A-Z][a-z]{2} +\d+ \d\d:\d\d\b/g, '<date>'],
+  [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, '<id>'],
+  [/\b0x[\da-f]{2,}\b|\b[\da-f]{32}\b|\b\d{10,}\b/g, '<id>'],
+  // A Java identity hash code, as in `Object@1b6d3586`.
+  [/@[\da-f]{5,8}\b/g, '@<id>'],
+  [/:(3[2-9]|[45]\d|60)\d{3}\b/g, ':<port>'],
+  [/\b(process|pid) \d+/g, '$1 <pid>'],
+  // A line of `jps`.
+  [/^\d+ (?=[A-Z]\w+$)/, '<pid> '],
+  [/\b\d+(\.\d+)? ?(ms|milliseconds|seconds)\b/g, '<time>'],
+  // Collapse spaces, since the widths of columns depend on the masked values.
+  [/\s+/g, ' '],
+];
+
+export function createOutputMask(
+  { hosts }: ClusterPlan,
+  plugins: readonly RealDefinition[],
+): (line: string) => string {
+  const names = hosts.flatMap(({ name, address }) => [name, address]);
+  const escaped = names
+    .map((name) => name.replace(/\W/g, '\\$&'))
+    .sort((a, b) => b.length - a.length);
+  const masks = [
+    ...plugins.flatMap((plugin) => plugin.masks ?? []),
+    [new RegExp(`\\b(${escaped.join('|')})\\b`, 'g'), '<host>'] as const,
+    ...MASKS,
+  ];
+  return (line) =>
+    masks.reduce((text, [pattern, shown]) => text.replace(pattern, shown), line).trim();
+}

@@ -1,0 +1,194 @@
+/** The outcome of a simulated or real run, without its logs: the data that `compare` works on. */
+
+import type {
+  CommandResult,
+  DaemonErrors,
+  ScenarioResult,
+  StepResult,
+} from '../../../core/scenario/result.ts';
+
+export interface Difference {
+  readonly step: string;
+  readonly what: 'result' | 'exit code' | 'output' | 'time' | 'daemons' | 'lost writes' | 'measure';
+  /** The name of the measure, if `what` is `lost writes` or `measure`. */
+  readonly measure?: string;
+  readonly simulated: readonly string[];
+  readonly real: readonly string[];
+  /** For times and durations: true if the real value exceeds the simulated value. */
+  readonly isLate?: boolean;
+  /** For durations: true if the wait ended on one side only. */
+  readonly isUnending?: boolean;
+}
+
+export interface Outcome {
+  readonly passed: boolean;
+  /** The step that failed and its messages. Set even if the failure was expected. */
+  readonly failure?: { readonly step: string; readonly said: readonly string[] };
+  /** The outcome of each step. The first entry summarizes all setup steps before the timeline. */
+  readonly steps: readonly StepOutcome[];
+  /** Maps each measure's name, such as `writer.lost`, to its value as formatted in reports. */
+  readonly measures: Readonly<Record<string, string>>;
+  /** Of a real run: the last errors since the timeline began, or since the start if that failed. Times are as in `steps`. */
+  readonly errors?: readonly DaemonErrors[];
+  readonly wallTimeMs: number;
+}
+
+export interface StepOutcome {
+  /** `start`, a position such as `2.3`, or `end.1` for the first check of `eventually`. */
+  readonly path: string;
+  readonly title: string;
+  readonly verb: string;
+  readonly passed: boolean;
+  /** Milliseconds since the start of the timeline. */
+  readonly startMs: number;
+  readonly endMs: number;
+  /** The daemon states at the end of the step, such as `m1 NameNode active`. Absent if none changed. */
+  readonly states?: readonly string[];
+  readonly commands?: readonly CommandOutcome[];
+}
+
+export interface CommandOutcome {
+  readonly host: string;
+  readonly exit: number;
+  readonly stdout?: readonly string[];
+  readonly stderr?: readonly string[];
+}
+
+export interface Duration {
+  readonly ms: number;
+  /** True if the wait was still in progress when the run ended. */
+  readonly isOpen: boolean;
+}
+
+/** The simulated values that the verdict on a duration rests on. */
+export interface MeasureRange {
+  readonly measure: string;
+  /** One for each seed that was run. Seeds are added only until the range is near the real value. */
+  readonly values: readonly SeededDuration[];
+}
+
+interface SeededDuration extends Duration {
+  readonly seed: number;
+}
+
+/** What a comparison of two outcomes has found. */
+export interface Findings {
+  readonly differences: readonly Difference[];
+  readonly ranges: readonly MeasureRange[];
+}
+
+export const STAGE_PATH = 'start';
+/** In place of the exit code of a command that has not ended. */
+export const STILL_RUNNING = -1;
+
+const DURATION = /^(at least )?([\d.]+) (us|ms|s)$/;
+const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1_000 };
+const MAX_LINES = 200;
+const MAX_FAILURE_LINES = 6;
+const MAX_ERRORS = 3;
+const MAX_LINE_LENGTH = 400;
+/** Matches a date, ZooKeeper's optional `[myid:…]`, the level and the message. */
+const LOG_LINE =
+  /^[\d/-]{8,10}[ T][\d:,.]{8,12} (?:\[myid:.*?\] - )?(TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +(.*)/;
+const STACK_FRAME = /^\s+(at \S+\(.*\)|\.\.\. \d+ (more|common frames omitted))$/;
+const CONTINUATION = /^(\s|Caused by: |[\w.$]+(Exception|Error)\b)/;
+
+/** @param result must come from a run with `keepStates` */
+export function outcomeOf(result: ScenarioResult): Outcome {
+  const stage = result.steps.filter(({ setup }) => setup);
+  const zeroMs = stage.at(-1)?.endMs ?? 0;
+  const start: StepOutcome = {
+    path: STAGE_PATH,
+    title: `start: ${result.start}`,
+    verb: STAGE_PATH,
+    passed: stage.every(({ passed }) => passed),
+    startMs: -Math.round(zeroMs),
+    endMs: 0,
+    states: stage.at(-1)?.states ?? [],
+  };
+  let states = start.states;
+  let checksAtEnd = 0;
+  const steps = result.steps
+    .filter((step) => !step.setup && step.skipped === undefined)
+    .map((step) => {
+      const isNew = String(step.states) !== String(states);
+      states = step.states;
+      const path = step.path === 'end' ? `end.${++checksAtEnd}` : step.path;
+      return { ...stepOf(step, zeroMs), path, ...(isNew && { states }) };
+    });
+  const all = [start, ...steps];
+  const failure = result.failure ?? result.expectedFailure;
+  const said =
+    failure &&
+    [failure.message, ...comparableLines(failure.actual ?? '')].slice(0, MAX_FAILURE_LINES);
+  const failed = all.find(({ passed }) => !passed) ?? all.at(-1)!;
+  const measures = result.workloads.flatMap(({ name, measures }) =>
+    Object.entries(measures).map(([measure, { text }]) => [`${name}.${measure}`, text]),
+  );
+  const ofPlugins = Object.entries(result.measures).map(([name, { text }]) => [name, text]);
+  const errors = errorsSince(result.real?.errors ?? [], start.passed ? zeroMs : 0, zeroMs);
+  return {
+    passed: result.passed,
+    ...(said && { failure: { step: failed.path, said } }),
+    steps: all,
+    measures: Object.fromEntries([...measures, ...ofPlugins]),
+    ...(errors.length > 0 && { errors }),
+    wallTimeMs: Math.round(result.wallTimeMs),
+  };
+}
+
+function errorsSince(all: readonly DaemonErrors[], fromMs: number, zeroMs: number): DaemonErrors[] {
+  return all.flatMap((daemon) => {
+    const recent = daemon.entries.filter(({ atMs }) => atMs >= fromMs);
+    const severe = recent.filter(({ level }) => level !== 'WARN');
+    const entries = (severe.length > 0 ? severe : recent)
+      .slice(-MAX_ERRORS)
+      .map((entry) => ({ ...entry, atMs: Math.round(entry.atMs - zeroMs) }));
+    return entries.length > 0 ? { ...daemon, entries } : [];
+  });
+}
+
+export function haveSameResult(one: Outcome, other: Outcome): boolean {
+  return one.passed === other.passed && one.failure?.step === other.failure?.step;
+}
+
+/** Parses a value of {@link Outcome.measures}, which saved files store as text. */
+export function parseMeasuredDuration(text: string): Duration | undefined {
+  const [, atLeast, number, unit] = DURATION.exec(text) ?? [];
+  if (unit === undefined) return undefined;
+  return { ms: Number(number) * UNIT_MS[unit]!, isOpen: atLeast !== undefined };
+}
+
+export function statesAfter({ steps }: Outcome, count = steps.length): readonly string[] {
+  return steps.slice(0, count).findLast(({ states }) => states)?.states ?? [];
+}
+
+function stepOf(step: StepResult, zeroMs: number): StepOutcome {
+  const { path, title, verb, passed, commands } = step;
+  const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
+  const own = commands.length > 0 && { commands: commands.map(commandOf) };
+  return { path, title, verb, passed, startMs, endMs, ...own };
+}
+
+function commandOf({ host, exit = STILL_RUNNING, output }: CommandResult): CommandOutcome {
+  const streams = (['stdout', 'stderr'] as const).flatMap((stream) => {
+    const parts = output.filter((part) => part.stream === stream);
+    const lines = comparableLines(parts.map(({ text }) => text).join(''));
+    return lines.length > 0 ? [[stream, lines] as const] : [];
+  });
+  return { host, exit, ...Object.fromEntries(streams) };
+}
+
+/** Drops blank lines, stack frames, and log lines below ERROR, which all depend on retries and timing. */
+export function comparableLines(text: string): string[] {
+  const lines: string[] = [];
+  let isSkipping = false;
+  for (const line of text.split('\n').map((untrimmed) => untrimmed.trimEnd())) {
+    if (line === '' || STACK_FRAME.test(line)) continue;
+    const [, level, message] = LOG_LINE.exec(line) ?? [];
+    if (level !== undefined) isSkipping = level !== 'ERROR' && level !== 'FATAL';
+    else isSkipping &&= CONTINUATION.test(line);
+    if (!isSkipping) lines.push((level ? `${level} ${message}` : line).slice(0, MAX_LINE_LENGTH));
+  }
+  return lines.slice(0, MAX_LINES);
+}

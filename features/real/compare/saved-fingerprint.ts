@@ -1,0 +1,94 @@
+/**
+ * Identifies what a saved outcome ran: the whole scenario, with the exceptions below. Users commit these hashes, so
+ * a new field of the model must be undefined in scenarios that do not use it.
+ */
+
+import { isRecord, mapValues, omit } from '../../../core/base/util/records.ts';
+import type { ConfPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import { fingerprint } from '../../../core/scenario/fingerprint/fingerprint.ts';
+import { isSpan, portable, scenarioInputs } from '../../../core/scenario/fingerprint/inputs.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { isPluginSpan } from '../../../core/scenario/validate/stages.ts';
+
+const EXCEPTIONS = {
+  /** Labels, and sections for other commands. */
+  scenario: [
+    'name',
+    'note',
+    'tags',
+    'cell',
+    'params',
+    'silencedNotes',
+    'seedLimits',
+    'nemesis',
+    'exercise',
+  ],
+  /** Only the simulation reads these, and it runs again. `software` is matched against the saved versions. */
+  cluster: [
+    'name',
+    'plugins',
+    'tunedBy',
+    'findingFormat',
+    'essentialKeys',
+    'assumed',
+    'limits',
+    'startup',
+    'restartTimes',
+    'software',
+  ],
+  /** The wording of steps and checks. */
+  labels: [
+    'title',
+    'writtenTitle',
+    'messages',
+    'firstLine',
+    'name',
+    'note',
+    'differs',
+    'shows',
+    'lesson',
+    'excused',
+  ],
+  /** The real times and output stay comparable. `saved-expectations.ts` tracks these instead. */
+  expected: ['within', 'result', 'rewritable'],
+} as const;
+
+export function scenarioFingerprint(scenario: ScenarioModel): string {
+  const inputs = scenarioInputs(scenario);
+  const { cluster, setup, eventually, without } = inputs;
+  const counted = {
+    ...omit(inputs, EXCEPTIONS.scenario),
+    cluster: { ...omit(cluster, EXCEPTIONS.cluster), hosts: cluster.hosts.map(hostInputs) },
+    // A new release may start the cluster with other steps.
+    setup: setup.filter(({ at }) => !isPluginSpan(at)),
+    eventually: eventually.map(({ steps }) => steps),
+    without: without.map(({ invariant }) => invariant),
+  };
+  return fingerprint(counted, withoutWording);
+}
+
+function withoutWording(value: unknown): unknown {
+  // This follows from the type of the option, and earlier releases did not set it.
+  if (isRecord(value) && value.listsHosts === true) return omit(value, ['listsHosts']);
+  // The options of a check or a fault have no location, and count whatever their names are.
+  if (!isRecord(value) || !isSpan(value.at)) return portable(value);
+  if ('typedUntil' in value) return omit(value, ['output']);
+  if (value.skip !== undefined) return 'skipped';
+  return 'title' in value ? omit(value, [...EXCEPTIONS.labels, ...EXCEPTIONS.expected]) : value;
+}
+
+function hostInputs(host: HostPlan): object {
+  return {
+    ...omit(host, ['release']),
+    roles: host.roles.toSorted(),
+    conf: mapValues(host.conf, withoutComments),
+  };
+}
+
+/** Undefined for a file that sets nothing. */
+function withoutComments({ text, keys, includes }: ConfPlan): unknown {
+  if (Object.keys(keys).length > 0) return keys;
+  const lines = text.split('\n').map((line) => line.trim());
+  const settings = lines.filter((line) => line !== '' && !line.startsWith('#'));
+  return settings.length > 0 ? [settings, includes] : undefined;
+}

@@ -1,0 +1,153 @@
+/**
+ * Saved outcomes of the real software: `real/NAME.json` beside the scenario file `NAME.yaml`. They are
+ * matched by a fingerprint that ignores comments, names and time limits.
+ */
+
+import { existsSync } from 'node:fs';
+import { dirname, join, parse } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { readText } from '../../../core/base/input/text.ts';
+import { createParentFolder, replaceFile } from '../../../core/base/output/write-file.ts';
+import { SecretMask } from '../../../core/redaction/secret-mask.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { describeDamage } from '../../../core/scenario/schema/published.ts';
+import { JAVA_PRODUCT, javaReleaseOf } from '../../../core/stdlib/java/version.ts';
+import type { LeftOutCheck } from './left-out.ts';
+import { isLegacy, legacyFingerprints } from './legacy-fingerprint.ts';
+import { checksOutsideLegacyFingerprint, hasEarlyStep } from './legacy-gaps.ts';
+import type { Outcome } from './outcome.ts';
+import {
+  changedExpectations,
+  expectationsOf,
+  type SavedExpectation,
+} from './saved-expectations.ts';
+import { scenarioFingerprint } from './saved-fingerprint.ts';
+import type { UnconfirmedCheck } from './unconfirmed.ts';
+
+const FORMAT = 1;
+
+interface SavedOutcomes {
+  readonly format: number;
+  /** One for each cell of the scenario's matrix. */
+  readonly scenarios: readonly SavedOutcome[];
+}
+
+export interface SavedOutcome {
+  readonly name: string;
+  readonly fingerprint: string;
+  readonly versions: Readonly<Record<string, string>>;
+  readonly slackMs: number;
+  /** How long the real cluster idled before the timeline. Absent if it did not. */
+  readonly uptimeMs?: number | undefined;
+  /** How long the simulation took in the same comparison. */
+  readonly simulationMs: number;
+  /** Set if the machine's load was high enough to have delayed the real software. */
+  readonly overload?: { readonly load: number; readonly cores: number };
+  /** The checks that the run did not have, because real hosts could not observe them. */
+  readonly leftOut?: readonly LeftOutCheck[];
+  readonly outcome: Outcome;
+  /** What each step and `whenever` rule expected of the real run. Older files lack it. */
+  readonly expectations?: readonly SavedExpectation[];
+}
+
+export function savedOutcomePath({ file }: Pick<ScenarioModel, 'file'>): string {
+  return join(dirname(file), 'real', `${parse(file).name}.json`);
+}
+
+/** @throws QuorateError real/bad-outcome */
+export function findSavedOutcome(scenario: ScenarioModel): SavedOutcome | 'none' | 'out of date' {
+  const all = readSaved(savedOutcomePath(scenario));
+  const fingerprints = fingerprintsOf(scenario);
+  const own = all.filter(
+    (entry) =>
+      fingerprints.includes(entry.fingerprint) &&
+      isOfReleases(entry, scenario) &&
+      !(isLegacy(entry) && hasEarlyStep(scenario, entry.outcome)),
+  );
+  const named = (entry: SavedOutcome) => entry.name === scenario.name;
+  return own.find(named) ?? own[0] ?? (all.some(named) ? 'out of date' : 'none');
+}
+
+/** @param played the part of the scenario that real hosts can run */
+export function unconfirmedChecks(
+  saved: SavedOutcome,
+  scenario: ScenarioModel,
+  played: ScenarioModel,
+): UnconfirmedCheck[] {
+  if (isLegacy(saved)) return checksOutsideLegacyFingerprint(played);
+  return saved.expectations ? changedExpectations(scenario, saved.expectations, saved.outcome) : [];
+}
+
+function isOfReleases({ versions }: SavedOutcome, { cluster }: ScenarioModel): boolean {
+  return Object.entries(cluster.software ?? {}).every(([name, version]) =>
+    name === JAVA_PRODUCT
+      ? javaReleaseOf(versions[name]) === javaReleaseOf(version)
+      : versions[name] === version,
+  );
+}
+
+export function hasOutcomeOfIdleMachine(scenario: ScenarioModel): boolean {
+  const fingerprints = fingerprintsOf(scenario);
+  const all = readOrEmpty(savedOutcomePath(scenario));
+  return all.some((saved) => fingerprints.includes(saved.fingerprint) && !saved.overload);
+}
+
+/** Replaces the saved outcome of this scenario, and keeps the outcomes of other matrix cells. */
+export function saveOutcome(
+  scenario: ScenarioModel,
+  run: Omit<SavedOutcome, 'name' | 'fingerprint' | 'expectations'>,
+): string {
+  const file = savedOutcomePath(scenario);
+  const { name, ...masked } = new SecretMask(scenario).inData({ name: scenario.name, ...run });
+  const saved = {
+    name,
+    fingerprint: scenarioFingerprint(scenario),
+    ...masked,
+    expectations: expectationsOf(scenario),
+  };
+  const fingerprints = fingerprintsOf(scenario);
+  const others = readOrEmpty(file).filter(
+    (other) =>
+      other.name !== saved.name &&
+      (!fingerprints.includes(other.fingerprint) || !isOfReleases(other, scenario)),
+  );
+  const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
+  createParentFolder(file);
+  replaceFile(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);
+  return file;
+}
+
+/** @throws QuorateError real/bad-outcome */
+export function readSaved(file: string): readonly SavedOutcome[] {
+  if (!existsSync(file)) return [];
+  try {
+    const saved: SavedOutcomes = JSON.parse(readText(file));
+    if (saved?.format > FORMAT) throw new Error('a newer Quorate wrote it');
+    if (saved?.format !== FORMAT && !saved?.scenarios)
+      throw new Error('it is not a file of `quorate compare --save`');
+    const damage = describeDamage('saved-outcomes', saved) ?? describeMissingSteps(saved);
+    if (damage) throw new Error(`it is damaged: ${damage}`);
+    return saved.scenarios;
+  } catch (error) {
+    throw new QuorateError('real/bad-outcome', { file, why: (error as Error).message });
+  }
+}
+
+/** Treats a broken file as empty, so that saving again repairs it. */
+function readOrEmpty(file: string): readonly SavedOutcome[] {
+  try {
+    return readSaved(file);
+  } catch {
+    return [];
+  }
+}
+
+/** An outcome without steps would agree with every run. */
+function describeMissingSteps({ scenarios }: SavedOutcomes): string | undefined {
+  const at = scenarios.findIndex(({ outcome }) => outcome.steps.length === 0);
+  return at < 0 ? undefined : `\`scenarios[${at}].outcome.steps\` is empty`;
+}
+
+function fingerprintsOf(scenario: ScenarioModel): string[] {
+  return [scenarioFingerprint(scenario), ...legacyFingerprints(scenario)];
+}

@@ -1,0 +1,52 @@
+/** Picks the warnings and errors from the log of a real daemon, for failure reports and comparisons. */
+
+import { maskSecrets } from '../../../core/redaction/secrets.ts';
+import type { LoggedError } from '../../../core/scenario/result.ts';
+
+const ENTRY = /^\d{4}-\d\d-\d\d[ T][\d:,.]+ +(?:\[myid:\d*\] - )?([A-Z]+)\b/;
+/** The lines of a banner, and the frames of a stack trace, which would crowd out the error itself. */
+const NOISE = /^(STARTUP|SHUTDOWN)_MSG|^\/?\*{20,}|^\s+(at |\.\.\. \d+ more)|^\s*$/;
+const EXCEPTION = /^[\w.$]+(Exception|Error)\b/;
+/** How many warnings, and how many errors, are kept of a daemon. */
+const MAX_KEPT = 3;
+const MAX_TEXT_LENGTH = 400;
+
+/** Returns the entries from WARN up with their exceptions, and what the JVM printed outside any entry. */
+export function complaintsIn(lines: readonly string[]): string[] {
+  let isWanted = true;
+  return lines.filter((line) => {
+    const [, level] = ENTRY.exec(line) ?? [];
+    if (level !== undefined) isWanted = /^(WARN|ERROR|FATAL)$/.test(level);
+    return isWanted && !NOISE.test(line);
+  });
+}
+
+/** The last distinct warnings and errors of one daemon. Warnings never push out an error. */
+export class LastErrors {
+  private kept: readonly LoggedError[] = [];
+  /** The entry whose exception may follow in the next line. */
+  private open: LoggedError | undefined;
+
+  get entries(): readonly LoggedError[] {
+    return this.open ? withEntry(this.kept, this.open) : this.kept;
+  }
+
+  read(line: string, atMs: number): void {
+    if (this.open && EXCEPTION.test(line))
+      this.open = { ...this.open, text: `${this.open.text}: ${line}` };
+    this.kept = this.entries;
+    const [head = '', level] = ENTRY.exec(line) ?? [];
+    const isWanted = level === 'WARN' || level === 'ERROR' || level === 'FATAL';
+    this.open = isWanted ? { atMs, level, text: line.slice(head.length).trim() } : undefined;
+  }
+}
+
+function withEntry(earlier: readonly LoggedError[], whole: LoggedError): LoggedError[] {
+  const entry = { ...whole, text: maskSecrets(whole.text.slice(0, MAX_TEXT_LENGTH)) };
+  // Retries differ only in their numbers.
+  const shapeOf = ({ text }: LoggedError) => text.replace(/\d+/g, '');
+  const all = [...earlier.filter((other) => shapeOf(other) !== shapeOf(entry)), entry];
+  const warnings = all.filter(({ level }) => level === 'WARN').slice(-MAX_KEPT);
+  const errors = all.filter(({ level }) => level !== 'WARN').slice(-MAX_KEPT);
+  return all.filter((one) => warnings.includes(one) || errors.includes(one));
+}

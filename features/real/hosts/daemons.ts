@@ -1,0 +1,118 @@
+/** Derives states and events from the logs of the daemons on a real host. */
+
+import type { RealEvent, RealRole } from '../../../core/plugin/real.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { Published } from '../../../core/simulator/host/published.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { HostEvent } from '../agent/protocol.ts';
+
+interface Daemon {
+  readonly program: string;
+  readonly startedAtMs: number;
+  isUp: boolean;
+  hasFailed?: boolean;
+  published?: Published;
+  state?: string;
+  rank?: number;
+}
+
+export class DaemonStates {
+  private readonly living = new Map<number, Daemon>();
+
+  /** @param nextRank returns increasing ranks for roles that log no epoch, so that the newer of two leaders wins */
+  constructor(
+    readonly roles: ReadonlyMap<string, RealRole>,
+    private readonly nextRank: () => number,
+  ) {}
+
+  /** False for the client of a workload. */
+  isDaemon(pid: number): boolean {
+    return this.roles.has(this.living.get(pid)?.program ?? '');
+  }
+
+  /** The values that the daemon's log has set. It is the same object until a line changes them. */
+  publishedBy(pid: number): Published | undefined {
+    return this.living.get(pid)?.published;
+  }
+
+  /** Whether a daemon that started less than `maxAgeMs` ago has not yet logged that it is up. */
+  isStarting(maxAgeMs: number): boolean {
+    const since = performance.now() - maxAgeMs;
+    return [...this.living.values()].some(({ isUp, startedAtMs }) => !isUp && startedAtMs > since);
+  }
+
+  /** Returns the agent's event, followed by the state changes that it implies. */
+  handleEvent(event: HostEvent): HostEvent[] {
+    const { kind, pid, data } = event;
+    if (kind === EVENT_KIND.exited) this.living.delete(pid);
+    if (kind !== EVENT_KIND.started) return [event];
+    const program = String(data.program);
+    const { up, first } = this.roles.get(program) ?? {};
+    const daemon = { program, startedAtMs: performance.now(), isUp: up === undefined };
+    this.living.set(pid, daemon);
+    return [event, ...this.changeState(pid, daemon, first)];
+  }
+
+  handleLogLine(pid: number, line: string): HostEvent[] {
+    const daemon = this.living.get(pid);
+    const role = daemon && this.roles.get(daemon.program);
+    if (!daemon || !role) return [];
+    daemon.hasFailed ||= role.failed?.test(line);
+    if (daemon.hasFailed) return [];
+    daemon.isUp ||= role.up?.test(line) ?? false;
+    learnPublished(daemon, role, line);
+    const rank = role.rank?.exec(line)?.[1];
+    if (rank !== undefined) daemon.rank = Number(rank);
+    const [state] =
+      Object.entries(role.states ?? {}).find(([, pattern]) => pattern.test(line)) ?? [];
+    const events = (role.events ?? []).flatMap((pattern) => eventIn(line, pattern, pid));
+    const isPast = state === role.early && daemon.state !== role.first;
+    return isPast ? events : [...events, ...this.changeState(pid, daemon, state)];
+  }
+
+  powerOff(): HostEvent[] {
+    return [...this.living].flatMap(([pid, { program }]) => {
+      const data = { program, code: 137, signal: 'POWER' };
+      return this.handleEvent({ kind: EVENT_KIND.exited, data, pid });
+    });
+  }
+
+  private changeState(pid: number, daemon: Daemon, state: string | undefined): HostEvent[] {
+    if (state === undefined || state === daemon.state) return [];
+    daemon.state = state;
+    const rank = this.roles.get(daemon.program)?.rank ? (daemon.rank ?? 0) : this.nextRank();
+    return [{ kind: EVENT_KIND.state, data: { role: daemon.program, state, rank }, pid }];
+  }
+}
+
+function learnPublished(daemon: Daemon, role: RealRole, line: string): void {
+  const before = daemon.published ?? {};
+  const changes = {
+    ...(!before.defect && role.defect?.begins.test(line) && { defect: role.defect.text }),
+    ...(before.defect && role.defect?.ends.test(line) && { defect: null }),
+    ...role.publishedByLine?.(line, before),
+  };
+  if (Object.keys(changes).length > 0) daemon.published = { ...before, ...changes };
+}
+
+function eventIn(line: string, pattern: RealEvent, pid: number): HostEvent[] {
+  const found = pattern.line.exec(line);
+  if (!found) return [];
+  const data: Record<string, PlainValue> = { ...pattern.data, logLine: found[0].trim() };
+  for (const [field, text = ''] of Object.entries(found.groups ?? {})) {
+    data[field] = fieldValueOf(text);
+  }
+  return [{ kind: pattern.kind, data, pid }];
+}
+
+/** Logs have 64-bit ids, such as those of sessions, in hexadecimal. */
+function fieldValueOf(text: string): PlainValue {
+  if (/^0x[\da-f]{1,16}$/.test(text)) return BigInt.asIntN(64, BigInt(text));
+  return /^\d{1,15}$/.test(text) ? Number(text) : text;
+}
+
+/** The fields of an event that its log line provides. */
+export function loggedEventFields({ line, data = {} }: RealEvent): string[] {
+  const groups = [...line.source.matchAll(/\(\?<(\w+)>/g)].map(([, name = '']) => name);
+  return [...groups, ...Object.keys(data)];
+}

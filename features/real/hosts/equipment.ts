@@ -1,0 +1,37 @@
+/** What the hosts of a real run need from their start, because a later step of the scenario uses it. */
+
+import { posix } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import { roleSelectorsIn } from '../../../core/plugin/matchers/selector.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
+import { MAIN_TERMINAL } from '../../../core/timeline/actions/commands.ts';
+
+export interface Equipment {
+  /** The terminals in which steps can type to a running program. */
+  readonly keyboards: readonly string[];
+  /** The directories that are disks of their own, beside `/`. Undefined if no disk fills up. */
+  readonly disks: readonly string[] | undefined;
+  /** Whether a step has a selector for holders, which cannot wait for a view as a check does. */
+  readonly followsHolders: boolean;
+}
+
+export function equipmentFor({ setup, timeline }: ScenarioModel): Equipment {
+  const steps = allSteps([...setup, ...timeline]).filter(({ skip }) => skip === undefined);
+  const disks = steps.flatMap((step) => diskOf(step) ?? []);
+  return {
+    keyboards: unique(steps.flatMap((step) => keyboardOf(step) ?? [])),
+    disks: disks.length > 0 ? unique(disks).filter((path) => path !== '/') : undefined,
+    followsHolders: roleSelectorsIn(timeline).some(({ holds }) => holds !== undefined),
+  };
+}
+
+function keyboardOf(step: Step): string | undefined {
+  if (step.verb === 'transcript') return MAIN_TERMINAL;
+  return step.verb === 'run' || step.verb === 'type' ? step.terminal : undefined;
+}
+
+/** Returns the directory that a fault of a disk is for. */
+export function diskOf(step: Step): string | undefined {
+  if (step.verb !== 'fault' || step.fault !== 'disk') return undefined;
+  return posix.resolve('/', String(step.options.dir ?? '/'));
+}

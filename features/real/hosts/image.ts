@@ -1,0 +1,39 @@
+/** Builds a real host's files from the simulated host's image, replacing simulated programs with launchers. */
+
+import { ARCHIVES } from '../../../core/runner/machines.ts';
+import {
+  type FileContent,
+  type FileTree,
+  parseProgramHeader,
+} from '../../../core/simulator/host/image.ts';
+import { SANDBOX_PATHS } from '../agent/protocol.ts';
+import { isReadOnly, ROOT_ID } from '../machine/sandbox.ts';
+import type { RealPlugin } from '../plugins.ts';
+
+/** Where the launcher `wget` finds them. The folder of a simulated host is read-only here. */
+const REAL_ARCHIVES = '/var/lib/quorate/archives';
+
+export function buildRealImage(
+  trees: readonly FileTree[],
+  plugins: readonly RealPlugin[],
+): FileTree {
+  const files: Record<string, FileContent> = {};
+  for (const [simulated, content] of trees.flatMap((tree) => Object.entries(tree))) {
+    const path = simulated.replace(ARCHIVES, REAL_ARCHIVES);
+    if (isReadOnly(path)) continue;
+    const program =
+      typeof content === 'object' && 'text' in content && parseProgramHeader(content.text);
+    files[path] = program ? { text: launcher(program, plugins), executable: true } : content;
+  }
+  for (const path of ['/etc/passwd', '/etc/group']) {
+    const ids = (root: string) => root.replaceAll(':0', `:${ROOT_ID}`);
+    files[path] = String(files[path]).replace(/^root:x(:0)+/m, ids);
+  }
+  return files;
+}
+
+function launcher(program: string, plugins: readonly RealPlugin[]): string {
+  const real = plugins.find(({ launchers }) => launchers.includes(program));
+  if (real) return `#!/bin/bash\n. ${SANDBOX_PATHS.plugins}/${real.plugin}/bin/${program}\n`;
+  return `#!/bin/bash\n. ${SANDBOX_PATHS.plugins}/linux/lib.sh\nunsupported ${program}\n`;
+}

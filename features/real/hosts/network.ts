@@ -1,0 +1,77 @@
+/** Generates `ip` and `nft` scripts that let a real host reach the cluster's other hosts, and nothing else. */
+
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
+import { BRIDGE } from '../machine/isolated-network.ts';
+
+const MILLION = 1_000_000;
+/** `unreachable: neighbour` reports a dead host within seconds. By default, Linux trusts a recent peer for up to 50 s. */
+const FORGET_NEIGHBOURS_SOON =
+  'ntable change name arp_cache dev eth0 base_reachable 1000 delay_probe 1000\n';
+
+/**
+ * Runs on the host. Keeps ephemeral ports below 50000, because older Hadoop releases listen on 50010 and up.
+ * Errors are ignored, because some containers forbid this setting and runs also work without it.
+ */
+export const EPHEMERAL_PORTS_SCRIPT =
+  'echo 32768 49999 >/proc/sys/net/ipv4/ip_local_port_range || true';
+
+/** Returns `ip` commands, to run in the bridge's namespace, that attach the host with init process `pid`. */
+export function connectScript(host: HostPlan, pid: number): string {
+  return `link add v${host.index} type veth peer name eth0 address ${macOf(host)} netns ${pid}
+link set v${host.index} master ${BRIDGE} up\n`;
+}
+
+export function disconnectScript(host: HostPlan): string {
+  return `link del v${host.index}\n`;
+}
+
+/**
+ * Returns `ip` commands to run on the host. Static ARP entries make a powered-off peer time out, as behind a router.
+ * @param cluster its `hosts` has one entry for each address that a host has had, oldest first
+ */
+export function addressScript(host: HostPlan, { hosts, network }: ClusterModel): string {
+  const others = hosts.filter(({ address }) => address !== host.address);
+  const known = network.unreachable === 'silent' ? others : [];
+  return [
+    `address replace ${host.address}/32 dev eth0\n`,
+    'link set eth0 up\n',
+    ...(network.unreachable === 'neighbour' ? [FORGET_NEIGHBOURS_SOON] : []),
+    ...others.map(({ address }) => `route replace ${address} dev eth0\n`),
+    ...known.map((plan) => `neighbour replace ${plan.address} lladdr ${macOf(plan)} dev eth0\n`),
+  ].join('');
+}
+
+/** Returns an `nft` script that replaces the host's rules. Packets are dropped on arrival, so senders get no error. */
+export function firewallScript(
+  host: HostPlan,
+  { hosts }: ClusterModel,
+  rules: Iterable<LinkRule>,
+): string {
+  const owners = new Map(hosts.map((plan) => [plan.address, plan]));
+  const drops = [...rules].flatMap((rule) => {
+    const { from, to, ports } = rule;
+    const senders = [...owners.values()].filter(
+      ({ name }) => name !== host.name && from.includes(name),
+    );
+    if (!to.includes(host.name) || senders.length === 0) return [];
+    const source = `ip saddr { ${senders.map(({ address }) => address).join(', ')} }`;
+    const drop = `${droppedPackets(rule)}drop\n`;
+    if (ports.length === 0) return `${source} ${drop}`;
+    return ['dport', 'sport'].map((end) => `${source} tcp ${end} { ${ports.join(', ')} } ${drop}`);
+  });
+  return `flush ruleset
+table ip quorate {\nchain cuts {\ntype filter hook input priority 0\n${drops.join('')}}\n}\n`;
+}
+
+/** Returns the `nft` condition for the packets that a rule drops; none for a cut. */
+function droppedPackets({ blocksNew, lossPpm }: LinkRule): string {
+  if (blocksNew) return 'tcp flags & (syn | ack) == syn ';
+  const isSome = lossPpm !== undefined && lossPpm < MILLION;
+  return isSome ? `numgen random mod ${MILLION} < ${Math.round(lossPpm)} ` : '';
+}
+
+function macOf({ index }: HostPlan): string {
+  return `02:00:00:00:${index.toString(16).padStart(4, '0').replace(/^../, '$&:')}`;
+}

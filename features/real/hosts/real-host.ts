@@ -1,0 +1,381 @@
+/**
+ * A real host as a lane of the run. It executes the timeline's commands, and emits the same events as
+ * a simulated host.
+ */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { RunSpecification } from '../../../core/runner/specification.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import type { DaemonErrors } from '../../../core/scenario/result.ts';
+import {
+  decodeHostCommand,
+  type HostCommand,
+  type ShellCommand,
+} from '../../../core/simulator/host/control.ts';
+import type { FileTree } from '../../../core/simulator/host/image.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { LogWarnings } from '../../../core/simulator/host/log-warnings.ts';
+import type { AddressChange } from '../../../core/simulator/host/network/address-change.ts';
+import type { LinkRule } from '../../../core/simulator/host/network/links.ts';
+import {
+  type Published,
+  sendPublished,
+  withHostNames,
+} from '../../../core/simulator/host/published.ts';
+import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import { Lane } from '../../../core/simulator/kernel/lane.ts';
+import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
+import { STOP_COMMAND, SUBJECT_PREFIX } from '../../../core/timeline/workloads/operations.ts';
+import {
+  type AgentReport,
+  type AgentRequest,
+  type HostEvent,
+  SANDBOX_PATHS,
+} from '../agent/protocol.ts';
+import { Disks } from '../machine/disks.ts';
+import type { IsolatedNetwork } from '../machine/isolated-network.ts';
+import type { Mounts } from '../machine/sandbox.ts';
+import type { RealPlugin } from '../plugins.ts';
+import { AgentConnection } from './agent-link.ts';
+import { complaintsIn, LastErrors } from './complaints.ts';
+import type { DaemonStates } from './daemons.ts';
+import type { Equipment } from './equipment.ts';
+import {
+  addressScript,
+  connectScript,
+  disconnectScript,
+  EPHEMERAL_PORTS_SCRIPT,
+  firewallScript,
+} from './network.ts';
+import { PendingActions } from './pending-actions.ts';
+
+/** The time in which the views of daemons show what a command has done. */
+const VIEW_DELAY_MS = 500;
+const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
+
+export interface RealRunContext {
+  readonly spec: RunSpecification;
+  readonly plugins: readonly RealPlugin[];
+  readonly isolation: IsolatedNetwork;
+  readonly mounts: Mounts;
+  readonly equipment: Equipment;
+  /** Schedules an event of this lane at the current time. */
+  wake(lane: number): void;
+  nowMs(): number;
+  untilCommandMayRun(text: string): Promise<void>;
+}
+
+export class RealHost {
+  readonly lane: Lane;
+  /** Undefined while the host is powered off. */
+  private agent: AgentConnection | undefined;
+  private readonly rules = new Map<string, LinkRule>();
+  private readonly pending: PendingActions;
+  /** Maps the id of each running command line to its terminal. */
+  private readonly typed = new Map<number, string>();
+  private readonly probes = new Map<number, Extract<HostCommand, { verb: 'probe' }>>();
+  private readonly programs = new Map<number, string>();
+  private readonly starts = new Map<number, { role: string; event: EventRef }>();
+  private readonly complaints = new LogWarnings();
+  private readonly lastErrors = new Map<string, LastErrors>();
+  /** The cluster, with one `hosts` entry for each address that a host has had. */
+  private cluster: ClusterModel;
+  /** Changes that are not in `/etc/hosts` yet, because the host is off. */
+  private readonly pendingChanges: AddressChange[] = [];
+  /** Only in a run with a fault of a disk. */
+  private disks: Disks | undefined;
+  private typing = Promise.resolve();
+
+  constructor(
+    private plan: HostPlan,
+    readonly daemons: DaemonStates,
+    private readonly context: RealRunContext,
+  ) {
+    const { index, name } = plan;
+    this.cluster = context.spec.cluster;
+    this.lane = new Lane({ index, name, lookahead: context.spec.lookahead, limits: LIMITS });
+    this.pending = new PendingActions(this.lane);
+    this.lane.receive = ({ body }) => {
+      if (body === null) return this.pending.runUntilPause();
+      this.pending.runAll();
+      // Hold the run's clock until the command has executed, because the timeline expects faults to act instantly.
+      const executing = this.execute(decodeHostCommand((body as PlainValue[])[1]!));
+      if (executing)
+        this.lane.hold(
+          executing.catch((error) => this.reportLost(error)).then(() => this.pending.runAll()),
+        );
+    };
+  }
+
+  get errors(): DaemonErrors[] {
+    return [...this.lastErrors]
+      .map(([program, { entries }]) => ({ host: this.plan.name, program, entries }))
+      .filter(({ entries }) => entries.length > 0);
+  }
+
+  /** @param image the files of a new disk; if omitted, the host keeps its existing disk */
+  async powerOn(image?: FileTree): Promise<void> {
+    const { plan, context } = this;
+    const { isolation, mounts, plugins } = context;
+    const { disks } = context.equipment;
+    if (disks)
+      this.disks ??= await Disks.mount(
+        isolation,
+        plan.name,
+        disks,
+        this.cluster.disk.capacityBytes,
+      );
+    const agent: AgentConnection = new AgentConnection(isolation, plan.name, mounts, (report) => {
+      if (this.agent === agent) this.onReport(report);
+    });
+    this.agent = agent;
+    void agent.ended.then((why) => this.agent === agent && this.reportLost(new Error(why)));
+    await agent.execute({ verb: 'place', files: image ?? {} });
+    const pid = await agent.pid;
+    if (pid === undefined) throw new Error('bubblewrap did not name its first process');
+    await this.applyFirewall();
+    await isolation.configure(['ip', '-batch', '-'], connectScript(plan, pid));
+    await this.applyAddresses();
+    await isolation.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
+    const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
+      plugins
+        .filter(({ folder }) => existsSync(join(folder, script)))
+        .map(({ plugin }) => `${SANDBOX_PATHS.plugins}/${plugin}/${script}`),
+    );
+    const roles = plugins.flatMap((real) => Object.keys(real.roles ?? {}));
+    await agent.execute({ verb: 'boot', scripts, roles, keyboards: context.equipment.keyboards });
+    this.emit(EVENT_KIND.booted, {});
+    for (const probe of this.probes.values()) await agent.execute(probe);
+  }
+
+  /** Kills all processes of the host without emitting events. */
+  async kill(): Promise<void> {
+    const { agent } = this;
+    this.agent = undefined;
+    await agent?.kill();
+  }
+
+  private execute(control: HostCommand): Promise<void> | undefined {
+    switch (control.verb) {
+      case 'type':
+        return this.type(control);
+      case 'input':
+        return this.input(control);
+      case 'save-shell':
+      case 'restore-shell':
+      case 'close-shell':
+        return this.changeShell(control);
+      case 'disk':
+        return this.disks?.apply(control);
+      case 'edit': {
+        const { id, path } = control;
+        if (!this.agent)
+          this.emit(EVENT_KIND.edited, { id, path, error: 'the host is powered off' });
+        return this.send(control);
+      }
+      case 'probe':
+        return this.probe(control);
+      case 'unprobe':
+        this.probes.delete(control.id);
+        return this.send(control);
+      case 'start': {
+        const [plugin, name] = control.program.split('/');
+        const script = `${SANDBOX_PATHS.plugins}/${plugin}/workloads/${name}`;
+        const { argv, env = {} } = control;
+        return this.agent?.execute({ verb: 'workload', script, argv, env });
+      }
+      case 'signal':
+        return this.agent?.execute(control);
+      case 'command':
+        return this.command(control);
+      case 'power':
+        if (control.on === (this.agent !== undefined)) return undefined;
+        return control.on ? this.powerOn() : this.powerOff();
+      case 'write-back':
+        // A real host loses no unsynced data, since this machine keeps its page cache.
+        return undefined;
+      case 'link':
+        this.rules.set(control.rule.id, control.rule);
+        return this.applyFirewall();
+      case 'unlink':
+        this.rules.delete(control.id);
+        return this.applyFirewall();
+      case 'address':
+        return this.changeAddress(control.change);
+      default:
+        return Promise.reject(new Error(`it cannot carry out \`${control.verb}\``));
+    }
+  }
+
+  /** Sends a request without waiting. Ignores errors, because the loss of a host is reported elsewhere. */
+  private send(request: AgentRequest): undefined {
+    this.agent?.execute(request).catch(() => {});
+  }
+
+  private command(control: Extract<HostCommand, { verb: 'command' }>): Promise<void> | undefined {
+    const { pid, name, argument } = control;
+    if (this.daemons.isDaemon(pid))
+      return this.agent?.execute({ verb: 'order', pid, name, argument: String(argument) });
+    // Real clients keep their pace.
+    return name === STOP_COMMAND ? this.agent?.execute(control) : undefined;
+  }
+
+  private type(line: Extract<HostCommand, { verb: 'type' }>): undefined {
+    this.typed.set(line.id, line.terminal);
+    if (!this.agent) return void this.endLines();
+    const ready = Promise.all([this.typing, this.context.untilCommandMayRun(line.text)]);
+    this.typing = ready.then(() => (this.typed.has(line.id) ? this.send(line) : undefined));
+  }
+
+  /** Later lines wait for this, because they may start from the snapshot that it saves. */
+  private changeShell(control: ShellCommand): undefined {
+    this.typing = this.typing.then(() => this.agent?.execute(control)).catch(() => {});
+  }
+
+  private input(control: Extract<HostCommand, { verb: 'input' }>): undefined {
+    const { id, terminal } = control;
+    // The running command now ends under the id of this input.
+    const [running] = [...this.typed].find(([, other]) => other === terminal) ?? [];
+    if (running !== undefined) this.typed.delete(running);
+    this.typed.set(id, terminal);
+    return this.agent ? this.send(control) : void this.endLines();
+  }
+
+  private probe(control: Extract<HostCommand, { verb: 'probe' }>): Promise<void> | undefined {
+    const { id, probe } = control;
+    if (probe.kind === 'complaints' || probe.kind === 'time-outs' || probe.kind === 'audit') {
+      // The timers and system calls of a real daemon cannot be seen.
+      const answer = probe.kind === 'complaints' ? this.complaints.ofFile(probe.program) : [];
+      return void this.lane.emit(EVENT_KIND.answered, { id, answer });
+    }
+    this.probes.set(id, control);
+    if (!this.agent) this.emit(EVENT_KIND.answered, { id, answer: null });
+    // A selector for holders needs its first answer within a round trip.
+    return control.isQuiet ? this.agent?.execute(control) : this.send(control);
+  }
+
+  private async powerOff(): Promise<void> {
+    // Disconnect the network first. Otherwise the kernel would notify peers when it closes the killed sockets.
+    await this.context.isolation.configure(['ip', '-batch', '-'], disconnectScript(this.plan));
+    await this.kill();
+    this.emitAll(this.daemons.powerOff());
+    this.endLines();
+    for (const id of this.probes.keys()) this.emit(EVENT_KIND.answered, { id, answer: null });
+    this.emit(EVENT_KIND.poweredOff, {});
+  }
+
+  private endLines(): void {
+    for (const [id, terminal] of this.typed) {
+      this.emit(EVENT_KIND.lineEnded, { terminal, id, code: 255, prompt: '' });
+    }
+    this.typed.clear();
+  }
+
+  private async changeAddress(change: AddressChange): Promise<void> {
+    const { hosts } = this.cluster;
+    if (change.address !== change.previous) {
+      const moved = { ...hosts.find(({ name }) => name === change.host)!, address: change.address };
+      this.cluster = { ...this.cluster, hosts: [...hosts, moved] };
+      if (moved.name === this.plan.name) {
+        if (this.agent) await this.powerOff();
+        this.plan = moved;
+      }
+      await this.applyFirewall();
+    }
+    this.pendingChanges.push(change);
+    await this.applyAddresses();
+  }
+
+  private async applyAddresses(): Promise<void> {
+    const { agent, context, plan } = this;
+    const pid = await agent?.pid;
+    if (!agent || pid === undefined) return;
+    await context.isolation.configure(
+      ['ip', '-batch', '-'],
+      addressScript(plan, this.cluster),
+      pid,
+    );
+    for (const change of this.pendingChanges.splice(0))
+      await agent.execute({ verb: 'address', change });
+  }
+
+  private async applyFirewall(): Promise<void> {
+    const { isolation } = this.context;
+    const pid = await this.agent?.pid;
+    if (pid === undefined) return;
+    const rules = firewallScript(this.plan, this.cluster, this.rules.values());
+    await isolation.configure(['nft', '-f', '-'], rules, pid);
+  }
+
+  private onReport(report: Exclude<AgentReport, { done: number }>): void {
+    const { pid } = report;
+    if ('lines' in report) {
+      const program = this.programs.get(pid) ?? '';
+      const errors = this.lastErrors.get(program) ?? new LastErrors();
+      this.lastErrors.set(program, errors);
+      for (const line of report.lines) {
+        errors.read(line, this.context.nowMs());
+        const before = this.daemons.publishedBy(pid);
+        const events = this.daemons.handleLogLine(pid, line);
+        this.emitAll(events);
+        const logged = this.daemons.publishedBy(pid);
+        if (logged !== before) this.enqueue(() => this.publish(pid, logged));
+        // Lines are read in batches. At one instant, the second of two `wait` steps would miss its event.
+        if (events.length > 0) this.pending.addPause();
+      }
+      // Log lines do not wake the lane, so they are timestamped with its next event.
+      this.pending.add(() => {
+        for (const entry of complaintsIn(report.lines))
+          this.complaints.recordOutput(program, this.lane.now, entry);
+      });
+      return;
+    }
+    const { kind, data } = report;
+    if (kind === EVENT_KIND.started) this.programs.set(pid, String(data.program));
+    if (kind === EVENT_KIND.lineEnded) this.typed.delete(data.id as number);
+    const events = this.daemons.handleEvent(report);
+    if (kind === EVENT_KIND.lineEnded && this.context.equipment.followsHolders)
+      setTimeout(() => this.emitAll(events), VIEW_DELAY_MS);
+    else this.emitAll(events);
+  }
+
+  private emit(kind: string, data: HostEvent['data']): void {
+    this.emitAll([{ kind, data, pid: 0 }]);
+  }
+
+  private emitAll(events: readonly HostEvent[]): void {
+    for (const { kind, data, pid, subject } of events) {
+      this.enqueue(() => {
+        // Events of real hosts have no known cause.
+        this.lane.cause = undefined;
+        const notes = subject === undefined ? [] : [`${SUBJECT_PREFIX}${subject}`];
+        const event = this.lane.emit(kind, data, pid, notes);
+        if (kind !== EVENT_KIND.started) return;
+        this.starts.set(pid, { role: String(data.program), event });
+        this.publish(pid);
+      });
+    }
+  }
+
+  private publish(pid: number, logged?: Published): void {
+    const { role, event } = this.starts.get(pid)!;
+    const planned = this.daemons.roles.get(role)?.published?.(this.plan);
+    const published = (planned ?? logged) && { ...planned, ...logged };
+    const nameOf = (written: string) =>
+      written === 'localhost'
+        ? this.plan.name
+        : (this.cluster.hosts.find(({ address }) => address === written)?.name ?? written);
+    if (published) sendPublished(this.lane, { pid, role, event }, withHostNames(published, nameOf));
+  }
+
+  private reportLost({ message }: Error): void {
+    this.enqueue(() => this.lane.fail('real/host-lost', { host: this.plan.name, why: message }));
+  }
+
+  private enqueue(action: () => void): void {
+    this.pending.add(action);
+    this.context.wake(this.plan.index);
+  }
+}

@@ -1,0 +1,140 @@
+/** Prepares this machine for real runs: checks it, fetches the software, and builds the helpers. */
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { Software } from '../../../core/plugin/real.ts';
+import { compiledModule } from '../../../core/workers/compiled.ts';
+import { SANDBOX_PATHS } from '../agent/protocol.ts';
+import type { RealPlugin } from '../plugins.ts';
+import { cacheFolder, createFolderOnce } from './cache.ts';
+import { IsolatedNetwork } from './isolated-network.ts';
+import { fetchJars } from './maven.ts';
+import { findJdk, missingSandboxTools, missingSoftware } from './programs.ts';
+import type { Mounts } from './sandbox.ts';
+
+/** Plain data, so that it can be sent to the thread of a run. */
+export interface Installation {
+  readonly mounts: Mounts;
+  /** The version of each product, including `java`. */
+  readonly versions: Readonly<Record<string, string>>;
+}
+
+export interface InstallOptions {
+  readonly plugins: readonly RealPlugin[];
+  readonly versions: Readonly<Record<string, string>>;
+  /** Maps each local program that the scenarios run to the package that provides it. */
+  readonly programs: Readonly<Record<string, string>>;
+  readonly onProgress: (text: string) => void;
+}
+
+/** Creates a class data sharing archive of the JDK's common modules and of the given packages. */
+const ARCHIVE_SCRIPT = `
+jdk=${SANDBOX_PATHS.jdk}
+{ $jdk/bin/jimage list $jdk/lib/modules |
+    awk '/^Module: / { wanted = $2 ~ /^(java\\.(base|xml|management|logging|naming|security\\.sasl)|jdk\\.management)$/ } wanted { print $1 }'
+  for jar in "$0"/*.jar; do unzip -Z1 "$jar" 2>/dev/null || $jdk/bin/jar tf "$jar"; done | grep -E "^($1)/"
+} | sed -n 's/\\.class$//p' | grep -v -- -info >/tmp/classes
+cat $jdk/lib/classlist /tmp/classes | awk '!seen[$0]++' >/tmp/list
+$jdk/bin/java -Xshare:dump -Xmx2g -XX:SharedClassListFile=/tmp/list -XX:SharedArchiveFile=/quorate/draft/classes.jsa -cp "$0/*" || true`;
+
+/** @throws QuorateError real/missing, real/fetch-failed, real/build-failed */
+export async function install(options: InstallOptions): Promise<Installation> {
+  const { plugins, programs, onProgress } = options;
+  const versions: Record<string, string> = {};
+  for (const [product, version] of plugins.flatMap((real) => Object.entries(real.versions ?? {})))
+    versions[product] = options.versions[product] ?? version;
+  const software = softwareOf(plugins, versions);
+  const needsMaven = software.some(({ folder }) => !existsSync(folder));
+  const onHosts = Object.assign({}, ...plugins.map((real) => real.needs), programs);
+  const isolation = await openCheckedIsolation(missingSoftware(onHosts, needsMaven));
+  const jdk = findJdk()!;
+  const mounts: Record<string, string> = {
+    [SANDBOX_PATHS.node]: process.execPath,
+    [SANDBOX_PATHS.agent]: fileURLToPath(compiledModule('features/real/agent.cjs')),
+    [SANDBOX_PATHS.jdk]: jdk.home,
+  };
+  const build = async (name: string, draft: string, command: readonly string[]) => {
+    const writable = { '/quorate/draft': draft };
+    const why = await isolation.run({ name: 'build', readable: mounts, writable, command });
+    if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
+  };
+  try {
+    for (const { name, folder, ...jars } of software) {
+      const inside = `${SANDBOX_PATHS.software}/${name}`;
+      await createFolderOnce(folder, (draft) => {
+        onProgress(`Fetching ${name} with Maven, once, into ${folder}`);
+        return fetchJars(name, jars, draft, onProgress);
+      });
+      mounts[inside] = folder;
+      if (!jars.archived) continue;
+      const packages = jars.archived.join('|').replaceAll('.', '/');
+      const archive = cacheFolder(`${name}-classes`, [folder, jdk, packages]);
+      await createFolderOnce(archive, (draft) => {
+        onProgress(`Archiving the classes of ${name}, once, so that JVMs start sooner`);
+        // If this JDK cannot make an archive, JVMs start without one.
+        writeFileSync(join(draft, 'classes.jsa'), '');
+        return build(name, draft, ['bash', '-c', ARCHIVE_SCRIPT, inside, packages]);
+      });
+      mounts[`${inside}.jsa`] = join(archive, 'classes.jsa');
+    }
+    for (const { plugin, folder } of plugins) mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = folder;
+    for (const real of plugins.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
+      const { plugin } = real;
+      const pluginsSoFar = plugins.slice(0, plugins.indexOf(real) + 1);
+      const before = softwareOf(pluginsSoFar, versions).at(-1)?.folder;
+      // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
+      const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
+      const built = cacheFolder(`${plugin}-built`, inputs);
+      await createFolderOnce(built, (draft) => {
+        onProgress(`Building the helpers of ${plugin}, once`);
+        return build(plugin, draft, ['bash', '-e', `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`]);
+      });
+      mounts[`${SANDBOX_PATHS.built}/${plugin}`] = built;
+    }
+  } finally {
+    await isolation.close();
+  }
+  return { mounts, versions: { ...versions, java: jdk.version } };
+}
+
+/** Checks that sandboxing works by trying it, because kernels and containers restrict it in many ways. */
+async function openCheckedIsolation(others: readonly string[]): Promise<IsolatedNetwork> {
+  const missing = missingSandboxTools();
+  let isolation: IsolatedNetwork | undefined;
+  let why: string | undefined;
+  try {
+    if (missing.length === 0) isolation = await IsolatedNetwork.open();
+    await isolation?.configure(['nft', '-f', '-'], 'table ip trial {}\n');
+    why = await isolation?.run({ name: 'trial', readable: {}, command: ['true'] });
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    why = `${error.parameters.why}`;
+  }
+  if (why !== undefined) missing.push(`user namespaces (${why.split('\n')[0]})`);
+  if (isolation && missing.length + others.length === 0) return isolation;
+  await isolation?.close();
+  throw new QuorateError('real/missing', { what: [...missing, ...others].join(', ') });
+}
+
+function softwareOf(
+  plugins: readonly RealPlugin[],
+  versions: Readonly<Record<string, string>>,
+): (Software & { readonly name: string; readonly folder: string })[] {
+  return plugins.flatMap((real) =>
+    Object.entries(real.software ?? {}).map(([name, software]) => {
+      const artifacts = software.artifacts.map((artifact) =>
+        artifact.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
+      );
+      const folder = cacheFolder(name, [artifacts, software.without]);
+      return { ...software, artifacts, name, folder };
+    }),
+  );
+}
+
+function sourcesOf({ folder }: RealPlugin): string[] {
+  const files = globSync(['build.sh', 'java/**'], { cwd: folder, absolute: true });
+  return files.sort().map((file) => readFileSync(file, 'utf8'));
+}

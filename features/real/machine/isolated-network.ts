@@ -1,0 +1,139 @@
+/**
+ * The isolation that the hosts of a real run share: a scratch folder, and a private network namespace
+ * with a bridge and no uplink. A small holder process owns both. It removes the folder when its stdin
+ * closes, which happens even if Quorate is killed.
+ */
+
+import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { loginEnvironment } from '../../../core/simulator/host/host.ts';
+import { searchPath } from './programs.ts';
+import { type Mounts, makeRoot, sandboxArguments } from './sandbox.ts';
+
+export const BRIDGE = 'br0';
+
+/**
+ * The script of the holder process. /dev is read-only, so that root on a host cannot change device
+ * modes.
+ */
+const HOLDER_SCRIPT = `
+mount -o remount,bind,ro /dev && ip link add ${BRIDGE} type bridge && ip link set ${BRIDGE} up || exit
+echo ready
+exec >/dev/null 2>&1
+read -r
+umount --recursive --lazy "$0"/*
+for _ in 1 2 3 4 5; do rm -rf -- "$0" && break; sleep 0.5; done`;
+
+export interface SandboxCommand {
+  /** The host name, and the name of its scratch folder. */
+  readonly name: string;
+  readonly readable: Mounts;
+  readonly writable?: Mounts;
+  readonly command: readonly string[];
+}
+
+export class IsolatedNetwork {
+  private readonly roots = new Map<string, string>();
+
+  private constructor(
+    private readonly holder: ChildProcess,
+    private readonly folder: string,
+  ) {}
+
+  /** @throws QuorateError real/no-isolation */
+  static async open(): Promise<IsolatedNetwork> {
+    const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-real-')));
+    const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
+    const holder = start('unshare', [...namespaces, 'bash', '-c', HOLDER_SCRIPT, folder], 'pipe');
+    const ready = once(holder.stdout!, 'data').then(() => undefined);
+    const why = await Promise.race([ready, waitForExitError(holder)]);
+    if (why === undefined) return new IsolatedNetwork(holder, folder);
+    rmSync(folder, { recursive: true, force: true });
+    throw new QuorateError('real/no-isolation', { why });
+  }
+
+  /**
+   * Runs a network tool in the network namespace of process `pid`; by default, in the bridge's namespace.
+   * @throws QuorateError real/no-isolation
+   */
+  async configure(command: readonly string[], input: string, pid = this.holder.pid): Promise<void> {
+    const tool = this.enter([`--net=/proc/${pid}/ns/net`, ...command], 'pipe');
+    tool.stdin!.on('error', () => {}).end(input);
+    const why = await waitForExitError(tool);
+    if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
+  }
+
+  /** Runs a script of `mount` commands in the private namespace. @throws QuorateError real/no-isolation */
+  async mount(script: string, args: readonly string[]): Promise<void> {
+    const namespace = `--mount=/proc/${this.holder.pid}/ns/mnt`;
+    const tool = this.enter([namespace, 'bash', '-c', script, 'mount', ...args], 'pipe');
+    const why = await waitForExitError(tool);
+    if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
+  }
+
+  /** The path by which Quorate itself reaches a folder with the mounts of the private namespace. */
+  seenFromOutside(path: string): string {
+    return `/proc/${this.holder.pid}/root${path}`;
+  }
+
+  /** Starts a command in a sandbox. Bubblewrap writes the pid of the sandbox to descriptor 3. */
+  start({ name, readable, writable, command }: SandboxCommand): ChildProcess {
+    const sandboxArgs = sandboxArguments(this.rootOf(name), name, readable, writable);
+    const variables = [...loginEnvironment(name)].flatMap((pair) => ['--setenv', ...pair]);
+    const own = `/proc/${this.holder.pid}/ns`;
+    const bwrap = ['bwrap', '--info-fd', '3', ...sandboxArgs, ...variables, ...command];
+    const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', 'pipe'];
+    return this.enter([`--net=${own}/net`, `--mount=${own}/mnt`, ...bwrap], stdio);
+  }
+
+  /** Runs a command in a sandbox until it exits. Returns the reason if it failed. */
+  run(sandboxed: SandboxCommand): Promise<string | undefined> {
+    const child = this.start(sandboxed);
+    child.stdout!.resume();
+    child.stdin!.end();
+    return waitForExitError(child);
+  }
+
+  /** Call only after all sandboxes have exited. */
+  async close(): Promise<void> {
+    const { holder } = this;
+    holder.stdin!.end();
+    if (holder.exitCode === null && holder.signalCode === null) await once(holder, 'exit');
+  }
+
+  /** The scratch folder that is `/` in the sandbox of this name. */
+  rootOf(name: string): string {
+    const root = this.roots.get(name) ?? join(this.folder, `${this.roots.size + 1}`);
+    if (!this.roots.has(name)) makeRoot(root);
+    this.roots.set(name, root);
+    return root;
+  }
+
+  private enter(args: readonly string[], stdio: StdioOptions): ChildProcess {
+    const user = [`--user=/proc/${this.holder.pid}/ns/user`, '--preserve-credentials'];
+    return start('nsenter', [...user, ...args], stdio);
+  }
+}
+
+/** Spawns a program without the user's environment. It is detached, so that Ctrl-C reaches only Quorate. */
+function start(program: string, args: readonly string[], stdio: StdioOptions): ChildProcess {
+  return spawn(program, args, { stdio, detached: true, cwd: '/', env: { PATH: searchPath() } });
+}
+
+/** Waits for a process to exit. Resolves with the tail of its stderr if it failed, else with undefined. */
+export function waitForExitError(child: ChildProcess): Promise<string | undefined> {
+  let stderr = '';
+  child.stderr!.on('data', (bytes) => {
+    stderr = `${stderr}${bytes}`.slice(-2_000);
+  });
+  return new Promise((resolve) => {
+    child.on('error', (error) => resolve(error.message));
+    child.on('close', (code, signal) => {
+      resolve(code === 0 ? undefined : stderr.trim() || `it ended with ${signal ?? code}`);
+    });
+  });
+}

@@ -1,0 +1,62 @@
+/** Runs a scenario on the real software: the usual timeline, with real hosts and the wall clock. */
+
+import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
+import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
+import { loadClusterRegistry } from '../../core/runner/machines.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
+import type { RunReport } from '../../core/runner/run.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { equipmentFor } from './hosts/equipment.ts';
+import { RealExecutor } from './hosts/real-executor.ts';
+import { WallClock } from './hosts/wall-clock.ts';
+import { createLogFolder } from './machine/kept-logs.ts';
+import { loadRealPluginsFor } from './plugins.ts';
+import { realMode } from './real-mode.ts';
+import { installationKey, type RealOptions } from './runner.ts';
+import { withSlack } from './slack.ts';
+
+/** @throws QuorateError real/no-isolation, real/host-lost, command-line/unwritable */
+export default async function runReal(
+  scenario: ScenarioModel,
+  options: RunOptions,
+  { installations, slackMs, keepLogs }: RealOptions,
+): Promise<RunReport> {
+  const { mounts, versions } = installations[installationKey(scenario)]!;
+  const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
+  const plugins = await loadRealPluginsFor(registry);
+  const clock = new WallClock(scenario.cluster.hosts.length + 1);
+  const relaxed = withSlack(scenario, slackMs, registry);
+  const logs = keepLogs === undefined ? undefined : createLogFolder(keepLogs, scenario.file);
+  let executor: RealExecutor | undefined;
+  const { result, reader } = await simulateConfirmed(relaxed, {
+    ...options,
+    plugins: IMPORT_SOURCE,
+    mode: realMode(clock, slackMs),
+    makeHosts: async (spec) => {
+      const equipment = equipmentFor(scenario);
+      executor = new RealExecutor({
+        spec,
+        registry,
+        plugins,
+        mounts,
+        equipment,
+        clock,
+        slackMs,
+        logs,
+      });
+      return executor;
+    },
+  });
+  const products = [...plugins.flatMap((real) => Object.keys(real.versions ?? {})), 'java'];
+  const real = {
+    slackMs,
+    versions: Object.fromEntries(products.map((product) => [product, versions[product]!])),
+    errors: executor?.errors ?? [],
+    ...(logs !== undefined && { logs }),
+  };
+  return {
+    result: { ...result, real },
+    trace: options.keepTrace ? reader.trace : [],
+    chart: options.keepChart ? reader.chart() : undefined,
+  };
+}

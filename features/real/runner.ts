@@ -1,0 +1,22 @@
+/** What a worker thread needs to run scenarios on the real software. */
+
+import type { CustomRunner } from '../../core/runner/pool/run-worker.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { compiledModule } from '../../core/workers/compiled.ts';
+import type { Installation } from './machine/install.ts';
+
+export interface RealOptions {
+  /** The installed software, keyed by {@link installationKey}. */
+  readonly installations: Readonly<Record<string, Installation>>;
+  readonly slackMs: number;
+  /** The folder of `--keep-logs`. */
+  readonly keepLogs: string | undefined;
+}
+
+export function installationKey({ cluster }: ScenarioModel): string {
+  return JSON.stringify(cluster.software ?? {});
+}
+
+export function realRunner(settings: RealOptions): CustomRunner {
+  return { moduleUrl: compiledModule('features/real/run.js'), settings };
+}

@@ -1,0 +1,134 @@
+/**
+ * Widens the time limits of a scenario for the real software, whose JVMs take seconds to start. Lower
+ * bounds measured from a fault are unchanged, because a slow machine cannot make an event happen earlier.
+ */
+
+import { type MeasureSpec, STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { Matcher } from '../../core/plugin/matchers/matcher.ts';
+import { formatDuration } from '../../core/plugin/values/duration.ts';
+import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
+import { allSteps } from '../../core/scenario/model.ts';
+import type { Check, TimeLimit, Whenever } from '../../core/scenario/step-parts.ts';
+
+/** The start stage gets more slack, because it starts many JVMs at once. */
+const STAGE_SLACK_FACTOR = 4;
+/** Measures that depend on the speed of the machine. */
+const THROUGHPUT = /\.(ops|acknowledged|rate)$/;
+
+export function withSlack(
+  scenario: ScenarioModel,
+  slackMs: number,
+  registry: Registry,
+): ScenarioModel {
+  const isDuration = (measure: string) =>
+    findMeasureSpec(measure, scenario, registry)?.unit === 'duration';
+  const faults = allSteps(scenario.timeline).flatMap((step) =>
+    step.verb === 'fault' ? [step.as] : [],
+  );
+  const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);
+  const ofStage = new Slack(slackMs * 1_000 * STAGE_SLACK_FACTOR, new Set(), isDuration);
+  return {
+    ...scenario,
+    setup: scenario.setup.map((step) => ofStage.step(step)),
+    timeline: scenario.timeline.map((step) => slack.step(step)),
+    whenever: slack.rules(scenario.whenever),
+    eventually: scenario.eventually.map((goal) => ({
+      ...goal,
+      steps: goal.steps.map((step) => slack.finalStep(step)),
+    })),
+  };
+}
+
+class Slack {
+  constructor(
+    private readonly micros: number,
+    private readonly faults: ReadonlySet<string | undefined>,
+    private readonly isDuration: (measure: string) => boolean,
+  ) {}
+
+  /** A final check without a time limit gets none. */
+  finalStep(step: Step): Step {
+    if (step.verb === 'steps')
+      return { ...step, steps: step.steps.map((inner) => this.finalStep(inner)) };
+    if (step.verb !== 'expect' || step.within) return this.step(step);
+    return { ...step, checks: step.checks.map((check) => this.check(check)) };
+  }
+
+  step(step: Step): Step {
+    switch (step.verb) {
+      case 'steps': {
+        const steps = step.steps.map((inner) => this.step(inner));
+        return { ...step, steps, whenever: this.rules(step.whenever) };
+      }
+      case 'parallel':
+        return { ...step, steps: step.steps.map((inner) => this.step(inner)) };
+      case 'expect': {
+        // Give immediate checks a time limit too, since states are read from logs shortly after they change.
+        const now = { min: 0, max: 0, every: 0, since: undefined, at: step.at };
+        const checks = step.checks.map((check) => this.check(check));
+        return { ...step, checks, within: this.within(step.within ?? now) };
+      }
+      case 'wait':
+        return { ...step, within: step.within && this.within(step.within) };
+      case 'run': {
+        const { result, within } = step;
+        const took = result.took && { took: this.duration(result.took) };
+        return { ...step, result: { ...result, ...took }, within: within && this.within(within) };
+      }
+      default:
+        return step;
+    }
+  }
+
+  rules(rules: readonly Whenever[] | undefined): readonly Whenever[] | undefined {
+    return rules?.map((rule) => ({
+      ...rule,
+      answer: rule.answer.map((check) => this.check(check)),
+      within: { ...rule.within, max: rule.within.max + this.micros },
+    }));
+  }
+
+  check(check: Check): Check {
+    if (check.kind === 'not') return check;
+    if (check.kind !== 'check')
+      return { ...check, checks: check.checks.map((inner) => this.check(inner)) };
+    const { expectation, options } = check;
+    if (expectation !== 'measure') return check;
+    const [measure, matcher] = [String(options.measure), options.is as Matcher];
+    if (THROUGHPUT.test(measure))
+      return { ...check, options: { ...options, is: anyPositive(matcher) } };
+    if (!this.isDuration(measure)) return check;
+    return { ...check, options: { ...options, is: this.duration(matcher) } };
+  }
+
+  private within(within: TimeLimit): TimeLimit {
+    const isSinceFault = within.since !== undefined && this.faults.has(within.since);
+    const min = isSinceFault ? within.min : Math.max(0, within.min - this.micros);
+    return { ...within, min, max: within.max + this.micros };
+  }
+
+  private duration(matcher: Matcher): Matcher {
+    if (matcher.kind !== 'quantity') return matcher;
+    const text = `${matcher.text}, with a slack of ${formatDuration(this.micros)}`;
+    return { ...matcher, max: matcher.max + this.micros, text };
+  }
+}
+
+function anyPositive(matcher: Matcher): Matcher {
+  if (matcher.kind !== 'quantity' || matcher.min <= 0) return matcher;
+  return { ...matcher, min: Number.MIN_VALUE, text: `${matcher.text}, or fewer but some` };
+}
+
+/** Looks up a measure's declaration among the plugins and the scenario's workloads. */
+export function findMeasureSpec(
+  measure: string,
+  { workloads }: ScenarioModel,
+  registry: Registry,
+): Omit<MeasureSpec, 'about'> | undefined {
+  const [owner, name = ''] = measure.split(/\.(.*)/);
+  const workload = workloads.find((plan) => plan.name === owner)?.workload ?? '';
+  const own = registry.workloads.get(workload)?.definition.measures;
+  const specs: Readonly<Record<string, MeasureSpec>> = { ...own, ...STANDARD_MEASURES };
+  return registry.measures.get(measure)?.definition ?? specs[name];
+}

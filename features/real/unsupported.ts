@@ -1,0 +1,195 @@
+/** Finds the features of a scenario that real hosts do not support, before any JVM starts. */
+
+import { basename } from 'node:path';
+import { pastLimit } from '../../core/base/errors/limits.ts';
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
+import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
+import type { Values } from '../../core/plugin/values/types.ts';
+import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
+import { allSteps } from '../../core/scenario/model.ts';
+import type { Check } from '../../core/scenario/step-parts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { commandWords } from '../../core/stdlib/formats/shell-commands.ts';
+import { collectChecks } from '../../core/timeline/assertions/check-needs.ts';
+import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
+import { loggedEventFields } from './hosts/daemons.ts';
+import { diskOf } from './hosts/equipment.ts';
+import { isReadOnly } from './machine/sandbox.ts';
+import type { RealPlugin } from './plugins.ts';
+
+export interface UnsupportedFeature {
+  /** Names the feature in messages, such as "the fault `disk`". */
+  readonly what: string;
+  readonly at: Span;
+  /** Whether it only observes the cluster, unlike a fault or a command. */
+  readonly isCheck?: boolean;
+}
+
+const HOST_EVENTS: readonly string[] = [
+  EVENT_KIND.booted,
+  EVENT_KIND.poweredOff,
+  EVENT_KIND.started,
+  EVENT_KIND.exited,
+  EVENT_KIND.stopped,
+  EVENT_KIND.continued,
+  EVENT_KIND.state,
+  ...Object.values(WORKLOAD_KIND),
+];
+
+/** Reports each unsupported feature once, at its first use. */
+export function findUnsupportedFeatures(
+  scenario: ScenarioModel,
+  registry: Registry,
+  realPlugins: readonly RealPlugin[],
+): UnsupportedFeature[] {
+  const checker = new SupportChecker(registry, realPlugins);
+  const at = (place: Span) => (what: string) => ({ what, at: place });
+  const found = [
+    ...checker.ofCluster(scenario.cluster).map(at(scenario.at)),
+    ...scenario.workloads.flatMap((workload) =>
+      checker.ofWorkload(workload.workload).map(at(workload.at)),
+    ),
+    ...allSteps([...scenario.setup, ...scenario.timeline]).flatMap((step) =>
+      checker.ofStep(step).map(at(step.at)),
+    ),
+    ...collectChecks(scenario)
+      .flatMap(flattenChecks)
+      .flatMap((check) =>
+        checker.ofCheck(check).map((what) => ({ what, at: check.at, isCheck: true })),
+      ),
+  ];
+  const by = scenario.fails?.by;
+  if (by !== undefined && registry.invariants.has(by)) {
+    found.push(at(scenario.at)(`the invariant \`${by}\``));
+  }
+  return uniqueBy(found, ({ what }) => what);
+}
+
+/** Returns the command names in a scenario's steps, on a best-effort basis. */
+export function commandNamesIn({ setup, timeline }: ScenarioModel): string[] {
+  return allSteps([...setup, ...timeline]).flatMap(commandsOf);
+}
+
+export class SupportChecker {
+  /** Event kind -> the fields that can be read from logs. */
+  private readonly events = new Map<string, readonly string[]>();
+
+  constructor(
+    private readonly registry: Registry,
+    private readonly realPlugins: readonly RealPlugin[],
+  ) {
+    const roles = realPlugins.flatMap((real) => Object.values(real.roles ?? {}));
+    for (const sign of roles.flatMap((role) => role.events ?? [])) {
+      const fields = loggedEventFields(sign);
+      const others = this.events.get(sign.kind) ?? fields;
+      const common = fields.filter((field) => others.includes(field));
+      this.events.set(sign.kind, common);
+    }
+  }
+
+  ofCluster({ hosts }: ClusterPlan): string[] {
+    const { plugins, roles } = this.registry;
+    const placed = hosts.flatMap((host) => host.roles).map((role) => roles.get(role)?.plugin);
+    const paths = hosts.flatMap(({ conf }) => Object.values(conf).map(({ path }) => path));
+    const unknown = plugins
+      .filter(({ name }) => !areBuiltIn([name]) || placed.includes(name))
+      .filter(({ name }) => !this.realPlugins.some(({ plugin }) => plugin === name))
+      .map(({ name }) => `the plugin \`${name}\``);
+    const misplaced = paths
+      .filter(isReadOnly)
+      .map((path) => `the file ${path}, whose folder is read-only`);
+    return [...unknown, ...misplaced, pastLimit('realHosts', hosts.length) ?? []].flat();
+  }
+
+  ofWorkload(name: string): string[] {
+    const has = ({ plugin, workloads }: RealPlugin) =>
+      workloads.some((workload) => `${plugin}/${workload}` === name);
+    return this.realPlugins.some(has) ? [] : [`the workload \`${name}\``];
+  }
+
+  ofStep(step: Step): string[] {
+    if (step.skip !== undefined) return [];
+    if (step.verb !== 'fault') {
+      const refused = commandsOf(step).filter((name) => this.isRefused(name));
+      return refused.map((name) => `the command \`${name}\``);
+    }
+    const lacking = this.ofTreatment('faults', step.fault, step.options);
+    if (lacking.length > 0) return lacking;
+    const disk = diskOf(step);
+    // A disk is mounted when its host starts, before any name is bound.
+    if (disk && (isReadOnly(disk) || findPlaceholders(disk).length > 0))
+      return [`a disk at ${disk}`];
+    return step.armed ? [`\`${step.armed.when}\` of a fault`] : [];
+  }
+
+  ofCheck({ expectation, options }: Extract<Check, { kind: 'check' }>): string[] {
+    const lacking = this.ofTreatment('expectations', expectation, options);
+    if (lacking.length > 0) return lacking;
+    if (expectation === 'event') return this.ofEvent(String(options.event), options.fields ?? {});
+    const measure = this.registry.measures.get(String(options.measure));
+    const { definition } = this.registry.expectations.get(expectation)!;
+    const kinds = measure
+      ? Object.keys(measure.definition.on).map((on) =>
+          on.includes('/') ? on : `${measure.plugin}/${on}`,
+        )
+      : (definition.kinds?.(options as Values<never>) ?? []);
+    const unknown = kinds.find((kind) => !this.isKnown(kind) && !this.has('optionalEvents', kind));
+    if (unknown === undefined) return [];
+    if (measure) return [`the measure \`${options.measure}\``];
+    return [`the check \`${expectation}\` where it needs the event \`${unknown}\``];
+  }
+
+  private ofTreatment(
+    kind: 'faults' | 'expectations',
+    name: string,
+    options: Readonly<Record<string, unknown>>,
+  ): string[] {
+    const whole = `the ${kind === 'faults' ? 'fault' : 'check'} \`${name}\``;
+    const treatment = this.realPlugins.map((real) => real[kind]?.[name]).find(Boolean);
+    if (!treatment || 'whyNot' in treatment) return [whole];
+    const refused = treatment.without?.find((option) => options[option] !== undefined);
+    if (refused) return [`\`${refused}\` of ${whole}`];
+    return Object.entries(treatment.only ?? {}).flatMap(([option, values]) => {
+      const value = options[option] as string | boolean | undefined;
+      return value === undefined || values.includes(value)
+        ? []
+        : `\`${option}: ${value}\` of ${whole}`;
+    });
+  }
+
+  private ofEvent(kind: string, fields: object): string[] {
+    if (!this.isKnown(kind)) return [`the event \`${kind}\``];
+    const known = this.events.get(kind);
+    const unknown = Object.keys(fields).filter((field) => known && !known.includes(field));
+    return unknown.map((field) => `\`${field}\` of the event \`${kind}\``);
+  }
+
+  private isKnown(kind: string): boolean {
+    return HOST_EVENTS.includes(kind) || this.events.has(kind);
+  }
+
+  /** Whether real hosts cannot run a command. `linux` commands come from this machine; others need a launcher. */
+  isRefused(name: string): boolean {
+    const plugin = this.registry.commands.get(name)?.plugin;
+    if (this.has('refuses', name)) return true;
+    return plugin !== undefined && plugin !== 'linux' && !this.has('launchers', name);
+  }
+
+  private has(list: 'optionalEvents' | 'refuses' | 'launchers', name: string): boolean {
+    return this.realPlugins.some((real) => real[list]?.includes(name));
+  }
+}
+
+/** What `type` sends may be input of a program, so a launcher refuses it only when it runs. */
+function commandsOf(step: Step): string[] {
+  const lines = step.verb === 'transcript' ? step.commands : step.verb === 'run' ? [step] : [];
+  return lines.flatMap(({ text }) => commandWords(text).map((word) => basename(word)));
+}
+
+export function flattenChecks(check: Check): Extract<Check, { kind: 'check' }>[] {
+  return check.kind === 'check' ? [check] : check.checks.flatMap(flattenChecks);
+}

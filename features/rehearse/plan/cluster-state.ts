@@ -1,0 +1,86 @@
+/** The files and the running daemons of a cluster at one point of a plan, and how commands change them. */
+
+import { groupBy } from '../../../core/base/util/lists.ts';
+import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import {
+  changesBetween,
+  type FilesByHost,
+  type HostConfFiles,
+  withEdits,
+} from '../../changes/settings.ts';
+import type { PlannedCommand } from '../runbook/shell-commands.ts';
+import { type Commands, type Daemon, daemonId, subtractDaemons } from './plan.ts';
+
+export interface RunningDaemon extends Daemon {
+  /** The configuration that the daemon last loaded. Undefined forces a restart. */
+  readonly loaded: HostConfFiles | undefined;
+  /** True from its start until its checks pass. Until then, no other daemon's stop waits for it. */
+  readonly isUnchecked?: boolean;
+}
+
+export interface ClusterState {
+  readonly files: FilesByHost;
+  /** Ordered by their latest start or refresh, oldest first. */
+  readonly daemons: readonly RunningDaemon[];
+  /** The changes of the files so far, oldest first. */
+  readonly history: readonly Revision[];
+}
+
+export interface Revision {
+  readonly before: ClusterState;
+  /** Takes the change back. Undefined if nothing can. */
+  readonly undo: Commands | undefined;
+  /** True if the daemons made the change themselves, so that it needs no restart. */
+  readonly isLive: boolean;
+}
+
+/** Returns the hosts with the files and the daemons of a state. */
+export function clusterIn(
+  { files, daemons }: ClusterState,
+  { name, hosts }: ClusterPlan,
+): ClusterPlan {
+  const byHost = new Map(groupBy(daemons, ({ host }) => host).map((own) => [own[0]!.host, own]));
+  const withState = (host: HostPlan) => ({
+    ...host,
+    conf: files.get(host.name)!,
+    roles: (byHost.get(host.name) ?? []).map(({ role }) => role),
+    loaded: Object.fromEntries(
+      (byHost.get(host.name) ?? []).map(({ role, loaded }) => [role, loaded]),
+    ),
+  });
+  return { name, hosts: hosts.map(withState) };
+}
+
+export function afterCommand(
+  state: ClusterState,
+  { host, effect, verifies, refreshes }: PlannedCommand,
+): ClusterState {
+  const { files, daemons } = state;
+  const changed = refreshes ?? (effect && { host, role: effect.role });
+  if (changed) {
+    const isUnchecked = effect !== undefined && effect.is !== 'refresh';
+    const daemon = { ...changed, loaded: files.get(changed.host), isUnchecked };
+    const others = subtractDaemons(daemons, [daemon]);
+    return { ...state, daemons: effect?.is === 'stop' ? others : [...others, daemon] };
+  }
+  if (!verifies) return state;
+  const checked = daemons.map((daemon) =>
+    daemonId(daemon) === daemonId(verifies) ? { ...daemon, isUnchecked: false } : daemon,
+  );
+  return { ...state, daemons: checked };
+}
+
+/** Returns the state in which the daemons have changed their files to these, and use them. */
+export function afterLiveEdit(
+  state: ClusterState,
+  files: FilesByHost,
+  registry: Registry,
+): ClusterState {
+  const daemons = state.daemons.map((daemon) => {
+    const { host, loaded } = daemon;
+    const changes = changesBetween(state.files.get(host)!, files.get(host)!, registry);
+    return { ...daemon, loaded: loaded && withEdits(loaded, changes) };
+  });
+  return { ...state, files, daemons };
+}

@@ -1,0 +1,458 @@
+/** Builds a plan from the plugins' procedures, and tracks the files and daemons after each command. */
+
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type {
+  Rollout,
+  SettingChange,
+  SettingEdit,
+  ShellCommand,
+} from '../../../core/plugin/declarations/procedure.ts';
+import { joinNames } from '../../../core/report/document/wording.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { changesBetween, withEdits } from '../../changes/settings.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import { FileEditor } from '../runbook/edit-commands.ts';
+import { commandsOf, type PlannedCommand } from '../runbook/shell-commands.ts';
+import { planClientRestart } from './clients.ts';
+import {
+  afterCommand,
+  afterLiveEdit,
+  type ClusterState,
+  clusterIn,
+  type Revision,
+  type RunningDaemon,
+} from './cluster-state.ts';
+import {
+  type Commands,
+  type Daemon,
+  intersectDaemons,
+  joinCommands,
+  type NotReadBack,
+  type PlanStep,
+} from './plan.ts';
+import { podEditCommands, podReplacementStep } from './pods.ts';
+import { planReadBack } from './read-back.ts';
+import type { RoleCatalog } from './roles.ts';
+
+export interface TrackedStep extends PlanStep, Commands {
+  readonly typed: Commands['typed'];
+  /** The cluster state after each of `typed` or, if there are pods, of `commands`. */
+  readonly states: readonly ClusterState[];
+  /** The daemons that the step stops and starts again. */
+  readonly restarts?: readonly Daemon[];
+  /** True if those daemons were down before the step. */
+  readonly isRevival?: boolean;
+}
+
+export interface TrackedPlan {
+  readonly steps: readonly TrackedStep[];
+  readonly initial: ClusterState;
+}
+
+type Edits = (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[];
+
+/** A cluster that is sound passes its checks before a stop at once, so there is no reason to wait long. */
+const BEFORE_STOP_LIMIT_MS = 120_000;
+
+export class Planner implements Rollout {
+  readonly steps: TrackedStep[] = [];
+  /** Describes the change being planned, for the error that `refuse` throws. */
+  task = '';
+  readonly editor: FileEditor;
+  private known: { readonly state: ClusterState; readonly cluster: ClusterPlan } | undefined;
+
+  constructor(
+    private readonly subject: RolloutClusters,
+    private readonly roles: RoleCatalog,
+    public state: ClusterState,
+    readonly target: ClusterPlan,
+    /** Set for a rollback. It keeps its fault handles apart from those of the plan and of other ways. */
+    private readonly wayBack?: string,
+  ) {
+    this.editor = new FileEditor(subject, roles);
+  }
+
+  get cluster(): ClusterPlan {
+    const { state } = this;
+    if (this.known?.state !== state)
+      this.known = { state, cluster: clusterIn(state, this.subject.cluster.model) };
+    return this.known.cluster;
+  }
+
+  /** The cluster without the daemons that no check has seen in service. */
+  private get settled(): ClusterPlan {
+    const daemons = this.state.daemons.filter(({ isUnchecked }) => !isUnchecked);
+    return clusterIn({ ...this.state, daemons }, this.subject.cluster.model);
+  }
+
+  host(name: string): HostPlan {
+    return hostNamed(this.cluster.hosts, name)!;
+  }
+
+  step(title: string, commands: readonly ShellCommand[], why?: string): void {
+    const [inner] = stoppedBy(commands);
+    const outer =
+      inner && commands.some(({ effect }) => effect?.is === 'start') && this.outerDaemonOf(inner);
+    const around =
+      outer && this.roles.procedureOf(outer.role)!.around!.commands(this.host(outer.host), this);
+    const all = around ? [...around.before, ...commands, ...around.after] : commands;
+    const whole = outer ? `${title}, and its ${outer.role}` : title;
+    this.addStep(whole, [...this.checksBeforeStop(stoppedBy(all)), ...all], why);
+  }
+
+  /** Appends a step that restarts daemons which are down or broken, so that nothing is gained by checks before. */
+  revive(daemons: readonly Daemon[]): void {
+    const sorted = this.roles.sorted(daemons);
+    const { host, role } = sorted[0]!;
+    if (this.subject.pods.has(host)) this.replacePod(host, role, true);
+    else
+      this.addStep(`Bring back ${joinNames(sorted.map(({ role }) => role))} on ${host}`, [
+        ...sorted.toReversed().map(({ role }) => this.stop(host, role)),
+        ...sorted.flatMap(({ role }) => [this.start(host, role), ...this.checks(host, role)]),
+        ...sorted.flatMap(
+          ({ role }) =>
+            this.roles.procedureOf(role)?.afterRevival?.(this.host(host), this.cluster) ?? [],
+        ),
+      ]);
+    this.steps.push({ ...this.steps.pop()!, isRevival: true });
+  }
+
+  /** Appends the step of a rollback that stops a daemon which the plan has added. */
+  retire({ host, role }: Daemon): void {
+    const { settled } = this;
+    const handOver = this.roles.procedureOf(role)?.handOver?.(this.host(host), settled) ?? [];
+    const hasPeer = ({ hosts }: ClusterPlan) =>
+      hosts.some(({ name, roles }) => name !== host && roles.includes(role));
+    const why =
+      hasPeer(this.cluster) && !hasPeer(settled)
+        ? `No other ${role} is known to work, so clients may wait until one is back. If you can, repair that one instead.`
+        : undefined;
+    this.step(`Stop ${role} on ${host}`, [...handOver, this.stop(host, role)], why);
+  }
+
+  start(host: string, role: string): ShellCommand {
+    return { host, run: this.roles.startLine({ host, role }), effect: { role, is: 'start' } };
+  }
+
+  stop(host: string, role: string): ShellCommand {
+    return { host, run: this.roles.stopLine({ host, role }), effect: { role, is: 'stop' } };
+  }
+
+  checks(host: string, role: string): PlannedCommand[] {
+    const checks = this.roles.procedureOf(role)?.checks(this.host(host), this.cluster) ?? [];
+    return checks.map((check) => ({
+      shows: `${role} on ${host} is ready`,
+      ...check,
+      isRepeated: true,
+      verifies: { host, role },
+    }));
+  }
+
+  edit(title: string, edits: Edits): void {
+    const before = this.state;
+    const files = this.editedFiles(edits);
+    const edit = this.editor.edit(before.files, files);
+    if (edit.changed.length === 0) return;
+    const place = { backupId: this.editor.backupId, isFirst: before.history.length === 0 };
+    const { change, undo } =
+      this.subject.pods.size === 0
+        ? edit
+        : podEditCommands(this.subject, before.files, files, place);
+    const history = [...before.history, { before, undo, isLive: false }];
+    const after = { ...before, files, history };
+    // Where the edit starts the rollout of pods, the checks before a stop come first.
+    this.state = after;
+    const rolled = after.daemons.filter(
+      ({ host, role }) => this.isRolledByEdit(host) && this.isOutdated(host, role),
+    );
+    this.state = before;
+    const guards = this.commandsOf([
+      ...this.checksBeforeEdit(after),
+      ...this.checksBeforeStop(rolled),
+    ]);
+    const states = [...this.eachOf(guards, before), ...this.eachOf(change, after)];
+    this.state = after;
+    this.steps.push({ title, ...joinCommands([guards, change]), states });
+  }
+
+  edited(edits: Edits, undo?: readonly ShellCommand[]): void {
+    const before = this.state;
+    const revision = { before, undo: undo && this.commandsOf(undo), isLive: true };
+    this.state = {
+      ...afterLiveEdit(before, this.editedFiles(edits), this.roles.registry),
+      history: [...before.history, revision],
+    };
+    const last = this.steps.pop()!;
+    this.steps.push({ ...last, states: last.states.with(-1, this.state) });
+  }
+
+  /** Appends the step that takes back the latest change of the files. */
+  undo({ before: { files, history }, undo, isLive }: Revision): void {
+    const state = {
+      ...(isLive ? afterLiveEdit(this.state, files, this.roles.registry) : this.state),
+      files,
+      history,
+    };
+    const title = isLive ? 'Take the change of members back' : 'Restore the files';
+    const guards = this.commandsOf(this.checksBeforeEdit(state));
+    const states = [...this.eachOf(guards, this.state), ...this.eachOf(undo!, state)];
+    this.state = state;
+    this.steps.push({ title, ...joinCommands([guards, undo!]), states });
+  }
+
+  /** Appends the step that restarts applications, if they read a key that differs between OLD and NEW. */
+  restartClients(): void {
+    const step = planClientRestart(this.subject, this.roles);
+    if (step) this.steps.push({ ...step, states: this.eachOf(step, this.state) });
+  }
+
+  /** Appends the step that reads back what differs between `other` and the target, and returns what it cannot read. */
+  readBack(other: ClusterPlan): readonly NotReadBack[] {
+    const { checks, notReadBack } = planReadBack(this.subject, this.roles, other, this.target);
+    const states = this.eachOf(checks, this.state);
+    if (states.length > 0) this.steps.push({ title: 'Read the values back', ...checks, states });
+    return notReadBack;
+  }
+
+  prepareClients(title: string, edits: (host: HostPlan) => readonly SettingEdit[]): void {
+    const { client } = this.subject;
+    const { roles } = this.host(client);
+    const count = this.steps.length;
+    const { history } = this.state;
+    this.edit(title, (host) => (host.name === client && roles.length === 0 ? edits(host) : []));
+    const why =
+      'Do so on each host with clients, and restart those that run. They read their files only once.';
+    const added = this.steps.splice(count).map((step) => ({ ...step, why, preparesClients: true }));
+    const position = this.steps.filter((step) => step.preparesClients).length;
+    // An additional address does no harm, so the rollback leaves it in the clients' files.
+    this.state = { ...this.state, history };
+    this.steps.splice(position, 0, ...added.map((step) => ({ ...step, states: [] })));
+  }
+
+  isOutdated(host: string, role: string): boolean {
+    const daemon = this.running({ host, role });
+    return daemon !== undefined && (!daemon.loaded || this.unreadChanges(daemon).length > 0);
+  }
+
+  update(...roles: readonly string[]): void {
+    // A rollback has its own order of restarts.
+    if (this.wayBack !== undefined) return;
+    this.updateAll(this.state.daemons.filter(({ role }) => roles.includes(role)));
+  }
+
+  updateDependents(role: string): void {
+    this.update(...this.roles.dependentsOf(role));
+  }
+
+  refuse(why: string): never {
+    throw new QuorateError('rehearse/unsupported', { what: this.task, why });
+  }
+
+  /** Updates the daemons role by role: StatefulSet pods by descending ordinal, other hosts in file order. */
+  updateAll(daemons: readonly Daemon[]): void {
+    const rank = ({ host }: Daemon) =>
+      -(this.subject.pods.get(host)?.statefulSet?.ordinal ?? -this.host(host).index);
+    for (const daemon of this.roles.sorted(daemons.toSorted((a, b) => rank(a) - rank(b))))
+      this.updateDaemon(daemon);
+  }
+
+  /** Refreshes or restarts the daemon if its configuration is outdated. */
+  updateDaemon({ host, role }: Daemon): void {
+    const procedure = this.roles.procedureOf(role);
+    if (!procedure || !this.isOutdated(host, role)) return;
+    if (procedure.around) this.updateDaemon({ host, role: procedure.around.role });
+    if (!this.isOutdated(host, role)) return;
+    const refreshes = this.refreshCommands({ host, role });
+    if (refreshes)
+      this.step(`Refresh ${role} on ${host}`, [...refreshes, ...this.checks(host, role)]);
+    else if (this.subject.pods.has(host)) this.replacePod(host, role, false);
+    else if (procedure.restart) procedure.restart(this.host(host), this);
+    else {
+      const commands = [this.stop(host, role), this.start(host, role), ...this.checks(host, role)];
+      this.step(`Restart ${role} on ${host}`, commands);
+    }
+  }
+
+  /** Returns the outdated daemon that is down during a restart of this one. */
+  private outerDaemonOf({ host, role: inner }: Daemon): Daemon | undefined {
+    const role = this.host(host).roles.find(
+      (other) =>
+        this.roles.procedureOf(other)?.around?.role === inner && this.isOutdated(host, other),
+    );
+    return role === undefined ? undefined : { host, role };
+  }
+
+  private running(daemon: Daemon): RunningDaemon | undefined {
+    return intersectDaemons(this.state.daemons, [daemon])[0];
+  }
+
+  /** Returns the commands that reload the changed settings, or undefined if the daemon needs a restart. */
+  private refreshCommands(daemon: Daemon): ShellCommand[] | undefined {
+    const { host, role } = daemon;
+    const running = this.running(daemon)!;
+    if (!running.loaded || this.subject.pods.has(host)) return undefined;
+    const lines = this.unreadChanges(running).map((change) =>
+      this.roles.procedureOf(role)!.refreshedWith?.(change, this.host(host), this.cluster),
+    );
+    if (!lines.every((line) => line !== undefined)) return undefined;
+    const commands = lines.map((line) => (typeof line === 'string' ? { host, run: line } : line));
+    return uniqueBy(commands, ({ run }) => run).map((command) => ({
+      ...command,
+      refreshes: daemon,
+    }));
+  }
+
+  private checksBeforeEdit(next: ClusterState): ShellCommand[] {
+    // Such checks may reach other hosts, which pods cannot do.
+    if (this.subject.pods.size > 0) return [];
+    const after = clusterIn(next, this.subject.cluster.model);
+    return this.roles.order
+      .flatMap(
+        (role) => this.roles.procedureOf(role)?.checksBeforeEdit?.(this.cluster, after) ?? [],
+      )
+      .map((check) => ({ ...check, isRepeated: true }));
+  }
+
+  private checksBeforeStop(daemons: readonly Daemon[]): ShellCommand[] {
+    if (daemons.length === 0) return [];
+    const { settled } = this;
+    const quorums = masterRoleQuorums(this.roles.registry.plugins);
+    const checks = daemons.flatMap(({ host, role }) => {
+      const procedure = this.roles.procedureOf(role);
+      if (!this.subject.pods.has(host) || quorums.get(role) !== 'majority')
+        return procedure?.checksBeforeStop?.(this.host(host), settled) ?? [];
+      // Pods need not know each other by these names, and a command can run in each of them.
+      return settled.hosts
+        .filter((peer) => peer.name !== host && peer.roles.includes(role))
+        .flatMap(({ name }) => this.checks(name, role))
+        .map(({ verifies: _, otherwise: __, ...check }): ShellCommand => check);
+    });
+    return uniqueBy(checks, ({ shows, run }) => shows ?? run).map((check) => ({
+      limitMs: BEFORE_STOP_LIMIT_MS,
+      ...check,
+      isRepeated: true,
+      otherwise: `This step is not done. ${check.otherwise ?? 'Repair the cluster first.'}`,
+    }));
+  }
+
+  private addStep(title: string, planned: readonly PlannedCommand[], why?: string): void {
+    const stopped = stoppedBy(planned);
+    const last = planned.findLastIndex(({ effect }) => effect && /stop|restart/.test(effect.is));
+    const daemon = stopped.at(-1);
+    const started = planned.find(({ effect }) => effect?.is === 'start');
+    const [subject] = [
+      ...stopped.toReversed(),
+      ...planned.flatMap(
+        ({ host, effect, refreshes, verifies }) =>
+          refreshes ?? verifies ?? (effect ? { host, role: effect.role } : []),
+      ),
+    ];
+    const worker = subject && this.roles.isLooped(subject) ? subject.host : undefined;
+    const untilStop = daemon && [...planned.slice(0, last), this.stop(daemon.host, daemon.role)];
+    const down = daemon && { ...daemon, commands: this.commandsOf(untilStop!, worker).commands };
+    const losses = this.lossesOf(stopped);
+    const states = planned.map((command) => this.apply(command));
+    this.steps.push({
+      title,
+      why,
+      ...this.commandsOf(planned, worker),
+      ...(down && { down }),
+      role: daemon?.role ?? started?.effect?.role,
+      losses,
+      states,
+      restarts: intersectDaemons(stopped, this.state.daemons),
+    });
+  }
+
+  private isRolledByEdit(host: string): boolean {
+    const { workload } = this.subject.pods.get(host) ?? {};
+    return (
+      workload?.isRolledOut === true && this.subject.sourceChanges.templates.has(workload.name)
+    );
+  }
+
+  private replacePod(host: string, role: string, isDown: boolean): void {
+    const { pods } = this.subject;
+    const workloadOf = (name = '') => pods.get(name)?.workload.name;
+    const siblings = this.state.daemons.filter(
+      (other) => workloadOf(other.host) === workloadOf(host),
+    );
+    const own = this.roles
+      .sorted(siblings.filter((daemon) => daemon.host === host))
+      .map(({ role }) => ({ host, role }));
+    const each = (
+      daemons: readonly Daemon[],
+      make: (host: string, role: string) => PlannedCommand | PlannedCommand[],
+    ) => daemons.flatMap((daemon) => make(daemon.host, daemon.role));
+    const isRolledOut = pods.get(host)!.workload.isRolledOut && !isDown;
+    const isFirst = workloadOf(this.steps.at(-1)?.pod) !== workloadOf(host);
+    const isLast = !siblings.some(
+      (other) => other.host !== host && this.isOutdated(other.host, other.role),
+    );
+    const triggers = isRolledOut && isFirst && !this.isRolledByEdit(host);
+    const guarded = isRolledOut ? (triggers ? siblings : []) : isDown ? [] : own;
+    const checks = each(own, (...daemon) => this.checks(...daemon));
+    const starts = each(own, (...daemon) => this.start(...daemon));
+    const { untilStop, ...step } = podReplacementStep(this.subject, host, {
+      rollout: isRolledOut ? { triggers, isLast } : undefined,
+      guards: this.commandsOf(this.checksBeforeStop(guarded)),
+      stops: each(own.toReversed(), (...daemon) => this.stop(...daemon)),
+      starts,
+      checks: this.commandsOf(checks),
+      handle: `${this.wayBack ?? ''}${this.steps.length}`,
+      patienceMs: this.roles.patienceMs,
+    });
+    const losses = this.lossesOf(own);
+    for (const command of [...starts, ...checks]) this.apply(command);
+    const states = step.commands.map(() => this.state);
+    const down = { host, role, commands: untilStop };
+    this.steps.push({ ...step, pod: host, down, role, losses, states, restarts: own });
+  }
+
+  private lossesOf(daemons: readonly Daemon[]): string[] {
+    return unique(
+      daemons.flatMap(
+        ({ host, role }) =>
+          this.roles.procedureOf(role)?.lostByStop?.(this.host(host), this.cluster) ?? [],
+      ),
+    );
+  }
+
+  private unreadChanges({ host, role, loaded = {} }: RunningDaemon): SettingChange[] {
+    const now = this.host(host);
+    const changes = changesBetween(loaded, now.conf, this.roles.registry);
+    return changes.filter((change) => this.roles.reads(role, change, now));
+  }
+
+  private editedFiles(edits: Edits): ClusterState['files'] {
+    const { configurationFiles } = this.roles.registry;
+    const files = this.cluster.hosts.map((host) => {
+      const wanted = hostNamed(this.target.hosts, host.name) ?? host;
+      const pathOf = (file: string) =>
+        wanted.conf[file]?.path ?? configurationFiles.get(file)?.definition.path ?? file;
+      return [host.name, withEdits(host.conf, edits(host, wanted), pathOf)] as const;
+    });
+    return new Map(files);
+  }
+
+  private apply(command: PlannedCommand): ClusterState {
+    this.state = afterCommand(this.state, command);
+    return this.state;
+  }
+
+  private commandsOf(commands: readonly ShellCommand[], worker?: string): Commands {
+    return commandsOf(commands, this.subject, this.roles, worker);
+  }
+
+  private eachOf({ commands, typed }: Commands, state: ClusterState): ClusterState[] {
+    return (this.subject.pods.size > 0 ? commands : typed).map(() => state);
+  }
+}
+
+function stoppedBy(commands: readonly ShellCommand[]): Daemon[] {
+  return commands.flatMap(({ host, effect }) =>
+    effect?.is === 'stop' || effect?.is === 'restart' ? { host, role: effect.role } : [],
+  );
+}

@@ -1,0 +1,215 @@
+/** The steps that change and replace pods and containers: what the simulation does, and what the operator types. */
+
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
+import type { SettingChange, ShellCommand } from '../../../core/plugin/declarations/procedure.ts';
+import { UNUSED_VALUE } from '../../../core/plugin/keys/configuration-keys.ts';
+import { quoted } from '../../../core/plugin/values/shell-words.ts';
+import { changesBetween, type FilesByHost } from '../../changes/settings.ts';
+import { CHANGED_UNUSED_VALUE, type RolloutClusters } from '../../changes/subject.ts';
+import { type Pod, podReplacementFault, type Workload } from '../../import/index.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import { deployCommands, type EditPlace } from '../runbook/deploy-commands.ts';
+import type { Commands, TypedCommand } from './plan.ts';
+import { formatMillis } from './roles.ts';
+
+/** The downtime between the termination of the old pod and the start of its replacement. */
+export const POD_DOWN_MS = 10_000;
+
+export interface PodReplacement {
+  /** Set if a controller replaces the pod. `triggers`: this step starts that. `isLast`: this step ends it. */
+  readonly rollout: { readonly triggers: boolean; readonly isLast: boolean } | undefined;
+  /** The checks before the stop. */
+  readonly guards: Commands;
+  readonly stops: readonly ShellCommand[];
+  readonly starts: readonly ShellCommand[];
+  /** The checks that an operator types for the pod's roles. */
+  readonly checks: Commands;
+  /** Makes the step's fault handles unique. */
+  readonly handle: string;
+  readonly patienceMs: number;
+}
+
+/** Returns the step that replaces the pod `host`, and its commands up to the stop. */
+export function podReplacementStep(
+  subject: RolloutClusters,
+  host: string,
+  replacement: PodReplacement,
+) {
+  const { rollout, guards, stops, starts, checks, handle, patienceMs } = replacement;
+  const pod = subject.pods.get(host)!;
+  const { kind, statefulSet, readiness, resolvesWhenReady, workload } = pod;
+  const [gone, unnamed] = [`replaced-${handle}`, `unnamed-${handle}`];
+  // Whatever still runs after the grace period is killed with the pod.
+  const stopping = (workload.graceMs > 0 ? stops : []).map(({ run }) => ({
+    host,
+    run: `timeout ${workload.graceMs / 1_000} ${run}`,
+    exit: 'any',
+  }));
+  const untilStop = [...guards.commands, ...stopping];
+  const run = readiness?.command && subject.variant.draft.secrets.inText(readiness.command);
+  const within = formatMillis(patienceMs);
+  const probe = run
+    ? [{ host, run, every: formatMillis(readiness.periodMs), within }]
+    : checks.commands;
+  const isProbed = kind === 'pod' && readiness !== undefined;
+  const isChecked = !rollout || rollout.isLast;
+  const commands = compact<Plain>([
+    ...untilStop,
+    resolvesWhenReady && { fault: 'unresolvable', host, as: unnamed, 'if possible': true },
+    { ...podReplacementFault(host, pod), for: formatMillis(POD_DOWN_MS), as: gone },
+    { wait: gone },
+    ...starts.map(({ run }) => ({ host, run })),
+    isProbed && readiness.initialDelayMs && { wait: formatMillis(readiness.initialDelayMs) },
+    ...(isProbed ? probe : []),
+    resolvesWhenReady && { heal: unnamed },
+    rollout && statefulSet?.minReadyMs && { wait: formatMillis(statefulSet.minReadyMs) },
+    ...(isChecked ? checks.commands : []),
+  ]);
+  const count = [...subject.pods.values()].filter(
+    (other) => other.workload.name === workload.name,
+  ).length;
+  const seconds = Math.ceil(patienceMs / 1_000);
+  const own = rollout
+    ? rolloutCommands(workload, rollout, seconds * count)
+    : replaceCommands(host, workload, seconds);
+  const gate = readiness
+    ? 'its readiness probe passes'
+    : 'it has started, since it has no readiness probe';
+  return {
+    title: `Replace the ${kind} ${host}`,
+    why: rollout && `Kubernetes does this, and goes on as soon as ${gate}.`,
+    commands,
+    typed: [...guards.typed, ...own, ...(isChecked ? checks.typed : [])],
+    untilStop,
+  };
+}
+
+function rolloutCommands(
+  workload: Workload,
+  { triggers, isLast }: NonNullable<PodReplacement['rollout']>,
+  seconds: number,
+): TypedCommand[] {
+  const rollout = (verb: string) => `${cli(workload)} rollout ${verb} ${objectOf(workload)}`;
+  const note = `If this has not ended after ${seconds} s, take the rollback from the pod that is not ready.`;
+  return compact([
+    triggers && { hosts: [], run: rollout('restart') },
+    isLast && { hosts: [], run: `${rollout('status')} --timeout=${seconds}s`, note },
+  ]);
+}
+
+function replaceCommands(host: string, workload: Workload, seconds: number): TypedCommand[] {
+  if (workload.kind === 'service') {
+    const run = `docker compose up -d --no-deps --force-recreate ${quoted(workload.name)}`;
+    return [{ hosts: [], run }];
+  }
+  const otherwise = `Read \`${cli(workload)} describe pod ${host}\`. If it cannot be repaired, roll back.`;
+  return [
+    { hosts: [], run: `${cli(workload)} delete pod ${quoted(host)} --timeout=${seconds}s` },
+    {
+      hosts: [],
+      run: `${cli(workload)} wait --for=condition=Ready pod/${quoted(host)} --timeout=10s`,
+      note: `${host} is ready`,
+      repeat: { seconds, otherwise },
+    },
+  ];
+}
+
+/** Returns what the operator types for a command of a procedure, if its host is a pod. */
+export function typedInPod(
+  typed: TypedCommand,
+  { host, effect }: ShellCommand,
+  pod: Pod,
+): TypedCommand {
+  const { workload, statefulSet } = pod;
+  const isService = workload.kind === 'service';
+  if (effect?.is !== 'start' && effect?.is !== 'stop') {
+    const through = isService
+      ? `docker compose exec -T ${quoted(workload.name)}`
+      : `${cli(workload)} exec ${statefulSet ? quoted(host) : objectOf(workload)} --`;
+    return { ...typed, hosts: [], through };
+  }
+  const starts = effect.is === 'start';
+  if (isService)
+    return {
+      hosts: [],
+      run: `docker compose ${starts ? 'up -d --no-deps' : 'stop'} ${quoted(workload.name)}`,
+    };
+  if (!statefulSet)
+    return { hosts: [], note: `Scale ${objectOf(workload)} ${starts ? 'up' : 'down'} by one.` };
+  const replicas = statefulSet.ordinal + Number(starts);
+  return { hosts: [], run: `${cli(workload)} scale ${objectOf(workload)} --replicas=${replicas}` };
+}
+
+/** The simulation edits the files that the images would write. The operator deploys the user's changed files. */
+export function podEditCommands(
+  subject: RolloutClusters,
+  before: FilesByHost,
+  after: FilesByHost,
+  edit: EditPlace,
+): Record<'change' | 'undo', Commands> {
+  const { change, undo } = deployCommands(subject, edit);
+  return {
+    change: { commands: simulatedEdits(subject, before, after), typed: change },
+    undo: { commands: simulatedEdits(subject, after, before), typed: undo },
+  };
+}
+
+export function podPreparation({ pods, next, old }: RolloutClusters): string {
+  const tools = 'The checks need `bash`, `nc` and `curl` in the images.';
+  if ([...pods.values()].some(({ kind }) => kind === 'pod')) {
+    const folders =
+      'Export the folders of the manifests as `OLD` and `NEW`. OLD is the backup, so it must be what runs now.';
+    return compact([
+      'Paste each block into bash where `kubectl` reaches the cluster.',
+      next && folders,
+      'If a daemon is not in the default container of its pod, add `-c` and the name of its container to `kubectl exec`.',
+      tools,
+    ]).join(' ');
+  }
+  return compact([
+    `Paste each block into bash in the folder of the running project. If \`docker compose\` does not find ${old.source} by itself, export \`COMPOSE_FILE\`.`,
+    next && "Export the folder of NEW's files as `NEW`, and a copy of OLD's as `OLD`.",
+    tools,
+  ]).join(' ');
+}
+
+function simulatedEdits(
+  { cluster, opaqueFiles }: RolloutClusters,
+  before: FilesByHost,
+  after: FilesByHost,
+): Plain[] {
+  const edits = [...after].flatMap(([host, files]) => {
+    const changes = changesBetween(before.get(host)!, files, cluster.registry);
+    return groupBy(changes, ({ file }) => file).map((ofFile) => {
+      const { file, key, after: text } = ofFile[0]!;
+      if (opaqueFiles.has(file)) return { host, command: { run: 'true' } };
+      if (key !== undefined) return { host, command: configureStep(ofFile) };
+      const { path } = files[file] ?? before.get(host)![file]!;
+      return { host, command: { write: path, content: text || '\n' } };
+    });
+  });
+  return groupBy(edits, ({ command }) => JSON.stringify(command)).map((group) => ({
+    ...group[0]!.command,
+    host: group.map(({ host }) => host),
+  }));
+}
+
+function configureStep(changes: readonly SettingChange[]): Plain {
+  const set = changes.flatMap(({ key, after }) =>
+    after === undefined ? [] : [[key, after === CHANGED_UNUSED_VALUE ? UNUSED_VALUE : after]],
+  );
+  const unset = changes.flatMap(({ key, after }) => (after === undefined ? key! : []));
+  return {
+    configure: changes[0]!.file,
+    ...(set.length > 0 && { set: Object.fromEntries(set) }),
+    ...(unset.length > 0 && { unset }),
+  };
+}
+
+function cli({ namespace }: Workload): string {
+  return namespace === undefined ? 'kubectl' : `kubectl -n ${quoted(namespace)}`;
+}
+
+function objectOf({ kind, name }: Workload): string {
+  return quoted(`${kind.toLowerCase()}/${name}`);
+}

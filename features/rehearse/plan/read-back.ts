@@ -1,0 +1,72 @@
+/** Plans the last step of a plan and of each rollback, which reads the changed values from the running daemons. */
+
+import { posix } from 'node:path';
+import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import { changesBetween, isRedactedValue } from '../../changes/settings.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import { commandsOf, hostsLike, inLoop, pasted, typedOf } from '../runbook/shell-commands.ts';
+import { type Commands, listDaemons, type NotReadBack, type TypedCommand } from './plan.ts';
+import type { RoleCatalog } from './roles.ts';
+
+/** The daemons have passed their checks by then. */
+const LIMIT_MS = 30_000;
+
+/** Returns the checks that the daemons of `to` have its values of the settings that differ in `from`. */
+export function planReadBack(
+  subject: RolloutClusters,
+  roles: RoleCatalog,
+  from: ClusterPlan,
+  to: ClusterPlan,
+): { readonly checks: Commands; readonly notReadBack: readonly NotReadBack[] } {
+  const all = roles.sorted(listDaemons(to.hosts)).flatMap(({ host: name, role }) => {
+    const [host, procedure] = [hostNamed(to.hosts, name)!, roles.procedureOf(role)];
+    const was = hostNamed(from.hosts, name)?.conf ?? host.conf;
+    const changes = changesBetween(was, host.conf, roles.registry).filter(
+      (change) => roles.reads(role, change, host) && !procedure?.isMemberList?.(change, host),
+    );
+    const isPod = subject.pods.has(name);
+    // A refresh need not show in what a daemon publishes.
+    const values = changes.filter(
+      (change) =>
+        change.key !== undefined &&
+        !isRedactedValue(change.after ?? '') &&
+        (isPod || !procedure?.refreshedWith?.(change, host, to)),
+    );
+    const on = (!isPod && hostNamed(to.hosts, roles.adminHost)) || host;
+    const found = values.length > 0 ? procedure?.readBack?.(values, host, on, to) : undefined;
+    const check = found && {
+      shows: `${role} on ${name} has these values`,
+      otherwise: 'If it answers, it reads other files, or has not restarted.',
+      limitMs: LIMIT_MS,
+      ...found,
+      isRepeated: true,
+    };
+    const others = changes.filter(({ key }) => key === undefined || !found?.keys.includes(key));
+    return { name, role, check, names: others.map(({ key, file }) => key ?? posix.basename(file)) };
+  });
+  const notReadBack = groupBy(all, ({ role }) => role)
+    .map((own) => ({ role: own[0]!.role, names: unique(own.flatMap(({ names }) => names)) }))
+    .filter(({ names }) => names.length > 0);
+  if (subject.pods.size > 0)
+    return {
+      checks: commandsOf(compact(all.map(({ check }) => check)), subject, roles),
+      notReadBack,
+    };
+  const rounds = all.flatMap(({ name, check }) => {
+    if (!check) return [];
+    const plain = typedOf(check, roles);
+    const loop = { from: check.host, names: [name], alike: [], isOnEach: false };
+    return { name, plain, round: inLoop(plain, name, loop) };
+  });
+  const typed = groupBy(rounds, ({ round }) => `${round.hosts} ${round.note} ${round.run}`).map(
+    (same): TypedCommand => {
+      const { plain, round } = same[0]!;
+      const names = same.map(({ name }) => name);
+      const alike = hostsLike(subject, names);
+      const loop = { ...round.loop!, names, alike };
+      return names.length + alike.length > 1 ? { ...round, loop } : plain;
+    },
+  );
+  return { checks: pasted(typed, subject), notReadBack };
+}

@@ -1,0 +1,205 @@
+/** Looks up what plugins declare about each role: its rollout procedure, start order and the settings it reads. */
+
+import { posix } from 'node:path';
+import { groupBy, maxBy, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { Procedure, Setting } from '../../../core/plugin/declarations/procedure.ts';
+import { keyCatalogue } from '../../../core/plugin/keys/key-catalogue.ts';
+import type { Registry } from '../../../core/plugin/loading/registry.ts';
+import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import {
+  readyCheck,
+  sortByDependencies,
+  startCommand,
+} from '../../../core/scenario/validate/start-roles.ts';
+import { needsRestart } from '../../changes/launch-changes.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import { listFailureModes } from '../../trials/failure-modes.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import { builtInHelpers, type Helpers } from '../runbook/helpers.ts';
+import type { Daemon } from './plan.ts';
+
+/** A check times out after this long plus the startup time of the slowest daemon. */
+const STEP_TIMEOUT_MS = 600_000;
+
+export function formatMillis(ms: number): string {
+  return formatDuration(Math.round(ms) * 1_000);
+}
+
+export class RoleCatalog {
+  readonly registry: Registry;
+  /** All roles in start order: dependencies first. */
+  readonly order: readonly string[];
+  /** The time-out of a check, as a value for `within`. */
+  readonly patience: string;
+  readonly patienceMs: number;
+  /** The bash functions of all procedures. */
+  readonly helpers: Helpers;
+  /** The host on which loops over other hosts are typed. Of those that stay, it has the most masters. */
+  readonly adminHost: string;
+  /** The hosts that have no master, if there is a reason to loop over them. */
+  readonly workers: readonly HostPlan[];
+  private readonly model: ClusterModel;
+  private readonly procedures: ReadonlyMap<string, Procedure>;
+  /** File and key -> the roles that must restart when it changes, as declared by failure modes. */
+  private readonly knownReaders: ReadonlyMap<string, readonly string[]>;
+
+  constructor(private readonly subject: RolloutClusters) {
+    const { model, registry } = subject.cluster;
+    this.model = model;
+    this.registry = registry;
+    const plugins = sortByDependencies(registry.plugins);
+    this.procedures = new Map(plugins.flatMap(({ procedures = {} }) => Object.entries(procedures)));
+    const roles = plugins.flatMap(({ procedures, roles }) =>
+      Object.keys({ ...procedures, ...roles }),
+    );
+    this.order = [...new Set([...roles, ...registry.roles.keys()])];
+    const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
+    this.knownReaders = new Map(
+      changes.flatMap(({ file, key, restart }) => (restart ? [[`${file} ${key}`, restart]] : [])),
+    );
+    this.helpers = Object.assign(
+      {},
+      builtInHelpers(),
+      ...[...this.procedures.values()].map(({ helpers }) => helpers),
+    );
+    const masters = masterRoleQuorums(registry.plugins);
+    const mastersOf = ({ roles }: HostPlan) => roles.filter((role) => masters.has(role)).length;
+    const all = [...model.hosts, ...subject.target.hosts].filter(({ roles }) => roles.length > 0);
+    const staying = model.hosts.filter(
+      ({ name }) => all.filter((host) => host.name === name).length > 1,
+    );
+    const admin = maxBy(staying, mastersOf) ?? all[0]!;
+    this.adminHost = admin.name;
+    const loops = subject.pods.size === 0 && (mastersOf(admin) > 0 || subject.leftOut.length > 0);
+    const ofMasters = new Set(all.filter(mastersOf).map(({ name }) => name));
+    this.workers = uniqueBy(all, ({ name }) => name).filter(
+      ({ name }) => loops && !ofMasters.has(name),
+    );
+    const startsMs = Object.values(model.restartTimes ?? {}).map(({ maxMs }) => maxMs);
+    this.patienceMs = STEP_TIMEOUT_MS + Math.max(0, ...startsMs);
+    this.patience = formatMillis(this.patienceMs);
+  }
+
+  /** Whether the daemon is one of several workers, whose steps are a loop. */
+  isLooped({ host, role }: Daemon): boolean {
+    const peers = this.workers.filter(({ roles }) => roles.includes(role));
+    return peers.length > 1 && hostNamed(peers, host) !== undefined;
+  }
+
+  procedureOf(role: string): Procedure | undefined {
+    return this.procedures.get(role);
+  }
+
+  reads(role: string, setting: Setting, host: HostPlan): boolean {
+    const scripts = scriptsThatName(setting.file, host);
+    if (scripts.some((file) => this.loads(role, { file }, host))) return true;
+    if (!this.loads(role, setting, host)) return false;
+    const launch = setting.key === undefined && this.procedureOf(role)?.launch?.(host);
+    if (!launch) return true;
+    const { launches, launchScripts } = this.subject.sourceChanges;
+    const script = posix.basename(setting.file);
+    return (
+      !launchScripts.has(script) ||
+      needsRestart(launches, script, { role, hosts: [host.name], launch })
+    );
+  }
+
+  private loads(role: string, setting: Setting, host: HostPlan): boolean {
+    const opaque = this.subject.opaqueFiles.get(setting.file);
+    if (opaque) return !opaque.readLike || this.loads(role, { file: opaque.readLike }, host);
+    const known = this.knownReaders.get(`${setting.file} ${setting.key}`);
+    if (known?.includes(role)) return true;
+    const isLoaded = this.procedureOf(role)?.reads(setting, host) ?? false;
+    return isLoaded && keyCatalogue(this.registry).isReadBy(role, setting, host);
+  }
+
+  /** Returns the roles of all plugins that depend on this role's plugin. */
+  dependentsOf(role: string): string[] {
+    const { plugin } = this.registry.roles.get(role)!;
+    const dependents = this.registry.plugins.filter(({ requires = {} }) => plugin in requires);
+    return dependents.flatMap(({ procedures = {} }) => Object.keys(procedures));
+  }
+
+  sorted<T extends Daemon>(daemons: readonly T[]): T[] {
+    return daemons.toSorted((a, b) => this.order.indexOf(a.role) - this.order.indexOf(b.role));
+  }
+
+  startLine(daemon: Daemon): string {
+    const { definition } = this.registry.roles.get(daemon.role)!;
+    return this.ownCommand('start', daemon) ?? startCommand(daemon.role, definition);
+  }
+
+  /** Returns a step that starts the daemon, and passes even if it is already running. */
+  startStep(daemon: Daemon): Plain {
+    return { host: daemon.host, run: this.startLine(daemon), exit: 'any' };
+  }
+
+  /** Like `startStep`, but never starts a second process, whose abort would count as harm. */
+  startIfDownStep(daemon: Daemon): Plain {
+    const { startedWith } = this.registry.roles.get(daemon.role)!.definition;
+    // Start scripts and systemd see to that themselves.
+    if (startedWith ?? this.ownCommand('start', daemon)) return this.startStep(daemon);
+    const isRunning = `pgrep -f '(^|[ /.])${daemon.role}( |$)' >/dev/null`;
+    return {
+      ...this.startStep(daemon),
+      run: `if ! ${isRunning}; then ${this.startLine(daemon)} fi`,
+    };
+  }
+
+  stopLine(daemon: Daemon): string {
+    return this.ownCommand('stop', daemon) ?? this.procedureOf(daemon.role)!.stoppedWith;
+  }
+
+  /** Returns checks that these daemons are running in a settled state, such as leader or follower. */
+  readyChecks(daemons: readonly Daemon[]): Plain[] {
+    return this.order.flatMap((role): Plain[] => {
+      const hosts = daemons.flatMap((daemon) => (daemon.role === role ? daemon.host : []));
+      const { definition } = this.registry.roles.get(role)!;
+      return groupBy(hosts, (host) => this.idleStateOf({ host, role }) ?? '').flatMap((alike) => {
+        const idle = this.idleStateOf({ host: alike[0]!, role });
+        const standing = { ...definition.standing, ...(idle && { [idle]: 'follows' as const }) };
+        return [readyCheck(role, { ...definition, standing }, alike)].flat() as Plain[];
+      });
+    });
+  }
+
+  /** Goes by the old files and the new ones, since a daemon may run with either. */
+  private idleStateOf({ host, role }: Daemon): string | undefined {
+    const { definition } = this.registry.roles.get(role)!;
+    const plans = [...this.model.hosts, ...this.subject.target.hosts].filter(
+      ({ name }) => name === host,
+    );
+    return plans.map((plan) => definition.idleState?.(plan)).find(Boolean);
+  }
+
+  /** Returns the command that the host's installation needs in place of the role's usual one. */
+  private ownCommand(verb: 'start' | 'stop', daemon: Daemon): string | undefined {
+    const host = hostNamed(this.model.hosts, daemon.host)!;
+    return (
+      this.systemctl(verb, daemon) ?? this.procedureOf(daemon.role)?.commandOfRelease?.(verb, host)
+    );
+  }
+
+  /** Returns the `systemctl` command if systemd manages the daemon, since systemd would undo a stop by script. */
+  private systemctl(verb: string, { host, role }: Daemon): string | undefined {
+    const { systemd } = this.model;
+    if (!systemd || systemd.hosts?.includes(host) === false) return undefined;
+    if (systemd.roles?.includes(role) === false) return undefined;
+    return `systemctl ${verb} ${this.registry.roles.get(role)!.definition.aliases?.[0] ?? role}`;
+  }
+}
+
+/** The scripts of daemons that name the file at this path, such as a JAAS file, themselves or through other scripts. */
+function scriptsThatName(path: string, { conf }: HostPlan): string[] {
+  if (!path.startsWith('/')) return [];
+  const scripts = Object.values(conf).filter(({ name }) => /\.(sh|env)$/.test(name));
+  const reached = new Set([path]);
+  for (const file of reached) {
+    const ending = file.slice(file.lastIndexOf('/') + 1);
+    for (const { name, text } of scripts) if (text.includes(`/${ending}`)) reached.add(name);
+  }
+  return [...reached].filter((name) => !name.startsWith('/'));
+}

@@ -1,0 +1,237 @@
+/** Plans the rollbacks to the old cluster from each step of a plan, and round trips that take many of them in one run. */
+
+import { groupBy } from '../../../core/base/util/lists.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { changesBetween } from '../../changes/settings.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import type { ClusterState, RunningDaemon } from './cluster-state.ts';
+import { type Daemon, intersectDaemons, type PlanStep, subtractDaemons } from './plan.ts';
+import { Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
+import type { RoleCatalog } from './roles.ts';
+
+/** The time until an operator sees that a daemon stays down, or until one that was started has joined. */
+export const PAUSE = { wait: '15s' };
+
+interface PlanContext {
+  readonly subject: RolloutClusters;
+  readonly roles: RoleCatalog;
+}
+
+export interface Way {
+  /** The number of the plan's step that it leads back from. */
+  readonly step: number;
+  /** Set if it is for a daemon that does not come back: that step, up to the stop. */
+  readonly stopped: PlanStep | undefined;
+  readonly back: readonly TrackedStep[];
+}
+
+export interface RoundTrip {
+  /** The first is taken as it is. The others are detours from it. */
+  readonly ways: readonly Way[];
+  /** The whole steps of the plan that come first. */
+  readonly there: readonly PlanStep[];
+  /** The steps that follow, each with the way that it is run for. */
+  readonly legs: readonly { readonly step: PlanStep; readonly way: Way }[];
+}
+
+/**
+ * Restores each version of the files in reverse order, so configurations never differ more than they did on the way
+ * there. The `broken` daemons start again first. Undefined if a change cannot be taken back.
+ */
+export function planRollback(
+  { subject, roles }: PlanContext,
+  { initial }: TrackedPlan,
+  state: ClusterState,
+  broken: readonly Daemon[],
+  handlePrefix = 'back-',
+): readonly TrackedStep[] | undefined {
+  if (state.history.some(({ undo }) => !undo)) return undefined;
+  // No check before a stop may wait for a broken daemon.
+  const marked = state.daemons.map((daemon) =>
+    intersectDaemons([daemon], broken).length > 0 ? { ...daemon, isUnchecked: true } : daemon,
+  );
+  const start = { ...state, daemons: marked };
+  const planner = new Planner(subject, roles, start, subject.cluster.model, handlePrefix);
+  const isRolledOut = ({ host }: Daemon) => subject.pods.get(host)?.workload.isRolledOut;
+  const quorums = masterRoleQuorums(roles.registry.plugins);
+  const revisions = [...state.history.toReversed(), undefined];
+  let down = broken;
+  for (const [at, revision] of revisions.entries()) {
+    const { daemons } = revision?.before ?? initial;
+    const surplus = subtractDaemons(planner.state.daemons, daemons);
+    const stopped = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons);
+    // A member of a quorum that had stopped before the edit is back before its peers count it again.
+    const members = stopped.filter(({ role }) => quorums.get(role) === 'majority');
+    const masters = roles.sorted(stopped.filter(({ role }) => quorums.get(role) === 'one'));
+    // The peer of a master that has moved restarts last, when that master is back and can take over.
+    const peers = planner.state.daemons.filter(
+      ({ role }) =>
+        roles.procedureOf(role)?.move &&
+        [masters, surplus].every((list) => list.some((other) => other.role === role)),
+    );
+    for (const daemon of roles.sorted(subtractDaemons(surplus, members)).toReversed())
+      planner.retire(daemon);
+    if (revision) planner.undo(revision);
+    const stillDown = intersectDaemons(down, planner.state.daemons);
+    for (const own of groupBy(stillDown, ({ host }) => host)) planner.revive(own);
+    down = [];
+    const started = roles.sorted(subtractDaemons([...daemons, ...members], planner.state.daemons));
+    // One that takes the place of another can join only once its peers know its address.
+    const joined = surplus.length === 0 ? intersectDaemons(started, members) : [];
+    for (const daemon of started) {
+      const { host, role } = daemon;
+      const checks = joined.includes(daemon) ? planner.checks(host, role) : [];
+      planner.step(`Start ${role} on ${host}`, [planner.start(host, role), ...checks]);
+    }
+    // Kubernetes replaces pods in the same order each time.
+    planner.updateAll(planner.state.daemons.filter(isRolledOut));
+    // The reverse of the order on the way there, so that the same daemons run together as they did then.
+    const latest = (revisions[at - 1]?.before ?? state).daemons;
+    for (const daemon of subtractDaemons([...latest.toReversed(), ...planner.state.daemons], peers))
+      planner.updateDaemon(daemon);
+    for (const { host, role } of subtractDaemons(started, joined))
+      planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
+    updateAfterStart(planner, peers, masters);
+  }
+  planner.readBack(subject.target);
+  if (state.history.length > 0) planner.restartClients();
+  return planner.steps.filter(({ commands }) => commands.length > 0);
+}
+
+/** If one of `peers` is outdated, starts `masters`, waits until they are ready, and then updates the peers. */
+function updateAfterStart(planner: Planner, peers: readonly Daemon[], masters: readonly Daemon[]) {
+  if (!peers.some(({ host, role }) => planner.isOutdated(host, role))) return;
+  for (const { host, role } of masters)
+    planner.step(`Start ${role} on ${host}`, [planner.start(host, role)]);
+  for (const { host, role } of masters)
+    planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
+  planner.updateAll(peers);
+}
+
+/** Lists the rollbacks, from the last step to the first. A step that cannot be taken back has none. */
+export function listWays(context: PlanContext, plan: TrackedPlan): Way[] {
+  return [...plan.steps.entries()].toReversed().flatMap(([at, step]) => {
+    const way = (broken: readonly Daemon[], stopped?: PlanStep): Way | [] => {
+      const prefix = `${stopped ? 'down' : 'back'}-${at + 1}-`;
+      const back = planRollback(context, plan, stateAfter(plan, at + 1), broken, prefix);
+      return back ? { step: at + 1, stopped, back } : [];
+    };
+    const { restarts = [], down, title, typed } = step;
+    if (restarts.length === 0) return way([]);
+    const commands = [...down!.commands, PAUSE];
+    const stopped = { title: `${title}, which stays down`, commands, typed };
+    return [way([]), way(restarts, stopped)].flat();
+  });
+}
+
+/**
+ * Plans one run that goes there and takes the first rollback. Where that way meets another, a detour sets up the state in
+ * which the other begins, and takes it up to that point. So each way is run whole, and what they share is run once.
+ */
+export function planRoundTrip(
+  context: PlanContext,
+  plan: TrackedPlan,
+  [first, ...others]: readonly [Way, ...Way[]],
+): RoundTrip {
+  const ways = [first];
+  const legs = first.stopped ? [{ step: first.stopped, way: first }] : [];
+  // No detour can begin while a daemon is down.
+  const firstMeeting = first.stopped
+    ? first.back.findLastIndex(({ isRevival }) => isRevival) + 1 || first.back.length
+    : 0;
+  for (let at = 0; at <= first.back.length; at++) {
+    const state = first.back[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
+    const rest = first.back.slice(at);
+    for (const way of at >= firstMeeting ? others : []) {
+      const detour = ways.includes(way) ? undefined : planDetour(context, plan, state, rest, way);
+      if (!detour) continue;
+      ways.push(way);
+      legs.push(...detour.map((step) => ({ step, way })));
+    }
+    if (rest[0]) legs.push({ step: rest[0], way: first });
+  }
+  return { ways, there: plan.steps.slice(0, stepsBefore(first)), legs };
+}
+
+/** Returns the steps from `state` into the start of `way`, and along it until only the steps `ahead` are left of it. */
+function planDetour(
+  context: PlanContext,
+  plan: TrackedPlan,
+  state: ClusterState,
+  ahead: readonly TrackedStep[],
+  way: Way,
+): PlanStep[] | undefined {
+  const ids = way.back.map(stepId);
+  // A step that only waits for checks does not part two ways.
+  const rest = ahead.filter(
+    (step) => step.typed.some(({ repeat }) => !repeat) || step.pod || ids.includes(stepId(step)),
+  );
+  const count = way.back.length - rest.length;
+  if (count < 0 || rest.some((step, at) => stepId(step) !== ids[count + at])) return undefined;
+  const own = way.back.slice(0, count);
+  const start = stateAfter(plan, stepsBefore(way));
+  const end = own.at(-1)?.states.at(-1) ?? start;
+  const isBack =
+    end.history.length === state.history.length &&
+    end.daemons.length === state.daemons.length &&
+    runAlike(context, state.daemons, end.daemons);
+  const entry = isBack && planEntry(context, plan, state, start);
+  return entry ? [...entry, ...(way.stopped ? [way.stopped] : []), ...own] : undefined;
+}
+
+/** Returns the steps from one state to a later one, if no daemon needs a restart for it. */
+function planEntry(
+  context: PlanContext,
+  plan: TrackedPlan,
+  from: ClusterState,
+  to: ClusterState,
+): PlanStep[] | undefined {
+  const revisions = to.history.slice(from.history.length);
+  const started = context.roles.sorted(subtractDaemons(to.daemons, from.daemons));
+  const asStarted = started.map((daemon) => ({ ...daemon, loaded: to.files.get(daemon.host) }));
+  if (to.history.length < from.history.length || revisions.some(({ isLive }) => isLive))
+    return undefined;
+  if (!runAlike(context, to.daemons, [...from.daemons, ...asStarted])) return undefined;
+  const edits = revisions.map(
+    (revision) => plan.steps.find(({ states }) => states.at(-1)?.history.at(-1) === revision)!,
+  );
+  const stops = subtractDaemons(from.daemons, to.daemons).map((daemon) => ({
+    host: daemon.host,
+    run: context.roles.stopLine(daemon),
+  }));
+  const commands = [...stops, ...started.map((daemon) => context.roles.startStep(daemon))];
+  const members = { title: 'Change the members again', commands: [...commands, PAUSE] };
+  return [...edits, ...(commands.length > 0 ? [members] : [])];
+}
+
+/** Whether each of these daemons is among `others`, with the same values of all settings that it reads. */
+function runAlike(
+  { subject, roles }: PlanContext,
+  daemons: readonly RunningDaemon[],
+  others: readonly RunningDaemon[],
+): boolean {
+  return daemons.every(({ host, role, loaded = {} }) => {
+    const [other] = intersectDaemons(others, [{ host, role }]);
+    const plan = { ...hostNamed(subject.cluster.model.hosts, host)!, conf: loaded };
+    const changes = other && changesBetween(loaded, other.loaded ?? {}, roles.registry);
+    return changes?.every((change) => !roles.reads(role, change, plan)) ?? false;
+  });
+}
+
+/** Equal for steps that the operator types alike. */
+export function stepId({ title, typed }: PlanStep): string {
+  return JSON.stringify([title, typed]);
+}
+
+function stepsBefore({ step, stopped }: Way): number {
+  return stopped ? step - 1 : step;
+}
+
+export function stateAfter({ initial, steps }: TrackedPlan, count: number): ClusterState {
+  return (
+    steps
+      .slice(0, count)
+      .flatMap(({ states }) => states)
+      .at(-1) ?? initial
+  );
+}

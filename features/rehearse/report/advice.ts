@@ -1,0 +1,38 @@
+/** Keeps the reason, the cost and the caveat that `assess` gives for a change, so that they reach whoever signs the runbook. */
+
+import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import type { KeyChange } from '../../../core/plugin/declarations/failure-mode.ts';
+import type { SettingChange } from '../../../core/plugin/declarations/procedure.ts';
+import { joinNames } from '../../../core/report/document/wording.ts';
+import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
+import { listFailureModes, UNDER_LOAD } from '../../trials/failure-modes.ts';
+
+/** Returns one text for each set of changed keys that is a known cure for a failure of OLD. */
+export function adviceTexts(
+  settings: readonly SettingChange[],
+  { registry, model }: LoadedCluster,
+): string[] {
+  const cures = listFailureModes(registry, model)
+    .map((mode) => ({
+      ...mode,
+      set: (mode.set ?? []).filter((cure) => settings.some((change) => follows(change, cure))),
+    }))
+    .filter(({ set }) => set.length > 0);
+  return groupBy(cures, ({ set }) => String(set.map(({ key }) => key))).map((same) => {
+    const { set, why } = same[0]!;
+    const costs = unique(compact(same.map(({ cost }) => cost)));
+    return compact([
+      `Why change ${joinNames(set.map(({ key }) => `\`${key}\``))}: ${why}`,
+      costs.length > 0 && `Cost: ${costs.join(' ')}`,
+      set.some(({ floor }) => floor) && UNDER_LOAD,
+    ]).join(' ');
+  });
+}
+
+/** For a limit, `assess` may propose any value below the present one. */
+function follows({ key, after }: SettingChange, cure: KeyChange): boolean {
+  if (key !== cure.key || after === undefined) return false;
+  const isLowered =
+    cure.floor !== undefined && Number(after) > 0 && Number(after) < cure.floor.present;
+  return isLowered || after.trim() === cure.value;
+}

@@ -1,0 +1,349 @@
+/** The report of `quorate rehearse` and its runbook, as documents. */
+
+import { compact } from '../../../core/base/util/lists.ts';
+import {
+  type Block,
+  type Check,
+  type Field,
+  list,
+  type ReportDocument,
+  type Section,
+  STATUS_MARKS,
+  section,
+  type Table,
+} from '../../../core/report/document/document.ts';
+import { capitalized, joinNames, roundDuration } from '../../../core/report/document/wording.ts';
+import { humanDuration, pluralize } from '../../../core/report/units.ts';
+import { listAccounts } from '../../changes/changes.ts';
+import type { RolloutClusters } from '../../changes/subject.ts';
+import {
+  brokenClauses,
+  brokenState,
+  clusterName,
+  collectReplayFiles,
+  describeBrokenService,
+  describeOtherHarm,
+  otherHarmChecks,
+  otherHarmsSection,
+} from '../../trials/report.ts';
+import { sessionsSection } from '../../trials/sessions.ts';
+import type { FailoverResult, Outage, Problem, Rehearsal, StepReport } from '../rehearsal.ts';
+import { checkOverview, rollbackOverview, stepOverview } from '../runbook/overview.ts';
+import {
+  describeWaysBack,
+  preparationBlocks,
+  runbookBlocks,
+  stepPanels,
+  waysBackBlocks,
+} from '../runbook/runbook.ts';
+import { longestOutagePerService } from '../runs/outcome.ts';
+import { adviceTexts } from './advice.ts';
+import { changeTexts, settingText } from './changes.ts';
+import {
+  describeFaultEffect,
+  describeFaultTiming,
+  describeLostHostOrDaemon,
+  describeRisks,
+  isUnsurvivedFault,
+  stepsText,
+} from './risks.ts';
+
+const MAX_NAMED_HOSTS = 4;
+const MAX_TITLE_COLUMNS = 60;
+/** An outage longer than this fraction of the limit is highlighted. */
+const NEAR_LIMIT = 0.75;
+
+export function rehearsalDocument(
+  rehearsal: Rehearsal,
+  { old, variant, cluster }: RolloutClusters,
+): ReportDocument {
+  const { steps, failovers, warnings, assumptions, unknowns, broken, changes } = rehearsal;
+  const { faults = [] } = rehearsal;
+  const failing = [
+    ...broken.flatMap((service) =>
+      section(`${service.service} ${brokenState(service)} in OLD`, describeBrokenService(service)),
+    ),
+    ...section('Why it fails', failureBlocks(rehearsal)),
+    ...otherHarmsSection(rehearsal.otherHarms),
+    ...section('Not known', list(unknowns)),
+  ];
+  const changed = section(
+    'What changes',
+    list([...changeTexts(changes), ...adviceTexts(changes.settings, cluster)]),
+  );
+  const stepTables = broken.length > 0 ? [] : [stepTable(steps, rehearsal)];
+  const table = [
+    ...section('Steps, and the longest outage of each', stepTables),
+    ...sessionsSection([{ name: 'during the plan', sessions: rehearsal.sessions }]),
+  ];
+  const risks = section('One more failure', riskBlocks(rehearsal));
+  const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
+  const back = wayBackSections(rehearsal);
+  const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
+  const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
+  const failedOver = failovers.filter(({ problem }) => !problem).length;
+  const scores = [
+    { label: 'steps pass', value: passed, total: steps.length },
+    { label: 'failures in between are survived', value: survived, total: faults.length },
+    { label: 'roles fail over', value: failedOver, total: failovers.length },
+  ];
+  return {
+    command: 'rehearse',
+    path: rehearsal.old,
+    name: `Cluster ${clusterName(old)}`,
+    status: rehearsal.status,
+    verdict: verdictOf(rehearsal),
+    scope: scopeOf(rehearsal),
+    scores: scores.filter(({ total }) => total > 0),
+    sections: [
+      ...failing,
+      ...changed,
+      ...table,
+      ...risks,
+      ...ofFailovers,
+      ...section('Warnings', list(warnings)),
+      ...section('Before you begin', preparationBlocks(rehearsal), 'details'),
+      ...section('Runbook', runbookBlocks(rehearsal), 'details'),
+      ...back.full,
+      ...section('Assumed', list(assumptions), 'details'),
+      ...section('All injected failures', faultTable(rehearsal), 'appendix'),
+    ],
+    brief: {
+      details: [...section('Assumed', list(assumptions)), ...changed, ...table, ...ofFailovers],
+      summary: [...section('Warnings', list(warnings)), ...risks, ...failing, ...back.brief],
+    },
+    checks: checksOf(rehearsal),
+    json: { schema: 'quorate-rehearsal/1', data: rehearsal, keepsUndefined: true },
+    replays: async () => collectReplayFiles(variant.files, cluster, variant.context.root),
+  };
+}
+
+/** Returns one page for whoever approves the change, and then what an operator needs during it, all expanded. */
+export function runbookDocument(rehearsal: Rehearsal, report: ReportDocument): ReportDocument {
+  const copied = (...titles: string[]) =>
+    titles.flatMap((wanted) => report.sections.filter(({ title }) => title === wanted));
+  const { otherHarms = [] } = rehearsal;
+  const otherHarm = otherHarmsSection(otherHarms);
+  const isHarmFatal = otherHarms.some(({ fails }) => fails);
+  const sections = [
+    ...copied('Why it fails'),
+    ...(isHarmFatal ? otherHarm : []),
+    ...copied('Not known', 'What changes'),
+    ...section('The steps', stepOverview(rehearsal)),
+    ...section('If you must roll back', rollbackOverview(rehearsal)),
+    ...copied('Warnings'),
+    ...section('The checks', checkOverview(rehearsal)),
+    ...(isHarmFatal
+      ? []
+      : otherHarm.map((part) => ({
+          ...part,
+          title: `${part.title}, which does not count against the plan`,
+        }))),
+    ...copied('Assumed', 'Before you begin', 'Runbook', 'The rollback'),
+  ];
+  const scope =
+    rehearsal.status === 'fail' ? `Do not follow this runbook. ${report.scope}` : report.scope;
+  return { ...report, scope, sections: sections.map((part) => ({ ...part, kind: 'main' })) };
+}
+
+function verdictOf(rehearsal: Rehearsal): string {
+  const { status, interrupted, broken, problems, culprit, steps, plan, faults = [] } = rehearsal;
+  const what = plan ?? (rehearsal.new ? 'the change' : 'a rolling restart');
+  const [first] = problems;
+  if (broken.length > 0) return brokenClauses(broken, 'even before the first step').join('; ');
+  if (first && status === 'fail') {
+    const key = culprit ? ` because of \`${culprit.key ?? culprit.file}\`` : '';
+    return `${what} fails ${first.step ? `at step ${first.step}` : 'after its last step'}${key}: ${first.reason}`;
+  }
+  const harm = rehearsal.otherHarms?.find(({ fails }) => fails);
+  if (harm) return `${what} fails: ${describeOtherHarm(harm)}`;
+  if (interrupted) return 'the rehearsal was interrupted';
+  if (status === 'unknown') return `whether ${what} works is not known`;
+  const [worst] = longestOutagePerService(steps.flatMap(({ outages }) => outages)).toSorted(
+    (a, b) => b.ms - a.ms,
+  );
+  const wait = worst
+    ? `clients of ${worst.service} wait up to ${humanDuration(worst.ms)}`
+    : 'no client waits for a second';
+  const roles = rehearsal.failovers.flatMap(({ role, failsBefore }) => (failsBefore ? role : []));
+  const asBefore = roles.length > 0 ? `; the failover of ${joinNames(roles)} fails, as in OLD` : '';
+  const blocked = rehearsal.waysBack?.from.flatMap((way, at) => (way.blocked ? at + 1 : [])) ?? [];
+  const noReturn = blocked.length > 0 ? `; a rollback is missing from ${stepsText(blocked)}` : '';
+  const exposed = new Set(faults.filter(isUnsurvivedFault).map(({ step }) => step)).size;
+  return `${what} works in ${pluralize(steps.length, 'step')}; ${wait}${exposed > 0 ? `; in ${pluralize(exposed, 'step')}, one more failure stops a service` : ''}${asBefore}${noReturn}`;
+}
+
+function scopeOf(rehearsal: Rehearsal): string {
+  const { services, seeds, limitMs, faults, failovers, changes, interrupted, scenario } = rehearsal;
+  if (interrupted && scenario === undefined) return 'The runs of the plan have not ended.';
+  const accepted = listAccounts(changes).flatMap(({ name, account }) =>
+    account.accepted ? `\`${name}\`` : [],
+  );
+  const tried = [
+    `${pluralize(seeds.length, 'run')} with clients of ${joinNames(services) || 'no service'}`,
+    ...(failovers.length > 0 ? [`failovers of ${pluralize(failovers.length, 'role')}`] : []),
+    faults ? `${pluralize(faults.length, 'injected failure')}` : 'no injected failures',
+  ];
+  const limits =
+    accepted.length > 0 ? ` Accepted without a simulation: ${joinNames(accepted)}.` : '';
+  return `${capitalized(joinNames(tried))}. A plan passes if no daemon aborts, no data is lost, and no outage of its own is longer than ${roundDuration(limitMs)}.${limits}`;
+}
+
+function failureBlocks({ problems, culprit, steps }: Rehearsal): Block[] {
+  const panels = problems.map((problem) => problemPanel(problem, steps));
+  if (!culprit) return panels;
+  const text = `The cause is ${settingText(culprit)}. Without this change, the plan works with the same seeds.`;
+  return [{ text }, ...panels];
+}
+
+function problemPanel({ step, reason, log }: Problem, steps: readonly StepReport[]): Block {
+  const title = steps.find(({ number }) => number === step)?.title;
+  const blocks = [{ text: `${capitalized(reason)}.` }, ...(log.length > 0 ? [{ quote: log }] : [])];
+  return { heading: title ? `Step ${step}, ${title}` : 'After the last step', blocks };
+}
+
+function markOf({ number, durationMs }: StepReport, { problems }: Rehearsal): string {
+  if (problems.some(({ step }) => step === number)) return STATUS_MARKS.fail;
+  return durationMs === undefined ? '–' : STATUS_MARKS.pass;
+}
+
+function stepTable(steps: readonly StepReport[], rehearsal: Rehearsal): Table {
+  const { problems, services, scenario } = rehearsal;
+  const rows = steps.map((step) => {
+    const { number, title, durationMs, outages } = step;
+    const mark = markOf(step, rehearsal);
+    const plain = title.replaceAll('`', '');
+    const short =
+      plain.length > MAX_TITLE_COLUMNS ? `${plain.slice(0, MAX_TITLE_COLUMNS - 1)}…` : plain;
+    const isLoss = problems.some((problem) => problem.step === number && problem.kind === 'loss');
+    const name: Field = {
+      text: `${mark} ${number}. ${short}`,
+      tone: mark === STATUS_MARKS.fail ? 'bad' : undefined,
+      note: isLoss ? 'data is lost' : undefined,
+    };
+    if (durationMs === undefined)
+      return [name, { text: 'not run' }, ...services.map(() => ({ text: '' }))];
+    const duration: Field = { text: humanDuration(durationMs), tone: 'quiet' };
+    return [name, duration, ...outageFields(outages, rehearsal, scenario)];
+  });
+  return { head: ['', 'takes', ...services], rows };
+}
+
+function outageFields(
+  outages: readonly Outage[],
+  { services, limitMs }: Rehearsal,
+  scenario: string | undefined,
+): Field[] {
+  return services.map((name) => {
+    const outage = outages.find(({ service }) => service === name);
+    if (!outage) return { text: '–', tone: 'quiet' };
+    const timesLimit = outage.ms / limitMs;
+    const tone = timesLimit > 1 ? 'bad' : timesLimit > NEAR_LIMIT ? 'near' : 'good';
+    const text = `${outage.isOpen ? '> ' : ''}${humanDuration(outage.ms)}`;
+    return { text, tone, timesLimit, scenario };
+  });
+}
+
+function riskBlocks({ faults }: Rehearsal): Block[] {
+  if (!faults?.length) return [];
+  const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
+  const fragile = new Set(
+    faults.flatMap(({ isWholeHost, lost }) => (isWholeHost ? [] : lost.host)),
+  );
+  const texts = compact([
+    ...describeRisks(faults),
+    `${survived} of ${pluralize(faults.length, 'failure')} in between ${survived === 1 ? 'is' : 'are'} survived.`,
+    fragile.size > 0 &&
+      `Even without a change, the loss of ${joinNames([...fragile], MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why, and tries the other hosts too.`,
+  ]);
+  return list(texts);
+}
+
+function faultTable(rehearsal: Rehearsal): Table[] {
+  const rows = (rehearsal.faults ?? []).map((fault): Field[] => {
+    const text = `${STATUS_MARKS[isUnsurvivedFault(fault) ? 'fail' : 'pass']} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
+    const name: Field = isUnsurvivedFault(fault)
+      ? { text, tone: 'bad', note: describeFaultEffect(fault) }
+      : { text };
+    return [name, ...outageFields(fault.outages, rehearsal, fault.scenario)];
+  });
+  return rows.length > 0 ? [{ head: ['', ...rehearsal.services], rows }] : [];
+}
+
+function failoverName({ role, hosts }: FailoverResult): string {
+  return `each ${role} is killed once (${joinNames(hosts, MAX_NAMED_HOSTS)})`;
+}
+
+function failoverTable(rehearsal: Rehearsal): Table[] {
+  const rows = rehearsal.failovers.map((failover): Field[] => {
+    const { problem, failsBefore, outages, scenario } = failover;
+    const text = `${STATUS_MARKS[problem ? 'fail' : 'pass']} ${failoverName(failover)}`;
+    const note =
+      problem && `${problem.reason}${failsBefore ? '; this fails without the change, too' : ''}`;
+    return [
+      { text, note, tone: problem && (failsBefore ? 'near' : 'bad') },
+      ...outageFields(outages, rehearsal, scenario),
+    ];
+  });
+  return rows.length > 0 ? [{ head: ['', ...rehearsal.services], rows }] : [];
+}
+
+function wayBackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Section[]> {
+  const { wayBack, waysBack } = rehearsal;
+  if (waysBack) {
+    const summary = describeWaysBack(waysBack, wayBack);
+    const panels = waysBackBlocks(rehearsal, waysBack);
+    return {
+      full: section('The rollback', [...summary, ...panels], 'details'),
+      brief: section('The rollback', summary),
+    };
+  }
+  if (!wayBack) return { full: [], brief: [] };
+  const { steps, problems, outages, scenario } = wayBack;
+  const waits = outages.map(({ service, ms }) => `${humanDuration(ms)} for ${service}`);
+  const text =
+    problems.length === 0
+      ? `It works. With the failed steps, the longest outage is ${joinNames(waits) || 'below a second'}.`
+      : 'It does not work.';
+  const blocks = [
+    { text },
+    stepTable(steps, { ...rehearsal, problems, scenario }),
+    ...problems.map((problem) => problemPanel(problem, steps)),
+  ];
+  const commands = stepPanels(steps);
+  return {
+    full: section('The rollback', [...blocks, ...commands]),
+    brief: section('The rollback', blocks),
+  };
+}
+
+function checksOf(rehearsal: Rehearsal): Check[] {
+  const { steps, problems, failovers, broken, interrupted, unknowns } = rehearsal;
+  const failureOf = (own: readonly Problem[]) =>
+    own.length > 0
+      ? { message: own[0]!.reason, blocks: own.map((problem) => problemPanel(problem, steps)) }
+      : undefined;
+  const open = [...unknowns, ...(interrupted ? ['The run was interrupted.'] : [])];
+  return [
+    ...broken.map((service) => ({
+      name: `${service.service} works in OLD`,
+      failure: { message: service.why, blocks: describeBrokenService(service) },
+    })),
+    ...steps.map(({ number, title, durationMs }) => ({
+      name: `step ${number}: ${title}`,
+      failure: failureOf(problems.filter(({ step }) => step === number)),
+      skipped: durationMs === undefined ? 'not run' : undefined,
+    })),
+    {
+      name: 'the cluster works after the last step',
+      failure: failureOf(problems.filter(({ step, kind }) => !step && kind !== 'failover')),
+    },
+    ...failovers.map((failover) => ({
+      name: failoverName(failover),
+      failure: failureOf(failover.problem && !failover.failsBefore ? [failover.problem] : []),
+      skipped: failover.failsBefore ? 'it fails without the change, too' : undefined,
+    })),
+    ...otherHarmChecks(rehearsal.otherHarms),
+    ...open.map((message) => ({ name: 'the result is known', failure: { message, blocks: [] } })),
+  ];
+}

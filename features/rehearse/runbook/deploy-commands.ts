@@ -1,0 +1,109 @@
+/** The commands that give Kubernetes or Compose the user's changed files, and those that take them back. */
+
+import { compact } from '../../../core/base/util/lists.ts';
+import { quoted, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import type { SourceChanges } from '../../changes/source-changes.ts';
+import type { RolloutClusters } from '../../changes/subject.ts';
+import type { TypedCommand } from '../plan/plan.ts';
+
+type ChangedFile = SourceChanges['files'][number];
+type Side = 'OLD' | 'NEW';
+
+interface Deployment<T> {
+  readonly change: readonly T[];
+  readonly undo: readonly T[];
+}
+
+export interface EditPlace {
+  readonly backupId: string;
+  /** True if no earlier step has deployed NEW. */
+  readonly isFirst: boolean;
+}
+
+export function deployCommands(
+  subject: RolloutClusters,
+  { backupId, isFirst }: EditPlace,
+): Deployment<TypedCommand> {
+  const { files, next, values } = subject.sourceChanges;
+  const [first] = subject.pods.values();
+  if (first!.kind === 'pod')
+    return {
+      change: files.flatMap((file) => [
+        ...(isFirst ? recordOldCommands(file, subject) : []),
+        ...applyCommands(file, 'NEW', subject),
+      ]),
+      undo: files.flatMap((file) => applyCommands(file, 'OLD', subject)),
+    };
+  const edits = files.map((file) => projectEdit(file, backupId));
+  // `up` keeps an image that exists, and one service may build the image of all.
+  const builds = [...next, ...values].some(
+    ({ path }) => path[0] === 'services' && path[2] === 'build',
+  );
+  const typed = (lines: readonly string[]) =>
+    compact([...lines, builds && 'docker compose build']).map((run) => ({ hosts: [], run }));
+  return {
+    change: typed(edits.flatMap(({ change }) => change)),
+    undo: typed(edits.flatMap(({ undo }) => undo)),
+  };
+}
+
+/** Changes, adds or removes a file of a Compose project, unless someone else has changed it. */
+function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deployment<string> {
+  const path = quoted(oldName ?? newName!);
+  if (oldName === undefined) {
+    const added = inFolder('NEW', newName!);
+    return {
+      change: [
+        `test -e ${path} || { mkdir -p "$(dirname ${path})" && cp ${added} ${path}; }`,
+        `diff ${added} ${path}`,
+      ],
+      undo: [`test ! -e ${path} || { diff ${added} ${path} && rm ${path}; }`],
+    };
+  }
+  const old = inFolder('OLD', oldName);
+  if (newName === undefined) {
+    const backup = `${path}.before-${backupId}`;
+    return {
+      change: [`test -e ${backup} || { diff ${old} ${path} && mv ${path} ${backup}; }`],
+      undo: [`test -e ${path} || mv ${backup} ${path}`],
+    };
+  }
+  const filter = singleQuoted(`take_file ${old} ${inFolder('NEW', newName)}`);
+  return {
+    change: [`edit_file ${path} ${backupId} ${filter}`],
+    undo: [`restore_file ${path} ${backupId}`],
+  };
+}
+
+/** `apply` removes only what an earlier `apply` has set, and Helm or `kubectl create` may have made the objects. */
+function recordOldCommands(file: ChangedFile, subject: RolloutClusters): TypedCommand[] {
+  const removes = subject.sourceChanges.values.some(
+    (value) => value.file === file.oldName && value.after === undefined,
+  );
+  const note = 'This changes no value, but lets the next command remove what NEW lacks.';
+  return file.isManifest && removes
+    ? applyCommands(file, 'OLD', subject).map((command) => ({ ...command, note }))
+    : [];
+}
+
+function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters): TypedCommand[] {
+  const [name, source] =
+    side === 'NEW' ? [file.newName, subject.next!] : [file.oldName, subject.old];
+  if (name === undefined) return [];
+  if (!file.isManifest)
+    return [
+      { hosts: [], note: `Build what is made from ${name} again, with the file of ${side}.` },
+    ];
+  const path = inFolder(side, name);
+  // What `kubectl get` has printed names a version of each object, and is refused once the object has changed.
+  if (!/\bresourceVersion"?:/.test(source.sourceTexts().get(name) ?? ''))
+    return [{ hosts: [], run: `kubectl apply -f ${path}` }];
+  const patch = singleQuoted('{"metadata":{"resourceVersion":null}}');
+  const objects = `objects=$(kubectl patch --local -f ${path} --type merge -p ${patch} -o json)`;
+  const note = 'The API server would refuse the old resourceVersion.';
+  return [{ hosts: [], note, run: `${objects} && echo "$objects" | kubectl apply -f -` }];
+}
+
+function inFolder(side: Side, name: string): string {
+  return `"\${${side}:?}"/${quoted(name)}`;
+}

@@ -1,0 +1,276 @@
+/** Generates the shell commands that back up, edit and restore the configuration files of hosts. */
+
+import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
+import type { ConfPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { ConfFolder, SettingChange } from '../../../core/plugin/declarations/procedure.ts';
+import { quoted, sh, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import { escapeXml, readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
+import { propertyLine } from '../../../core/stdlib/formats/properties.ts';
+import {
+  changesBetween,
+  type FilesByHost,
+  type HostConfFiles,
+  isRedactedValue,
+} from '../../changes/settings.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import type { Commands, TypedCommand } from '../plan/plan.ts';
+import type { RoleCatalog } from '../plan/roles.ts';
+import { ANY, UNSET } from './helpers.ts';
+import { withLayout } from './layouts.ts';
+import { CLIENT_HOSTS } from './script.ts';
+import { hostsLike, pasted } from './shell-commands.ts';
+
+/** The commands for one file of one host. Without any, `note` says what to do. */
+interface FileCommands {
+  readonly host: string;
+  readonly note: string;
+  readonly lines: readonly string[];
+}
+
+export class FileEditor {
+  /** The variables that the commands use, each with its value in the simulation. */
+  readonly folders = new Map<string, string>();
+  /** The files that the commands copy from NEW. */
+  readonly copied = new Set<string>();
+  /** The simulated files that a command compares with OLD's before it replaces them. */
+  readonly compared: { readonly host: string; readonly path: string }[] = [];
+  /** Steps that give the edited files the layout of the user's. */
+  readonly layouts: { readonly host: string; readonly write: string; readonly content: string }[] =
+    [];
+  /** `host file` of those that an edit has changed so far. */
+  private readonly edited = new Set<string>();
+  private edits = 0;
+  private id: string | undefined;
+
+  constructor(
+    private readonly subject: RolloutClusters,
+    private readonly roles: RoleCatalog,
+  ) {}
+
+  /** Ends the names of the latest edit's backups. It differs between rollouts, so that no old backup is restored. */
+  get backupId(): string {
+    const { cluster, target, sourceChanges } = this.subject;
+    const files = [...cluster.model.hosts, ...target.hosts].map(({ conf }) => conf);
+    const names = sourceChanges.values.map(({ name }) => name);
+    this.id ??= createHash('sha1')
+      .update(JSON.stringify([files, names]))
+      .digest('hex')
+      .slice(0, 6);
+    return `${this.id}-${this.edits}`;
+  }
+
+  /** Returns the commands that turn `before` into `after`, and those that undo them. */
+  edit(before: FilesByHost, after: FilesByHost) {
+    const changed = [...after].flatMap(([host, files]) =>
+      groupBy(
+        changesBetween(before.get(host)!, files, this.roles.registry),
+        ({ file }) => file,
+      ).map((changes) => ({ host, changes, files })),
+    );
+    if (changed.length > 0) this.edits++;
+    const both = (this.subject.pods.size > 0 ? [] : changed).map(({ host, changes, files }) =>
+      this.editFile(host, changes, before.get(host)!, files),
+    );
+    return {
+      changed,
+      change: this.merged(both.map(([change]) => change)),
+      undo: this.merged(both.map(([, undo]) => undo)),
+    };
+  }
+
+  private editFile(
+    host: string,
+    changes: readonly SettingChange[],
+    before: HostConfFiles,
+    after: HostConfFiles,
+  ): [change: FileCommands, undo: FileCommands] {
+    const { file } = changes[0]!;
+    const name = posix.basename(file);
+    if (after[file]!.path === '') {
+      const by = (side: string) => ({ host, note: `Deploy ${name} of ${side}.`, lines: [] });
+      return [by('NEW'), by('OLD')];
+    }
+    const path = this.realPath(host, after[file]!.path);
+    const isFirst = !this.edited.has(`${host} ${file}`);
+    this.edited.add(`${host} ${file}`);
+    if (isFirst && before[file]) this.layOut(host, before[file], changes);
+    const empty = this.isXml(name) ? '<configuration></configuration>' : '';
+    const filters = this.filters(host, changes, after, isFirst && before[file] !== undefined);
+    const { backupId } = this;
+    const lines = compact([
+      !before[file] &&
+        `test -e ${path} || { mkdir -p "$(dirname ${path})" && echo '${empty}' > ${path}; }`,
+      `edit_file ${path} ${backupId} ${filters.map(singleQuoted).join(' ')}`,
+    ]);
+    // A daemon may rewrite the files of a host on which nothing ran before, and which nothing reads after the rollback.
+    const { client, cluster } = this.subject;
+    const isNew = host !== client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
+    const restore = compact([
+      isNew && `rm -f ${path}.after-${backupId}.bak`,
+      `${before[file] ? '' : `test ! -e ${path} || `}restore_file ${path} ${backupId}`,
+    ]);
+    return [
+      { host, note: '', lines },
+      { host, note: '', lines: restore },
+    ];
+  }
+
+  private layOut(host: string, simulated: ConfPlan, changes: readonly SettingChange[]): void {
+    const keys = changes.flatMap(({ key }) => key ?? []);
+    const written = this.writtenText(host, simulated.name);
+    const content =
+      keys.length > 0 && withLayout(written, simulated, keys, this.formatOf(simulated.name));
+    if (content) this.layouts.push({ host, write: simulated.path, content });
+  }
+
+  /**
+   * Returns the commands through which the file passes. They edit keys in place, which keeps what is particular to a
+   * host, or take NEW's file if values cannot be printed. `isAsInOld`: no step has changed the file yet.
+   */
+  private filters(
+    host: string,
+    changes: readonly SettingChange[],
+    files: HostConfFiles,
+    isAsInOld: boolean,
+  ): string[] {
+    const { file, key, before = '', after = '' } = changes[0]!;
+    const staged = hostNamed(this.subject.staged, host)?.conf ?? {};
+    const copy = () => {
+      const name = posix.basename(file);
+      this.copied.add(name);
+      if (isAsInOld) this.compared.push({ host, path: files[file]!.path });
+      const inFolder = (side: string) => `"\${${side}:?}"/${quoted(name)}`;
+      return `take_file ${isAsInOld ? inFolder('OLD') : ANY} ${inFolder('NEW')}`;
+    };
+    if (key === undefined) {
+      if (this.subject.opaqueFiles.has(file) || after === staged[file]?.text) return [copy()];
+      const isLonger = after.startsWith(before);
+      const lines = compact(after.slice(isLonger ? before.length : 0).split('\n'));
+      if (!isLonger) return [String(sh`printf '%s\\n' ${lines}`)];
+      return lines.map((line) => String(sh`add_line ${line}`));
+    }
+    const finals = this.finalKeys(staged[file]?.text ?? '');
+    const needsCopy = ({ key = '', after = '' }: SettingChange) =>
+      isRedactedValue(after) || after.includes('${{') || finals.includes(key);
+    if (!staged[file] || !changes.some(needsCopy))
+      return changes.map((change) => this.keyFilter(host, change));
+    // While daemons come and go, the lists of members are not yet those of NEW.
+    const lists = changesBetween(
+      { [file]: staged[file] },
+      { [file]: files[file]! },
+      this.roles.registry,
+    ).filter(({ after = '' }) => !isRedactedValue(after));
+    return [copy(), ...lists.map((change) => this.keyFilter(host, change))];
+  }
+
+  /** The filter refuses a key that has neither its old value nor the new one, if the old one can be told. */
+  private keyFilter(host: string, { file, key = '', before, after }: SettingChange): string {
+    const text = this.writtenText(host, file);
+    const isXml = this.isXml(file);
+    const { renamed = {} } = this.formatOf(file);
+    const written = [
+      key,
+      ...Object.keys(renamed).filter((former) => renamed[former] === key),
+    ].filter((name) => !isXml || text.includes(`<name>${name}</name>`));
+    const isPlain = (value: string) =>
+      written.length === 1 &&
+      !isRedactedValue(value) &&
+      !/[<>&"'\\\p{Cc}]/u.test(value) &&
+      text.includes(value);
+    const old =
+      before === undefined
+        ? text.includes(key)
+          ? ANY
+          : UNSET
+        : isPlain(before)
+          ? before.trim()
+          : ANY;
+    const [, asProperty = ''] = /^x=(.*)\n$/s.exec(propertyLine(['x', after ?? ''])) ?? [];
+    const value = isXml ? escapeXml(after ?? '').replaceAll('\n', '&#10;') : asProperty;
+    return (written.length > 0 ? written : [key])
+      .map((name) =>
+        isXml
+          ? sh`set_xml ${escapeXml(name)} ${old} ${after === undefined ? UNSET : value}`
+          : sh`set_property ${name} ${old} ${after === undefined ? UNSET : value}`,
+      )
+      .join(' | ');
+  }
+
+  /** The text of the user's file, which may have secrets. */
+  private writtenText(host: string, file: string): string {
+    return hostNamed(this.subject.variant.draft.hosts, host)?.conf[file]?.text ?? '';
+  }
+
+  private finalKeys(text: string): string[] {
+    const read = readHadoopXml(text);
+    return 'failure' in read
+      ? []
+      : read.properties.flatMap(({ name, final }) => (final ? name : []));
+  }
+
+  private formatOf(file: string) {
+    return (
+      this.roles.registry.configurationFiles.get(file)?.definition ?? {
+        format: undefined,
+        renamed: {},
+      }
+    );
+  }
+
+  private isXml(file: string): boolean {
+    return this.formatOf(file).format === 'hadoop-xml';
+  }
+
+  /** Returns a word for the file on the real host, whose configuration is not where the simulated host has it. */
+  private realPath(host: string, path: string): string {
+    const plan = hostNamed(this.subject.cluster.model.hosts, host)!;
+    const folder = this.roles.order
+      .flatMap((role): ConfFolder | [] => this.roles.procedureOf(role)?.confFolder?.(plan) ?? [])
+      .find(({ simulated }) => path.startsWith(`${simulated}/`));
+    if (!folder) return quoted(path);
+    const rest = path.slice(folder.simulated.length);
+    if (folder.named !== undefined) return quoted(folder.named + rest);
+    this.folders.set(folder.variable, folder.simulated);
+    return `"\${${folder.variable}:?}"${quoted(rest)}`;
+  }
+
+  /** Hosts with the same commands share a block, and several workers a loop. */
+  private merged(all: readonly FileCommands[]): Commands {
+    const { subject, roles } = this;
+    const { client, cluster } = subject;
+    const isOfClients = (host: string) =>
+      host === client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
+    const workers = all.filter(
+      ({ host, lines }) => lines.length > 0 && hostNamed(roles.workers, host),
+    );
+    const isLooped = (one: FileCommands) =>
+      workers.includes(one) && workers.some(({ host }) => host !== one.host);
+    const ordered = [...all.filter((one) => !isLooped(one)), ...all.filter(isLooped)];
+    const groups = groupBy(ordered, (one) => JSON.stringify([one.note, one.lines, isLooped(one)]));
+    const typed = groups.flatMap((group): TypedCommand[] => {
+      const { note, lines } = group[0]!;
+      const names = group.flatMap(({ host }) => (isOfClients(host) ? [] : host));
+      const alike = hostsLike(subject, names);
+      const hosts = [...names, ...alike, ...(names.length < group.length ? [CLIENT_HOSTS] : [])];
+      const loop = isLooped(group[0]!) && { from: roles.adminHost, names, alike, isOnEach: true };
+      if (lines.length === 0) return [{ hosts, note }];
+      const otherHosts = hosts.includes(CLIENT_HOSTS) ? this.hostsWithout(lines, all) : [];
+      const place = { hosts, ...(loop && { loop }), ...(otherHosts.length > 0 && { otherHosts }) };
+      return lines.map((run) => ({ ...place, run }));
+    });
+    return pasted(typed, subject);
+  }
+
+  /** Returns the hosts with daemons that do not get these commands. `localhost` would match every host. */
+  private hostsWithout(lines: readonly string[], all: readonly FileCommands[]): string[] {
+    const { cluster, client } = this.subject;
+    const isSame = (one: FileCommands) => String(one.lines) === String(lines);
+    const names = cluster.model.hosts
+      .map(({ name }) => name)
+      .filter((name) => name !== client && name !== 'localhost')
+      .filter((name) => !all.some((one) => one.host === name && isSame(one)));
+    return [...names, ...hostsLike(this.subject, names)];
+  }
+}

@@ -1,0 +1,58 @@
+/** Gives the simulated files the comments and the layout of the user's, which an edit must cope with, but not their words. */
+
+import type { ConfPlan } from '../../../core/plugin/cluster-plan.ts';
+import { setKey } from '../../../core/stdlib/formats/edit-keys.ts';
+import { readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
+import { readProperties } from '../../../core/stdlib/formats/properties.ts';
+
+interface Format {
+  readonly format?: string;
+  readonly renamed?: Readonly<Record<string, string>>;
+}
+
+/** The parts of a file that make its layout. All else is a word, which may be a secret. */
+const LAYOUT =
+  /(<\?xml [\w\s="'.-]*\?>|<!--|-->|<!\[CDATA\[|\]\]>|<\/?(?:configuration|property|name|value|final|description)\s*\/?>|(?<=^[ \t]*)[#!]|\\(?=\r?$)|\s+|=)/m;
+
+/**
+ * Returns `written` with the values of the simulated file, and `x` for each word that neither this nor `keys` has.
+ * Undefined if the result does not read like the simulated file, as with an include.
+ */
+export function withLayout(
+  written: string,
+  simulated: Pick<ConfPlan, 'text' | 'keys'>,
+  keys: readonly string[],
+  file: Format,
+): string | undefined {
+  const known = new Set([
+    ...simulated.text.split(LAYOUT),
+    ...keys,
+    ...Object.keys(file.renamed ?? {}),
+  ]);
+  let text = written
+    .replace(/<(\?xml-stylesheet|configuration )[^>]*>/g, (tag) =>
+      tag[1] === '?' ? '' : '<configuration>',
+    )
+    .split(LAYOUT)
+    .map((part, at) => (at % 2 === 1 || part === '' || known.has(part) ? part : 'x'))
+    .join('');
+  const masked = keysIn(text, file);
+  if (!masked) return undefined;
+  for (const [key, value] of Object.entries(simulated.keys))
+    if (masked.get(key) !== value) text = setKey(text, file, key, value);
+  const found = keysIn(text, file);
+  const wanted = Object.entries(simulated.keys);
+  const isAlike =
+    found?.size === wanted.length && wanted.every(([key, value]) => found.get(key) === value);
+  return isAlike && !text.includes('${{') ? text : undefined;
+}
+
+function keysIn(text: string, { format, renamed = {} }: Format): Map<string, string> | undefined {
+  if (format === 'properties')
+    return new Map(readProperties(text).map(({ key, value }) => [key, value]));
+  const read = readHadoopXml(text);
+  if ('failure' in read) return undefined;
+  return new Map(
+    read.properties.flatMap(({ name, value }) => (value ? [[renamed[name] ?? name, value]] : [])),
+  );
+}

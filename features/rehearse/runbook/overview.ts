@@ -1,0 +1,97 @@
+/** The parts of a runbook that have no commands: the steps with their duration, the rollback, and the checks. */
+
+import { compact, unique } from '../../../core/base/util/lists.ts';
+import { type Block, list } from '../../../core/report/document/document.ts';
+import { joinNames } from '../../../core/report/document/wording.ts';
+import { humanDuration } from '../../../core/report/units.ts';
+import type { Rehearsal, StepReport } from '../rehearsal.ts';
+import { describeRisks, stepsText } from '../report/risks.ts';
+import { longestOutagePerService } from '../runs/outcome.ts';
+import { type Group, groupsOf, headingOf, hostsOf } from './runbook.ts';
+
+export function stepOverview({ steps, faults = [], new: next, plan }: Rehearsal): Block[] {
+  const groups = groupsOf(steps);
+  const rows = groups.map((group) =>
+    [headingOf(group, ''), durationText(group), outageText(group)].map((text) => ({ text })),
+  );
+  const totalMs = groups.reduce((sum, group) => sum + durationMsOf(group), 0);
+  const remarks = compact([
+    steps.every(wasRun) &&
+      `In total, the commands take ${humanDuration(totalMs)} in the simulation. Real data and work by hand add to that.`,
+    next !== undefined &&
+      plan === undefined &&
+      'With Ansible or Puppet, deploy your files where a step changes them, without any automatic restart. Keep this order, take one host at a time, and make the checks below.',
+    ...unique(steps.flatMap(({ losses }) => losses)),
+    ...describeRisks(faults),
+  ]);
+  return [{ head: ['Step', 'Takes', 'Clients wait'], rows }, ...list(remarks)];
+}
+
+export function rollbackOverview({ waysBack, plan, new: next }: Rehearsal): Block[] {
+  if (plan !== undefined) return [{ text: 'None is planned for your own plan.' }];
+  if (next === undefined)
+    return [{ text: 'No file changes. Start the daemon that is down, and stop there.' }];
+  if (!waysBack) return [];
+  const { from, steps } = waysBack;
+  const last = from.findLastIndex(({ after }) => after.length > 0);
+  const taken = steps.filter(({ number }) => from[last]?.after.includes(number));
+  const blocked = from.flatMap((way, at) => (way.blocked ? at + 1 : []));
+  const headings = groupsOf(taken).map((group) => headingOf(group, 'B'));
+  return list(
+    compact([
+      blocked.length > 0 && `A rollback is missing from ${stepsText(blocked)}.`,
+      last >= 0 && `After step ${last + 1}: ${headings.join('; ')}.`,
+      last > 0 && 'The rollback from an earlier step is named below its commands.',
+    ]),
+  );
+}
+
+/** Says what each step waits for, before and after it acts. */
+export function checkOverview({ steps }: Rehearsal): Block[] {
+  const texts = groupsOf(steps).map((group) => {
+    const { typed = [] } = group[0];
+    const firstAction = typed.findIndex(({ repeat }) => !repeat);
+    const split = Math.max(0, firstAction);
+    const sentences = compact([
+      waitText('First wait', typed.slice(0, split)),
+      waitText(firstAction < 0 ? 'Wait' : 'As it proceeds, wait', typed.slice(split)),
+    ]);
+    return sentences.length > 0 && `Step ${headingOf(group, '')}. ${sentences.join(' ')}`;
+  });
+  return list(compact(texts));
+}
+
+function waitText(opening: string, commands: StepReport['typed'] = []): string | undefined {
+  const notes = unique(compact(commands.map(({ repeat, note }) => repeat && note)));
+  return notes.length > 0
+    ? `${opening} until ${notes.join('; ').replaceAll('$host', 'each host')}.`
+    : undefined;
+}
+
+function wasRun({ durationMs }: StepReport): boolean {
+  return durationMs !== undefined;
+}
+
+/** A loop also has rounds for the workers that were not simulated. */
+function durationMsOf(group: Group): number {
+  const simulatedMs = group.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
+  return simulatedMs * Math.max(1, hostsOf(group).length / group.length);
+}
+
+function durationText(group: Group): string {
+  if (!group.every(wasRun)) return 'not run';
+  const { typed = [] } = group[0];
+  const isByHand = typed.length > 0 && typed.every(({ run }) => run === undefined);
+  return isByHand ? 'by hand' : humanDuration(durationMsOf(group));
+}
+
+function outageText(group: Group): string {
+  const longest = longestOutagePerService(group.flatMap(({ outages }) => outages));
+  return (
+    joinNames(
+      longest.map(
+        ({ service, ms, isOpen }) => `${isOpen ? 'over ' : ''}${humanDuration(ms)} for ${service}`,
+      ),
+    ) || '–'
+  );
+}

@@ -1,0 +1,226 @@
+/** Formats the steps of a plan and their rollbacks as instructions for an operator. */
+
+import { compact, groupBy, runsOf, unique } from '../../../core/base/util/lists.ts';
+import { quoted } from '../../../core/plugin/values/shell-words.ts';
+import { type Block, list, type Panel } from '../../../core/report/document/document.ts';
+import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
+import { humanDuration } from '../../../core/report/units.ts';
+import { isRedactedValue } from '../../changes/settings.ts';
+import { type Plain, yamlLines } from '../../trials/yaml-text.ts';
+import type { Rehearsal, RollbackResult, StepReport, WayBack, WaysBack } from '../rehearsal.ts';
+import { describeRisks, stepsText } from '../report/risks.ts';
+import { HELPERS_FILE } from './helpers.ts';
+import { COLUMNS, scriptBlocks } from './script.ts';
+import { withName, wrapped } from './shell-text.ts';
+
+const MAX_NAMED_HOSTS = 5;
+
+/** Steps that differ only in the worker, and so are printed as one loop. Most have one step. */
+export type Group = readonly [StepReport, ...StepReport[]];
+
+export function preparationBlocks({ preparations, helpers }: Rehearsal): Block[] {
+  if (!helpers) return list(preparations);
+  const load = `\`--out\` writes \`${HELPERS_FILE}\` beside the runbook. Copy it to each host on which you paste blocks, and run \`source ${HELPERS_FILE}\` in each shell.`;
+  return list([load, ...preparations]);
+}
+
+export function runbookBlocks(rehearsal: Rehearsal): Block[] {
+  const { steps, faults = [], waysBack, plan, new: next } = rehearsal;
+  const panels = groupsOf(steps).map((group) =>
+    stepPanel(group, '', [
+      ...describeRisks(faults.filter(({ step }) => group.some(({ number }) => number === step))),
+      ...wayBackTexts(compact(group.map(({ number }) => waysBack?.from[number - 1]))),
+    ]),
+  );
+  const text =
+    'No file changes, so the rollback from any step is to start the daemon that is down, and to stop there.';
+  if (plan !== undefined)
+    return [
+      {
+        text: 'No rollback is planned for your own plan. Write one, and rehearse it from NEW to OLD.',
+      },
+      ...panels,
+    ];
+  return next === undefined ? [{ text }, ...panels] : [...panels, ...notReadBackBlocks(rehearsal)];
+}
+
+/** Formats the rollbacks as one list, in which each step says when it is taken. */
+export function waysBackBlocks(rehearsal: Rehearsal, { steps, from }: WaysBack): Block[] {
+  const panels = groupsOf(steps).map((group) => {
+    const takes = (way: readonly number[] = []) => group.some(({ number }) => way.includes(number));
+    const numbers = (test: (way: WayBack) => unknown) =>
+      from.flatMap((way, at) => (test(way) ? at + 1 : []));
+    const [after, ifDown] = [
+      numbers((way) => takes(way.after)),
+      numbers((way) => takes(way.ifDown)),
+    ];
+    const isLoop = hostsOf(group).length > 1;
+    if (after.length === 0 && ifDown.length > 0) {
+      const when = `Only if the daemon stays down in ${stepsText(ifDown)}.`;
+      return isLoop
+        ? stepPanel(group, 'B', [], `${when} Set \`DOWN\` to its host.`, '"${DOWN:?}"')
+        : stepPanel(group, 'B', [], when);
+    }
+    const isAlways = from.every((way) => (way.blocked && !way.ifDown) || takes(way.after));
+    const isFromThen = numbers((way) => way.after.length > 0 && !takes(way.after)).every(
+      (step) => step < after[0]!,
+    );
+    const when = isFromThen
+      ? `Only if step ${after[0]} is done.`
+      : `Only in the rollback from ${stepsText(after)}.`;
+    const names = 'Keep only the names of the hosts for which the step was done.';
+    const hasOwnWays = isLoop && group.length > 1;
+    return stepPanel(group, 'B', [], compact([!isAlways && when, hasOwnWays && names]).join(' '));
+  });
+  return [...panels, ...notReadBackBlocks(rehearsal)];
+}
+
+function notReadBackBlocks({ notReadBack = [] }: Rehearsal): Block[] {
+  return groupBy(notReadBack, ({ names }) => String(names)).map((same) => ({
+    text: `Not read back: ${joinNames(same[0]!.names.map((name) => `\`${name}\``))}. The running ${joinNames(same.map(({ role }) => role))} ${same.length > 1 ? 'do' : 'does'} not publish that in a form that a command here can check.`,
+  }));
+}
+
+/** Formats steps that have no remarks. */
+export function stepPanels(steps: readonly StepReport[]): Panel[] {
+  return groupsOf(steps).map((group) => stepPanel(group, '', []));
+}
+
+export function groupsOf(steps: readonly StepReport[]): Group[] {
+  return runsOf(steps, ({ number, title, typed }) => {
+    const worker = workerOf(typed);
+    const body = typed?.map(({ hosts, loop, ...rest }) => [loop?.isOnEach || hosts, rest]);
+    return worker === undefined ? number : [withName(title, worker, ''), body];
+  }) as unknown as Group[];
+}
+
+/** The worker for which a step is one round of a loop. */
+function workerOf(typed: StepReport['typed'] = []): string | undefined {
+  const names = unique(typed.flatMap(({ loop }) => loop?.names ?? ['']));
+  return (names.length === 1 && typed.some(({ loop }) => loop?.isOnEach) && names[0]) || undefined;
+}
+
+export function hostsOf(group: Group): string[] {
+  if (workerOf(group[0].typed) === undefined) return [];
+  const loops = group.map(({ typed }) => typed![0]!.loop!);
+  return [...loops.flatMap(({ names }) => names), ...loops.flatMap(({ alike }) => alike)];
+}
+
+/** `remarks` follow the commands. `names` stands in a loop for the hosts of the group. */
+function stepPanel(
+  group: Group,
+  prefix: string,
+  remarks: readonly string[],
+  when?: string,
+  names?: string,
+): Panel {
+  const [{ why, commands, typed, losses }] = group;
+  const hosts = hostsOf(group);
+  const looped = hosts.length > 0 ? (names ?? hosts.map(quoted).join(' ')) : undefined;
+  const scripts = typed ? scriptBlocks(typed, looped) : [commands.flatMap(ownLines)];
+  const text = compact([when, why]).join(' ');
+  const blocks = compact([
+    text && { text },
+    ...losses.map((loss) => ({ text: `Warning: ${loss} That cannot be undone.` })),
+    ...scripts.map((quote) => quote.length > 0 && { quote }),
+    ...list(remarks),
+  ]);
+  return { heading: headingOf(group, prefix), blocks };
+}
+
+export function headingOf(group: Group, prefix: string): string {
+  const [{ number, title }] = group;
+  const hosts = hostsOf(group);
+  const last = group.length > 1 ? ` to ${prefix}${group.at(-1)!.number}` : '';
+  const whole = hosts[0] ? withName(title, hosts[0], joinNames(hosts, MAX_NAMED_HOSTS)) : title;
+  return `${prefix}${number}${last}. ${whole}`;
+}
+
+/** The ways of a loop are told as one, since the steps of the rollback say for which hosts they are. */
+function wayBackTexts(ways: readonly WayBack[]): string[] {
+  if (ways.length === 0) return [];
+  const { blocked, ifDown } = ways.find((way) => way.blocked) ?? ways[0]!;
+  if (blocked && !ifDown) return [`This step cannot be undone: ${blocked}.`];
+  const path = (pick: (way: WayBack) => readonly number[] | undefined) => {
+    const numbers = ways.flatMap((way) => pick(way) ?? []).sort((a, b) => a - b);
+    return numbers.length > 0 ? stepsText(numbers, 'B') : 'nothing to do';
+  };
+  return compact([
+    `Rollback once this step is done: ${path((way) => way.after)}.`,
+    ifDown &&
+      (blocked
+        ? `This step cannot be undone ${blocked}.`
+        : `Rollback if the daemon stays down: ${path((way) => way.ifDown)}.`),
+  ]);
+}
+
+/** Breaks the prose of a runbook into lines as short as its commands. No line may begin like a list or a heading. */
+export function withShortLines(markdown: string): string {
+  const wrap = (line: string) => {
+    const glued = line.replace(/ (?=[-+*>=|]|\d+[.)])/g, '\0');
+    return wrapped(glued, COLUMNS - 2)
+      .join(line.startsWith('- ') ? '\n  ' : '\n')
+      .replaceAll('\0', ' ');
+  };
+  return markdown
+    .split(/(^~~~~text\n.*?^~~~~$)/ms)
+    .map((part, at) =>
+      at % 2 === 1
+        ? part
+        : part.replace(/^(## )?([^#|\n].*)$/gm, (line, heading, text) =>
+            line.length <= COLUMNS ? line : wrap(text) + (heading ? '\n---' : ''),
+          ),
+    )
+    .join('');
+}
+
+/** Says what was simulated, and which steps cannot be undone. `last` has the outages. */
+export function describeWaysBack({ from }: WaysBack, last: RollbackResult | undefined): Block[] {
+  const numbered = from.map((way, at) => ({ ...way, step: at + 1 }));
+  const run = numbered.flatMap(({ blocked, step }) => (blocked ? [] : step));
+  const waits = (last?.outages ?? []).map(
+    ({ service, ms }) => `${humanDuration(ms)} for ${service}`,
+  );
+  const blocked = groupBy(
+    numbered.filter((way) => way.blocked),
+    (way) => way.blocked!,
+  ).map(
+    (same) =>
+      `${capitalized(stepsText(same.map(({ step }) => step)))} cannot be undone${same[0]!.ifDown ? '' : ':'} ${same[0]!.blocked}.`,
+  );
+  return list(
+    compact([
+      ...blocked,
+      run.length > 0 &&
+        `It was simulated from ${stepsText(run)}${from.some(({ ifDown }) => ifDown) ? ', also with each restarted daemon staying down' : ''}. There and back, the longest outage is ${joinNames(waits) || 'below a second'}.`,
+      'Follow it from top to bottom. A step that a check has stopped before it changed anything is not done.',
+    ]),
+  );
+}
+
+/** Formats a step of the user's own plan, which the user types as it is. */
+function ownLines(command: Plain): string[] {
+  const { host, as: _, ...rest } = command;
+  const { run, within, expect, configure, set = {}, unset = [], write, wait, fault } = command;
+  const hosts = host === undefined || fault ? [] : [host].flat().map(String);
+  const place = hosts.length > 0 ? [`# on ${hosts.join(', ')}`] : [];
+  if (typeof run === 'string' && expect === undefined) {
+    const repeats =
+      within === undefined ? [] : [`# repeat until it succeeds, for at most ${within}`];
+    return [...place, ...repeats, ...run.trimEnd().split('\n')];
+  }
+  if (configure !== undefined) {
+    const values = Object.entries(set as Record<string, string>).map(
+      ([key, value]) =>
+        `# in ${configure}, set ${key} to ${isRedactedValue(value) ? 'its value in NEW' : singleLineValue(value)}`,
+    );
+    return [
+      ...place,
+      ...values,
+      ...[unset].flat().map((key) => `# in ${configure}, remove ${key}`),
+    ];
+  }
+  if (write !== undefined) return [...place, `# write ${write}`];
+  if (typeof wait === 'string') return /^\d/.test(wait) ? [`# wait ${wait}`] : [];
+  return [...place, ...yamlLines(rest).map((line) => `# ${line}`)];
+}

@@ -1,0 +1,175 @@
+/** Formats the commands of a step as blocks of bash. An operator pastes them, and the simulation runs the same text. */
+
+import { compact, runsOf, unique } from '../../../core/base/util/lists.ts';
+import { quoted, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import type { TypedCommand } from '../plan/plan.ts';
+import { builtInHelpers, helpersFor, USUAL_ADVICE } from './helpers.ts';
+import { folded, wrapped } from './shell-text.ts';
+
+export const COLUMNS = 120;
+/** Stands among the hosts of a command for those that the files do not name. */
+export const CLIENT_HOSTS = 'each host with clients';
+/** A block that stops exits with the number of the command. 1 is for what comes before the first. */
+const FIRST_EXIT = 2;
+const BLOCK_END = ') && echo OK';
+const INDENT = '  ';
+
+interface Numbered extends TypedCommand {
+  readonly exit: number;
+}
+
+const USUAL_WAIT_SECONDS = 900;
+
+interface ScriptBlock {
+  readonly hosts: readonly string[];
+  readonly lines: readonly string[];
+}
+
+/** Returns the lines of each block that the operator pastes. `names` replaces the hosts of the loops. */
+export function scriptBlocks(commands: readonly TypedCommand[], names?: string): string[][] {
+  const namesOf: NamesOf = (loop) => names ?? [...loop.names, ...loop.alike].map(quoted).join(' ');
+  return blocksOf(commands, namesOf).map(({ lines }) => lines.join('\n').split('\n'));
+}
+
+/** Returns the blocks as steps of a scenario, without the hosts that it does not have. */
+export function simulatedBlocks(
+  commands: readonly TypedCommand[],
+  simulatedHosts: (names: readonly string[]) => readonly string[],
+): Plain[] {
+  const simulated = commands.map(({ simulatedAs, ...command }) =>
+    simulatedAs === undefined ? command : { ...command, run: simulatedAs },
+  );
+  // A step gives up on a command after an hour, unless it expects more. Slow starts can need that.
+  const waits = commands.map(({ repeat }) => repeat?.seconds ?? 0);
+  const patience = Math.max(...waits) > USUAL_WAIT_SECONDS && { expect: { took: 'at most 24h' } };
+  return blocksOf(simulated, ({ names }) => names.map(quoted).join(' ')).map(({ hosts, lines }) => {
+    const host = simulatedHosts(hosts);
+    return { host: host.length === 1 ? host[0] : host, run: lines.join('\n'), ...patience };
+  });
+}
+
+/** Returns the index of the command at which a block has stopped with this code. */
+export function commandStoppedAt(
+  commands: readonly TypedCommand[],
+  exit: number | undefined,
+): number | undefined {
+  const at = (exit ?? 0) - FIRST_EXIT;
+  return commands[at] && at;
+}
+
+export function isBlock(text: string): boolean {
+  return text.endsWith(BLOCK_END);
+}
+
+/** Returns what the last command of a block has printed, once and without the progress of a wait. */
+export function outputOfLast(lines: readonly string[]): string[] {
+  const last = lines
+    .join('\n')
+    .split(/^Waiting until .*?:(?: |$)|- done$/m)
+    .at(-1)!;
+  return unique(last.split('\n').map((line) => line.replace(/^\.+|^STOP: waited .*/, '')));
+}
+
+type NamesOf = (loop: NonNullable<TypedCommand['loop']>) => string;
+
+/**
+ * A block is a subshell with the commands that are typed in one place, and ends at the first failure.
+ * It does without `set -e`, which ignores a failure inside `a && b`.
+ */
+function blocksOf(commands: readonly TypedCommand[], namesOf: NamesOf): ScriptBlock[] {
+  const numbered = commands.map((command, at) => ({ ...command, exit: at + FIRST_EXIT }));
+  const placeOf = ({ loop, hosts }: TypedCommand) => (loop ? [loop.from] : hosts);
+  return runsOf(numbered, placeOf).map((run) => {
+    const hosts = placeOf(run[0]!);
+    const place = hosts.length > 0 ? commentLines(`on ${hosts.join(', ')}`, '') : [];
+    if (run.every((command) => command.run === undefined))
+      return {
+        hosts,
+        lines: [...place, ...run.flatMap(({ note = '' }) => commentLines(note, ''))],
+      };
+    const body = runsOf(run, ({ loop }) => loop?.names).flatMap((same) =>
+      same[0]!.loop ? loopLines(same, namesOf) : same.flatMap((one) => linesOf(one, INDENT)),
+    );
+    const check = hostCheck(hosts, run[0]!.otherHosts);
+    const first = compact([
+      (check || helpersFor(body.join('\n'), builtInHelpers()).length > 0) && 'eval "${HELPERS:?}"',
+      check,
+    ]);
+    const opening = first.length > 0 ? `( ${first.join(' && ')} || exit` : '(';
+    const lines = [...place, folded(opening, COLUMNS, INDENT.repeat(2)), ...body, BLOCK_END];
+    return { hosts, lines };
+  });
+}
+
+function hostCheck(hosts: readonly string[], others: readonly string[] = []): string | undefined {
+  const [helper, names] = hosts.includes(CLIENT_HOSTS)
+    ? ['not_on_host', others]
+    : ['on_host', hosts];
+  return names.length > 0 ? `${helper} ${names.map(quoted).join(' ')}` : undefined;
+}
+
+function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
+  const loop = commands[0]!.loop!;
+  const targetOf = ({ loop, hosts }: TypedCommand) =>
+    loop!.isOnEach ? '"$host"' : hosts[0] === loop!.from ? undefined : quoted(hosts[0]!);
+  const inner = INDENT.repeat(2);
+  const body = runsOf(commands, targetOf).flatMap((run) => {
+    const target = targetOf(run[0]!);
+    const lines = run.flatMap((command) => linesOf(command, target ? inner + INDENT : inner));
+    return target ? [`${inner}run_on ${target} << 'EOF' || exit`, ...lines, 'EOF'] : lines;
+  });
+  const head = folded(`${INDENT}for host in ${namesOf(loop)}; do`, COLUMNS, inner);
+  return [head, ...body, `${INDENT}done`];
+}
+
+function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: string): string[] {
+  const deeper = indent + INDENT;
+  const end = ` || exit ${exit}`;
+  const line = run && (through === undefined ? run : `${through} bash -c ${singleQuoted(run)}`);
+  if (line === undefined || !repeat) {
+    const command = line && folded(indent + asOneCommand(line, indent) + end, COLUMNS, deeper);
+    return [...commentLines(note ?? '', indent), ...compact([command])];
+  }
+  const hasAdvice = repeat.otherwise !== USUAL_ADVICE;
+  // Each word has two quotes, and is followed by ` \\` or by the end.
+  const roomOf = (isLast: boolean) => COLUMNS - deeper.length - 3 - (isLast ? end.length : 2);
+  const sentence = (text: string, isLast: boolean) =>
+    quotedSentence(text, roomOf(isLast), deeper, loop !== undefined);
+  const room = roomOf(!hasAdvice);
+  // Each quote in the command takes four columns.
+  const width = Math.max(room / 2, room - 3 * (line.split("'").length - 1));
+  const words = compact([
+    sentence(note ?? 'the command succeeds', false),
+    singleQuoted(folded(line, Math.floor(width), `${deeper} `)),
+    hasAdvice && sentence(repeat.otherwise, true),
+  ]);
+  const lines = [`${indent}await ${repeat.seconds}`];
+  for (const word of words) {
+    const joined = `${lines.pop()} ${word}`;
+    const fits = joined.length <= COLUMNS - (word === words.at(-1) ? end.length : 2);
+    lines.push(...(fits ? [joined] : [`${joined.slice(0, -word.length)}\\`, deeper + word]));
+  }
+  return [lines.join('\n') + end];
+}
+
+/** A line that ends in `&` or `;`, or that has a comment or several lines, cannot stand before `||`. */
+function asOneCommand(line: string, indent: string): string {
+  const text = line.trim();
+  const lastLine = text.split('\n').at(-1)!;
+  if (/(^|\s)#/.test(lastLine) || /(?<!<)<<(?!<)/.test(text)) return `{ ${text}\n${indent}}`;
+  return /[&;]$/.test(text) ? `{ ${text} }` : text;
+}
+
+/** In a loop, the sentence names its host as `$host`. */
+function quotedSentence(text: string, columns: number, indent: string, isInLoop: boolean): string {
+  const plain = text.replaceAll('`', "'").replace(/\p{Cc}/gu, ' ');
+  const body = wrapped(plain.replace(/["\\]|\$(?!host\b)/g, '\\$&'), columns).join(`\n${indent} `);
+  // An interactive bash expands `!` inside double quotes.
+  return `"${(isInLoop ? body : body.replaceAll('$host', '\\$host')).replaceAll('!', `"'!'"`)}"`;
+}
+
+function commentLines(text: string, indent: string): string[] {
+  const plain = text.replace(/\p{Cc}|\$(?=\{\{)/gu, ' ');
+  return wrapped(plain, COLUMNS - indent.length - 2).map((line) => `${indent}# ${line}`);
+}

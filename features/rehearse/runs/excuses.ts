@@ -1,0 +1,64 @@
+/** Decides which problems of a failover or a rollout the old cluster has too, so that the plan is not to blame for them. */
+
+import { every, type Truth } from '../../../core/base/util/truth.ts';
+import { compareMeasurements, type Measurement } from '../../trials/compare.ts';
+import { harmId } from '../../trials/harm.ts';
+import type { Outage, Problem } from '../rehearsal.ts';
+
+export interface MeasuredRun {
+  readonly problems: readonly Problem[];
+  /** The longest outage of each service that had one. */
+  readonly outages: readonly Outage[];
+  /** Identifies the step that failed. */
+  readonly stoppedAt: string | undefined;
+  /** The simulator ended the run. */
+  readonly isUnfinished: boolean;
+}
+
+/** For each problem of `now`, whether `old` has it too, and to no lesser degree. */
+export function excusesOf(now: MeasuredRun, old: MeasuredRun, limitMs: number): Truth[] {
+  const services = [...new Set([...old.outages, ...now.outages].map(({ service }) => service))];
+  const { differences } = compareMeasurements(
+    measurementOf(old, services, limitMs),
+    measurementOf(now, services, limitMs),
+  );
+  return now.problems.map((problem) => {
+    const names =
+      problem.harms?.map(harmId) ?? (problem.kind === 'outage' ? services : [nameOf(problem, now)]);
+    const own = differences.filter(({ kind, of }) => kind === 'run' || names.includes(of));
+    return every(own.map(({ isAcceptable }) => isAcceptable));
+  });
+}
+
+/** The first problem of a rollout that a mere restart lacks. A failed command always counts, since it hides the later steps. */
+export function findFreshProblem(
+  rollout: MeasuredRun,
+  restart: MeasuredRun,
+  limitMs: number,
+): Problem | undefined {
+  const excuses = excusesOf(rollout, restart, limitMs);
+  return rollout.problems.find(({ kind }, at) => kind === 'command' || excuses[at] !== true);
+}
+
+function measurementOf(
+  run: MeasuredRun,
+  services: readonly string[],
+  limitMs: number,
+): Measurement {
+  const { problems, outages, isUnfinished } = run;
+  return {
+    outages: services.map((service) => {
+      const { ms = 0, isOpen = false } = outages.find((outage) => outage.service === service) ?? {};
+      return { service, ms, isOpen, limitMs };
+    }),
+    harms: problems.flatMap(({ harms = [] }) => harms),
+    problems: problems.flatMap((problem) =>
+      problem.harms || problem.kind === 'outage' ? [] : nameOf(problem, run),
+    ),
+    isUnfinished,
+  };
+}
+
+function nameOf({ kind, reason }: Problem, { stoppedAt }: MeasuredRun): string {
+  return `${kind} ${kind === 'known-bug' || kind === 'session' ? reason : stoppedAt}`;
+}

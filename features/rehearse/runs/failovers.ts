@@ -1,0 +1,262 @@
+/** Tests failover after the plan: kills each master daemon once, while clients use the new configuration. */
+
+import { groupBy } from '../../../core/base/util/lists.ts';
+import { every } from '../../../core/base/util/truth.ts';
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import { leadingStates } from '../../../core/plugin/declarations/service.ts';
+import { joinNames } from '../../../core/report/document/wording.ts';
+import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
+import { unfinishedReason } from '../../trials/facts.ts';
+import { type Harm, isCoveredBy, isSevere } from '../../trials/harm.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import { listDaemons, type Plan, type PlanStep } from '../plan/plan.ts';
+import { formatMillis } from '../plan/roles.ts';
+import type { FailoverResult, Problem } from '../rehearsal.ts';
+import { plainStep } from '../runbook/shell-commands.ts';
+import { excusesOf, type MeasuredRun } from './excuses.ts';
+import { restartAllSteps } from './faults.ts';
+import {
+  findTrialProblems,
+  hasTrialStarted,
+  isDataProblem,
+  longestOutagePerService,
+  outagesByStep,
+  unverifiedServices,
+} from './outcome.ts';
+import {
+  clientProgressSteps,
+  type RehearsalContext,
+  type RehearsalTrial,
+  type RehearsalTrialSpec,
+  runTrial,
+  servicesForTrial,
+} from './trial.ts';
+
+const PATIENCE_MS = 300_000;
+
+interface Failover extends PlanStep {
+  readonly role: string;
+  readonly hosts: readonly string[];
+  readonly firstKill: Plain;
+}
+
+export interface PostPlanFailovers {
+  readonly failovers: readonly FailoverResult[];
+  /** Problems of newly started clients, and failovers that are worse than in the old cluster. */
+  readonly problems: readonly Problem[];
+  /** The harm that the old cluster has too. */
+  readonly excused: readonly Harm[];
+  /** False if the plan needs running clients, which then have the old configuration. */
+  readonly hasNewClients: boolean;
+}
+
+/** Tests the failover of each master role, or only of `roles` if given. @throws Interrupted */
+export async function failOverMasters(
+  context: RehearsalContext,
+  plan: Plan,
+  roles?: readonly string[],
+): Promise<PostPlanFailovers> {
+  const all = failoversOf(context, context.subject.target).filter(
+    ({ role }) => roles?.includes(role) ?? true,
+  );
+  // One run is enough if all goes well. Otherwise each role needs its own, since a loss shows only at the end.
+  const together = await runFailovers(context, all, plan);
+  const problems = findTrialProblems(together, context.limitMs);
+  const { hasNewClients = false } = together.script;
+  if (problems.length > 0 && (all.length === 0 || !hasTrialStarted(together))) {
+    together.save();
+    return { failovers: [], problems, excused: [], hasNewClients };
+  }
+  if (problems.length === 0) {
+    const failovers = all.map(({ role, hosts }, at) => {
+      const own = outagesByStep(together).filter(({ step }) => step === plan.steps.length + at + 1);
+      const outages = longestOutagePerService(own);
+      return {
+        role,
+        hosts,
+        outages,
+        problem: undefined,
+        failsBefore: false,
+        scenario: together.save(),
+      };
+    });
+    return { failovers, problems, excused: [], hasNewClients };
+  }
+  const compared = await Promise.all(
+    all.map(async (failover) => {
+      const trial = all.length === 1 ? together : await runFailovers(context, [failover], plan);
+      return compareWithOld(context, plan, [failover], trial);
+    }),
+  );
+  // What shows only when one failover follows another must not get lost.
+  const isExplained =
+    together.harms
+      .filter(isSevere)
+      .every((harm) => compared.some(({ harms }) => isCoveredBy(harm, harms))) &&
+    compared.some(({ result }) => result.problem);
+  if (!isExplained) compared.push(await compareWithOld(context, plan, all, together));
+  return {
+    failovers: compared.map(({ result }) => result),
+    problems: compared.flatMap(({ blamed }) => blamed),
+    excused: compared.flatMap(({ result, harms }) => (result.failsBefore ? harms : [])),
+    hasNewClients,
+  };
+}
+
+/** Without a plan, the failovers are those of the old cluster. */
+async function runFailovers(
+  context: RehearsalContext,
+  steps: readonly PlanStep[],
+  plan: Plan | undefined,
+  more?: Pick<RehearsalTrialSpec, 'ending' | 'isTolerant'>,
+): Promise<RehearsalTrial> {
+  const name = `failovers ${plan ? 'after' : 'before'} the plan`;
+  const side = plan ? { plan, stage: plan.steps, hasNewClients: true } : { isOld: true };
+  const trial = await runTrial(context, { name, steps, ...side, ...more });
+  const isStuck = trial.result.steps.some(({ setup, passed }) => setup && !passed);
+  if (plan?.path === undefined || !isStuck) return trial;
+  // The plan has worked under load, so it needs what the clients have written, such as a log to move.
+  return runTrial(context, { name, plan, steps: [...plan.steps, ...steps], ...more });
+}
+
+async function compareWithOld(
+  context: RehearsalContext,
+  plan: Plan,
+  failovers: readonly Failover[],
+  trial: RehearsalTrial,
+) {
+  const roles = [...new Set(failovers.map(({ role }) => role))];
+  const now = await measure(context, failovers, plan, trial);
+  const inOld = failoversOf(context, context.subject.cluster.model).filter(({ role }) =>
+    roles.includes(role),
+  );
+  const excuses =
+    now.problems.length === 0
+      ? []
+      : excusesOf(
+          now,
+          await measure(context, inOld, undefined, await runFailovers(context, inOld, undefined)),
+          context.limitMs,
+        );
+  const worse = now.problems.filter((_, at) => excuses[at] === false);
+  const shown = (worse.length > 0 ? worse : now.problems).map((problem) => ({
+    ...problem,
+    step: undefined,
+  }));
+  const role = joinNames(roles);
+  const result: FailoverResult = {
+    role,
+    hosts: [...new Set(failovers.flatMap(({ hosts }) => hosts))],
+    outages: now.outages,
+    problem: shown[0] && { ...shown[0], reason: shown.map(({ reason }) => reason).join('; ') },
+    failsBefore: shown.length > 0 && every(excuses) === true,
+    scenario: trial.save(),
+  };
+  const blamed = shown.slice(0, worse.length).map(
+    (problem): Problem => ({
+      ...problem,
+      kind: 'failover',
+      reason: `when ${victimOf(trial, role)} is killed, ${problem.reason}`,
+    }),
+  );
+  return { result, blamed, harms: now.problems.flatMap(({ harms = [] }) => harms) };
+}
+
+/** Reads a run of failovers. If it ended before the clients checked their data, a run with a repair does that. */
+async function measure(
+  context: RehearsalContext,
+  failovers: readonly Failover[],
+  plan: Plan | undefined,
+  trial: RehearsalTrial,
+): Promise<MeasuredRun> {
+  const { subject, limitMs } = context;
+  const problems = findTrialProblems(trial, limitMs);
+  if (unverifiedServices(trial).length > 0 && !problems.some(isDataProblem)) {
+    const running = listDaemons((plan ? subject.target : subject.cluster.model).hosts);
+    const steps = failovers.map(({ title, firstKill }) => ({
+      title,
+      commands: [firstKill, { wait: formatMillis(limitMs) }, ...restartAllSteps(context, running)],
+    }));
+    const repaired = await runFailovers(context, steps, plan, { isTolerant: true });
+    const losses = findTrialProblems(repaired, limitMs).filter(isDataProblem);
+    if (losses.length > 0) repaired.save();
+    problems.push(...losses);
+  }
+  const failed = trial.result.steps.find(({ passed }) => !passed);
+  return {
+    problems: problems.toSorted((a, b) => Number(isDataProblem(b)) - Number(isDataProblem(a))),
+    outages: longestOutagePerService(outagesByStep(trial)),
+    stoppedAt: failed && (failed.name ?? failed.verb),
+    isUnfinished: unfinishedReason(trial.result) !== undefined,
+  };
+}
+
+/** Names the daemon killed last: `NameNode on m1`, or just `a NameNode` if only the final checks failed. */
+function victimOf({ chart, result }: RehearsalTrial, role: string): string {
+  const [host] = chart?.faults.at(-1)?.hosts ?? [];
+  return host && result.failure?.step !== 'end' ? `${role} on ${host}` : `a ${role}`;
+}
+
+function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[] {
+  const { roles } = context;
+  const masters = masterRoleQuorums(roles.registry.plugins);
+  const groups = roles.order.flatMap((role) => {
+    const hosts = cluster.hosts
+      .filter((host) => masters.has(role) && host.roles.includes(role))
+      // Where leaders are killed in turn, one that never leads would be left to take over.
+      .filter(
+        (host) =>
+          masters.get(role) !== 'one' || voteOf(host, role, roles.registry.plugins).weight > 0,
+      );
+    const needed = masters.get(role) === 'one' ? 2 : 3;
+    return groupBy(hosts, (host) => roles.procedureOf(role)?.group?.(host) ?? '')
+      .filter((group) => group.length >= needed)
+      .map((group) => ({ role, group }));
+  });
+  return groups.map(({ role, group }, number) => {
+    const hosts = group.map(({ name }) => name);
+    // Wait beyond the limit, so that a long outage gets its length and the clients get to check their data.
+    const patience = formatMillis(Math.max(PATIENCE_MS, 2 * context.limitMs));
+    const goOn = (at: number) =>
+      clientProgressSteps(context, patience, 'fault', `killed-${number}-${at}`);
+    const hasClients = servicesForTrial(context.subject, false).some(
+      ({ plugin }) => plugin.roles?.[role],
+    );
+    const within = hasClients ? patience : formatMillis(context.limitMs);
+    const restart = (names: readonly string[]) => [
+      ...names.map((host) => roles.startIfDownStep({ host, role })),
+      { expect: roles.readyChecks(names.map((host) => ({ host, role }))), within: roles.patience },
+      ...group
+        .filter(({ name }) => names.includes(name))
+        .flatMap((host) => roles.procedureOf(role)?.checks(host, cluster) ?? [])
+        .map(({ shows: _, limitMs: __, ...check }) =>
+          plainStep({ ...check, isRepeated: true }, roles),
+        ),
+    ];
+    const [state] = leadingStates(roles.registry.roles.get(role)!.definition);
+    const process = `${state} ${role}`;
+    const killLeader = (at: number): Plain[] => [
+      { parallel: hosts.map((host) => ({ fault: 'kill', process, host, 'if possible': true })) },
+      { wait: '1s' },
+      {
+        name: `another ${role} takes over`,
+        expect: { any: hosts.map((host) => ({ role, host, is: state })) },
+        within,
+      },
+      ...goOn(at),
+    ];
+    // Leave killed daemons down until only one remains, so that each daemon becomes the leader once.
+    const commands =
+      masters.get(role) === 'one' && state
+        ? hosts.flatMap((_, at) => [
+            ...killLeader(at),
+            ...(at >= hosts.length - 2 ? restart(hosts) : []),
+          ])
+        : hosts.flatMap((host, at) => [
+            { fault: 'kill', process: role, host },
+            ...goOn(at),
+            ...restart([host]),
+          ]);
+    return { title: `Kill each ${role} once`, role, hosts, commands, firstKill: commands[0]! };
+  });
+}

@@ -1,0 +1,227 @@
+/** Injects one fault in each intermediate state of a rollout, then halts the rollout, as an operator would. */
+
+import { groupBy } from '../../../core/base/util/lists.ts';
+import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import type { DaemonSpan } from '../../trials/readings.ts';
+import { servicesWithFailedClients, type TestedService } from '../../trials/services.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import { rolesGainingOrLosingDaemons } from '../plan/make-plan.ts';
+import {
+  type Daemon,
+  daemonId,
+  intersectDaemons,
+  listDaemons,
+  type Plan,
+  type PlanStep,
+  subtractDaemons,
+} from '../plan/plan.ts';
+import { formatMillis } from '../plan/roles.ts';
+import type { FaultResult } from '../rehearsal.ts';
+import {
+  daemonsRunningAt,
+  findTrialProblems,
+  isDataProblem,
+  longestOutagePerService,
+  outagesByStep,
+  processEvents,
+  stepTimes,
+} from './outcome.ts';
+import {
+  clientProgressSteps,
+  type RehearsalContext,
+  type RehearsalTrial,
+  runTrial,
+  splitAtClientStart,
+} from './trial.ts';
+
+export interface RolloutFault {
+  readonly step: number;
+  readonly down: Daemon | undefined;
+  readonly lost: Daemon;
+  /** The steps that lead to the state in which the fault is injected. */
+  readonly steps: readonly PlanStep[];
+  /** The daemons that are running in that state. */
+  readonly running: readonly Daemon[];
+}
+
+/** Lists the faults to inject. `trial` is the fault-free run, which shows each state's daemons and leaders. */
+export function listRolloutFaults(
+  context: RehearsalContext,
+  plan: Plan,
+  trial: RehearsalTrial,
+): RolloutFault[] {
+  const { subject } = context;
+  const masters = masterRoleQuorums(subject.cluster.registry.plugins);
+  const changing = rolesGainingOrLosingDaemons(subject);
+  // Every step of a rolling restart begins in the same state, so earlier steps can be skipped.
+  const isRestart = !subject.next && plan.path === undefined;
+  return stepTimes(trial).flatMap(({ number, fromMs, toMs }) => {
+    const step = plan.steps[number - 1]!;
+    const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
+    const inState = (role: string, down: Daemon | undefined, last: PlanStep, all: DaemonSpan[]) => {
+      const running = subtractDaemons(all, down ? [down] : []);
+      const peers = peersOf(context, role, down?.host, running);
+      // While a quorum's membership changes, its members are not interchangeable, so try the loss of each.
+      const tried =
+        masters.get(role) === 'majority' && changing.includes(role) ? peers : peers.slice(0, 1);
+      return tried.map(({ host }) => ({
+        step: number,
+        down,
+        lost: { host, role },
+        steps: [...earlier, last],
+        running,
+      }));
+    };
+    const { down } = step;
+    const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
+    if (role === undefined) return [];
+    const after = () => inState(role, undefined, step, daemonsRunningAt(trial, toMs));
+    if (!down) return after();
+    const daemon = { host: down.host, role };
+    const untilStop = { ...step, commands: down.commands };
+    const during = inState(role, daemon, untilStop, daemonsRunningAt(trial, fromMs));
+    const returns = daemonsRunningAt(trial, toMs).some(
+      (other) => daemonId(other) === daemonId(daemon),
+    );
+    return [...during, ...(returns && masters.has(role) && changing.includes(role) ? after() : [])];
+  });
+}
+
+/** Returns the first role whose daemons start or stop in this period. User-written steps declare no role. */
+function roleChangedIn(
+  { subject, roles }: RehearsalContext,
+  trial: RehearsalTrial,
+  fromMs: number,
+  toMs: number,
+) {
+  const daemons = listDaemons([...subject.cluster.model.hosts, ...subject.target.hosts]);
+  const changed = processEvents(trial).filter(({ atMs }) => fromMs <= atMs && atMs < toMs);
+  return roles.sorted(intersectDaemons(changed, daemons))[0]?.role;
+}
+
+/** Returns the running daemons of the role in the same redundancy group as `host`, the leader first. */
+function peersOf(
+  { subject, roles }: RehearsalContext,
+  role: string,
+  host: string | undefined,
+  running: readonly DaemonSpan[],
+) {
+  const groupOf = (name: string) => {
+    const plan = [...subject.target.hosts, ...subject.cluster.model.hosts].find(
+      (candidate) => candidate.name === name && candidate.roles.includes(role),
+    );
+    return plan && roles.procedureOf(role)?.group?.(plan);
+  };
+  return running
+    .filter((daemon) => daemon.role === role && daemon.host !== subject.client)
+    .filter((daemon) => host === undefined || groupOf(daemon.host) === groupOf(host))
+    .toSorted((a, b) => Number(b.standing === 'leads') - Number(a.standing === 'leads'));
+}
+
+export class FaultTrials {
+  /** Host -> whether the old cluster survives the loss of that host. */
+  private readonly survivals = new Map<string, Promise<boolean>>();
+
+  constructor(
+    private readonly context: RehearsalContext,
+    private readonly plan: Plan,
+  ) {}
+
+  /** @throws Interrupted */
+  async run(injection: RolloutFault): Promise<FaultResult> {
+    const { context, plan } = this;
+    const { step, down, lost, steps, running } = injection;
+    const isWholeHost = await this.survivesLossOf(lost.host);
+    const name = `${down ? 'in' : 'after'} step ${step}, ${isWholeHost ? `${lost.host} loses power` : `${lost.role} on ${lost.host} is killed`}`;
+    const fault = isWholeHost
+      ? [{ fault: 'power-off', host: lost.host }]
+      : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
+    const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
+    const script = { name, plan, ...failing, isTolerant: true };
+    const { limitMs } = context;
+    const needs = masterRoleQuorums(context.roles.registry.plugins).get(lost.role);
+    const left = running.filter(
+      ({ role, host }) => role === lost.role && host !== lost.host,
+    ).length;
+    const losesMajority = needs === 'majority' && left <= (left + (down ? 2 : 1)) / 2;
+    const repair = [
+      { wait: formatMillis(limitMs) },
+      ...(isWholeHost ? [{ heal: 'all' }] : []),
+      ...restartAllSteps(context, running),
+    ];
+    const runWithRepair = () =>
+      runTrial(context, { ...script, name: `${name}, and is repaired`, ending: repair });
+    const ending = clientProgressSteps(context, formatMillis(limitMs), 'fault');
+    // Without a majority the repair will be needed. Its run shows the outage too, which would not have ended by itself.
+    const held = await (losesMajority ? runWithRepair() : runTrial(context, { ...script, ending }));
+    const outages = longestOutagePerService(
+      outagesByStep(held).filter((outage) => (outage.step ?? 0) >= steps.length),
+    ).map((outage) =>
+      losesMajority && outage.ms > limitMs ? { ...outage, isOpen: true } : outage,
+    );
+    const { failure } = held.result;
+    const waiting = failure ? servicesWithFailedClients(held.services, failure) : [];
+    const isStopped = (service: TestedService) =>
+      waiting.includes(service) ||
+      outages.some((outage) => outage.service === service.name && outage.ms > limitMs);
+    const stopped = held.services.filter(isStopped).map((service) => service.name);
+    // Blocked clients cannot verify their data, so repeat a failed run with a repair, unless an invariant broke.
+    const needsRepair = failure && failure.kind !== 'invariant' && !losesMajority;
+    const last = needsRepair ? await runWithRepair() : held;
+    const harmIn = (trial: RehearsalTrial) =>
+      findTrialProblems(trial, context.limitMs).find(isDataProblem);
+    const harmed = [held, last].find(harmIn);
+    const harm = harmed && harmIn(harmed);
+    const endsQuorum = losesMajority && stopped.length > 0;
+    const recovers = last.result.passed || harm !== undefined;
+    const scenario = (harmed ?? held).save();
+    return {
+      step,
+      down,
+      lost,
+      isWholeHost,
+      endsQuorum,
+      outages,
+      stopped,
+      recovers,
+      harm: harm && { ...harm, step },
+      scenario,
+    };
+  }
+
+  /** Whether the old cluster survives losing the host. If not, an outage from that loss is not the plan's fault. */
+  private survivesLossOf(host: string): Promise<boolean> {
+    const { context } = this;
+    const known = this.survivals.get(host);
+    if (known) return known;
+    const steps = [{ title: 'the failure', commands: [{ fault: 'power-off', host }] }];
+    const ending = clientProgressSteps(context, formatMillis(context.limitMs), 'fault');
+    const script = { name: `${host} loses power`, steps, ending, isTolerant: true, isOld: true };
+    const survives = runTrial(context, script).then(
+      (trial) =>
+        trial.result.passed && outagesByStep(trial).every(({ ms }) => ms <= context.limitMs),
+    );
+    this.survivals.set(host, survives);
+    return survives;
+  }
+}
+
+/**
+ * Returns steps that start the `running` daemons and every daemon common to the old and new clusters.
+ * Each daemon is started twice, because some abort on the first try if their dependencies are not up yet.
+ */
+export function restartAllSteps(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
+  const { subject, roles } = context;
+  const [before, after] = [
+    listDaemons(subject.cluster.model.hosts),
+    listDaemons(subject.target.hosts),
+  ];
+  const staying = intersectDaemons(before, after);
+  const others = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
+  const byHost = groupBy(roles.sorted([...staying, ...others]), ({ host }) => host);
+  const starts = byHost.map((daemons) => ({
+    steps: daemons.map((daemon) => roles.startIfDownStep(daemon)),
+  }));
+  const round = { steps: [{ wait: '20s' }, { parallel: starts }], repeat: 2 };
+  return [round, ...clientProgressSteps(context, roles.patience)];
+}

@@ -1,0 +1,269 @@
+/** Analyses a trial run per plan step: timing, outages, running daemons and problems. */
+
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
+import { humanDuration } from '../../../core/report/units.ts';
+import type { CommandResult, Failure, StepResult } from '../../../core/scenario/result.ts';
+import { isUndecided, outputLines } from '../../trials/facts.ts';
+import { fatalAbort, type Harm } from '../../trials/harm.ts';
+import { countLosses, type DaemonSpan, daemonSpans } from '../../trials/readings.ts';
+import { servicesWithFailedClients } from '../../trials/services.ts';
+import { describeExpiry, workloadOfSession } from '../../trials/sessions.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import type { Daemon, PlanStep } from '../plan/plan.ts';
+import type { Outage, Problem } from '../rehearsal.ts';
+import { commandStoppedAt, isBlock, outputOfLast } from '../runbook/script.ts';
+import { LEAD_IN_STEP_COUNT, type RehearsalTrial } from './trial.ts';
+
+export interface StepTime {
+  /** The step's number in the plan. */
+  readonly number: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** The results of the step's finished commands. */
+  readonly commands: readonly StepResult[];
+}
+
+export interface TimedOutage extends Outage {
+  readonly step: number | undefined;
+}
+
+export interface ProcessEvent extends Daemon {
+  readonly atMs: number;
+  readonly isStart: boolean;
+}
+
+const MAX_LOG_LINES = 4;
+const MAX_LOG_COLUMNS = 300;
+/** An outage that begins up to this long before a step is blamed on the step, which stalled a request in flight. */
+const GRACE_MS = 1_000;
+
+/** Returns the start and end times of each plan step that the trial reached. */
+export function stepTimes({ result, script }: RehearsalTrial): StepTime[] {
+  const timeline = result.steps.filter(({ setup }) => !setup);
+  const tops = timeline.filter(({ depth }) => depth === 0);
+  return script.steps.flatMap((_, at) => {
+    const previous = tops[LEAD_IN_STEP_COUNT + at - 1];
+    if (!previous?.passed) return [];
+    const prefix = `${LEAD_IN_STEP_COUNT + at + 1}.`;
+    return {
+      number: (script.stage?.length ?? 0) + at + 1,
+      fromMs: previous.endMs,
+      toMs: tops[LEAD_IN_STEP_COUNT + at]?.endMs ?? result.virtualTimeMs,
+      commands: timeline.filter(({ path, depth }) => depth === 1 && path.startsWith(prefix)),
+    };
+  });
+}
+
+export function daemonsRunningAt(trial: RehearsalTrial, timeMs: number): DaemonSpan[] {
+  return daemonSpans(trial.chart).filter(({ fromMs, toMs }) => fromMs < timeMs && timeMs <= toMs);
+}
+
+/** Returns the starts and exits of daemon processes, in time order. */
+export function processEvents(trial: RehearsalTrial): ProcessEvent[] {
+  const events = (trial.chart?.hosts ?? []).flatMap(({ name: host, bands }) =>
+    bands.flatMap(({ role, spans }) =>
+      spans.flatMap(({ fromMs, toMs }, at) => {
+        const starts = spans[at - 1]?.toMs !== fromMs;
+        const exits = spans[at + 1]?.fromMs !== toMs && toMs !== trial.chart!.endMs;
+        return compact([
+          starts && { host, role, atMs: fromMs, isStart: true },
+          exits && { host, role, atMs: toMs, isStart: false },
+        ]);
+      }),
+    ),
+  );
+  return events.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Returns a function that maps a time to the last step begun by then, ignoring steps that only wait. */
+function createStepLookup(trial: RehearsalTrial): (timeMs: number) => number | undefined {
+  const times = stepTimes(trial);
+  const waits = ({ wait, expect, run = '' }: Plain) =>
+    wait !== undefined || (expect !== undefined && run === '') || /^sleep \S+$/.test(String(run));
+  const acting = times.filter((_, at) => !trial.script.steps[at]!.commands.every(waits));
+  return (timeMs) => (acting.findLast(({ fromMs }) => fromMs <= timeMs) ?? times[0])?.number;
+}
+
+export function outagesByStep(trial: RehearsalTrial): TimedOutage[] {
+  const stepAt = createStepLookup(trial);
+  const startMs = stepTimes(trial)[0]?.fromMs ?? Infinity;
+  return trial.services.flatMap(({ name: service, handle }) => {
+    const { outages = [] } = trial.result.workloads.find(({ name }) => name === handle) ?? {};
+    return outages.flatMap(({ fromMs, toMs, isOpen }) =>
+      toMs > startMs
+        ? { service, ms: toMs - fromMs, isOpen, step: stepAt(Math.max(startMs, fromMs + GRACE_MS)) }
+        : [],
+    );
+  });
+}
+
+/** Returns the longest outage of each service. */
+export function longestOutagePerService(outages: readonly Outage[]): Outage[] {
+  const byService = new Map<string, Outage>();
+  for (const { service, ms, isOpen } of outages)
+    if (ms > (byService.get(service)?.ms ?? 0)) byService.set(service, { service, ms, isOpen });
+  return [...byService.values()];
+}
+
+/** Whether the cluster started and its clients worked, so that the steps could begin. */
+export function hasTrialStarted({ result }: RehearsalTrial): boolean {
+  return result.steps.some(({ setup, passed }) => !setup && passed);
+}
+
+/** Returns the problems of a trial, ordered by step. */
+export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
+  const { failure, caveats = [] } = trial.result;
+  const stepAt = createStepLookup(trial);
+  const bugs = caveats
+    .filter(({ isCertain }) => isCertain)
+    .map(
+      ({ text, atMs }): Problem => ({
+        step: stepAt(atMs),
+        kind: 'known-bug',
+        reason: text,
+        log: [],
+      }),
+    );
+  const tooLong = trial.script.isTolerant
+    ? []
+    : [...outageProblems(trial, limitMs), ...expiryProblems(trial)];
+  const losses = lossProblems(trial);
+  const isExplained =
+    isUndecided(failure) || (failure?.step === 'end' && tooLong.length + losses.length > 0);
+  const ofRun = failure && !isExplained ? [problemOf(failure, trial)] : [];
+  return sortProblemsByStep([...ofRun, ...losses, ...bugs, ...tooLong]);
+}
+
+/** Whether the problem damages data, rather than availability. */
+export function isDataProblem({ kind }: Pick<Problem, 'kind'>): boolean {
+  return kind === 'loss' || kind === 'invariant';
+}
+
+export function sortProblemsByStep(problems: readonly Problem[]): Problem[] {
+  const rank = ({ step }: Problem) => step ?? Number.MAX_SAFE_INTEGER;
+  return problems.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function outageProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
+  const tooLong = outagesByStep(trial).filter(({ ms }) => ms > limitMs);
+  return trial.services.flatMap(({ name, handle }) => {
+    const own = tooLong.filter(({ service }) => service === name);
+    const step = Math.min(...own.map((outage) => outage.step ?? 0));
+    const [outage] = longestOutagePerService(own.filter((candidate) => candidate.step === step));
+    if (!outage) return [];
+    const { said } =
+      trial.result.failure?.outages?.find(({ workload }) => workload === handle) ?? {};
+    const waited = `${outage.isOpen ? 'more than ' : ''}${humanDuration(outage.ms)}`;
+    const reason = `clients of ${name} wait ${waited}${notReady(trial, step)}`;
+    return { step, kind: 'outage', reason, log: clipped(said ? [said] : []) };
+  });
+}
+
+/** Blames each expiry on the step in which its clients lost their connection for the longest time. */
+function expiryProblems(trial: RehearsalTrial): Problem[] {
+  return (trial.sessions ?? []).flatMap((session): Problem[] => {
+    if (session.expired !== true) return [];
+    const { outages = [] } = workloadOfSession(trial.result, session.requestedMs) ?? {};
+    const [longest] = outages.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
+    const step = longest && createStepLookup(trial)(longest.fromMs);
+    return [{ step, kind: 'session', reason: describeExpiry(session), log: [] }];
+  });
+}
+
+/** Returns a message suffix that names a daemon which was not yet ready when the step began, as a likely cause. */
+function notReady(trial: RehearsalTrial, step: number): string {
+  const time = stepTimes(trial).find(({ number }) => number === step);
+  const starting = daemonsRunningAt(trial, time?.fromMs ?? 0).filter(
+    ({ standing }) => standing === 'seeks',
+  );
+  const names = starting.map(({ role, host, state }) => `${role} on ${host} is still ${state}`);
+  return names.length > 0 ? `; the step begins while ${names[0]}` : '';
+}
+
+function lossProblems({ services, harms }: RehearsalTrial): Problem[] {
+  const ownerOf = ({ of }: Harm) => services.find(({ handle }) => of.startsWith(`${handle}.`));
+  const losses = harms.filter(({ kind }) => kind === 'loss');
+  return groupBy(losses, (harm) => ownerOf(harm)?.name ?? '').map((own) => {
+    const owner = ownerOf(own[0]!);
+    const what = own.map(({ text }) => text).join(', ');
+    const reason = `clients${owner ? ` of ${owner.name}` : ''} lose data or get wrong answers (${what})`;
+    return { step: undefined, kind: 'loss', reason, log: [], harms: own };
+  });
+}
+
+function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
+  const { kind, message, atMs, expected, actual, log: quote } = failure;
+  const log = clipped(quote?.lines ?? []);
+  const times = stepTimes(trial);
+  const current = times.find(({ toMs }) => atMs <= toMs);
+  const harms = trial.harms.filter((harm) => harm.kind === 'invariant' || harm.kind === 'crash');
+  if (kind === 'invariant') {
+    const reason = `the rule "${expected}" is broken: ${actual ?? message}`;
+    return {
+      step: createStepLookup(trial)(atMs),
+      kind,
+      reason,
+      log: [],
+      harms: harms.filter((harm) => harm.kind === kind),
+    };
+  }
+  if (kind === 'machine/program-threw')
+    return { step: current?.number, kind: 'crash', reason: message, log, harms };
+  const crash = fatalAbort(trial.result);
+  if (crash) {
+    const reason = `${crash.role} on ${crash.host} aborts`;
+    const causes = failure.causes.filter(({ process }) => process === crash.role);
+    const lines = log.length > 0 ? log : clipped(causes.map(({ sentence }) => sentence).reverse());
+    return { step: createStepLookup(trial)(crash.atMs), kind: 'crash', reason, log: lines, harms };
+  }
+  const failed = trial.result.steps.find(({ passed }) => !passed);
+  const command = failed?.commands.at(-1);
+  const unserved = servicesWithFailedClients(trial.services, failure)
+    .map(({ name }) => name)
+    .join(', ');
+  if (!hasTrialStarted(trial) && !failed?.setup) {
+    const said = failure.outages?.find((outage) => outage.isOpen && outage.said)?.said;
+    const reason = `clients that start with the new files get no service: ${unserved}`;
+    return { step: undefined, kind: 'clients', reason, log: said ? clipped([said]) : log };
+  }
+  if (command) {
+    const { typed = [] } = stepThatTyped(trial, command) ?? {};
+    // A block that never ends has no exit code.
+    const at = commandStoppedAt(typed, command.exit);
+    const { run = command.text, note = failed?.note, repeat, hosts, loop } = typed[at ?? -1] ?? {};
+    const named = (text: string) =>
+      loop ? text.replace(/"\$host"|\$\{?host\}?/g, loop.names.join(' or ')) : text;
+    const how = repeat || command.attempts > 0 ? 'never succeeds' : 'fails';
+    const line = `\`${named(run.trim().split('\n').join('; '))}\``;
+    const host = hosts?.length === 1 ? hosts[0] : command.host;
+    const what = at === undefined && typed.length > 0 ? 'the block' : line;
+    const reason = note ? `the check that ${named(note)} ${how}` : `${what} ${how} on ${host}`;
+    const printed = at === undefined ? outputLines(command) : outputOfLast(outputLines(command));
+    const output = clipped(printed.filter((line) => line && !/\bINFO\b|^\s+at /.test(line)));
+    // If no output is left after filtering, quote the failure's log lines, but only if they are from the same host.
+    const lines = output.length > 0 || quote?.host !== command.host ? output : log;
+    return { step: current?.number, kind: 'command', reason, log: lines };
+  }
+  const reason = unserved
+    ? `clients of ${unserved} do not recover`
+    : `${failed?.name ? `the check that ${failed.name} fails` : message}${actual ? `: ${actual.split('\n')[0]}` : ''}`;
+  return { step: current?.number, kind: current ? 'command' : 'unfinished', reason, log };
+}
+
+/** Returns the step that has this block. A user's plan and the stand-ins for pods have none. */
+function stepThatTyped({ script }: RehearsalTrial, { text }: CommandResult): PlanStep | undefined {
+  return [...(script.stage ?? []), ...script.steps].find(
+    ({ commands }) => isBlock(text) && commands.some(({ run }) => run === text),
+  );
+}
+
+function clipped(lines: readonly string[]): string[] {
+  return lines.slice(0, MAX_LOG_LINES).map((line) => line.slice(0, MAX_LOG_COLUMNS));
+}
+
+/** Returns the services whose clients should have checked their data at the end, but did not. */
+export function unverifiedServices({ services, result }: RehearsalTrial): string[] {
+  return services.flatMap((service) =>
+    service.harms.length > 0 && !countLosses(service, result) ? service.name : [],
+  );
+}

@@ -1,0 +1,270 @@
+/** Runs the rollbacks: all those of a plan that works, or the one from the step that fails. */
+
+import { fatalAbort } from '../../trials/harm.ts';
+import type { GeneratedPlan } from '../plan/make-plan.ts';
+import { type Daemon, intersectDaemons, type PlanStep, subtractDaemons } from '../plan/plan.ts';
+import {
+  PAUSE,
+  planRollback,
+  planRoundTrip,
+  type RoundTrip,
+  stateAfter,
+  stepId,
+  type Way,
+} from '../plan/rollback.ts';
+import { mergeWays } from '../plan/rollback-list.ts';
+import type { Outage, Problem, RollbackResult, WayBack, WaysBack } from '../rehearsal.ts';
+import { commandStoppedAt } from '../runbook/script.ts';
+import { pasted } from '../runbook/shell-commands.ts';
+import { stepReports } from './diagnose.ts';
+import {
+  findTrialProblems,
+  longestOutagePerService,
+  outagesByStep,
+  processEvents,
+  type StepTime,
+  stepTimes,
+} from './outcome.ts';
+import {
+  healthCheckSteps,
+  planEndSteps,
+  type RehearsalContext,
+  type RehearsalTrial,
+  runTrial,
+  splitAtClientStart,
+} from './trial.ts';
+
+const NO_COMMAND = 'no command rolls it back; rehearse the change from NEW to OLD instead';
+
+/** What is known of one way. `blocked` says why it does not lead back. */
+type Outcome = Pick<WayBack, 'blocked' | 'scenario'>;
+
+export class WayBackTrials {
+  private readonly ways: readonly Way[];
+  private first: { readonly trip: RoundTrip; readonly trial: Promise<RehearsalTrial> } | undefined;
+
+  constructor(
+    private readonly context: RehearsalContext,
+    private readonly plan: GeneratedPlan,
+    private readonly seed: number,
+  ) {
+    this.ways = plan.ways;
+  }
+
+  /** Returns a run that has taken the whole plan and come back without any problem, and so also shows that the plan works. */
+  async runWholePlan(): Promise<RehearsalTrial | undefined> {
+    if (this.ways[0]?.step !== this.plan.steps.length) return undefined;
+    const trip = planRoundTrip(this.context, this.plan, this.ways as [Way]);
+    this.first = { trip, trial: this.run(trip) };
+    const trial = await this.first.trial;
+    const isClean = findTrialProblems(trial, this.context.limitMs).length === 0;
+    return isClean && trial.result.passed ? trial : undefined;
+  }
+
+  /** Takes each way with each seed. It leads back only if it does so every time. */
+  async runAll(outagesOfPlan: readonly Outage[], otherSeeds: readonly number[]) {
+    const { outcomes, results } = await this.take(this.ways, this.seed);
+    for (const seed of otherSeeds) {
+      const working = this.ways.filter((way) => !outcomes.get(way)!.blocked);
+      const again = await this.take(working, seed);
+      for (const [way, outcome] of again.outcomes) if (outcome.blocked) outcomes.set(way, outcome);
+      results.push(...again.results);
+    }
+    const failures = results.flatMap(({ problems }) => problems);
+    const outages = longestOutagePerService([
+      ...outagesOfPlan,
+      ...results.flatMap((result) => (result.problems.length === 0 ? result.outages : [])),
+    ]);
+    const longest = this.ways[0] && outcomes.get(this.ways[0]);
+    const ofLongest = results.find(({ scenario }) => scenario === longest?.scenario);
+    const wayBack = ofLongest && { ...ofLongest, outages };
+    return { waysBack: reportWays(this.plan, outcomes), wayBack, failures };
+  }
+
+  /** A way that fails in a shared run is blamed only if it fails in a run of its own too. */
+  private async take(ways: readonly Way[], seed: number) {
+    const { context, plan } = this;
+    const outcomes = new Map<Way, Outcome>();
+    const results: RollbackResult[] = [];
+    const alone = new Set<Way>();
+    const isRepeat = seed !== this.seed;
+    const where = isRepeat ? `in the rollback with seed ${seed}` : 'in the rollback';
+    let first = isRepeat ? undefined : this.first;
+    for (; outcomes.size < ways.length; first = undefined) {
+      const [way, ...others] = ways.filter((open) => !outcomes.has(open)) as [Way, ...Way[]];
+      const companions = alone.has(way) ? [] : others.filter((other) => !alone.has(other));
+      const trip = first?.trip ?? planRoundTrip(context, plan, [way, ...companions]);
+      const trial = await (first?.trial ?? this.run(trip, seed));
+      const [problem] = problemsOfWayBack(context, trial);
+      const failed = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
+      if (problem && trip.ways.length > 1) {
+        for (const suspect of this.waysLike(failed?.way ?? way)) alone.add(suspect);
+        continue;
+      }
+      const result = resultOf(context, trial, way.back);
+      results.push(result);
+      const blocked = problem && `${where}, ${problem.reason}`;
+      // A step that fails on one way is not trusted on any other.
+      const sharing = others.filter(({ back }) =>
+        back.some((step) => failed && !way.stopped && stepId(step) === stepId(failed.step)),
+      );
+      for (const known of [...trip.ways, ...sharing])
+        outcomes.set(known, { blocked, scenario: result.scenario });
+    }
+    return { outcomes, results };
+  }
+
+  /** The ways for the same case and role, which are likely to fail alike. */
+  private waysLike(way: Way): Way[] {
+    const roleOf = ({ step }: Way) => this.plan.steps[step - 1]!.role;
+    return this.ways.filter(
+      (other) => roleOf(other) === roleOf(way) && !other.stopped === !way.stopped,
+    );
+  }
+
+  /** The checks of the plan's end, if the trip gets there. */
+  private turn({ there }: RoundTrip): PlanStep[] {
+    const commands = planEndSteps(this.context, this.plan, 'arrived');
+    return there.length === this.plan.steps.length ? [{ title: 'Check NEW', commands }] : [];
+  }
+
+  /** The number that the first leg has in the run. */
+  private legsBeginAt(trip: RoundTrip): number {
+    return trip.there.length + this.turn(trip).length + 1;
+  }
+
+  private run(trip: RoundTrip, seed = this.seed): Promise<RehearsalTrial> {
+    const { context, plan } = this;
+    const steps = [...trip.there, ...this.turn(trip), ...trip.legs.map(({ step }) => step)];
+    const ending = healthCheckSteps(context, context.subject.cluster.model);
+    const name = 'the way back';
+    return runTrial(context, { name, plan, ...splitAtClientStart(steps), ending, seed });
+  }
+}
+
+/** Numbers the steps of the ways in one list, without the ways from a step that cannot be undone. */
+export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outcome>): WaysBack {
+  const failed = plan.ways.filter((way) => !way.stopped && outcomes.get(way)!.blocked);
+  const ways = plan.ways
+    .filter((way) => !failed.some(({ step }) => step === way.step))
+    .toSorted((a, b) => Number(Boolean(a.stopped)) - Number(Boolean(b.stopped)));
+  const { items, positions } = mergeWays(
+    ways.map(({ back }) => back),
+    stepId,
+  );
+  const numbersOf = (way: Way) => positions[ways.indexOf(way)]!.map((at) => at + 1);
+  const from = plan.steps.map((_, at): WayBack => {
+    const [after, ifDown] = plan.ways.filter(({ step }) => step === at + 1);
+    const { blocked, scenario } = after
+      ? outcomes.get(after)!
+      : { blocked: NO_COMMAND, scenario: undefined };
+    if (blocked) return { after: [], ifDown: undefined, blocked, scenario };
+    const ofDown = ifDown && outcomes.get(ifDown)!;
+    const way = { after: numbersOf(after!), ifDown: ifDown && numbersOf(ifDown) };
+    if (!ofDown?.blocked) return { ...way, blocked, scenario };
+    return { ...way, ...ofDown, blocked: `if its daemon stays down: ${ofDown.blocked}` };
+  });
+  return { steps: stepReports(items, []), from };
+}
+
+/** Runs the plan up to its first problem, then rolls back to the old cluster. */
+export async function runRollback(
+  context: RehearsalContext,
+  plan: GeneratedPlan,
+  trial: RehearsalTrial,
+  problem: Problem,
+): Promise<RollbackResult | undefined> {
+  const { failure } = trial.result;
+  const number = problem.step ?? plan.steps.length;
+  const last = plan.steps[number - 1]!;
+  const time = stepTimes(trial).find((step) => step.number === number);
+  const isCutShort = time !== undefined && failure !== undefined && failure.atMs <= time.toMs;
+  const { commands, passed, hasStopped } = isCutShort
+    ? cutShort(context, plan, number, time, trial)
+    : { commands: last.commands, passed: last.states.length, hasStopped: true };
+  const earlier = plan.steps.slice(0, number - 1);
+  const states = [
+    plan.initial,
+    ...earlier.flatMap((step) => step.states),
+    ...last.states.slice(0, passed + 1),
+  ];
+  const crash = problem.kind === 'crash' ? fatalAbort(trial.result) : undefined;
+  const broken = [...(hasStopped ? (last.restarts ?? []) : []), ...(crash ? [crash] : [])];
+  const back = planRollback(
+    context,
+    plan,
+    states.at(-1)!,
+    intersectDaemons(states.at(-1)!.daemons, broken),
+  );
+  if (!back) return undefined;
+  const done = [...earlier, { ...last, commands: [...commands, PAUSE] }];
+  const run = await runTrial(context, {
+    name: 'the way back',
+    plan,
+    ...splitAtClientStart([...done, ...back]),
+    ending: healthCheckSteps(context, context.subject.cluster.model),
+    isTolerant: true,
+    seed: trial.script.seed,
+  });
+  return resultOf(context, run, back);
+}
+
+/** Returns a step up to the command that has failed, which runs once, as an operator would before the rollback. */
+function cutShort(
+  { subject }: RehearsalContext,
+  plan: GeneratedPlan,
+  number: number,
+  time: StepTime,
+  trial: RehearsalTrial,
+) {
+  const { commands, typed, states, down, restarts = [] } = plan.steps[number - 1]!;
+  if (subject.pods.size > 0) {
+    const passed = time.commands.filter((command) => command.passed).length;
+    const { within: _, every: __, ...failing } = commands[passed] ?? {};
+    const once = 'run' in failing ? [{ ...failing, exit: 'any' }] : [];
+    const hasStopped = passed >= (down?.commands.length ?? 0);
+    return { commands: [...commands.slice(0, passed), ...once], passed, hasStopped };
+  }
+  // If a crash ends the run inside a block, the starts and exits of the daemons show how far it has come.
+  const events = processEvents(trial).filter(({ atMs }) => atMs >= time.fromMs);
+  const before = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
+  const isSeen = (daemons: readonly Daemon[], isStart: boolean) =>
+    intersectDaemons(events, daemons).some((event) => event.isStart === isStart);
+  const lastSeen = states.findLastIndex(
+    ({ daemons }, at) =>
+      isSeen(subtractDaemons(daemons, before(at)), true) ||
+      isSeen(subtractDaemons(before(at), daemons), false),
+  );
+  const exit = time.commands.find((command) => !command.passed)?.commands.at(-1)?.exit;
+  const passed = commandStoppedAt(typed, exit) ?? Math.max(0, lastSeen);
+  const once = pasted([{ ...typed[passed]!, repeat: undefined }], subject).commands;
+  return {
+    commands: [
+      ...pasted(typed.slice(0, passed), subject).commands,
+      ...once.map((step) => ({ ...step, exit: 'any' })),
+    ],
+    passed,
+    hasStopped: isSeen(restarts, false),
+  };
+}
+
+/** A long outage does not keep a way from leading back. The report gives its length. */
+function problemsOfWayBack({ limitMs }: RehearsalContext, trial: RehearsalTrial): Problem[] {
+  return findTrialProblems(trial, limitMs).filter(
+    ({ kind }) => kind !== 'outage' && kind !== 'session',
+  );
+}
+
+function resultOf(
+  context: RehearsalContext,
+  trial: RehearsalTrial,
+  back: readonly PlanStep[],
+): RollbackResult {
+  const all = [...(trial.script.stage ?? []), ...trial.script.steps];
+  return {
+    steps: stepReports(all, [trial]).filter((_, at) => back.includes(all[at]!)),
+    outages: longestOutagePerService(outagesByStep(trial)),
+    problems: problemsOfWayBack(context, trial),
+    scenario: trial.save(),
+  };
+}

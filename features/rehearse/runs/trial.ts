@@ -1,0 +1,183 @@
+/** Turns plan steps into an ordinary scenario with client workloads, and runs that scenario. */
+
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import type { TrialOutput } from '../../trials/runner.ts';
+import { type ScenarioText, trialScenario } from '../../trials/scenario.ts';
+import {
+  allServedChecks,
+  clientsRecoverSteps,
+  listServices,
+  type Recovery,
+  type TestedService,
+} from '../../trials/services.ts';
+import { readSessions, type SessionResult } from '../../trials/sessions.ts';
+import type { Plain } from '../../trials/yaml-text.ts';
+import { listDaemons, type Plan, type PlanStep } from '../plan/plan.ts';
+import { probeSteps } from '../plan/pod-probes.ts';
+import type { RoleCatalog } from '../plan/roles.ts';
+
+export interface RehearsalContext {
+  readonly subject: RolloutClusters;
+  readonly roles: RoleCatalog;
+  readonly seed: number;
+  readonly limitMs: number;
+  readonly sessionsMs?: readonly number[] | undefined;
+  /** The services whose clients do not check their data even in the plan's own run. */
+  readonly unverified?: readonly string[];
+}
+
+export interface RehearsalTrialSpec {
+  readonly name: string;
+  /** Supplies the scenario's `setup` and `params`. */
+  readonly plan?: Plan;
+  /** Steps that run before the clients start. */
+  readonly stage?: readonly PlanStep[];
+  /** Steps that run under load. */
+  readonly steps: readonly PlanStep[];
+  /** Scenario steps that run after `steps`. */
+  readonly ending?: readonly object[];
+  /** Gives the clients the configuration of the new cluster. */
+  readonly hasNewClients?: boolean;
+  /** Long outages and daemon crashes do not fail the run. */
+  readonly isTolerant?: boolean;
+  readonly seed?: number | undefined;
+  /** The run has no step of the plan, and only serves as a comparison. */
+  readonly isOld?: boolean;
+}
+
+export interface RehearsalTrial extends TrialOutput {
+  readonly script: RehearsalTrialSpec;
+  readonly services: readonly TestedService[];
+  readonly sessions?: readonly SessionResult[];
+  /** Adds the trial's scenario file to the output, and returns its path. */
+  save(): string;
+}
+
+/** The number of timeline steps that precede the script's steps. */
+export const LEAD_IN_STEP_COUNT = 2;
+/** Exit codes that count as a crash. Excludes 128 + N, which a JVM returns when it is stopped by signal N. */
+const CRASH_CODES = ['1..127', '255'];
+
+/** Splits the steps into those that run before the clients start and those that run under load. */
+export function splitAtClientStart(steps: readonly PlanStep[]) {
+  return {
+    stage: steps.filter(({ preparesClients }) => preparesClients),
+    steps: steps.filter(({ preparesClients }) => !preparesClients),
+  };
+}
+
+/** Returns steps that wait until each client has completed a new operation. `handle` must be unique. */
+export function clientProgressSteps(
+  { subject }: RehearsalContext,
+  within: string,
+  after: Recovery['after'] = 'repair',
+  handle = 'settled',
+): Plain[] {
+  return clientsRecoverSteps(servicesForTrial(subject, false), { after, within, as: handle });
+}
+
+/** Returns steps that check that all daemons of the cluster are running and that its clients make progress. */
+export function healthCheckSteps(
+  context: RehearsalContext,
+  { hosts }: ClusterPlan,
+  handle?: string,
+): Plain[] {
+  const { roles } = context;
+  const expect = roles.readyChecks(listDaemons(hosts));
+  return [
+    { name: 'all daemons run', expect, within: roles.patience },
+    ...clientProgressSteps(context, roles.patience, 'repair', handle),
+  ];
+}
+
+/** Returns steps that check that the plan has led to a working NEW. */
+export function planEndSteps(context: RehearsalContext, plan: Plan, handle?: string): Plain[] {
+  const { endChecks: expect = [] } = plan;
+  return [
+    ...(expect.length > 0 ? [{ name: 'the hosts have the keys of NEW', expect }] : []),
+    ...healthCheckSteps(context, context.subject.target, handle),
+    ...probeSteps(context.subject),
+  ];
+}
+
+/** @throws Interrupted */
+export async function runTrial(
+  context: RehearsalContext,
+  script: RehearsalTrialSpec,
+): Promise<RehearsalTrial> {
+  const { variant } = context.subject;
+  const services = servicesForTrial(context.subject, script.hasNewClients ?? false).map(
+    (service) => (context.unverified?.includes(service.name) ? { ...service, harms: [] } : service),
+  );
+  const scenario = scenarioOf(context, script, services);
+  const end = await variant.run(scenario, {
+    keepOutages: true,
+    subject: script.isOld ? 'old' : 'judged',
+  });
+  let file: string | undefined;
+  const sessions = readSessions(end.result, context.sessionsMs);
+  return { ...end, script, services, sessions, save: () => (file ??= variant.save(scenario)) };
+}
+
+function scenarioOf(
+  context: RehearsalContext,
+  script: RehearsalTrialSpec,
+  services: readonly TestedService[],
+): ScenarioText {
+  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = context.seed } = script;
+  const { subject, limitMs } = context;
+  const groups = [...stage, ...steps].map(({ title, commands }, at) => ({
+    name: `(${at + 1}) ${title.replaceAll('${{', '{{')}`,
+    steps: commands,
+  }));
+  const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
+  const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
+  const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
+  const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
+  const clients = {
+    services,
+    client: subject.client,
+    sessionsMs: context.sessionsMs,
+    seed,
+    limitMs: isTolerant ? undefined : limitMs,
+  };
+  return trialScenario(
+    { command: 'rehearse', ...clients },
+    {
+      name,
+      stage: prepared.length > 0 ? { name: 'prepared', steps: prepared } : undefined,
+      params: plan?.params,
+      never: isTolerant ? [] : crashes,
+      timeline: [
+        services.length > 0
+          ? { name: 'clients work', expect: allServedChecks(services), within: '5m' }
+          : { wait: '1s' },
+        { wait: '5s' },
+        ...groups.slice(stage.length),
+        ...ending,
+      ],
+    },
+  );
+}
+
+/** Returns the services and their workloads. Clients are configured with old and new daemons, unless `areNew`. */
+export function servicesForTrial(
+  { cluster, target }: RolloutClusters,
+  areNew: boolean,
+): TestedService[] {
+  const { model, registry } = cluster;
+  const both = model.hosts.map((host) => {
+    const next = hostNamed(target.hosts, host.name);
+    return next?.roles.some((role) => !host.roles.includes(role))
+      ? { ...next, roles: [...new Set([...host.roles, ...next.roles])] }
+      : host;
+  });
+  const known = areNew ? target : { ...model, hosts: both };
+  return listServices(registry.plugins, areNew ? target : model).map((service) => {
+    const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
+    const [usual, derived] = [model, known].map((plan) => definition?.fromCluster?.({}, plan));
+    const isSame = JSON.stringify(usual) === JSON.stringify(derived);
+    return isSame ? service : { ...service, workload: { ...derived, ...service.workload } };
+  });
+}

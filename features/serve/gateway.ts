@@ -1,0 +1,296 @@
+/**
+ * Bridges real TCP on loopback and the simulated network, with back-pressure in both directions.
+ * Real clients connect through a local listener for each simulated port, and simulated hosts
+ * connect out to real programs (neighbours).
+ */
+
+import { connect, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
+import { type HostPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
+import type { RoleServing } from '../../core/plugin/declarations/role.ts';
+import type { WebPort } from '../../core/runner/modes/served-run.ts';
+import type { OutsideGateway, OutsideInput } from '../../core/simulator/host/outside.ts';
+import {
+  type Endpoint,
+  isSamePort,
+  type NeighbourRoute,
+  type PortForward,
+  type WebEndpoint,
+} from './endpoints.ts';
+import { PortListener } from './port-listener.ts';
+import type { TlsPort } from './tls/served-tls.ts';
+import { TlsTerminator } from './tls/tls-terminator.ts';
+import { FORBIDDEN_RESPONSE, WebGuard } from './web-guard.ts';
+import { createAuthorityMapper, LinkRewriter } from './web-links.ts';
+
+export class Gateway {
+  readonly lanes = new Map<number, LaneGateway>();
+
+  /** Called when a host has opened or closed ports. */
+  onListening: () => void = () => {};
+  /** The role's hooks for rewriting replies to external clients. Set when the run starts. */
+  serving: RoleServing | undefined;
+
+  constructor(
+    private readonly push: (lane: number, input: OutsideInput) => void,
+    readonly hosts: readonly HostPlan[] = [],
+    readonly tls: readonly TlsPort[] = [],
+  ) {}
+
+  /** Creates the socket side of a lane that represents external programs. `routes` has their addresses. */
+  createGate(lane: number, routes: readonly NeighbourRoute[]): LaneGateway {
+    const gate = new LaneGateway(this, routes, (input) => this.push(lane, input));
+    this.lanes.set(lane, gate);
+    return gate;
+  }
+
+  /** Sends buffered data, with one write per connection, and updates the listeners. */
+  flush(): void {
+    for (const gate of this.lanes.values()) gate.flush();
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.lanes.values()].map((gate) => gate.close()));
+  }
+}
+
+class LaneGateway implements OutsideGateway {
+  private readonly listeners: PortListener[] = [];
+  private readonly endpoints: Endpoint[] = [];
+  /** The simulated ports that serve web pages, such as `m1:9870`. */
+  private readonly web = new Set<string>();
+  /** Listeners that are still opening or closing. */
+  private readonly changing = new Set<PortListener>();
+  /** Listening ports by host; `silent` for a host without power. */
+  private readonly portsByHost = new Map<string, readonly number[] | 'silent'>();
+  private readonly connections = new Map<number, RealConnection>();
+  /** Connections with data to send. */
+  private readonly dirty = new Set<RealConnection>();
+  /** Sockets that are not in `connections` yet, because they are still connecting or in a TLS handshake. */
+  private readonly pending = new Set<Socket>();
+  /** Connections whose TLS handshake failed. The simulated server is notified and closes them. */
+  private readonly failedHandshakes = new Set<number>();
+  private opened = 0;
+
+  constructor(
+    private readonly gateway: Gateway,
+    private readonly routes: readonly NeighbourRoute[],
+    private readonly push: (input: OutsideInput) => void,
+  ) {}
+
+  /** Opens the listeners. @throws QuorateError serve/port-in-use, serve/port-refused */
+  async listen(plans: readonly PortForward[]): Promise<Endpoint[]> {
+    const opening = plans.map(async (plan) => {
+      const listener = new PortListener(plan, this.connectionHandler(plan));
+      this.listeners.push(listener);
+      return listener.reserve();
+    });
+    const endpoints = await Promise.all(opening);
+    this.endpoints.push(...endpoints);
+    for (const listener of this.listeners) this.updateListener(listener);
+    return endpoints;
+  }
+
+  /** Opens the web ports that have no listener yet, and rewrites the links in their responses. */
+  listenWeb(pages: readonly WebPort[]): Promise<WebEndpoint[]> {
+    const opening = pages.map(async ({ host, port, daemon }) => {
+      this.web.add(`${host}:${port}`);
+      const open = this.endpoints.find((endpoint) => isSamePort(endpoint, { host, port }));
+      const [endpoint] = open ? [open] : await this.listen([{ host, port, at: 0 }]);
+      return { ...endpoint!, daemon };
+    });
+    return Promise.all(opening);
+  }
+
+  listening(host: string, powered: boolean, ports: readonly number[]): void {
+    this.portsByHost.set(host, powered ? ports : 'silent');
+    for (const listener of this.listeners) {
+      if (listener.plan.host === host) this.updateListener(listener);
+    }
+    this.gateway.onListening();
+  }
+
+  private updateListener(listener: PortListener): void {
+    if (!listener.set(this.isOpen(listener.plan))) this.changing.add(listener);
+  }
+
+  private isOpen({ host, port }: PortForward): boolean {
+    const ports = this.portsByHost.get(host) ?? [];
+    return ports === 'silent' || ports.includes(port);
+  }
+
+  private connectionHandler({ host, port }: PortForward): (socket: Socket) => void {
+    const open = (from = 0, first?: Uint8Array) => {
+      const connection = this.opened++;
+      this.push({ kind: 'open', connection, host, port, from });
+      if (first) this.push({ kind: 'data', connection, bytes: first });
+      return connection;
+    };
+    const accept = (socket: Socket, first?: Uint8Array) => {
+      this.register(open(socket.remotePort, first), socket, this.linksOf(host, port));
+    };
+    const secured = this.gateway.tls.find((tlsPort) => isSamePort(tlsPort, { host, port }));
+    if (!secured) return accept;
+    const fail = (from: number, why: Uint8Array) => {
+      this.failedHandshakes.add(open(from, why));
+    };
+    const terminator = new TlsTerminator(secured, { open: accept, fail });
+    return (socket) => {
+      this.pending.add(socket);
+      socket.once('close', () => this.pending.delete(socket));
+      terminator.accept(socket);
+    };
+  }
+
+  private linksOf(host: string, port: number): LinkRewriter | undefined {
+    if (!this.web.has(`${host}:${port}`)) return undefined;
+    return new LinkRewriter(createAuthorityMapper(host, this.endpoints, this.gateway.hosts));
+  }
+
+  dial(connection: number, port: number): void {
+    const { at, address } = this.routes.find((route) => route.port === port)!;
+    const socket = connect({ host: address, port: at, allowHalfOpen: true, noDelay: true });
+    this.pending.add(socket);
+    const refused = () => {
+      this.pending.delete(socket);
+      this.push({ kind: 'refused', connection });
+    };
+    socket.once('error', refused);
+    socket.once('connect', () => {
+      socket.off('error', refused);
+      this.pending.delete(socket);
+      this.push({ kind: 'accepted', connection });
+      this.register(connection, socket);
+    });
+  }
+
+  data(connection: number, bytes: Uint8Array): void {
+    const real = this.connections.get(connection);
+    if (!real) return;
+    real.guard?.onResponse(bytes);
+    real.put(
+      real.links
+        ? real.links.rewriteResponse(bytes)
+        : (this.gateway.serving?.rewriteReplies(bytes, this.endpoints) ?? bytes),
+    );
+    this.dirty.add(real);
+  }
+
+  ended(connection: number): void {
+    if (this.failedHandshakes.delete(connection)) return this.push({ kind: 'close', connection });
+    const real = this.connections.get(connection);
+    if (!real) return;
+    real.finish();
+    real.socket.end();
+  }
+
+  failed(connection: number): void {
+    const real = this.connections.get(connection);
+    if (!real) return;
+    real.finish();
+    this.forget(connection);
+    real.breakOff();
+  }
+
+  congested(connection: number, congested: boolean): void {
+    const socket = this.connections.get(connection)?.socket;
+    if (congested) socket?.pause();
+    else socket?.resume();
+  }
+
+  flush(): void {
+    for (const connection of this.dirty) connection.flush();
+    this.dirty.clear();
+    for (const listener of this.changing) if (listener.settle()) this.changing.delete(listener);
+  }
+
+  async close(): Promise<void> {
+    this.flush();
+    for (const { socket } of this.connections.values()) socket.destroy();
+    for (const socket of this.pending) socket.destroy();
+    this.connections.clear();
+    await Promise.all(this.listeners.map((listener) => listener.close()));
+  }
+
+  private register(connection: number, socket: Socket, links?: LinkRewriter): void {
+    const { hosts } = this.gateway;
+    const guard = links && new WebGuard((name) => hosts.some((host) => isNamed(host, name)));
+    const notify = (kind: 'full' | 'ready') => this.push({ kind, connection });
+    this.connections.set(connection, new RealConnection(socket, notify, links, guard));
+    socket.on('data', (received: Buffer) => {
+      const bytes = guard ? guard.filterRequest(received) : received;
+      if (!bytes) {
+        socket.removeAllListeners('data').end(FORBIDDEN_RESPONSE, () => socket.destroy());
+        return;
+      }
+      if (bytes.length === 0) return;
+      links?.onRequest(bytes);
+      this.push({ kind: 'data', connection, bytes });
+    });
+    socket.on('end', () => this.push({ kind: 'end', connection }));
+    let closeKind: 'close' | 'reset' = 'close';
+    socket.on('error', () => {
+      closeKind = 'reset';
+    });
+    socket.on('close', () => {
+      if (this.forget(connection)) this.push({ kind: closeKind, connection });
+    });
+  }
+
+  private forget(connection: number): boolean {
+    const real = this.connections.get(connection);
+    if (real) this.dirty.delete(real);
+    return this.connections.delete(connection);
+  }
+}
+
+class RealConnection {
+  private buffered: Uint8Array[] = [];
+  private full = false;
+
+  constructor(
+    readonly socket: Socket,
+    private readonly notify: (kind: 'full' | 'ready') => void,
+    /** Rewrites links in HTTP responses. Set only on web ports. */
+    readonly links: LinkRewriter | undefined,
+    readonly guard: WebGuard | undefined,
+  ) {
+    socket.on('drain', () => {
+      if (!this.full) return;
+      this.full = false;
+      notify('ready');
+    });
+  }
+
+  put(bytes: Uint8Array): void {
+    this.buffered.push(bytes);
+  }
+
+  /** Sends the client all data that is still buffered from the simulated server. */
+  finish(): void {
+    if (this.links) this.put(this.links.rest());
+    this.flush();
+  }
+
+  flush(): void {
+    if (this.buffered.length === 0) return;
+    const [first] = this.buffered;
+    const bytes = this.buffered.length === 1 ? first! : Buffer.concat(this.buffered);
+    this.buffered = [];
+    if (this.socket.destroyed || this.socket.writableEnded) return;
+    if (this.socket.write(bytes) || this.full) return;
+    this.full = true;
+    this.notify('full');
+  }
+
+  /**
+   * Resets the connection, unless it uses TLS or a FIN is pending. With a FIN pending, libuv sends no RST, and Node
+   * would keep the connection and its thread alive forever.
+   */
+  breakOff(): void {
+    const { socket } = this;
+    const isEnding = socket.writableEnded && !socket.writableFinished;
+    if (isEnding || socket instanceof TLSSocket) socket.destroy();
+    else socket.resetAndDestroy();
+  }
+}

@@ -1,0 +1,68 @@
+/** Assigns local ports to the client ports of simulated hosts. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import { servedRole } from '../../core/runner/modes/served-run.ts';
+import type { ClusterModel } from '../../core/scenario/model.ts';
+import type { Neighbour, PortForward } from './endpoints.ts';
+import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
+import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
+
+export interface PortPlan {
+  /** The local port for each host's client port. A free port is picked if the entry is 0 or missing. */
+  readonly ports: Readonly<Record<string, number>>;
+  /** Additional simulated ports to forward, such as peer ports. */
+  readonly doors?: readonly PortForward[];
+  /** The ports with TLS, and their certificates. */
+  readonly tls?: ServedTls;
+  /** Opens the web ports of all daemons. */
+  readonly web?: boolean;
+  /** External programs that simulated hosts can reach by name, such as a server's peers. */
+  readonly neighbours?: readonly Neighbour[];
+}
+
+export interface PortOptions {
+  /** The first host's port; the other hosts get consecutive ports. Undefined: any free ports. */
+  readonly first?: number;
+  /** The local port for individual hosts. 0 picks a free port. */
+  readonly byHost?: Readonly<Record<string, number>>;
+  /** If true, web ports are forwarded too, so the cluster need not have client ports. */
+  readonly web?: boolean | undefined;
+}
+
+/**
+ * Validates the ports to open, and generates certificates if any port has TLS.
+ * @throws QuorateError for invalid hosts, ports and key stores
+ */
+export function planPorts(
+  cluster: ClusterModel,
+  registry: Registry,
+  options: PortOptions & ForwardingOptions & UserStores,
+): PortPlan {
+  const ports = assignClientPorts(cluster, registry, options);
+  const forwarding = parseForwarding(cluster, options);
+  const servers = cluster.hosts.filter(({ name }) => name in ports);
+  const role = registry.roles.get(servedRole(registry) ?? '')?.definition;
+  return { ports, ...forwarding, web: options.web, tls: planTlsPorts(servers, role, options) };
+}
+
+/** Returns the local port for each server's host. */
+function assignClientPorts(
+  { file, hosts }: ClusterModel,
+  registry: Registry,
+  { first, byHost = {}, web }: PortOptions,
+): Readonly<Record<string, number>> {
+  const server = servedRole(registry);
+  const names = hosts.flatMap(({ name, roles }) =>
+    roles.some((role) => role === server) ? [name] : [],
+  );
+  const hasWeb = web && [...registry.roles.values()].some(({ definition }) => definition.webPort);
+  if (names.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
+  const host = Object.keys(byHost).find((name) => !names.includes(name));
+  if (host !== undefined)
+    throw new QuorateError('serve/no-such-host', { host, hosts: formatList(names) });
+  return Object.fromEntries(
+    names.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
+  );
+}

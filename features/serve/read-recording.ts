@@ -1,0 +1,143 @@
+/** Reads a recording for a replay. */
+
+import { describeFileError } from '../../core/base/errors/file-reason.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { readText } from '../../core/base/input/text.ts';
+import { registerInputFile } from '../../core/base/output/inputs.ts';
+import type { NeighbourPlan } from '../../core/runner/specification.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { buildFingerprint } from '../../core/scenario/version.ts';
+import type { Message } from '../../core/simulator/kernel/message.ts';
+import { inputToMessage } from './real-time.ts';
+import { withResolvedPlugins } from './recorded-plugins.ts';
+import {
+  RECORDING_FORMAT,
+  type RecordedInput,
+  type RecordingEnd,
+  type RecordingHeader,
+} from './recording.ts';
+import { parseTagged } from './tagged-json.ts';
+
+export interface Recording extends Pick<RecordingHeader, 'scenario' | 'seed' | 'neighbours'> {
+  /** All inputs. The last one ends the run. */
+  readonly inputs: readonly Message[];
+  /** How many of the inputs are steps. */
+  readonly stepCount: number;
+  /** Whether this build made the recording. If not, the replayed trace may differ. */
+  readonly isOwnBuild: boolean;
+  /** Undefined if the recording is incomplete, e.g. because its process was killed. */
+  readonly traceHash: string | undefined;
+}
+
+/** How long to keep replaying a truncated recording after its last input, so that the input takes effect. */
+const EXTRA_TIME_MICROS = 10_000_000;
+/** How long another build waits for steps at the end. It has a limit, since a step may never have ended. */
+const STEP_GRACE_MICROS = 120_000_000;
+
+/** @throws QuorateError serve/no-recording, serve/plugin-moved */
+export function readRecording(path: string): Recording {
+  const [header, ...lines] = readLines(path);
+  const { build, scenario, seed, neighbours } = parseHeader(header, path);
+  const isInput = inputValidator(scenario.cluster.hosts.length, neighbours.length);
+  const recorded: RecordedInput[] = [];
+  let end: RecordingEnd | undefined;
+  for (const [at, line] of lines.entries()) {
+    if (isEnd(line) && at === lines.length - 1) end = line;
+    else if (isInput(line)) recorded.push(line);
+    else throw noRecording(path, `line ${at + 2} is damaged`);
+  }
+  const isOwnBuild = build === buildFingerprint();
+  const inputs = withStop(recorded, end?.ended, isOwnBuild).map(({ time, lane, input }, sequence) =>
+    inputToMessage({ to: lane, body: input }, time, inputSourceId(scenario, neighbours), sequence),
+  );
+  const stepCount = recorded.filter(
+    ({ input }) => Array.isArray(input) && input[0] === 'step',
+  ).length;
+  return { scenario, seed, neighbours, inputs, stepCount, isOwnBuild, traceHash: end?.traceHash };
+}
+
+/** Returns the source id for input messages: one above the highest lane, counting the lanes of external programs. */
+export function inputSourceId(
+  { cluster }: ScenarioModel,
+  neighbours: readonly NeighbourPlan[],
+): number {
+  return cluster.hosts.length + neighbours.length + 2;
+}
+
+type Line = Readonly<Record<string, unknown>>;
+
+function readLines(path: string): Line[] {
+  registerInputFile(path);
+  let text: string;
+  try {
+    text = readText(path);
+  } catch (error) {
+    throw noRecording(path, describeFileError(error));
+  }
+  // Drop the text after the last line end: it is an incomplete line if the process was killed.
+  const lines = text.split('\n').slice(0, -1);
+  return lines.map((line, at) => {
+    try {
+      const value = parseTagged(line);
+      if (typeof value === 'object' && value !== null) return value as Line;
+    } catch {}
+    throw noRecording(path, `line ${at + 1} is damaged`);
+  });
+}
+
+function parseHeader(line: Line | undefined, path: string): RecordingHeader {
+  const header = (line ?? {}) as Partial<RecordingHeader>;
+  const notAHeader = () => noRecording(path, 'its first line is not a header');
+  if (header.recording !== RECORDING_FORMAT) throw notAHeader();
+  const { seed, neighbours, scenario } = header;
+  const lists = [neighbours, scenario?.cluster?.hosts, scenario?.cluster?.plugins];
+  if (!Number.isSafeInteger(seed) || !lists.every(Array.isArray)) throw notAHeader();
+  // Default `seedLimits`, which older recordings lack.
+  const { seedLimits = [] } = scenario!;
+  return {
+    ...(header as RecordingHeader),
+    scenario: { ...withResolvedPlugins(path, scenario!), seedLimits },
+  };
+}
+
+/** Returns a check that inputs are in time order and target the timeline or the lane of an external program. */
+function inputValidator(
+  hosts: number,
+  neighbours: number,
+): (line: object) => line is RecordedInput {
+  let latest = 0;
+  return (line): line is RecordedInput => {
+    const { time, lane, input } = line as RecordedInput;
+    const [kind] = Array.isArray(input) ? input : [];
+    const isOutside = lane > hosts && lane <= hosts + 1 + neighbours;
+    const fits = lane === 0 ? kind === 'step' || kind === 'stop' : isOutside && kind === 'input';
+    if (!fits || !Number.isSafeInteger(time) || time < latest) return false;
+    latest = time;
+    return true;
+  };
+}
+
+function isEnd(line: object): line is RecordingEnd {
+  const { ended, traceHash } = line as RecordingEnd;
+  return Number.isSafeInteger(ended) && typeof traceHash === 'string';
+}
+
+function noRecording(path: string, why: string): QuorateError {
+  return new QuorateError('serve/no-recording', { path, why });
+}
+
+/**
+ * Appends a `stop` input, which is missing if the run ended by itself or was killed. Steps can take longer than in
+ * the build that made the recording, so the stop of another build waits for them.
+ */
+function withStop(
+  inputs: readonly RecordedInput[],
+  ended: number | undefined,
+  isOwnBuild: boolean,
+): RecordedInput[] {
+  const last = inputs.at(-1);
+  const isStop = Array.isArray(last?.input) && last.input[0] === 'stop';
+  const time = ended === undefined ? (last?.time ?? 0) + EXTRA_TIME_MICROS : ended + 1;
+  const input = isOwnBuild ? (['stop'] as const) : (['stop', STEP_GRACE_MICROS] as const);
+  return isStop ? inputs.with(-1, { ...last!, input }) : [...inputs, { time, lane: 0, input }];
+}

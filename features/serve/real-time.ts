@@ -1,0 +1,125 @@
+/**
+ * The clock of `quorate serve`, which also timestamps inputs. Virtual time follows the wall clock and is never ahead
+ * of it. After a large lag, virtual time does not catch up, since the jump would expire sessions.
+ */
+
+import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
+import type { Message } from '../../core/simulator/kernel/message.ts';
+import type { ExternalInput } from './recording.ts';
+
+// Saved before the simulation replaces the global clock and timers.
+const now = performance.now.bind(performance);
+const realSetImmediate = setImmediate;
+const realSetTimeout = setTimeout;
+
+/** Shorter waits are polled, because event loop timers fire up to a millisecond late. */
+const POLLED_MICROS = 2_000;
+const TIMER_SLACK_MICROS = 1_000;
+/** While the simulation is busy, it yields to the event loop at this interval, so that sockets are serviced. */
+const YIELD_INTERVAL_MS = 0.5;
+/** If virtual time lags the wall clock by more than this, the excess lag is not caught up. */
+const MAX_LAG_MICROS = 100_000;
+const MAX_WAIT_MS = 60_000;
+/** Limits how far a host may run ahead before pacing begins, since inputs are timestamped after the furthest host. */
+const MAX_AHEAD_MICROS = 1_000;
+const NO_MESSAGES: readonly Message[] = [];
+
+export class RealTimeClock implements Pacer {
+  horizon = Number.POSITIVE_INFINITY;
+  /** Called before the event loop runs, to send buffered data. */
+  onPause: () => void = () => {};
+  /** Called with each batch of inputs before it takes effect. The recording keeps the order of these calls. */
+  onInputs: (arrivals: readonly ExternalInput[], time: number) => void = () => {};
+  /** The wall-clock time, in milliseconds, that corresponds to virtual time 0. Undefined until `begin` is called. */
+  private origin: number | undefined;
+  private arrived: ExternalInput[] = [];
+  private sequence = 0;
+  private latest = 0;
+  private lastYieldAt = now();
+  private wake: (() => void) | undefined;
+
+  /** @param source the source id for input messages. Must differ from every lane number */
+  constructor(private readonly source: number) {}
+
+  /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). */
+  begin(at: number): void {
+    this.origin = now() - at / 1_000;
+  }
+
+  push(arrival: ExternalInput): void {
+    this.arrived.push(arrival);
+    this.wake?.();
+  }
+
+  /** Returns the virtual time, in microseconds, that corresponds to the wall clock now. 0 until `begin` is called. */
+  wall(): number {
+    return this.origin === undefined ? 0 : Math.floor((now() - this.origin) * 1_000);
+  }
+
+  take(executed: number, next: number): readonly Message[] {
+    if (this.arrived.length === 0) return NO_MESSAGES;
+    // Drop any excess lag before timestamping. Otherwise later inputs would get earlier timestamps.
+    this.updateHorizon(next);
+    const time = Math.max(this.wall(), executed, this.latest);
+    this.latest = time;
+    const arrivals = this.arrived.splice(0);
+    this.onInputs(arrivals, time);
+    return arrivals.map((arrival) => inputToMessage(arrival, time, this.source, this.sequence++));
+  }
+
+  due(next: number): Promise<void> | undefined {
+    const wall = this.updateHorizon(next);
+    if (next > this.horizon) return this.pause(next - this.horizon);
+    if (wall - this.lastYieldAt < YIELD_INTERVAL_MS) return undefined;
+    return this.pause(0);
+  }
+
+  /** Updates the virtual time up to which the simulation may run. Returns the wall-clock time in milliseconds. */
+  private updateHorizon(next: number): number {
+    const wall = now();
+    if (this.origin === undefined) {
+      this.horizon = next + MAX_AHEAD_MICROS;
+      return wall;
+    }
+    const micros = Math.floor((wall - this.origin) * 1_000);
+    const excessLag = micros - next - MAX_LAG_MICROS;
+    if (excessLag > 0) this.origin += excessLag / 1_000;
+    this.horizon = excessLag > 0 ? next + MAX_LAG_MICROS : micros;
+    return wall;
+  }
+
+  /** Runs the event loop until an input arrives or the time has passed. */
+  private pause(micros: number): Promise<void> {
+    this.onPause();
+    if (this.arrived.length > 0) return Promise.resolve();
+    return new Promise((resolve) => {
+      const resume = () => {
+        this.wake = undefined;
+        this.lastYieldAt = now();
+        resolve();
+      };
+      if (micros < POLLED_MICROS) {
+        realSetImmediate(resume);
+        return;
+      }
+      const ms = Math.min((micros - TIMER_SLACK_MICROS) / 1_000, MAX_WAIT_MS);
+      const timer = realSetTimeout(resume, ms);
+      // Resume via `setImmediate`, so that inputs arriving together are handled as one batch.
+      this.wake = () => {
+        this.wake = undefined;
+        clearTimeout(timer);
+        realSetImmediate(resume);
+      };
+    });
+  }
+}
+
+/** Converts an input to a message. A replay creates identical messages. */
+export function inputToMessage(
+  { to, body }: ExternalInput,
+  time: number,
+  source: number,
+  sequence: number,
+): Message {
+  return { to, time, source, sequence, cause: undefined, body };
+}

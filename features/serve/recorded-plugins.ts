@@ -1,0 +1,45 @@
+/** Stores paths of plugins and scripts relative to a recording, so that they can be moved together. */
+
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { relativeReference } from '../../core/base/util/paths.ts';
+import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+
+export function withRelativePlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
+  return withPlugins(scenario, (path) => relativeReference(dirname(resolve(recording)), path));
+}
+
+/** @throws QuorateError serve/plugin-moved */
+export function withResolvedPlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
+  const folder = dirname(resolve(recording));
+  return withPlugins(scenario, (plugin) => {
+    // Also try suffixes of the path: only one file may have moved, and old recordings store absolute paths.
+    const moved = pathSuffixes(plugin).flatMap((path) => [resolve(folder, path), resolve(path)]);
+    const found = [resolve(folder, plugin), ...moved].find((path) => existsSync(path));
+    if (found === undefined) throw new QuorateError('serve/plugin-moved', { recording, plugin });
+    return found;
+  });
+}
+
+/** Returns the suffixes of a path, longest first, except ambiguous ones such as `index.ts`. */
+function pathSuffixes(path: string): string[] {
+  const parts = path.split(/[/\\]/).filter((part) => !/^(\.{0,2}|\w:)$/.test(part));
+  const suffixes = parts.map((_, at) => parts.slice(at).join('/'));
+  return suffixes.filter(
+    (suffix, at) => at === 0 || !/^((src|dist|lib)\/)?index\.\w+$/.test(suffix),
+  );
+}
+
+function withPlugins(scenario: ScenarioModel, change: (path: string) => string): ScenarioModel {
+  const { cluster } = scenario;
+  const plugins = cluster.plugins.map((plugin) =>
+    BUILT_IN_PLUGINS.includes(plugin) ? plugin : change(plugin),
+  );
+  const programs = cluster.programs?.map((program) => ({
+    ...program,
+    script: change(program.script),
+  }));
+  return { ...scenario, cluster: { ...cluster, plugins, ...(programs && { programs }) } };
+}

@@ -1,0 +1,95 @@
+/**
+ * The recording of a `quorate serve` run: the complete scenario and all timestamped inputs. It can be replayed
+ * in virtual time on any machine, and needs none of the original files except plugins.
+ * Each line is a JSON object:
+ *   header   version, seed and scenario
+ *   inputs   `time` in microseconds, `lane` (0 is the timeline), and the input
+ *   end      the end time, and the hash of the trace, which a replay must reproduce
+ */
+
+import { appendFileSync, closeSync, openSync } from 'node:fs';
+import type { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import {
+  isStream,
+  replaceFile,
+  unwritableError,
+  withWriteErrors,
+} from '../../core/base/output/write-file.ts';
+import type { NeighbourPlan } from '../../core/runner/specification.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
+import { withRelativePlugins } from './recorded-plugins.ts';
+import { stringifyTagged } from './tagged-json.ts';
+
+export interface ExternalInput {
+  readonly to: number;
+  readonly body: PlainValue;
+}
+
+export interface RecordingHeader {
+  readonly recording: typeof RECORDING_FORMAT;
+  /** The version of Quorate that made the recording. */
+  readonly version: string;
+  /** The build that made the recording. Only this build is guaranteed to replay the same trace. */
+  readonly build?: string;
+  readonly seed: number;
+  readonly neighbours: readonly NeighbourPlan[];
+  readonly scenario: ScenarioModel;
+}
+
+export interface RecordedInput {
+  readonly time: number;
+  readonly lane: number;
+  readonly input: PlainValue;
+}
+
+export interface RecordingEnd {
+  /** The virtual time at which the run ended, in microseconds. Later events are ignored. */
+  readonly ended: number;
+  readonly traceHash: string;
+}
+
+export const RECORDING_FORMAT = 'quorate/1';
+
+/** Writes a recording. If the disk fills up, the run continues and the error is reported at the end. */
+export class Recorder {
+  private readonly descriptor: number;
+  private failure: QuorateError | undefined;
+
+  /** Replaces an existing file. @throws QuorateError command-line/unwritable */
+  constructor(
+    private readonly file: string,
+    header: RecordingHeader,
+  ) {
+    // Append to the final path, so that the recording survives a crash.
+    const first = { ...header, scenario: withRelativePlugins(file, header.scenario) };
+    const isDirect = withWriteErrors(file, () => isStream(file));
+    if (!isDirect) replaceFile(file, `${stringifyTagged(first)}\n`);
+    this.descriptor = withWriteErrors(file, () => openSync(file, 'a'));
+    if (isDirect) this.write([first]);
+  }
+
+  /** Writes synchronously: the recording must contain the input even if a program then hangs. */
+  append(arrivals: readonly ExternalInput[], time: number): void {
+    this.write(arrivals.map(({ to, body }) => ({ time, lane: to, input: body })));
+  }
+
+  /**
+   * @param end undefined if the thread of the run failed
+   * @throws QuorateError command-line/unwritable
+   */
+  close(end: RecordingEnd | undefined): void {
+    if (end) this.write([end]);
+    closeSync(this.descriptor);
+    if (this.failure) throw this.failure;
+  }
+
+  private write(lines: readonly (RecordingHeader | RecordedInput | RecordingEnd)[]): void {
+    if (this.failure) return;
+    try {
+      appendFileSync(this.descriptor, lines.map((line) => `${stringifyTagged(line)}\n`).join(''));
+    } catch (error) {
+      this.failure = unwritableError(this.file, error);
+    }
+  }
+}

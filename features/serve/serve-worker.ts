@@ -1,0 +1,260 @@
+/** The worker thread of `quorate serve`. Runs the simulation and its sockets, and answers the main thread. */
+
+import type { MessagePort } from 'node:worker_threads';
+import { type PlainError, toPlainError } from '../../core/base/errors/plain-error.ts';
+import { traceLines } from '../../core/report/trace-lines.ts';
+import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
+import type { LiveConnection, ServedRunApi, WebPort } from '../../core/runner/modes/served-run.ts';
+import { runScenario } from '../../core/runner/run.ts';
+import type { NeighbourPlan } from '../../core/runner/specification.ts';
+import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import { buildFingerprint, packageVersion } from '../../core/scenario/version.ts';
+import type { OutsideInput } from '../../core/simulator/host/outside.ts';
+import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
+import { saveBytecode } from '../../core/workers/compiled.ts';
+import { type Endpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
+import { Gateway } from './gateway.ts';
+import type { PortPlan } from './ports.ts';
+import { inputSourceId } from './read-recording.ts';
+import { RealTimeClock } from './real-time.ts';
+import {
+  RECORDING_FORMAT,
+  Recorder,
+  type RecordingEnd,
+  type RecordingHeader,
+} from './recording.ts';
+import type { TlsPort } from './tls/served-tls.ts';
+
+export interface ServeTask extends PortPlan {
+  /** The cluster and its timeline, which is paced by the wall clock. With an empty timeline, the run awaits steps. */
+  readonly scenario: ScenarioModel;
+  readonly seed: number;
+  readonly executor: 'threads' | 'inline';
+  /** A file that records all inputs as they arrive. */
+  readonly recording: string | undefined;
+  readonly port: MessagePort;
+  readonly watch: SharedArrayBuffer;
+}
+
+/** A task that only preloads this module. */
+export type PreloadTask = 'only load';
+
+/** The queries that the main thread can send. */
+export type Queries = ReturnType<typeof createQueries>;
+
+export type ServeCall =
+  | { readonly ask: 'step'; readonly step: Step }
+  | { readonly ask: 'query'; readonly name: keyof Queries; readonly args: readonly unknown[] };
+
+export type ServeMessage =
+  | { readonly kind: 'step'; readonly step: StepResult }
+  /** Sent before `ready`, and again whenever more web ports open. */
+  | { readonly kind: 'web'; readonly endpoints: readonly WebEndpoint[] }
+  | { readonly kind: 'ready'; readonly endpoints: Endpoints }
+  | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown };
+
+/** A message from the main thread. The response to a call has the same `id`. */
+export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask: 'stop' };
+
+export type ServeResult = { readonly result: ScenarioResult } | { readonly error: PlainError };
+
+const TIMELINE = 0;
+
+export default async function serveWorker(
+  task: ServeTask | PreloadTask,
+): Promise<ServeResult | undefined> {
+  if (task === 'only load') return undefined;
+  try {
+    return { result: await new ServedWorker(task).run() };
+  } catch (error) {
+    return { error: toPlainError(error) };
+  } finally {
+    task.port.close();
+    saveBytecode();
+  }
+}
+
+class ServedWorker {
+  private readonly time: RealTimeClock;
+  private readonly gateway: Gateway;
+  /** The lane that represents external clients. The neighbours' lanes are numbered after it. */
+  private readonly clients: number;
+  private readonly neighbours: readonly NeighbourPlan[];
+  private readonly recorder: Recorder | undefined;
+  /** The daemons whose web ports are already forwarded, such as `NameNode m1`. */
+  private readonly web = new Set<string>();
+  /** The ids of the step requests, in order. */
+  private readonly stepRequestIds: number[] = [];
+  /** Messages that arrived before the run could answer. */
+  private readonly queued: MainMessage[] = [];
+  /** Callbacks deferred until no simulated code is running, since Node's APIs are blocked in such code. */
+  private readonly deferred: (() => void)[] = [];
+  private api: ServedRunApi | undefined;
+  /** The error that prevented the local ports from opening, if any. */
+  private listenError: unknown;
+
+  constructor(private readonly task: ServeTask) {
+    const { scenario, seed, recording, neighbours = [], tls } = task;
+    this.clients = scenario.cluster.hosts.length + 1;
+    this.neighbours = neighbours.map(({ name, routes }) => ({
+      name,
+      ports: routes.map(({ port }) => port),
+    }));
+    this.time = new RealTimeClock(inputSourceId(scenario, this.neighbours));
+    const { hosts } = scenario.cluster;
+    this.gateway = new Gateway((to, input) => this.pushInput(to, input), hosts, tls?.ports);
+    const origin = {
+      recording: RECORDING_FORMAT,
+      version: packageVersion(),
+      build: buildFingerprint(),
+    } as const;
+    const header: RecordingHeader = { ...origin, seed, neighbours: this.neighbours, scenario };
+    this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
+    this.time.onInputs = (arrivals, at) => this.recorder?.append(arrivals, at);
+    this.time.onPause = () => {
+      this.gateway.flush();
+      for (const open of this.deferred.splice(0)) open();
+    };
+  }
+
+  async run(): Promise<ScenarioResult> {
+    const { scenario, seed, executor, watch, port } = this.task;
+    port.on('message', (message: MainMessage) => this.onMessage(message));
+    let end: RecordingEnd | undefined;
+    try {
+      const { result } = await runScenario(scenario, {
+        seed,
+        executor,
+        watch,
+        keepTrace: false,
+        fenced: true,
+        interrupted: () => false,
+        onStep: (step) => this.post({ kind: 'step', step }),
+        onProgress: () => {},
+        outside: { inputs: [], neighbours: this.neighbours, live: this.live() },
+      });
+      const { traceHash, virtualTimeMs } = result;
+      end = { ended: Math.round(virtualTimeMs * 1_000), traceHash };
+      if (this.listenError !== undefined) throw this.listenError;
+      return result;
+    } finally {
+      await this.gateway.close();
+      this.recorder?.close(end);
+    }
+  }
+
+  private live(): LiveConnection {
+    return {
+      pace: this.time,
+      gateOf: (lane) => {
+        const neighbour = this.task.neighbours?.[lane - this.clients - 1];
+        return this.gateway.createGate(lane, neighbour?.routes ?? []);
+      },
+      onStart: (api) => {
+        this.api = api;
+        this.gateway.serving = api.serving;
+        for (const message of this.queued.splice(0)) this.onMessage(message);
+      },
+      onReady: (at) => {
+        this.time.begin(at);
+        this.openListeners().catch(this.fail);
+      },
+      onAnswer: (asked, answer) => this.answer(this.stepRequestIds[asked - 1]!, answer),
+    };
+  }
+
+  private async openListeners(): Promise<void> {
+    const { ports, doors = [], web, tls } = this.task;
+    const plaintext = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host));
+    const clientPorts = plaintext.map(({ host, port }) => ({ host, port, at: ports[host] ?? 0 }));
+    const gate = this.gateway.lanes.get(this.clients)!;
+    const isChosen = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
+    const secured = (tls?.ports ?? []).filter((port) => !(port.isShared || isChosen(port)));
+    const [clients, secure, forwarded] = await Promise.all([
+      gate.listen(clientPorts),
+      gate.listen(secured.map(({ host, port }) => ({ host, port, at: 0 }))),
+      gate.listen(doors),
+    ]);
+    if (web) {
+      this.gateway.onListening = () => void this.openWeb().catch(this.fail);
+      await this.openWeb();
+    }
+    this.post({ kind: 'ready', endpoints: { clients, secure, doors: forwarded } });
+  }
+
+  /** Opens the web ports of daemons that have started since the last call. */
+  private openWeb(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.deferred.push(() => void this.openNewWeb().then(resolve, reject));
+    });
+  }
+
+  private async openNewWeb(): Promise<void> {
+    const nameOf = ({ daemon, host }: WebPort) => `${daemon} ${host}`;
+    const pages = this.api!.webPorts().filter((page) => !this.web.has(nameOf(page)));
+    if (pages.length === 0) return;
+    for (const page of pages) this.web.add(nameOf(page));
+    const endpoints = await this.gateway.lanes.get(this.clients)!.listenWeb(pages);
+    this.post({ kind: 'web', endpoints });
+  }
+
+  private readonly fail = (error: unknown): void => {
+    this.listenError = error;
+    this.stop();
+  };
+
+  private onMessage(message: MainMessage): void {
+    if (message.ask === 'stop') return this.stop();
+    if (message.ask === 'step') {
+      this.stepRequestIds.push(message.id);
+      const body = ['step', message.step as unknown as PlainValue];
+      return this.time.push({ to: TIMELINE, body });
+    }
+    if (!this.api) return void this.queued.push(message);
+    const query = createQueries(this.api, this.task.scenario, this.time)[message.name];
+    this.answer(message.id, Reflect.apply(query, undefined, message.args));
+  }
+
+  private stop(): void {
+    for (let at = 0; at <= this.neighbours.length; at++) {
+      this.pushInput(this.clients + at, { kind: 'stop' });
+    }
+    this.time.push({ to: TIMELINE, body: ['stop'] });
+  }
+
+  private pushInput(to: number, input: OutsideInput): void {
+    this.time.push({ to, body: ['input', input as unknown as PlainValue] });
+  }
+
+  private answer(id: number, answer: unknown): void {
+    this.post({ kind: 'answer', id, answer });
+  }
+
+  private post(message: ServeMessage): void {
+    this.task.port.postMessage(message);
+  }
+}
+
+function createQueries(api: ServedRunApi, scenario: ScenarioModel, clock: RealTimeClock) {
+  const { inspector } = api;
+  return {
+    hosts: () => inspector.hosts(),
+    /** The chain of causes from the last change of a host (default: any) back to a step. */
+    why: (host: string | undefined) => inspector.why(host),
+    lastEvents: (host: string | undefined, count: number) => inspector.lastEvents(host, count),
+    /** The state needed to validate a step, and the prompts of the terminals. */
+    place(): PauseState {
+      const place = api.place();
+      // The timeline's clock stops at its last event, so use the wall clock if that is later.
+      return { ...place, timeMs: Math.max(place.timeMs, clock.wall() / 1_000) };
+    },
+    /** Trace lines in the format of `--trace`, starting with event number `from`. */
+    trace(from: number): { lines: readonly string[]; next: number } {
+      const { before, records } = api.tail();
+      const wanted = records.slice(Math.max(0, from - before));
+      const lines = traceLines(scenario, wanted, new Map(api.programs));
+      return { lines, next: before + records.length };
+    },
+  };
+}

@@ -1,0 +1,158 @@
+/** The main thread's handle to a `quorate serve` run. The run is on a worker thread, so only plain data passes. */
+
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { fromPlainError } from '../../core/base/errors/plain-error.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
+import type { StepAnswer } from '../../core/runner/modes/served-run.ts';
+import { Watchdog } from '../../core/runner/pool/watchdog.ts';
+import type { Step } from '../../core/scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import type { Endpoints, WebEndpoint } from './endpoints.ts';
+import type { MainMessage, Queries, ServeCall, ServeMessage, ServeTask } from './serve-worker.ts';
+import { ServingThread } from './serving-thread.ts';
+import { removeGeneratedFiles, type ServedTls } from './tls/served-tls.ts';
+
+export interface ServeRequest extends Omit<ServeTask, 'port' | 'watch'> {
+  /** Called after every step: of the start stage, of the timeline, or sent by a user. */
+  readonly onStep: (step: StepResult) => void;
+  /** Called when {@link ServedRun.web} has grown. */
+  readonly onWeb?: () => void;
+}
+
+interface PendingCall {
+  readonly resolve: (answer: never) => void;
+  readonly reject: (error: Error) => void;
+}
+
+export class ServedRun {
+  /** Resolves when every server of the start stage accepts connections. */
+  readonly ready: Promise<Endpoints>;
+  /** The result. Resolves when the run ends by itself, through {@link stop} or with a failure. */
+  readonly ended: Promise<ScenarioResult>;
+  /** The forwarded web ports. Grows when a command starts a daemon on a host that was not configured for it. */
+  readonly web: WebEndpoint[] = [];
+  /** The certificate files that TLS clients need. */
+  readonly certificates: ServedTls['files'] | undefined;
+  private readonly port: MessagePort;
+  private readonly closed: Promise<void>;
+  private readonly pendingCalls = new Map<number, PendingCall>();
+  private readonly steps: StepResult[] = [];
+  private nextId = 0;
+  private endError: QuorateError | undefined;
+  private resolveReady!: (endpoints: Endpoints) => void;
+  private rejectReady!: (error: Error) => void;
+
+  constructor(
+    private readonly request: ServeRequest,
+    private readonly thread = new ServingThread(),
+  ) {
+    this.certificates = request.tls?.files;
+    this.ready = new Promise((resolve, reject) => {
+      this.resolveReady = resolve;
+      this.rejectReady = reject;
+    });
+    // Avoid an unhandled rejection if the caller only awaits `ended`.
+    this.ready.catch(() => {});
+    const { port1, port2 } = new MessageChannel();
+    this.port = port1;
+    port1.on('message', (message: ServeMessage) => this.onMessage(message));
+    this.closed = new Promise((resolve) => port1.once('close', resolve));
+    this.ended = this.run(port2);
+  }
+
+  /** Like {@link ready}, but returns undefined if the run ends first. {@link ended} then has the reason. */
+  waitUntilReady(): Promise<Endpoints | undefined> {
+    return this.ready.catch((error: unknown) => {
+      if (error instanceof QuorateError && error.code === 'serve/ended') return undefined;
+      throw error;
+    });
+  }
+
+  /** Runs a validated step immediately, even while others are running. */
+  step(step: Step): Promise<StepAnswer> {
+    return this.call({ ask: 'step', step });
+  }
+
+  query<N extends keyof Queries>(
+    name: N,
+    ...args: Parameters<Queries[N]>
+  ): Promise<ReturnType<Queries[N]>> {
+    return this.call({ ask: 'query', name, args });
+  }
+
+  async stop(): Promise<void> {
+    if (!this.endError) this.port.postMessage({ ask: 'stop' } satisfies MainMessage);
+    await this.ended;
+  }
+
+  private async run(port: MessagePort): Promise<ScenarioResult> {
+    const startedAt = performance.now();
+    const { onStep, onWeb, ...request } = this.request;
+    const { scenario } = request;
+    const watchdog = new Watchdog(scenario, this.thread.limits.watchdogSeconds);
+    const task: ServeTask = { ...request, port, watch: watchdog.board.shared };
+    let error: QuorateError;
+    try {
+      const end = await this.thread.run(task, watchdog.abort.signal);
+      if ('result' in end) return this.end(end.result);
+      error = fromPlainError(end.error);
+    } catch (reason) {
+      error = watchdog.error ?? threadDiedError(scenario, watchdog.board, reason);
+    } finally {
+      watchdog.stop();
+      await this.close();
+    }
+    const wallTimeMs = performance.now() - startedAt;
+    const { steps } = this;
+    const timeMs = steps.at(-1)?.endMs ?? 0;
+    const broken = { scenario, options: request, error, steps, timeMs, wallTimeMs };
+    return this.end(abortedResult(broken), error);
+  }
+
+  private end(result: ScenarioResult, error?: QuorateError): ScenarioResult {
+    this.endError = error ?? new QuorateError('serve/ended', { why: endReason(result) });
+    this.rejectReady(this.endError);
+    for (const { reject } of this.pendingCalls.values()) reject(this.endError);
+    this.pendingCalls.clear();
+    return result;
+  }
+
+  private async close(): Promise<void> {
+    this.port.close();
+    if (this.request.tls) removeGeneratedFiles(this.request.tls);
+    await Promise.all([this.thread.close(), this.closed]);
+  }
+
+  private onMessage(message: ServeMessage): void {
+    if (message.kind === 'ready') return this.resolveReady(message.endpoints);
+    if (message.kind === 'web') {
+      this.web.push(...message.endpoints);
+      return this.request.onWeb?.();
+    }
+    if (message.kind === 'step') {
+      this.steps.push(message.step);
+      this.request.onStep(message.step);
+      return;
+    }
+    const pending = this.pendingCalls.get(message.id);
+    this.pendingCalls.delete(message.id);
+    pending?.resolve(message.answer as never);
+  }
+
+  private call<T>(request: ServeCall): Promise<T> {
+    if (this.endError) return Promise.reject(this.endError);
+    const id = this.nextId++;
+    return new Promise((resolve, reject) => {
+      this.pendingCalls.set(id, { resolve, reject });
+      this.port.postMessage({ ...request, id } satisfies MainMessage);
+    });
+  }
+}
+
+/** Describes why the run ended, with the position of the failed step if there is one. */
+function endReason({ failure }: ScenarioResult): string {
+  if (!failure) return 'it was stopped';
+  const { message, step, at } = failure;
+  return step === undefined ? message : `${at.file}:${at.line}: ${message}`;
+}

@@ -1,0 +1,92 @@
+/** Reads Java key stores (JKS), so that the files of real servers can be used unchanged. */
+
+import { createHash } from 'node:crypto';
+import { partsOf } from '../../../core/zookeeper/tls/der.ts';
+
+export interface JavaStore {
+  /** The first private key (PKCS#8) and its certificate chain, leaf first. All in DER. */
+  readonly key: Uint8Array | undefined;
+  readonly chain: readonly Uint8Array[];
+  readonly trusted: readonly Uint8Array[];
+}
+
+const MAGIC = 0xfeedfeed;
+const SALT_BYTES = 20;
+const WHITENER = 'Mighty Aphrodite';
+const PRIVATE_KEY = 1;
+
+export const isJks = (bytes: Buffer): boolean =>
+  bytes.length > 4 && bytes.readUInt32BE(0) === MAGIC;
+
+/** Parses a JKS file. Returns undefined if the password is wrong. @throws RangeError for a damaged file */
+export function readJks(bytes: Buffer, password: string): JavaStore | undefined {
+  const secret = Buffer.from(password, 'utf16le').swap16();
+  const end = bytes.length - SALT_BYTES;
+  const digest = sha1(secret, Buffer.from(WHITENER), bytes.subarray(0, end));
+  if (!digest.equals(bytes.subarray(end))) return undefined;
+  const input = new Input(bytes);
+  const version = input.skip(4).int();
+  const certificate = () => {
+    if (version > 1) input.skip(input.short());
+    return input.take(input.int());
+  };
+  let key: Uint8Array | undefined;
+  let chain: readonly Uint8Array[] = [];
+  const trusted: Uint8Array[] = [];
+  for (let left = input.int(); left > 0; left--) {
+    const kind = input.int();
+    input.skip(input.short()).skip(8);
+    if (kind !== PRIVATE_KEY) {
+      trusted.push(certificate());
+      continue;
+    }
+    const encrypted = input.take(input.int());
+    const certificates = Array.from({ length: input.int() }, certificate);
+    if (key !== undefined) continue;
+    key = decryptKey(Buffer.from(partsOf(encrypted)[1]!.content), secret);
+    if (key === undefined) return undefined;
+    chain = certificates;
+  }
+  return { key, chain, trusted };
+}
+
+/** Decrypts a private key. JKS uses a SHA-1 key stream, and appends a SHA-1 checksum. */
+function decryptKey(encrypted: Buffer, secret: Buffer): Buffer | undefined {
+  const body = encrypted.subarray(SALT_BYTES, encrypted.length - SALT_BYTES);
+  const plain = Buffer.alloc(body.length);
+  let mask = encrypted.subarray(0, SALT_BYTES);
+  for (let at = 0; at < body.length; at++) {
+    if (at % SALT_BYTES === 0) mask = sha1(secret, mask);
+    plain[at] = body[at]! ^ mask[at % SALT_BYTES]!;
+  }
+  return sha1(secret, plain).equals(encrypted.subarray(-SALT_BYTES)) ? plain : undefined;
+}
+
+function sha1(...parts: readonly Uint8Array[]): Buffer {
+  const hash = createHash('sha1');
+  for (const part of parts) hash.update(part);
+  return hash.digest();
+}
+
+class Input {
+  private at = 0;
+
+  constructor(private readonly bytes: Buffer) {}
+
+  skip(count: number): this {
+    this.at += count;
+    return this;
+  }
+
+  short(): number {
+    return this.skip(2).bytes.readUInt16BE(this.at - 2);
+  }
+
+  int(): number {
+    return this.skip(4).bytes.readInt32BE(this.at - 4);
+  }
+
+  take(count: number): Uint8Array {
+    return this.bytes.subarray(this.at, this.skip(count).at);
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * Reads the certificates of a PKCS#12 file that has no private key, such as a `keytool` trust store.
+ * Needed because Node only reads PKCS#12 files that contain a key.
+ */
+
+import { createDecipheriv, pbkdf2Sync } from 'node:crypto';
+import {
+  type DerElement,
+  decodeOid,
+  partsOf,
+  readDerElements,
+} from '../../../core/zookeeper/tls/der.ts';
+
+const ENCRYPTED = '1.2.840.113549.1.7.6';
+const PBES2 = '1.2.840.113549.1.5.13';
+const CERTIFICATE_BAG = '1.2.840.113549.1.12.10.1.3';
+const HASHES: Readonly<Record<string, string>> = {
+  '1.2.840.113549.2.7': 'sha1',
+  '1.2.840.113549.2.9': 'sha256',
+  '1.2.840.113549.2.11': 'sha512',
+};
+const CIPHERS: Readonly<Record<string, readonly [name: string, keyBytes: number]>> = {
+  '2.16.840.1.101.3.4.1.2': ['aes-128-cbc', 16],
+  '2.16.840.1.101.3.4.1.42': ['aes-256-cbc', 32],
+};
+
+/** Returns the certificates in DER. @throws Error for a wrong password, a damaged file or old ciphers */
+export function readPkcs12Certificates(file: Uint8Array, password: string): Uint8Array[] {
+  const safe = inner(partsOf(file)[1]!)[1]!;
+  return partsOf(octets(safe)).flatMap((info) => {
+    const [kind, content] = inner(info);
+    const isEncrypted = decodeOid(kind!.content) === ENCRYPTED;
+    const bags = isEncrypted ? decrypted(content!, password) : octets(content!);
+    return partsOf(bags).flatMap(certificateOf);
+  });
+}
+
+const inner = (der: DerElement): DerElement[] => readDerElements(der.content);
+
+/** Returns the content of `[0] { OCTET STRING }`. */
+const octets = (der: DerElement): Uint8Array => inner(der)[0]!.content;
+
+function certificateOf(bag: DerElement): Uint8Array[] {
+  const [kind, value] = inner(bag);
+  if (decodeOid(kind!.content) !== CERTIFICATE_BAG) return [];
+  return [octets(inner(inner(value!)[0]!)[1]!)];
+}
+
+function decrypted(content: DerElement, password: string): Uint8Array {
+  const [, algorithm, encrypted] = inner(inner(inner(content)[0]!)[1]!);
+  const [scheme, parameters] = inner(algorithm!);
+  if (decodeOid(scheme!.content) !== PBES2) throw new Error('its encryption is outdated');
+  const [derivation, encryption] = inner(parameters!);
+  const [salt, rounds, ...rest] = inner(inner(derivation!)[1]!);
+  const prf = rest.find(({ tag }) => tag === 0x30);
+  const hash = prf ? HASHES[decodeOid(inner(prf)[0]!.content)] : 'sha1';
+  const [cipher, iv] = inner(encryption!);
+  const [name, keyBytes] = CIPHERS[decodeOid(cipher!.content)] ?? [];
+  if (!hash || !name || !keyBytes) throw new Error('its encryption is not known');
+  const count = rounds!.content.reduce((sum, digit) => sum * 256 + digit, 0);
+  const key = pbkdf2Sync(password, salt!.content, count, keyBytes, hash);
+  const decipher = createDecipheriv(name, key, iv!.content);
+  return Buffer.concat([decipher.update(encrypted!.content), decipher.final()]);
+}

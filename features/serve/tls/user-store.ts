@@ -1,0 +1,97 @@
+/** Reads a user's key store or trust store. Detects the format (PEM, PKCS#12 or JKS) from the content. */
+
+import { readFileSync } from 'node:fs';
+import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { describeFileError } from '../../../core/base/errors/file-reason.ts';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { pemOf } from '../../../core/zookeeper/tls/key-store.ts';
+import { isJks, readJks } from './jks.ts';
+import { readPkcs12Certificates } from './pkcs12.ts';
+
+/** A key and its certificates, for Node's `createSecureContext`. */
+export interface TlsIdentity {
+  readonly key?: string;
+  readonly cert?: string;
+  /** A PKCS#12 file, base64-encoded. */
+  readonly pfx?: string;
+  readonly passphrase?: string;
+}
+
+export function secureContextOptions({ pfx, ...others }: TlsIdentity): SecureContextOptions {
+  return pfx === undefined ? others : { ...others, pfx: Buffer.from(pfx, 'base64') };
+}
+
+const PEM = /-----BEGIN /;
+const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
+
+/** @throws QuorateError serve/bad-key-store */
+export function readKeyStore(path: string, password: string): TlsIdentity {
+  return readStoreFile(path, (bytes) => {
+    const identity = identityIn(bytes, password);
+    createSecureContext(secureContextOptions(identity));
+    return identity;
+  });
+}
+
+function identityIn(bytes: Buffer, password: string): TlsIdentity {
+  const text = bytes.toString('latin1');
+  if (PEM.test(text)) {
+    if (!text.includes('PRIVATE KEY-----')) throw new Error('it has no private key');
+    return { key: text, cert: text, passphrase: password };
+  }
+  if (!isJks(bytes)) return { pfx: bytes.toString('base64'), passphrase: password };
+  const { key, chain } = javaStore(bytes, password);
+  if (key === undefined) throw new Error('it has no private key');
+  const body = Buffer.from(key).toString('base64');
+  return {
+    key: `-----BEGIN PRIVATE KEY-----\n${body}\n-----END PRIVATE KEY-----\n`,
+    cert: chain.map((der) => pemOf({ der })).join(''),
+  };
+}
+
+/** The trusted certificates, in PEM. @throws QuorateError serve/bad-key-store */
+export function readTrustStore(path: string, password: string): readonly string[] {
+  return readStoreFile(path, (bytes) => {
+    const all = trustedIn(bytes, password);
+    if (all.length === 0) throw new Error('it has no certificates');
+    return all;
+  });
+}
+
+function trustedIn(bytes: Buffer, password: string): readonly string[] {
+  const text = bytes.toString('latin1');
+  if (PEM.test(text)) return text.match(CERTIFICATE) ?? [];
+  const all = isJks(bytes)
+    ? javaStore(bytes, password).trusted
+    : readPkcs12Certificates(bytes, password);
+  return all.map((der) => pemOf({ der }));
+}
+
+function javaStore(bytes: Buffer, password: string) {
+  const store = readJks(bytes, password);
+  if (store === undefined) throw new Error('the password is wrong');
+  return store;
+}
+
+function readStoreFile<T>(path: string, read: (bytes: Buffer) => T): T {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+  } catch (error) {
+    throw new QuorateError('serve/bad-key-store', { path, why: describeFileError(error) });
+  }
+  try {
+    return read(bytes);
+  } catch (error) {
+    throw new QuorateError('serve/bad-key-store', { path, why: describeError(error as Error) });
+  }
+}
+
+/** Replaces OpenSSL's cryptic errors with messages about the file. */
+function describeError({ message }: Error): string {
+  if (/mac verify|bad decrypt|bad password|interrupted or cancelled/i.test(message)) {
+    return 'the password is wrong';
+  }
+  if (/unsupported/i.test(message)) return 'its encryption is outdated';
+  return /^(it|the) /.test(message) ? message : 'it is not a key store, or it is damaged';
+}

@@ -1,0 +1,291 @@
+/**
+ * Runs scenarios for tests. By default all hosts run in the test's thread, so breakpoints work and
+ * plugins can be objects. Such runs execute one after another, because they share the event loop.
+ * With `threads`, every host has its own thread, which ends with the run.
+ */
+
+import { setMaxListeners } from 'node:events';
+import { english } from '../../core/base/errors/message.ts';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
+import { IMPORT_SOURCE, type PluginSource } from '../../core/plugin/loading/loader.ts';
+import { parseDurationRange } from '../../core/plugin/values/duration.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import { prepareWidths } from '../../core/report/width.ts';
+import { abortedResult } from '../../core/runner/aborted-run.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
+import { Deadline } from '../../core/runner/pool/deadline.ts';
+import { type RunReport, runScenario } from '../../core/runner/run.ts';
+import { preparedForLevel, withNotesVerified } from '../../core/runner/verdict/verify-notes.ts';
+import { skippedResult } from '../../core/scenario/blank.ts';
+import type { LoadedFiles } from '../../core/scenario/load-files.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import { applyStrict, NotesOfFile, withNotesOfInvocation } from '../../core/scenario/strict.ts';
+import {
+  STRICT_LEVELS,
+  type StrictLevel,
+  selectedLevel,
+} from '../../core/scenario/strict-levels.ts';
+import type { UptimeSetting } from '../../core/scenario/uptime.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { keepingEnvironment } from '../../core/workers/process-globals.ts';
+import { ProgressBoard } from '../../core/workers/progress-board.ts';
+import { loadProject } from '../import/load-project.ts';
+import { objectPluginSource } from './object-plugins.ts';
+import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
+import {
+  invalidScenarioError,
+  noteSharedMemory,
+  WrongScenario,
+  warnOfMistakes,
+} from './problems.ts';
+import { PlayedRun } from './run.ts';
+import { readSource, type ScenarioSource } from './source.ts';
+
+export interface PlayOptions<P extends readonly PluginDefinition[] = readonly []>
+  extends SharedOptions {
+  /** Additional plugins. They replace the cluster's plugins of the same name. */
+  readonly plugins?: P;
+  /** The cluster, if the scenario names none: a path, or the content of a cluster file. */
+  readonly cluster?: string | Readonly<Record<string, unknown>>;
+  /** `inline`: in this thread. `threads`: one thread per host; plugins must then be files. */
+  readonly executor?: 'inline' | 'threads';
+  /** The name of the scenario, if the file has several. */
+  readonly name?: string;
+  /** How long a running cluster idles before the timeline, such as `5m` or `1m..10m`, as `--uptime` does. */
+  readonly uptime?: string;
+  /** The wall-clock time limit of each run. Only the `threads` executor can interrupt an infinite loop. */
+  readonly timeoutMs?: number;
+  /** Fails the run if one of its checks gets a note that it proved too little, as `--strict` does. No configuration file is read. */
+  readonly strict?: boolean;
+  /** Like `strict`, with the rules up to this level. `strict: true` alone is level 1. */
+  readonly strictLevel?: StrictLevel;
+}
+
+const OPTIONS: Readonly<Record<keyof PlayOptions, true>> = {
+  seed: true,
+  plugins: true,
+  params: true,
+  cluster: true,
+  executor: true,
+  folder: true,
+  name: true,
+  uptime: true,
+  timeoutMs: true,
+  strict: true,
+  strictLevel: true,
+};
+
+/**
+ * Runs one scenario once.
+ * @throws WrongScenario if the input is invalid, or has several scenarios and `name` selects none
+ */
+export async function play<const P extends readonly PluginDefinition[] = readonly []>(
+  source: ScenarioSource,
+  options: PlayOptions<P> = {},
+): Promise<PlayedRun<P>> {
+  return keepingEnvironment(async () => {
+    const loaded = await load(source, options);
+    const [scenario, ...more] = loaded.scenarios;
+    if (more.length > 0) {
+      const names = formatList(loaded.scenarios.map(({ name }) => name));
+      throw new WrongScenario(
+        `the source has several scenarios; select one with \`name\`: ${names}`,
+      );
+    }
+    return (await runAll([scenario!], loaded, options))[0]!;
+  });
+}
+
+/**
+ * Runs all scenarios of a source in order, for example the cells of a `matrix`.
+ * @throws WrongScenario if the input is invalid
+ */
+export async function playAll<const P extends readonly PluginDefinition[] = readonly []>(
+  source: ScenarioSource,
+  options: PlayOptions<P> = {},
+): Promise<PlayedRun<P>[]> {
+  return keepingEnvironment(async () => {
+    const loaded = await load(source, options);
+    return runAll(loaded.scenarios, loaded, options);
+  });
+}
+
+async function runAll<P extends readonly PluginDefinition[]>(
+  scenarios: readonly ScenarioModel[],
+  loaded: Loaded,
+  options: PlayOptions<P>,
+): Promise<PlayedRun<P>[]> {
+  const notes = new NotesOfFile();
+  const level = selectedLevel(options);
+  const isStrict = level !== undefined;
+  const runs: PlayedRun<P>[] = [];
+  for (const [at, scenario] of scenarios.entries()) {
+    const judge = (result: ScenarioResult) => {
+      const own = withNotesOfInvocation(result, scenario, { isSweep: false, isStrict });
+      const noted = notes.settle(own, scenarios[at + 1]?.file !== scenario.file);
+      return isStrict ? applyStrict(noted, level) : noted;
+    };
+    runs.push(await runOne(scenario, loaded, options, judge));
+  }
+  return runs;
+}
+
+interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries' | 'warnings'> {
+  readonly plugins: PluginSource;
+}
+
+async function load(
+  source: ScenarioSource,
+  options: PlayOptions<readonly PluginDefinition[]>,
+): Promise<Loaded> {
+  checkOptions(options, OPTIONS);
+  const { plugins: pluginObjects = [], executor, folder = process.cwd(), timeoutMs = 1 } = options;
+  if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
+    throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
+  }
+  const { strictLevel = 1 } = options;
+  if (!STRICT_LEVELS.includes(strictLevel)) {
+    const levels = STRICT_LEVELS.join(' or ');
+    throw new RangeError(`\`${strictLevel}\` is not a valid strictLevel; use the number ${levels}`);
+  }
+  if (executor === 'threads' && pluginObjects.length > 0) {
+    const why = 'plugin objects cannot be sent to other threads';
+    throw new WrongScenario(
+      `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
+    );
+  }
+  const { name, text } = await readSource(source, options.cluster, folder);
+  const plugins = pluginObjects.length > 0 ? pluginSourceFor(pluginObjects) : IMPORT_SOURCE;
+  const texts = text === undefined ? undefined : new Map([[name, text]]);
+  const { scenarios, problems, sources, registries, clusters, warnings } = await loadProject(
+    [name],
+    {
+      cwd: folder,
+      plugins,
+      texts,
+      params: stringifyParams(options.params ?? {}),
+      uptime: readUptime(options.uptime),
+    },
+  );
+  if (problems.length > 0) throw await invalidScenarioError(problems, sources);
+  if (scenarios.length === 0 && clusters.length > 0) {
+    throw new WrongScenario(`\`${name}\` is a cluster, not a scenario: it has no \`timeline:\``);
+  }
+  const selected = scenarios.filter(
+    (scenario) => options.name === undefined || scenario.name === options.name,
+  );
+  if (selected.length > 0) return { scenarios: selected, sources, registries, warnings, plugins };
+  const names = formatList(scenarios.map((scenario) => scenario.name));
+  throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
+}
+
+/** @throws RangeError if the text is neither a duration nor a range */
+function readUptime(text: string | undefined): UptimeSetting | undefined {
+  if (text === undefined) return undefined;
+  const parsed = parseDurationRange(String(text), 'same');
+  if ('value' in parsed) return { range: parsed.value, overrides: true };
+  throw new RangeError(`the uptime \`${text}\` ${english(parsed.wrong)}`);
+}
+
+/** @throws WrongScenario if a plugin is invalid */
+function pluginSourceFor(pluginObjects: readonly PluginDefinition[]): PluginSource {
+  try {
+    return objectPluginSource(pluginObjects);
+  } catch (error) {
+    if (!(error instanceof QuorateError)) throw error;
+    throw new WrongScenario(`${error.message}. ${error.hint}`);
+  }
+}
+
+/** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */
+let lastInlineRun: Promise<unknown> = Promise.resolve();
+
+async function runOne<P extends readonly PluginDefinition[]>(
+  scenario: ScenarioModel,
+  { sources, registries, plugins, warnings }: Loaded,
+  options: PlayOptions<P>,
+  judge: (result: ScenarioResult) => ScenarioResult,
+): Promise<PlayedRun<P>> {
+  const { executor = 'inline' } = options;
+  const seed = options.seed ?? scenario.seed ?? 1;
+  if (scenario.skip !== undefined) {
+    const result = skippedResult(scenario, { seed, executor });
+    return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
+  }
+  const run = (model: ScenarioModel) => {
+    const start = () => runWithTimeout(model, { seed, executor, plugins }, options.timeoutMs);
+    const running = executor === 'inline' ? lastInlineRun.then(start) : start();
+    if (executor === 'inline') lastInlineRun = running.catch(() => {});
+    return running;
+  };
+  const level = selectedLevel(options);
+  const { result: played, trace } = await run(preparedForLevel(scenario, level));
+  const result = judge(level ? await withNotesVerified(played, scenario, level, run) : played);
+  await prepareWidths(JSON.stringify(result), ...sources.values());
+  const events = registries.get(scenario.cluster)?.events.keys() ?? [];
+  const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };
+  return new PlayedRun<P>({
+    result: { ...result, failure },
+    trace: toTraceEvents(trace, scenario),
+    kinds: [...events],
+    warnings: [...warnings, ...warnOfMistakes(result)],
+    notes: noteSharedMemory(options.plugins ?? [], scenario),
+    inputs: [sources, scenario],
+    readFile: (file) => sources.get(file),
+  });
+}
+
+async function runWithTimeout(
+  scenario: ScenarioModel,
+  options: Pick<RunOptions, 'seed' | 'executor'> & { readonly plugins: PluginSource },
+  timeoutMs: number | undefined,
+): Promise<Pick<RunReport, 'result' | 'trace'>> {
+  const startedAt = performance.now();
+  const steps: StepResult[] = [];
+  const abort = new AbortController();
+  // Lift the listener limit, because every host thread adds a listener to the signal.
+  setMaxListeners(0, abort.signal);
+  const deadline = new Deadline(timeoutMs, () => abort.abort());
+  try {
+    const { result, trace } = await runScenario(scenario, {
+      ...options,
+      keepTrace: true,
+      watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+      interrupted: () => deadline.error !== undefined,
+      abort: abort.signal,
+      onStep: (step) => void steps.push(step),
+      onProgress: () => {},
+    });
+    return { result: deadline.applyTo(scenario, result), trace };
+  } catch (reason) {
+    const { error } = deadline;
+    if (!error) throw reason;
+    const times = { timeMs: steps.at(-1)?.endMs ?? 0, wallTimeMs: performance.now() - startedAt };
+    return { result: abortedResult({ scenario, options, error, steps, ...times }), trace: [] };
+  } finally {
+    deadline.stop();
+  }
+}
+
+/** Converts trace records to events with the names of hosts and programs. */
+function toTraceEvents(trace: readonly TraceRecord[], { cluster }: ScenarioModel): TraceEvent[] {
+  const hosts = ['the timeline', ...cluster.hosts.map(({ name }) => name)];
+  const programs = new Map<string, string>();
+  return trace.map(({ time, lane, sequence, pid, kind, data, cause }) => {
+    const process = `${lane}/${pid}`;
+    if (kind === 'process/started') programs.set(process, String(data.program));
+    return {
+      time,
+      hostIndex: lane,
+      host: hosts[lane]!,
+      sequence,
+      pid,
+      process: programs.get(process) ?? '',
+      kind,
+      data,
+      cause: cause && { hostIndex: cause.lane, sequence: cause.sequence },
+    };
+  });
+}

@@ -1,0 +1,75 @@
+/** The errors in a scenario and the mistakes of its plugins, in the forms that a test runner shows. */
+
+import type { WarningCode } from '../../core/base/errors/warnings.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { Problem } from '../../core/plugin/values/source.ts';
+import { SecretMask } from '../../core/redaction/secret-mask.ts';
+import { formatProblems } from '../../core/report/problems.ts';
+import { plainFormat } from '../../core/report/style.ts';
+import { prepareWidths } from '../../core/report/width.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { ScenarioResult } from '../../core/scenario/result.ts';
+
+const SHARED_MEMORY = 'check/shared-memory';
+const OBJECT_NOTE =
+  'all hosts and processes share the variables of a plugin that is passed as an object. To isolate them, list its file in the cluster instead.';
+
+const MISTAKE_CODES: readonly string[] = [
+  SHARED_MEMORY,
+  'check/unknown-option',
+  'check/misplaced-option',
+] satisfies WarningCode[];
+
+const emitted = new Set<string>();
+
+/** The scenario, its cluster or a plugin is invalid. Nothing was run. */
+export class WrongScenario extends Error {
+  constructor(
+    message: string,
+    readonly problems: readonly Problem[] = [],
+  ) {
+    super(message);
+    this.name = 'WrongScenario';
+  }
+}
+
+/** Creates an error with all problems, each with its position and an excerpt. */
+export async function invalidScenarioError(
+  found: readonly Problem[],
+  sources: ReadonlyMap<string, string>,
+): Promise<WrongScenario> {
+  await prepareWidths(...sources.values());
+  const mask = new SecretMask(sources);
+  const problems = mask.inData(found);
+  const format = plainFormat(mask.reader((file) => sources.get(file)));
+  const lines = formatProblems(problems, format);
+  const message = `the scenario is not valid\n\n${lines.join('\n').trimEnd()}\n`;
+  return new WrongScenario(message, problems);
+}
+
+/** Returns the notes about a plugin's code. Each is also a warning of the process, since a test that passes prints no report. */
+export function warnOfMistakes({ vacuous }: ScenarioResult): Problem[] {
+  return vacuous.flatMap(({ check, code, why, at, hint }) => {
+    if (!code || !at || !MISTAKE_CODES.includes(code)) return [];
+    warnOnce(`${check}: ${why}. ${hint}`, code);
+    return { code, message: `${check}: ${why}`, at, hint };
+  });
+}
+
+/** Nothing shows that the plugin relies on the sharing, so this is not among the `warnings` that a test may assert on. */
+export function noteSharedMemory(
+  objects: readonly PluginDefinition[],
+  { silencedNotes }: ScenarioModel,
+): string[] {
+  const hasPrograms = objects.some(
+    ({ roles, commands, workloads }) => roles ?? commands ?? workloads,
+  );
+  if (!hasPrograms || silencedNotes?.includes(SHARED_MEMORY)) return [];
+  warnOnce(OBJECT_NOTE, SHARED_MEMORY);
+  return [OBJECT_NOTE];
+}
+
+function warnOnce(text: string, code: string): void {
+  if (!emitted.has(text)) process.emitWarning(text, { type: 'QuorateWarning', code });
+  emitted.add(text);
+}

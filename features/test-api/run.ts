@@ -1,0 +1,203 @@
+/** A finished run of a scenario: its result, its events, and its report. */
+
+import type { PluginDefinition, TraceEvent } from '../../core/plugin/declarations/define.ts';
+import { didYouMean } from '../../core/plugin/values/names.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import type { Problem } from '../../core/plugin/values/source.ts';
+import { SecretMask } from '../../core/redaction/secret-mask.ts';
+import { drawFailure } from '../../core/report/failure.ts';
+import { fitLines } from '../../core/report/fit.ts';
+import { formatRunFacts, placedText, runNotes } from '../../core/report/outcome.ts';
+import { type Style, styleFor } from '../../core/report/style.ts';
+import { transcript } from '../../core/report/transcript.ts';
+import { NOT_MODELLED_FAILURE } from '../../core/scenario/fails.ts';
+import type { Failure, ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import type { EventsOf, PlayedEvent } from './events.ts';
+
+/** Options for the report. Default: no colours and unlimited width. */
+export interface DrawOptions {
+  readonly colour?: boolean;
+  readonly columns?: number;
+}
+
+export interface RunData {
+  readonly result: ScenarioResult;
+  readonly trace: readonly TraceEvent[];
+  /** Full names of all events that the loaded plugins declare. */
+  readonly kinds: readonly string[];
+  readonly warnings?: readonly Problem[];
+  /** General remarks, which only the report shows. */
+  readonly notes?: readonly string[];
+  /** The files and models whose secrets are masked in reports and errors. */
+  readonly inputs?: readonly unknown[];
+  readonly readFile: (file: string) => string | undefined;
+}
+
+/** The run does not match the test's expectation. The message contains the formatted failure. */
+export class UnexpectedResult extends Error {
+  constructor(
+    message: string,
+    readonly result: ScenarioResult,
+  ) {
+    super(message);
+    this.name = 'UnexpectedResult';
+  }
+}
+
+export class PlayedRun<P extends readonly PluginDefinition[] = readonly []> {
+  /** The data that reporters get, but with secrets unmasked, so that tests can assert on any output. */
+  readonly result: ScenarioResult;
+  /** All events of the run in merged order. */
+  readonly trace: readonly TraceEvent[];
+  readonly #data: RunData;
+
+  constructor(parts: RunData) {
+    this.#data = parts;
+    this.result = parts.result;
+    this.trace = parts.trace;
+  }
+
+  get name(): string {
+    return this.result.name;
+  }
+
+  get passed(): boolean {
+    return this.result.passed;
+  }
+
+  /** The reason given under `skip`, if the scenario was skipped. */
+  get skipped(): string | undefined {
+    return this.result.skipped;
+  }
+
+  get failure(): Failure | undefined {
+    return this.result.failure;
+  }
+
+  /** The warnings about the scenario's files, as `quorate validate` prints them, and about its plugins' code. */
+  get warnings(): readonly Problem[] {
+    return this.#data.warnings ?? [];
+  }
+
+  get seed(): number {
+    return this.result.seed;
+  }
+
+  /** The hash of the trace. It is identical for the same files and seed, on any machine and with any executor. */
+  get traceHash(): string {
+    return this.result.traceHash;
+  }
+
+  get steps(): readonly StepResult[] {
+    return this.result.steps;
+  }
+
+  get virtualTimeMs(): number {
+    return this.result.virtualTimeMs;
+  }
+
+  /**
+   * Returns the events of a kind, oldest first. A short name selects a typed event of a plugin passed to `play`.
+   * `plugin/name` selects an event of any plugin. @throws RangeError for unknown kinds
+   */
+  events<K extends keyof EventsOf<P> & string>(kind: K): readonly PlayedEvent<EventsOf<P>[K]>[];
+  events(kind: `${string}/${string}`): readonly PlayedEvent[];
+  events(kind: string): readonly PlayedEvent[] {
+    const fullName = this.#fullName(kind);
+    return this.trace.filter((event) => event.kind === fullName);
+  }
+
+  /** The report as users see it: session, failure, notes and facts. */
+  report(options: DrawOptions = {}): string {
+    const { columns } = options;
+    const style = styleFor(options.colour ?? false);
+    const result = this.#mask().inData(this.result);
+    const ran = result.passed ? style.green('passed') : style.red('failed');
+    const verdict = result.skipped === undefined ? ran : style.yellow(`skipped: ${result.skipped}`);
+    // The warnings about checks are among the notes of the run.
+    const warnings = this.#mask()
+      .inData(this.warnings)
+      .flatMap(({ code, message, at }) => (code.startsWith('check/') ? [] : { text: message, at }));
+    const notes = (this.#data.notes ?? []).map((text) => ({ text, at: undefined }));
+    const lines = [
+      `   ${style.bold(result.name)}   ${style.dim(result.file)}`,
+      ...transcript(result, { style, columns }),
+      '',
+      ...this.#failure(style, columns),
+      ...[...warnings, ...notes, ...runNotes(result, false)].map(
+        (note) => ` ${style.yellow('note')}  ${placedText(note)}`,
+      ),
+      ` ${verdict}  ${formatRunFacts(result).join('   ')}`,
+    ];
+    return `${fitLines(lines, columns).join('\n')}\n`;
+  }
+
+  /** @throws UnexpectedResult with the formatted failure if the scenario failed or was skipped */
+  expectPassed(): this {
+    const { skipped, failure } = this;
+    if (skipped !== undefined) throw this.#unexpected(`${this.name} was skipped: ${skipped}`);
+    if (failure) throw this.#unexpected(`\n${this.#failureText()}\n`);
+    return this;
+  }
+
+  /**
+   * Returns the failure. `by` is the expected cause: an invariant's name, or the kind of failure.
+   * @throws UnexpectedResult if the scenario passed or failed for another cause, or if it has no verdict, as after a
+   * crash or a time-out, unless `by` names that
+   */
+  expectFailed(by?: string): Failure {
+    const { failure } = this;
+    const wanted = by === undefined ? '' : ` by \`${by}\``;
+    if (this.skipped !== undefined)
+      throw this.#unexpected(`${this.name} was skipped: ${this.skipped}`);
+    if (!failure) {
+      throw this.#unexpected(
+        `${this.name} should have failed${wanted}, but passed\n${this.report()}`,
+      );
+    }
+    if (by === undefined && (failure.exit !== 1 || failure.by === NOT_MODELLED_FAILURE)) {
+      const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
+      throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
+    }
+    if (by !== undefined && failure.by !== by && failure.kind !== by) {
+      const message = `${this.name} should have failed${wanted}, but failed by \`${failure.by}\``;
+      throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
+    }
+    return failure;
+  }
+
+  #failure(style: Style, columns: number | undefined): string[] {
+    const mask = this.#mask();
+    const readFile = mask.reader(this.#data.readFile);
+    const lines = drawFailure(mask.inData(this.result), { style, columns, readFile });
+    return lines.length === 0 ? [] : [...lines, ''];
+  }
+
+  #mask(): SecretMask {
+    return new SecretMask(this.#data.inputs);
+  }
+
+  #failureText(): string {
+    return this.#failure(styleFor(false), undefined).join('\n').trimEnd();
+  }
+
+  /** Creates the error, with a stack trace that starts at the test. */
+  #unexpected(message: string): UnexpectedResult {
+    const error = new UnexpectedResult(message, this.#mask().inData(this.result));
+    Error.captureStackTrace(error, this.expectPassed);
+    return error;
+  }
+
+  #fullName(kind: string): string {
+    const { kinds } = this.#data;
+    if (kinds.includes(kind)) return kind;
+    const found = kinds.filter((candidate) => candidate.endsWith(`/${kind}`));
+    if (found.length === 1) return found[0]!;
+    if (found.length > 1)
+      throw new RangeError(`the event \`${kind}\` is ambiguous; use ${formatList(found, 'or')}`);
+    const bare = kinds.map((full) => full.slice(full.indexOf('/') + 1));
+    const suggestion = didYouMean(kind, kind.includes('/') ? kinds : bare);
+    const hint = suggestion ?? `there are ${formatList(kinds, 'and', 30)}`;
+    throw new RangeError(`no plugin of this run declares an event \`${kind}\`; ${hint}`);
+  }
+}

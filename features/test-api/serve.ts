@@ -1,0 +1,104 @@
+/**
+ * Runs a simulated cluster that a test's real clients can connect to. It runs in its own thread at wall-clock speed,
+ * and listens on free ports of 127.0.0.1, so that tests can run in parallel.
+ * ```ts
+ * await using cluster = await serve('cluster.yaml');
+ * const client = connect(cluster.connectString);
+ * const [old] = await cluster.kill('leader of zookeeper');
+ * ```
+ */
+
+import { resolve } from 'node:path';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { keepingEnvironment } from '../../core/workers/process-globals.ts';
+import { loadServedScenario } from '../interactive/load-served.ts';
+import type { ForwardingOptions } from '../serve/forwarding.ts';
+import { planPorts } from '../serve/ports.ts';
+import { ServedRun } from '../serve/served-run.ts';
+import type { UserStores } from '../serve/tls/served-tls.ts';
+import { checkOptions, type SharedOptions, stringifyParams } from './options.ts';
+import { invalidScenarioError, WrongScenario } from './problems.ts';
+import { ServedCluster } from './served-cluster.ts';
+import { INLINE_NAME, readSource, type ScenarioSource } from './source.ts';
+
+export interface ServeOptions extends ForwardingOptions, SharedOptions, UserStores {
+  /** A scenario to run against this cluster, at wall-clock speed. */
+  readonly timeline?: ScenarioSource;
+  /** The initial state of the cluster. Default: `running`. */
+  readonly start?: string;
+  /** The first host's port (later hosts count up from it), or a port per host name. Default: free ports. */
+  readonly ports?: number | Readonly<Record<string, number>>;
+  /** Opens the web ports of all daemons: `cluster.web.NameNode.m1`. */
+  readonly web?: boolean;
+  /** A file that records what clients send, for `quorate run --replay`. */
+  readonly record?: string;
+  /** `inline`: all hosts share one worker thread. `threads`: one thread per host. */
+  readonly executor?: 'inline' | 'threads';
+}
+
+const OPTIONS: Readonly<Record<keyof ServeOptions, true>> = {
+  seed: true,
+  timeline: true,
+  start: true,
+  params: true,
+  ports: true,
+  record: true,
+  executor: true,
+  folder: true,
+  forward: true,
+  doors: true,
+  web: true,
+  neighbours: true,
+  keyStore: true,
+  trustStore: true,
+  storePassword: true,
+};
+
+/**
+ * Starts a cluster. Resolves when every server accepts connections.
+ * @throws WrongScenario for invalid files, RangeError for unknown options, QuorateError with a
+ * `code` for ports and recordings
+ */
+export async function serve(
+  source: ScenarioSource,
+  options: ServeOptions = {},
+): Promise<ServedCluster> {
+  checkOptions(options, OPTIONS);
+  const { folder = process.cwd(), start, seed, record } = options;
+  const timeline =
+    options.timeline === undefined
+      ? undefined
+      : await readSource(options.timeline, undefined, folder);
+  const file = await readSource(source, undefined, folder);
+  if (timeline?.name === INLINE_NAME && file.name === INLINE_NAME) {
+    throw new WrongScenario(
+      'cluster and timeline cannot both be strings; use a file for one of them',
+    );
+  }
+  const params = stringifyParams(options.params);
+  const loaded = await keepingEnvironment(() =>
+    loadServedScenario(file, { timeline, start, seed, params, cwd: folder }),
+  );
+  if ('problems' in loaded) throw await invalidScenarioError(loaded.problems, loaded.sources);
+  const { scenario, registry, sources } = loaded;
+  const { cluster } = scenario;
+  const inFolder = (path: string | undefined) => path && resolve(folder, path);
+  const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inFolder);
+  const chosen =
+    typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
+  const portOptions = { ...options, ...chosen, keyStore, trustStore };
+  const ports = planPorts(cluster, registry, portOptions);
+  const served = new ServedRun({
+    scenario,
+    seed: loaded.seed,
+    executor: options.executor ?? 'inline',
+    ...ports,
+    recording: record === undefined ? undefined : resolve(folder, record),
+    onStep: () => {},
+  });
+  const parts = { served, cluster, registry, sources, seed: loaded.seed };
+  const endpoints = await served.waitUntilReady();
+  if (endpoints) return new ServedCluster({ ...parts, endpoints });
+  await new ServedCluster({ ...parts, endpoints: { clients: [], secure: [], doors: [] } }).close();
+  throw new QuorateError('serve/ended', { why: 'it ended before clients could connect' });
+}

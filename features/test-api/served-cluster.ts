@@ -1,0 +1,285 @@
+/** The handle that `serve` returns to a test: the cluster's addresses, and methods to control the cluster. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { RoleServing } from '../../core/plugin/declarations/role.ts';
+import { drawFailure } from '../../core/report/failure.ts';
+import { plainFormat } from '../../core/report/style.ts';
+import type { TraceLine } from '../../core/report/trace-lines.ts';
+import { prepareWidths } from '../../core/report/width.ts';
+import type { HostState } from '../../core/runner/modes/interactive-client.ts';
+import { type StepAnswer, servingDeclaration } from '../../core/runner/modes/served-run.ts';
+import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
+import type { CommandResult } from '../../core/scenario/result.ts';
+import { readStandaloneStep } from '../../core/scenario/validate/standalone-step.ts';
+import {
+  messageWithHint,
+  readSentStep,
+  SENT_FILE_NAME,
+  WrongStep,
+} from '../serve/control/step-request.ts';
+import {
+  addressesByHost,
+  connectString,
+  type Endpoints,
+  urlsByDaemon,
+  type WebUrls,
+} from '../serve/endpoints.ts';
+import { addressesByHostPort } from '../serve/forwarding.ts';
+import { StepQueue, type StepTarget } from '../serve/step-queue.ts';
+import { UnexpectedResult } from './run.ts';
+import { formatSessionId } from './session-id.ts';
+
+/** Defaults for roles that set `isServed` but not `serving`. */
+const DEFAULT_SERVING: Omit<RoleServing, 'rewriteReplies'> = {
+  process: 'zookeeper',
+  start: 'zkServer.sh start',
+  stop: 'zkServer.sh stop',
+  expiryFault: 'expire-session',
+};
+
+/** A step as a JavaScript object: `{ fault: 'kill', process: 'leader of zookeeper' }`. */
+export type PlainStep = Readonly<Record<string, unknown>>;
+
+/** A host selector as in a scenario, such as `m1`, `leader of zookeeper` or `rest`, or a list of selectors. */
+export type Hosts = string | readonly string[];
+
+export interface ServedClusterOptions extends StepTarget {
+  readonly endpoints: Endpoints;
+  readonly sources: ReadonlyMap<string, string>;
+  readonly seed: number;
+}
+
+/** A fault that lasts until {@link heal}. */
+export interface LastingFault {
+  /** The affected hosts. Empty for `rest`. */
+  readonly hosts: readonly string[];
+  /** Ends the fault. */
+  heal(): Promise<void>;
+}
+
+/** The output and exit code of a command. */
+export interface CommandEnd {
+  readonly host: string;
+  readonly exit: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** A step failed: a check was not met, a fault had no target, or a command failed. */
+export class StepFailed extends QuorateError {
+  constructor(
+    title: string,
+    readonly answer: StepAnswer,
+  ) {
+    const { message = 'it did not pass', expected, actual } = answer.failure ?? {};
+    const seen = [
+      expected === undefined ? '' : `; expected ${expected}`,
+      actual === undefined ? '' : `; saw ${actual}`,
+    ];
+    super('serve/step-failed', { step: title, why: message + seen.join('') });
+    this.name = 'StepFailed';
+  }
+}
+
+export class ServedCluster implements AsyncDisposable {
+  /** The connect string for clients: `127.0.0.1:40123,127.0.0.1:40124`. */
+  readonly connectString: string;
+  /** Addresses by host: `127.0.0.1:40123`. */
+  readonly hosts: Readonly<Record<string, string>>;
+  /** The connect string for clients with TLS; empty if no server has `secureClientPort`. */
+  readonly secureConnectString: string;
+  /** Paths of PEM files for TLS clients: the CA to trust, and a client certificate with its key. */
+  readonly certificates: { readonly ca?: string; readonly client?: string };
+  /** Local addresses of the ports opened with `forward`: `m1:3888` -> `127.0.0.1:40123`. */
+  readonly forwarded: Readonly<Record<string, string>>;
+  /** @deprecated Use `forwarded`. */
+  readonly doors: Readonly<Record<string, string>>;
+  readonly seed: number;
+  readonly #parts: ServedClusterOptions;
+  readonly #stepQueue: StepQueue;
+  /** Maps the name of each active fault to the call that started it, such as `pause m1`. */
+  readonly #activeFaults = new Map<string, string>();
+  #faultCount = 0;
+  #closed: Promise<void> | undefined;
+
+  constructor(parts: ServedClusterOptions) {
+    const { clients, doors, secure } = parts.endpoints;
+    this.#parts = parts;
+    this.#stepQueue = new StepQueue(parts);
+    this.seed = parts.seed;
+    this.connectString = connectString(clients);
+    this.secureConnectString = connectString(secure);
+    this.certificates = parts.served.certificates ?? {};
+    this.forwarded = addressesByHostPort(doors);
+    this.doors = this.forwarded;
+    this.hosts = addressesByHost(clients);
+  }
+
+  /**
+   * Kills processes with SIGKILL. `what` is a selector (`leader of zookeeper`, `each NameNode`), or a host name to
+   * select that host's client-facing server. Returns the hosts of the processes. @throws StepFailed
+   */
+  async kill(what: string): Promise<readonly string[]> {
+    return (await this.step({ fault: 'kill', ...this.#process(what) })).hosts;
+  }
+
+  /** Starts the client-facing server on these hosts, e.g. with `zkServer.sh start`. @throws StepFailed */
+  async start(hosts: Hosts): Promise<readonly string[]> {
+    return this.#runOnHosts(hosts, this.#serving.start);
+  }
+
+  /** Stops the client-facing server on these hosts, e.g. with `zkServer.sh stop`. @throws StepFailed */
+  async stop(hosts: Hosts): Promise<readonly string[]> {
+    return this.#runOnHosts(hosts, this.#serving.stop);
+  }
+
+  /** Suspends processes (SIGSTOP). For `what`, see {@link kill}. @throws StepFailed */
+  async pause(what: string): Promise<LastingFault> {
+    return this.#inject(`pause ${what}`, { fault: 'pause', ...this.#process(what) });
+  }
+
+  /** Continues the processes that `pause(what)` stopped. @throws QuorateError serve/not-lasting */
+  resume(what: string): Promise<void> {
+    return this.#heal(`pause ${what}`);
+  }
+
+  /** Cuts the power of hosts. Unsynced data is lost. @throws StepFailed */
+  powerOff(hosts: Hosts): Promise<LastingFault> {
+    return this.#inject(`powerOff ${hosts}`, { fault: 'power-off', host: hosts });
+  }
+
+  /**
+   * Restores the power that `powerOff(hosts)` cut. Servers must be started again.
+   * @throws QuorateError serve/not-lasting
+   */
+  powerOn(hosts: Hosts): Promise<void> {
+    return this.#heal(`powerOff ${hosts}`);
+  }
+
+  /** Cuts the network between two groups: `partition('leader of zookeeper', 'rest')`. */
+  partition(a: Hosts, b: Hosts): Promise<LastingFault> {
+    return this.#inject(`partition ${a} from ${b}`, { fault: 'partition', between: [a, b] });
+  }
+
+  /**
+   * Makes the leader expire a session. The id is a bigint, a hexadecimal or decimal string, or 8
+   * bytes. Default: the newest session. @throws StepFailed, RangeError
+   */
+  async expire(session?: bigint | string | Uint8Array): Promise<void> {
+    const id = session === undefined ? {} : { session: formatSessionId(session) };
+    await this.step({ fault: this.#serving.expiryFault, ...id });
+  }
+
+  /** Runs a command on a host, and accepts any exit code. @throws StepFailed if it waits for input */
+  async run(host: string, command: string): Promise<CommandEnd> {
+    const { step } = await this.step({ host, run: command, exit: 'any' });
+    return toCommandEnd(step!.commands.at(-1)!);
+  }
+
+  /**
+   * Runs any step of the scenario language, given as an object or YAML text, until it ends.
+   * @throws WrongStep, with its `problems`; StepFailed, with its `answer`
+   */
+  async step(step: PlainStep | string): Promise<StepAnswer> {
+    this.#checkOpen();
+    const answer = await this.#stepQueue.submit(async (context) => {
+      if (typeof step === 'string') return readSentStep(step, context);
+      const read = readStandaloneStep(toSourceNode(step, syntheticSpan(SENT_FILE_NAME)), context);
+      if ('verb' in read) return read;
+      throw new WrongStep(read, read.map(messageWithHint).join('\n'));
+    });
+    if (answer.passed) return answer;
+    const title = answer.step?.title ?? (typeof step === 'string' ? step : JSON.stringify(step));
+    throw new StepFailed(title, answer);
+  }
+
+  /**
+   * With `web: true`: the URLs of web ports, such as `cluster.web.NameNode.m1`. Includes daemons that
+   * are started later.
+   */
+  get web(): WebUrls {
+    return urlsByDaemon(this.#parts.served.web);
+  }
+
+  /** Returns the processes of each host and their states. */
+  async state(): Promise<readonly HostState[]> {
+    this.#checkOpen();
+    return this.#parts.served.query('hosts');
+  }
+
+  /** Returns the events from index `from` on, in the format of `--trace`. */
+  async trace(from = 0): Promise<readonly TraceLine[]> {
+    this.#checkOpen();
+    const { lines } = await this.#parts.served.query('trace', from);
+    return lines.map((line) => JSON.parse(line));
+  }
+
+  /**
+   * Shuts down the cluster, closes all ports and terminates its thread.
+   * @throws UnexpectedResult if a step of the timeline failed or an invariant was broken
+   */
+  close(): Promise<void> {
+    this.#closed ??= this.#close();
+    return this.#closed;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #close(): Promise<void> {
+    const { served, sources } = this.#parts;
+    await served.stop();
+    const result = await served.ended;
+    if (!result.failure) return;
+    await prepareWidths(JSON.stringify(result), ...sources.values());
+    const format = plainFormat((file) => sources.get(file));
+    const lines = drawFailure(result, format);
+    throw new UnexpectedResult(`\n${lines.join('\n')}\n`, result);
+  }
+
+  get #serving(): typeof DEFAULT_SERVING {
+    return servingDeclaration(this.#parts.registry) ?? DEFAULT_SERVING;
+  }
+
+  /** Converts `what` to step options that select processes. A host name selects that host's client-facing server. */
+  #process(what: string): PlainStep {
+    const isHost = this.#parts.cluster.hosts.some(({ name }) => name === what);
+    return isHost ? { process: this.#serving.process, host: what } : { process: what };
+  }
+
+  /** Returns the hosts that the command ran on. */
+  async #runOnHosts(hosts: Hosts, command: string): Promise<readonly string[]> {
+    const { step } = await this.step({ host: hosts, run: command });
+    return step!.commands.map(({ host }) => host);
+  }
+
+  async #inject(call: string, step: PlainStep): Promise<LastingFault> {
+    const name = `served-${++this.#faultCount}`;
+    const { hosts } = await this.step({ ...step, as: name });
+    this.#activeFaults.set(name, call);
+    return { hosts, heal: () => this.#end(name) };
+  }
+
+  async #end(name: string): Promise<void> {
+    this.#activeFaults.delete(name);
+    await this.step({ heal: name });
+  }
+
+  /** Heals all faults that `call` started. There may be several, e.g. after pausing two successive leaders. */
+  async #heal(call: string): Promise<void> {
+    const faults = [...this.#activeFaults].filter(([, startedBy]) => startedBy === call);
+    if (faults.length === 0) throw new QuorateError('serve/not-lasting', { asked: call });
+    for (const [name] of faults) await this.#end(name);
+  }
+
+  #checkOpen(): void {
+    if (this.#closed) throw new QuorateError('serve/ended', { why: 'it was closed' });
+  }
+}
+
+function toCommandEnd({ host, exit, output }: CommandResult): CommandEnd {
+  const text = (stream: 'stdout' | 'stderr') =>
+    output.map((part) => (part.stream === stream ? part.text : '')).join('');
+  return { host, exit: exit!, stdout: text('stdout'), stderr: text('stderr') };
+}

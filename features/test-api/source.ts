@@ -1,0 +1,62 @@
+/** The source of a scenario in a test: a file, YAML text, or a JavaScript object. */
+
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { readText } from '../../core/base/input/text.ts';
+import type { NamedFile } from '../interactive/load-served.ts';
+import { WrongScenario } from './problems.ts';
+
+/** A path, a URL, multi-line YAML text, or the equivalent JavaScript object. */
+export type ScenarioSource = string | URL | Readonly<Record<string, unknown>>;
+
+/** The file name in reports for a scenario without a file. */
+export const INLINE_NAME = 'inline.yaml';
+
+/** Reads a scenario source. `cluster`, if given, overrides its `cluster:` key. Paths are relative to `folder`. */
+export async function readSource(
+  source: ScenarioSource,
+  cluster: unknown,
+  folder: string,
+): Promise<NamedFile> {
+  if (source instanceof URL) return withCluster({ name: fileURLToPath(source) }, cluster, folder);
+  if (typeof source === 'string') {
+    const file = source.includes('\n')
+      ? { name: INLINE_NAME, text: dedented(source) }
+      : { name: source };
+    return withCluster(file, cluster, folder);
+  }
+  const { stringify } = await import('yaml');
+  const whole = cluster === undefined ? source : { ...source, cluster };
+  rejectUnsafeIntegers(whole, '');
+  const text = stringify(whole, { lineWidth: 0, aliasDuplicateObjects: false });
+  return { name: INLINE_NAME, text };
+}
+
+/** Appends the `cluster:` key to the end of the scenario text, so that existing line numbers do not change. */
+function withCluster({ name, text }: NamedFile, cluster: unknown, folder: string): NamedFile {
+  if (cluster === undefined) return { name, text };
+  rejectUnsafeIntegers(cluster, 'cluster');
+  const own = (text ?? readText(resolve(folder, name))).replace(/\n*$/, '\n');
+  return { name, text: `${own}cluster: ${JSON.stringify(cluster)}\n` };
+}
+
+/** Rejects integers that JavaScript has rounded, such as session ids and zxids. */
+function rejectUnsafeIntegers(value: unknown, path: string): void {
+  if (typeof value === 'number' && Number.isInteger(value) && !Number.isSafeInteger(value)) {
+    const hint = 'use a string or a bigint';
+    throw new WrongScenario(`\`${path}\`: JavaScript rounds the number ${value}; ${hint}`);
+  }
+  if (typeof value !== 'object' || value === null) return;
+  for (const [key, inner] of Object.entries(value)) {
+    rejectUnsafeIntegers(inner, path === '' ? key : `${path}.${key}`);
+  }
+}
+
+/** Strips the common indentation and the leading line break from a template literal. */
+function dedented(text: string): string {
+  const lines = text.replace(/^[ \t]*\n/, '').split('\n');
+  const filled = lines.filter((line) => line.trim() !== '');
+  if (filled.length === 0) throw new WrongScenario('the scenario is empty');
+  const indent = Math.min(...filled.map((line) => /^ */.exec(line)![0].length));
+  return lines.map((line) => line.slice(Math.min(indent, /^ */.exec(line)![0].length))).join('\n');
+}

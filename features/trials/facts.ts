@@ -1,0 +1,114 @@
+/** Extracts structured facts about a failure from the result of a run. */
+
+import type { FailureFacts, FaultFacts } from '../../core/plugin/declarations/failure-mode.ts';
+import type { Violation } from '../../core/plugin/matchers/world.ts';
+import type {
+  CommandResult,
+  Failure,
+  OutageResult,
+  ScenarioResult,
+} from '../../core/scenario/result.ts';
+import type { Plain } from './yaml-text.ts';
+
+/** When a scenario checks that the service works. */
+export type Phase = NonNullable<FailureFacts['noRecovery']>;
+
+/** `noRecovery` is the phase of the step that failed, if that step checks the service. */
+export function extractFailureFacts(
+  result: ScenarioResult,
+  faults: readonly FaultFacts[],
+  noRecovery?: Phase,
+): FailureFacts {
+  const { failure, steps, workloads, measures, warnings = [] } = result;
+  const { violations = [], outages = [], causes = [], timeouts = [] } = failure ?? {};
+  const step = steps.find(({ path, passed }) => path === failure?.step && !passed)?.name;
+  const [daemon] = violationsOfKind(violations, 'daemon');
+  const [stuck] = violationsOfKind(violations, 'stuck-workload');
+  const [missed] = violationsOfKind(violations, 'measure');
+  const owner = workloads.find(
+    ({ name }) => name === stuck?.workload || missed?.measure.startsWith(`${name}.`),
+  );
+  const harm = noRecovery ? undefined : findOnlyDataViolation(violations)?.measure;
+  const ofOutages = outageFacts(outages);
+  return {
+    service: undefined,
+    noRecovery,
+    isOverLimit: false,
+    workload: noRecovery && violations.some(isOfCluster) ? undefined : owner?.workload,
+    daemon: daemon && { role: daemon.role, state: daemon.state },
+    leaderless: violationsOfKind(violations, 'no-leader').map(({ role }) => role),
+    harms: harm === undefined ? [] : [harm.slice(owner ? owner.name.length + 1 : 0)],
+    isUnverified: stuck !== undefined,
+    invariant: failure?.kind === 'invariant' ? failure.by : undefined,
+    step,
+    measures: Object.fromEntries(Object.entries(measures).map(([key, { value }]) => [key, value])),
+    timeouts: [...ofOutages.timeouts, ...timeouts.flatMap(keysIn)],
+    untimedMs: ofOutages.untimedMs,
+    programs: [...causes, ...(failure?.log ? [failure.log] : [])].map(({ process }) => process),
+    logs: [...ofOutages.logs, ...warnings],
+    faults,
+  };
+}
+
+export function outageFacts(
+  outages: readonly OutageResult[],
+): Pick<FailureFacts, 'timeouts' | 'untimedMs' | 'logs'> {
+  const untimedMs = ({ fromMs, toMs, spent }: OutageResult) =>
+    spent.length === 0 ? 0 : spent.reduce((rest, { ms }) => rest - ms, toMs - fromMs);
+  return {
+    timeouts: outages.flatMap(({ spent }) => spent.flatMap(({ key = '' }) => keysIn(key))),
+    untimedMs: Math.max(0, ...outages.map(untimedMs)),
+    logs: outages.flatMap(({ said }) => said ?? []),
+  };
+}
+
+/** Whether a run failed only because its history proves nothing, which is neither harm nor an outage. */
+export function isUndecided(failure: Failure | undefined): boolean {
+  return ['history/no-write', 'history/no-read', 'history/undecided'].includes(failure?.kind ?? '');
+}
+
+/** Returns why the simulator ended a run, as its watchdog and its limits do. Such a run is evidence of nothing. */
+export function unfinishedReason({ failure }: ScenarioResult): string | undefined {
+  const isResult = failure?.kind === 'machine/program-threw' || isUndecided(failure);
+  return failure && failure.exit !== 1 && !isResult ? failure.message : undefined;
+}
+
+/** Returns the lines that a command printed. */
+export function outputLines(command: CommandResult | undefined): string[] {
+  const printed = command?.output.filter(({ stream }) => stream !== 'typed') ?? [];
+  return printed.flatMap(({ text }) => text.trim().split('\n'));
+}
+
+/** Describes a fault step. For an operator's command, pass the command's kind as `kind`. */
+export function faultFacts(step: Plain, kind = String(step.fault)): FaultFacts {
+  return {
+    kind,
+    variant: step.is as string | undefined,
+    role: typeof step.process === 'string' ? step.process.split(' ').at(-1) : undefined,
+    isTemporary: step.for !== undefined,
+  };
+}
+
+export function violationsOfKind<K extends Violation['kind']>(
+  violations: readonly Violation[],
+  ...kinds: readonly K[]
+): Extract<Violation, { kind: K }>[] {
+  return violations.filter((violation): violation is Extract<Violation, { kind: K }> =>
+    kinds.includes(violation.kind as K),
+  );
+}
+
+/** Returns the violation if there is exactly one and it is a must-be-zero measure, such as `lost`. */
+export function findOnlyDataViolation([first, more]: readonly Violation[]) {
+  const isHarm = !more && first?.kind === 'measure' && first.mustBeZero;
+  return isHarm && first.value !== undefined ? first : undefined;
+}
+
+function isOfCluster({ kind }: Violation): boolean {
+  return kind !== 'measure';
+}
+
+/** Returns the configuration keys in a time-out formula such as `syncLimit * tickTime`. */
+export function keysIn(formula: string): string[] {
+  return formula.match(/[A-Za-z][\w.-]*/g) ?? [];
+}

@@ -1,0 +1,85 @@
+/** Lists the failure modes that a cluster's plugins declare, including those in the legacy `cures` and `causes`. */
+
+import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
+import type {
+  FailureFacts,
+  FailureMode,
+  FaultFacts,
+  KeyChange,
+} from '../../core/plugin/declarations/failure-mode.ts';
+import type { Cure } from '../../core/plugin/declarations/service.ts';
+import type { KnownCause } from '../../core/plugin/declarations/storms.ts';
+import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+
+/** The caveat of each change that lowers a limit. */
+export const UNDER_LOAD =
+  'An empty cluster cannot vouch for this value. Compare it with your slowest calls and pauses.';
+
+/** The input for matching a failure mode. The legacy `cures` and `causes` match report text, not facts. */
+export interface Evidence {
+  readonly facts: FailureFacts;
+  /** The report lines of an `assess` cell. */
+  readonly lines?: readonly string[];
+  /** The report of a failed storm. */
+  readonly report?: string;
+}
+
+export interface ResolvedFailureMode extends Omit<FailureMode, 'matches' | 'needs' | 'change'> {
+  readonly id: string;
+  /** The key changes that fix the failure mode; undefined if no key does. */
+  readonly set: readonly KeyChange[] | undefined;
+  matches(evidence: Evidence): boolean;
+  /** Whether the failure mode depends on this fault. `line` is the source text of the storm's step. */
+  needs(fault: FaultFacts, line?: string): boolean;
+}
+
+/** Returns the failure modes that can occur in this cluster, in plugin order. */
+export function listFailureModes(registry: Registry, cluster: ClusterPlan): ResolvedFailureMode[] {
+  const declared = [...registry.failureModes].map(([id, { definition }]): ResolvedFailureMode => {
+    const { matches, needs = () => true, change, ...texts } = definition;
+    return {
+      ...texts,
+      id,
+      set: change?.(cluster)?.map((key) => ({
+        ...keyCatalogue(registry).readers(key, cluster),
+        ...key,
+      })),
+      matches: ({ facts }) => facts.faults.some(needs) && matches(facts),
+      needs,
+    };
+  });
+  const adapted = registry.plugins.flatMap(({ name, service, storms }) => [
+    ...(service?.cures?.(cluster) ?? []).map((cure) => fromCure(cure, name)),
+    ...(storms?.causes?.(cluster) ?? []).map((cause) => fromCause(cause, name)),
+  ]);
+  return [...declared, ...adapted].filter(({ set }) => set?.length !== 0);
+}
+
+function fromCure({ when, set, price }: Cure, plugin: string): ResolvedFailureMode {
+  const keys = set.map(({ key }) => key);
+  return {
+    id: `${plugin}/${keys.join('+')}`,
+    why: 'Its plugin knows a change that helps.',
+    fix: `Change \`${keys.join('` and `')}\`.`,
+    cost: price,
+    set,
+    matches: ({ lines = [] }) => lines.some((line) => when.test(line)),
+    needs: () => true,
+  };
+}
+
+function fromCause(cause: KnownCause, plugin: string): ResolvedFailureMode {
+  const { name, when, logged, fault, why, cure, set } = cause;
+  return {
+    id: `${plugin}/${name}`,
+    why,
+    fix: cure,
+    set,
+    matches: ({ facts, report }) =>
+      report !== undefined &&
+      when.test(report) &&
+      (!logged || facts.logs.some((line) => logged.test(line))),
+    needs: (_, line = '') => fault.test(line),
+  };
+}

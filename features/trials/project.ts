@@ -1,0 +1,68 @@
+/** Finds the cluster file whose corrections apply to a source, so that a command may name either. */
+
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { parseDocument } from 'yaml';
+import { readText } from '../../core/base/input/text.ts';
+import { displayPath } from '../../core/base/util/paths.ts';
+import { isClusterName } from '../../core/scenario/named-clusters.ts';
+import { CLUSTER_FILE, isUrl } from '../import/index.ts';
+
+/** What a command reads: a cluster file, a source, or a source with the corrections of a cluster file. */
+export interface ClusterPaths {
+  readonly path: string;
+  /** The cluster file with the corrections. It is read for `path`, whichever source it names. */
+  readonly project?: string | undefined;
+}
+
+/** Compose files and manifests have none of these top-level keys. */
+const OWN_KEYS = ['hosts', 'extends', 'source', 'cluster', 'timeline'];
+
+/** Whether the path is a Quorate YAML file. */
+export function isOurs(path: string): boolean {
+  const isFile = statSync(resolve(path), { throwIfNoEntry: false })?.isFile();
+  if (isFile === undefined) return isClusterName(path);
+  if (!isFile || !/\.ya?ml$/i.test(path)) return false;
+  const text = readText(path);
+  // The pattern also finds a key behind a syntax error; the parser finds it in indented YAML and in JSON.
+  const atLineStart = new RegExp(`^\\W{0,3}(?<![ \\t#])(${OWN_KEYS.join('|')})["']?\\s*:`, 'm');
+  if (atLineStart.test(text)) return true;
+  const document = parseDocument(text);
+  return OWN_KEYS.some((key) => document.has(key));
+}
+
+/** The absolute path under `source:`. */
+function sourceOf(file: string): string | undefined {
+  if (!existsSync(file) || !isOurs(file)) return undefined;
+  const source = parseDocument(readText(file)).get('source');
+  return typeof source === 'string' ? resolve(dirname(file), source) : undefined;
+}
+
+/** The folder of a project, and a source that a project above it or in the current folder names, stand for its file. */
+export function withOwnProject(path: string): ClusterPaths {
+  if (isUrl(path) || !existsSync(path) || isOurs(path)) return { path };
+  const inside = join(path, CLUSTER_FILE);
+  if (sourceOf(inside)) return { path: displayPath('.', inside) };
+  const folders = [];
+  for (let below = resolve(path); below !== dirname(below); below = dirname(below))
+    folders.push(dirname(below));
+  const file = [...folders, '.']
+    .map((folder) => join(folder, CLUSTER_FILE))
+    .find((candidate) => sourceOf(candidate) === resolve(path));
+  return { path: file === undefined ? path : displayPath('.', file) };
+}
+
+/** One side of a change. If it has no corrections of its own, it gets those of the other side. */
+export function besideProject(path: string, otherSide: string): ClusterPaths {
+  const own = withOwnProject(path);
+  const project = withOwnProject(otherSide).path;
+  const source = sourceOf(project);
+  if (source === undefined || isUrl(path) || isOurs(own.path)) return own;
+  // A checkout of the project from before it had its cluster file has the source at the same place.
+  const isMissingFile = basename(path) === basename(project) && !existsSync(path);
+  const folder = isMissingFile ? dirname(path) : path;
+  const place = relative(dirname(project), source);
+  if (!place.startsWith('..') && existsSync(join(folder, place)))
+    return { path: displayPath('.', join(folder, place)), project };
+  return { path, project };
+}

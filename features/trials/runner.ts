@@ -1,0 +1,154 @@
+/** Checks and runs scenarios that exist only in memory, as if they were files in a folder, and records each run. */
+
+import { join } from 'node:path';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { getOrCreate, memoize } from '../../core/base/util/maps.ts';
+import type { Versions } from '../../core/plugin/declarations/releases.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { MapNode } from '../../core/plugin/values/source.ts';
+import type { RunOutput, RunPool, RunRequest } from '../../core/runner/pool/run-pool.ts';
+import { ClusterCache } from '../../core/scenario/cluster-loader.ts';
+import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { mergeClusters } from '../../core/scenario/validate/merge.ts';
+import { type LoadedFiles, loadProject } from '../import/load-project.ts';
+import { unfinishedReason } from './facts.ts';
+import { findHarms, type Harm } from './harm.ts';
+import type { StoredRuns } from './stored-runs.ts';
+import type { RecordedRun } from './verdict.ts';
+import { formatYaml, type Plain, toPlainData } from './yaml-text.ts';
+
+/** Caps the cache of validated clusters, since every configuration value that is tried creates a new cluster. */
+const MAX_CLUSTERS = 64;
+
+/** Merges `layers` on top of a cluster, which is given as a path or a map. */
+export function applyClusterLayers(cluster: unknown, layers: readonly Plain[]): unknown {
+  if (layers.length === 0) return cluster;
+  const maps = [clusterMap(cluster), ...layers].map(
+    (layer) => toSourceNode(layer, syntheticSpan('')) as MapNode,
+  );
+  return toPlainData(maps.reduce(mergeClusters));
+}
+
+function clusterMap(cluster: unknown): Plain {
+  return typeof cluster === 'string' ? { extends: cluster } : (cluster as Plain);
+}
+
+export interface TrialOutput extends RunOutput {
+  readonly harms: readonly Harm[];
+}
+
+interface RunLabel extends Partial<Pick<RecordedRun, 'subject' | 'source' | 'key'>> {
+  /** Keeps the result under `key` for later commands. */
+  readonly store?: StoredRuns | undefined;
+}
+
+const runsOf = memoize((_: RunPool) => new Map<string, Promise<RunOutput>>());
+
+export class TrialRunner {
+  private readonly registries = new WeakMap<ScenarioModel, Registry>();
+  private known = new ClusterCache();
+  /** Maps a cluster's YAML text to its in-memory file name. */
+  private readonly clusters = new Map<string, string>();
+
+  /** `folder` is relative to `cwd`, and neither needs to exist. */
+  constructor(
+    private readonly pool: RunPool,
+    readonly folder: string,
+    private readonly cwd = process.cwd(),
+    readonly record: RecordedRun[] = [],
+  ) {}
+
+  /** Loads and validates a scenario. Each distinct cluster is validated once, then cached. */
+  load(cluster: unknown, script: Plain): Promise<LoadedFiles> {
+    const text = formatYaml('', clusterMap(cluster));
+    if (!this.clusters.has(text) && this.clusters.size === MAX_CLUSTERS) {
+      this.clusters.clear();
+      this.known = new ClusterCache();
+    }
+    const name = this.clusters.get(text) ?? `(cluster ${this.clusters.size + 1}).yaml`;
+    this.clusters.set(text, name);
+    const scenario = formatYaml('', { cluster: `./${name}`, ...script });
+    return this.read([
+      ['(storm).yaml', scenario],
+      [name, text],
+    ]);
+  }
+
+  /** Loads and validates the first of these in-memory files, which may refer to the rest. */
+  async read(
+    files: readonly (readonly [name: string, text: string])[],
+    software?: Versions,
+  ): Promise<LoadedFiles> {
+    const { cwd, known } = this;
+    const texts = new Map(files.map(([name, text]) => [join(this.folder, name), text]));
+    const [first = ''] = texts.keys();
+    const { plugins } = this.pool;
+    const all = await loadProject([first], { cwd, texts, known, software, plugins });
+    for (const item of all.loaded)
+      if ('cluster' in item) this.registries.set(item.model, item.cluster.registry);
+    return all;
+  }
+
+  /**
+   * Runs a scenario that this runner has loaded, and adds the run to the record. Runs are deterministic, so a pool
+   * runs each `key` once; it must stand for the scenario, its cluster and the options.
+   */
+  async run(
+    scenario: ScenarioModel,
+    options: Partial<RunRequest['options']> = {},
+    { subject = 'judged', source, key, store }: RunLabel = {},
+  ): Promise<TrialOutput> {
+    const { name, seed } = scenario;
+    const usual = { executor: 'inline', perThread: 1, windows: 'reach', keepTrace: false } as const;
+    const ofTrials = { seed, keepReach: true, keepWarnings: true, keepAborts: true, ofSweep: true };
+    const run = () => this.pool.run({ scenario, options: { ...usual, ...ofTrials, ...options } });
+    const output = await (key === undefined
+      ? run()
+      : getOrCreate(runsOf(this.pool), key, () => storedOrNew(store, key, run)));
+    const unfinished = unfinishedReason(output.result);
+    const harms = findHarms(output.result, this.registries.get(scenario)!);
+    const isRecorded = (other: RecordedRun) => other.key === key && other.subject === subject;
+    if (key === undefined || !this.record.some(isRecorded))
+      this.record.push({
+        name,
+        seed,
+        subject,
+        harms,
+        unfinished,
+        key,
+        ...(harms.length > 0 && { source }),
+      });
+    return { ...output, harms };
+  }
+}
+
+async function storedOrNew(
+  store: StoredRuns | undefined,
+  key: string,
+  run: () => Promise<RunOutput>,
+): Promise<RunOutput> {
+  const stored = store?.read(key);
+  if (stored) return stored;
+  const output = await run();
+  // Whether a run is interrupted or meets the watchdog depends on the machine, not on its key.
+  if (!output.result.interrupted && !unfinishedReason(output.result)) store?.write(key, output);
+  return output;
+}
+
+/** Throws if the files have problems. @throws QuorateError explore/invalid-storm, or the error of `errorOf` */
+export function requireNoProblems(
+  loaded: LoadedFiles,
+  errorOf = (why: string, line?: string) =>
+    new QuorateError('explore/invalid-storm', { why }, line),
+): LoadedFiles {
+  const [problem] = loaded.problems;
+  if (!problem) return loaded;
+  const line = loaded.sources.get(problem.at.file)?.split('\n')[problem.at.line - 1]?.trim();
+  throw errorOf(problem.message, line);
+}
+
+/** @throws QuorateError explore/invalid-storm */
+export function requireFirstScenario(loaded: LoadedFiles): ScenarioModel {
+  return requireNoProblems(loaded).scenarios[0]!;
+}

@@ -1,0 +1,108 @@
+/** Writes the scenario of a trial: the cluster of a variant, clients, a timeline, and the checks at the end. */
+
+import { formatDuration } from '../../core/plugin/values/duration.ts';
+import { CLUSTER_FILE } from '../import/index.ts';
+import { highestLimitOf, limitOf, type OutageLimits } from './limits.ts';
+import {
+  buildWorkloadEntries,
+  clientsRecoverSteps,
+  clientsWorkStep,
+  nothingLostChecks,
+  outageLimitChecks,
+  type TestedService,
+} from './services.ts';
+import { noExpiryChecks, sessionWorkloads } from './sessions.ts';
+import { formatYaml } from './yaml-text.ts';
+
+export interface ScenarioText {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface TrialClients {
+  /** The command that the scenario names as its author. */
+  readonly command: 'assess' | 'rehearse';
+  readonly services: readonly TestedService[];
+  /** The host of the workloads. */
+  readonly client: string;
+  readonly seed: number;
+  /** The time-outs of `--session`. An expiry fails the run if an outage can. */
+  readonly sessionsMs?: readonly number[] | undefined;
+  /** The longest outage that is allowed. Undefined if outages do not fail the run. */
+  readonly limitMs: number | undefined;
+  readonly serviceLimitsMs?: OutageLimits['serviceLimitsMs'];
+}
+
+export interface TrialScript {
+  readonly name: string;
+  /** Steps between the start of the cluster and that of the clients. */
+  readonly stage?: { readonly name: string; readonly steps: readonly unknown[] } | undefined;
+  readonly params?: unknown;
+  /** Replaces the `uptime` of the cluster. */
+  readonly uptimeUs?: number | undefined;
+  readonly never?: readonly unknown[];
+  readonly timeline: readonly unknown[];
+  /** Once some clients have missed the limit, so that the run fails, the others slow down. */
+  readonly slowsClients?: boolean;
+}
+
+export function trialScenario(
+  { command, services, client, seed, limitMs, serviceLimitsMs, sessionsMs }: TrialClients,
+  { name, stage, params, uptimeUs, never = [], timeline, slowsClients }: TrialScript,
+): ScenarioText {
+  const file = `./${CLUSTER_FILE}`;
+  const sessions = sessionWorkloads(services, client, sessionsMs);
+  const limits = limitMs === undefined ? undefined : { limitMs, serviceLimitsMs };
+  const pace =
+    slowsClients && limits && services.length > 1
+      ? { 'slow-after': durationOf(highestLimitOf(limits, services)) }
+      : {};
+  const checks = [
+    ...nothingLostChecks(services),
+    ...(limits
+      ? services.flatMap((it) => outageLimitChecks([it], durationOf(limitOf(limits, it.name))))
+      : []),
+    ...(limits ? noExpiryChecks(sessions) : []),
+    // `never` ends with the timeline, but the clients then still finish and verify their work.
+    ...(services.length > 0 ? never.map((check) => ({ not: check })) : []),
+  ];
+  const text = formatYaml(`Written by \`quorate ${command}\`.`, {
+    name,
+    ...(stage
+      ? { cluster: { extends: file, stages: { [stage.name]: stage.steps } }, start: stage.name }
+      : { cluster: file }),
+    ...(uptimeUs !== undefined && { uptime: formatDuration(uptimeUs) }),
+    seed,
+    params,
+    ...(never.length > 0 && { never }),
+    ...(services.length > 0 && {
+      workloads: { ...buildWorkloadEntries(services, client, pace), ...sessions },
+    }),
+    // A check of the clients is empty if there are none.
+    timeline: timeline.filter(
+      (step) => (step as { expect?: { length?: number } }).expect?.length !== 0,
+    ),
+    ...(checks.length > 0 && { eventually: checks }),
+  });
+  return { name, text };
+}
+
+export function faultFreeScenario(clients: TrialClients): ScenarioText {
+  const { services } = clients;
+  const timeline = [
+    clientsWorkStep(services),
+    ...clientsRecoverSteps(services, { after: 'fault', within: '5m' }),
+  ];
+  return trialScenario(clients, { name: 'without a fault', timeline });
+}
+
+/** Only asks whether the clients of one service get a first answer soon, which makes it cheap to repeat. */
+export function firstAnswerScenario(clients: TrialClients, service: TestedService): ScenarioText {
+  const services = [service];
+  const timeline = [clientsWorkStep(services, '1m')];
+  return trialScenario({ ...clients, services }, { name: 'a first answer', timeline });
+}
+
+export function durationOf(ms: number): string {
+  return formatDuration(Math.round(ms * 1_000));
+}

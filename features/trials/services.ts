@@ -1,0 +1,157 @@
+/** Lists the services (such as HDFS) that a cluster provides, and builds workloads, steps and checks to test them. */
+
+import type { ClusterPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import {
+  STANDARD_MEASURES,
+  type WorkloadDefinition,
+} from '../../core/plugin/declarations/workload.ts';
+import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import type { Failure } from '../../core/scenario/result.ts';
+import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
+import { violationsOfKind } from './facts.ts';
+import type { Plain } from './yaml-text.ts';
+
+export interface TestedService {
+  readonly name: string;
+  readonly plugin: PluginDefinition;
+  /** The name of the service's workload in generated scenarios. */
+  readonly handle: string;
+  /** The service's entry under `workloads:`, without `host`. */
+  readonly workload: Readonly<Record<string, unknown>>;
+  /** The measures that must be 0. */
+  readonly harms: readonly string[];
+}
+
+export function serviceNameOf(plugin: PluginDefinition): string {
+  return plugin.service?.name ?? plugin.name;
+}
+
+export function isPluginDeployed(
+  { roles = {} }: PluginDefinition,
+  { hosts }: ClusterPlan,
+): boolean {
+  return hosts.some((host) => host.roles.some((role) => Object.hasOwn(roles, role)));
+}
+
+/** Returns the deployed services that have a workload, in dependency order. */
+export function listServices(
+  plugins: readonly PluginDefinition[],
+  cluster: ClusterPlan,
+): TestedService[] {
+  const taken = new Set(cluster.hosts.map(({ name }) => name));
+  return sortByDependencies(plugins).flatMap((plugin) => {
+    const { service, workloads = {} } = plugin;
+    if (!isPluginDeployed(plugin, cluster)) return [];
+    const entry = service?.workload
+      ? service.workload(cluster)
+      : Object.values(workloads)[0]?.example;
+    if (!entry) return [];
+    const { host: _, ...workload } = entry;
+    const [owner, kind = ''] = String(workload.workload).split('/');
+    const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
+    const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
+    const handle = taken.has(kind) ? `${plugin.name}-${kind}` : kind;
+    taken.add(handle);
+    return {
+      name: serviceNameOf(plugin),
+      plugin,
+      handle,
+      workload,
+      harms: measuresThatMustBeZero(own),
+    };
+  });
+}
+
+/** Returns the names of the measures that must be 0, among the standard measures and the workload's `own` ones. */
+export function measuresThatMustBeZero(own: WorkloadDefinition['measures']): string[] {
+  const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
+  return measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
+}
+
+/** Returns the services whose clients violated the limit on a measure or could not verify their data. */
+export function servicesWithFailedClients(
+  services: readonly TestedService[],
+  { violations = [] }: Failure,
+): TestedService[] {
+  return services.filter(
+    ({ handle }) =>
+      violationsOfKind(violations, 'measure').some(({ measure }) =>
+        measure.startsWith(`${handle}.`),
+      ) ||
+      violationsOfKind(violations, 'stuck-workload').some(({ workload }) => workload === handle),
+  );
+}
+
+export function buildWorkloadEntries(
+  services: readonly TestedService[],
+  host: string,
+  more: Plain = {},
+): object {
+  return Object.fromEntries(
+    services.map(({ handle, workload }) => [handle, { ...workload, ...more, host }]),
+  );
+}
+
+/** Builds checks that each client, file and region had a successful operation, optionally since a step. */
+export function allServedChecks(
+  services: readonly Pick<TestedService, 'handle'>[],
+  since?: string,
+): Plain[] {
+  return services.map(({ handle }) => ({
+    measure: `${handle}.unserved`,
+    ...(since && { since }),
+    is: 0,
+  }));
+}
+
+export function clientsWorkStep(services: readonly TestedService[], within = '5m'): object {
+  return { name: 'clients work before the fault', expect: allServedChecks(services), within };
+}
+
+/**
+ * How long after an event the clients' operations begin to count. Those right after a fault may succeed only because
+ * nobody has noticed it yet, and a daemon that comes back can do damage only then.
+ */
+const NOTICE = { fault: '45s', repair: '20s' };
+
+export interface Recovery {
+  readonly after: keyof typeof NOTICE;
+  readonly within: string;
+  /** The step from which `within` counts. Default: the end of the wait. */
+  readonly since?: string;
+  /** The handle of the wait, which must be unique in its scenario. */
+  readonly as?: string;
+  /** The name of the check, and what must hold beside the clients' progress. */
+  readonly name?: string;
+  readonly also?: readonly Plain[];
+}
+
+/** Builds steps that wait, and then until each client has begun and finished another operation. */
+export function clientsRecoverSteps(
+  services: readonly Pick<TestedService, 'handle'>[],
+  { after, within, since, also = [], ...names }: Recovery,
+): Plain[] {
+  const { as = after === 'fault' ? 'noticed' : 'back' } = names;
+  const { name = after === 'fault' ? 'clients recover' : 'clients go on' } = names;
+  const expect = [...allServedChecks(services, as), ...also];
+  return [
+    { wait: NOTICE[after], as },
+    ...(expect.length > 0 ? [{ name, expect, within, ...(since && { since }) }] : []),
+  ];
+}
+
+export function nothingLostChecks(services: readonly TestedService[]): readonly object[] {
+  return services.flatMap(({ handle, harms }) =>
+    harms.map((name) => ({ measure: `${handle}.${name}`, is: 0 })),
+  );
+}
+
+export function outageLimitChecks(
+  services: readonly TestedService[],
+  limit: string,
+): readonly object[] {
+  return services.map(({ handle }) => ({
+    measure: `${handle}.longest-outage`,
+    is: `at most ${limit}`,
+  }));
+}

@@ -1,0 +1,39 @@
+/** Restart times of daemons. The user supplies them, since they depend on the amount of data. */
+
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { formatDuration } from '../../core/plugin/values/duration.ts';
+import { formatList } from '../../core/plugin/values/problem.ts';
+import { roundDuration } from '../../core/report/document/wording.ts';
+import type { ClusterModel } from '../../core/scenario/model.ts';
+
+/** Each role's restart time, in milliseconds. */
+export type StartTimes = Readonly<Record<string, number>>;
+
+/** Merges the cluster file's restart times with `--startup` (roles are case-insensitive). @throws QuorateError */
+export function resolveStartTimes(
+  { hosts, restartTimes = {} }: ClusterModel,
+  given: StartTimes,
+): StartTimes {
+  const roles = [...new Set(hosts.flatMap((host) => host.roles))];
+  const named = Object.entries(given).map(([name, ms]) => {
+    const role = roles.find((known) => known.toLowerCase() === name.toLowerCase());
+    if (role !== undefined) return [role, ms];
+    throw new QuorateError('assess/no-such-role', { name, roles: formatList(roles) });
+  });
+  const written = Object.entries(restartTimes).map(([role, { maxMs }]) => [role, maxMs]);
+  return Object.fromEntries([...written, ...named]);
+}
+
+export function formatStartTimes(times: StartTimes): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    Object.entries(times).map(([role, ms]) => [role, formatDuration(ms * 1_000)]),
+  );
+}
+
+/** Describes the assumed restart times. `remark` is added if any time was given. */
+export function describeStartTimes(times: StartTimes, remark = ''): string {
+  const given = Object.entries(times).map(([role, ms]) => `${roundDuration(ms)} for ${role}`);
+  if (given.length === 0)
+    return 'Daemons start in seconds, as with little data. `--startup ROLE=10m` sets a longer time.';
+  return `A restart takes ${given.join(', ')}, and seconds for other daemons.${remark}`;
+}

@@ -1,0 +1,75 @@
+/** The scenario that `quorate init --conf` generates: routine maintenance, which a sound cluster passes. */
+
+import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
+import { CLUSTER_FILE, type ImportedCluster } from '../import/index.ts';
+import {
+  allServedChecks,
+  buildWorkloadEntries,
+  clientsWorkStep,
+  listServices,
+  nothingLostChecks,
+} from './services.ts';
+import { formatYaml } from './yaml-text.ts';
+
+export const STARTER_SCENARIO_FILE = 'reboot-masters.yaml';
+
+const TARGET = '${{ target }}';
+const RECOVERY_LIMIT = '15m';
+const COMMENT = `yaml-language-server: $schema=./schemas/scenario.json
+
+The masters go down one at a time while clients work, as for a kernel patch. Each waits until the cluster is redundant again.
+This checks that clients recover and lose no data, but not how long they wait.
+\`systemd\` starts the daemons at boot. If yours also restarts crashed daemons, set \`restart: on-failure\`.
+To test power loss, hangs and partitions against an outage limit, run \`npx quorate assess .\``;
+
+export function starterScenario({ plugins, plan, client }: ImportedCluster): string {
+  const services = listServices(plugins, plan);
+  const masterRoles = masterRoleQuorums(plugins);
+  const isMaster = (role: string) => masterRoles.has(role);
+  const masters = plan.hosts.filter(({ roles }) => roles.some(isMaster));
+  // Rebooting the only host would also end the clients.
+  const { verb, targets, fault } =
+    plan.hosts.length === 1
+      ? {
+          verb: 'restart',
+          targets: plan.hosts[0]!.roles.filter(isMaster),
+          fault: { fault: 'restart', process: TARGET },
+        }
+      : {
+          verb: 'reboot',
+          targets: masters.map(({ name }) => name),
+          fault: { fault: 'reboot', host: TARGET },
+        };
+  const nothingLost = nothingLostChecks(services);
+  return formatYaml(COMMENT, {
+    name: `the masters ${verb} in turn (for hard failures, run \`quorate assess .\`)`,
+    cluster: { extends: `./${CLUSTER_FILE}`, systemd: { restart: 'no' } },
+    workloads: buildWorkloadEntries(services, client),
+    timeline: [
+      clientsWorkStep(services),
+      {
+        name: `the cluster recovers from each ${verb}`,
+        each: { target: targets },
+        steps: [
+          fault,
+          {
+            ...manualFailoverNote(plugins, plan),
+            expect: { cluster: 'redundant' },
+            within: RECOVERY_LIMIT,
+          },
+          // An operation that succeeded while the host was shutting down proves no recovery.
+          { wait: '1s', as: 'back' },
+          { expect: allServedChecks(services, 'back'), within: RECOVERY_LIMIT },
+        ],
+      },
+    ],
+    ...(nothingLost.length > 0 && { eventually: [{ expect: nothingLost }] }),
+  });
+}
+
+/** Such a cluster needs an operator's command here, which the failure alone would not say. */
+function manualFailoverNote(plugins: ImportedCluster['plugins'], plan: ImportedCluster['plan']) {
+  const modes = plugins.flatMap(({ failureModes }) => failureModes?.['manual-failover'] ?? []);
+  const mode = modes.find(({ change }) => change?.(plan)?.length !== 0);
+  return mode && { note: `${mode.why} Add your failover command before this step.` };
+}

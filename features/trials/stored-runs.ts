@@ -1,0 +1,100 @@
+/**
+ * Keeps the results of runs on disk. A run depends only on its files, its seed and the build, so no later command
+ * needs to repeat it. Whatever goes wrong here costs only that run.
+ */
+
+import { createHash, randomUUID } from 'node:crypto';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { deserialize, serialize } from 'node:v8';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import type { RunOutput } from '../../core/runner/pool/run-pool.ts';
+import { buildFingerprint } from '../../core/scenario/version.ts';
+import { writableCacheFolder } from '../../core/workers/bytecode.ts';
+import { compiledModule } from '../../core/workers/compiled.ts';
+
+const MAX_BYTES = 200 * 2 ** 20;
+/** A result, or the draft of one that a killed command has left. Other files in the folder are never touched. */
+const OWN_FILE = /^[\da-f]{64}\.run(\.[\da-f-]{36})?$/;
+
+/** `QUORATE_RUN_CACHE` names another folder than that of the bytecode, or is `off`. */
+export function openStoredRuns(): StoredRuns | undefined {
+  const { QUORATE_RUN_CACHE: given } = process.env;
+  if (given === 'off') return undefined;
+  const folder = given || writableCacheFolder(fileURLToPath(compiledModule('bytecode')), 'runs');
+  return new StoredRuns(folder, buildFingerprint());
+}
+
+export class StoredRuns {
+  /** The number of results that were read instead of computed. */
+  hits = 0;
+
+  /** @param build the fingerprint of the simulator's code */
+  constructor(
+    private readonly folder: string,
+    private readonly build: string,
+    private readonly maxBytes = MAX_BYTES,
+  ) {}
+
+  /** Returns undefined if the result is missing or damaged. */
+  read(key: string): RunOutput | undefined {
+    const name = this.nameOf(key);
+    const file = join(this.folder, name);
+    // The checksum of gzip finds damage, and the name inside finds a file that was copied over another.
+    const [storedName, output] = attempt(() => deserialize(gunzipSync(readFileSync(file)))) ?? [];
+    if (storedName !== name) return undefined;
+    attempt(() => utimesSync(file, new Date(), new Date()));
+    this.hits++;
+    return output;
+  }
+
+  /** Renames a complete file into place, so that a concurrent command reads all of it or nothing. */
+  write(key: string, output: RunOutput): void {
+    const name = this.nameOf(key);
+    const draft = join(this.folder, `${name}.${randomUUID()}`);
+    attempt(() => {
+      mkdirSync(this.folder, { recursive: true });
+      writeFileSync(draft, gzipSync(serialize([name, output])), { mode: 0o600 });
+      renameSync(draft, join(this.folder, name));
+    });
+    attempt(() => rmSync(draft, { force: true }));
+  }
+
+  /** Removes the results that were used longest ago, until the rest fit the size limit. */
+  trim(): void {
+    const names = attempt(() => readdirSync(this.folder)) ?? [];
+    const files = names.flatMap((name) => {
+      const path = join(this.folder, name);
+      const stats = OWN_FILE.test(name) && attempt(() => statSync(path));
+      return stats ? { path, bytes: stats.size, usedAtMs: stats.mtimeMs } : [];
+    });
+    let totalBytes = 0;
+    for (const { path, bytes } of files.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
+      totalBytes += bytes;
+      if (totalBytes > this.maxBytes) attempt(() => rmSync(path));
+    }
+  }
+
+  private nameOf(key: string): string {
+    return `${createHash('sha256').update(`${this.build} ${key}`).digest('hex')}.run`;
+  }
+}
+
+/** The folder may be full, read-only, or changed by another command at any moment. */
+function attempt<T>(action: () => T): T | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}

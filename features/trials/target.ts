@@ -1,0 +1,310 @@
+/** Reads the user's cluster from a cluster file, or from any source that import supports. */
+
+import { existsSync } from 'node:fs';
+import { dirname, join, posix, relative, resolve } from 'node:path';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { listFilesBelow } from '../../core/base/input/directory.ts';
+import { unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { displayPath, toPosixPath } from '../../core/base/util/paths.ts';
+import { findNamed } from '../../core/plugin/cluster-plan.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import { releaseAssumptions, type Versions } from '../../core/plugin/declarations/releases.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
+import { type LoadedFiles, loadScenarios } from '../../core/scenario/load-scenarios.ts';
+import { isClusterName } from '../../core/scenario/named-clusters.ts';
+import type { SourceImporter } from '../../core/scenario/source.ts';
+import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
+import {
+  CLUSTER_FILE,
+  describeAssumption,
+  findTopology,
+  type Guess,
+  type ImportedCluster,
+  type ImportedHost,
+  type ImportOptions,
+  type ImportProblems,
+  importCluster,
+  NO_CORRECTIONS,
+  type Patch,
+  type Pod,
+  racksOfScript,
+  type ScriptRacks,
+  type SourceFile,
+  sourceForLoader,
+  unrackedDaemons,
+} from '../import/index.ts';
+import { patchCluster } from './patch.ts';
+import { isOurs } from './project.ts';
+import { isPluginDeployed } from './services.ts';
+import { placeOfKey } from './user-keys.ts';
+
+/** The cluster that was detected in the user's files. */
+export interface DetectedCluster {
+  readonly path: string;
+  /** Describes the kind of source, such as "a folder of configuration files". */
+  readonly source: string;
+  readonly isClusterFile?: true;
+  readonly hosts: readonly ImportedHost[];
+  readonly assumptions: readonly string[];
+}
+
+export interface UserCluster extends DetectedCluster {
+  readonly cluster: LoadedCluster;
+  /** {@link assumptions}, each with the verdicts that it can affect. */
+  readonly assumed: readonly Assumption[];
+  /** The values that the import had to guess. */
+  readonly guesses: readonly Guess[];
+  /** Commands that save the pages of a running cluster. Empty unless one could not be read. */
+  readonly saveCommands: readonly string[];
+  /** True if the folder that was named has no configuration files, so that its `cluster.yaml` was read. */
+  readonly isFallback?: boolean;
+  /** The cluster file whose corrections lie over the source at `path`. */
+  readonly project?: string | undefined;
+  /** The source of that project, without the keys, daemons and releases that it corrects. */
+  readonly uncorrected?: LoadedCluster['model'];
+  /** The diff that was applied to the files at `path`, in memory. */
+  readonly patchFile?: string;
+  /** By host name. Empty unless the source is Kubernetes or Compose. */
+  readonly pods: ReadonlyMap<string, Pod>;
+  readonly sourceFiles: readonly SourceFile[];
+  /** The texts of the user's files, by their paths from the source's folder. They may contain secrets. */
+  sourceTexts(): ReadonlyMap<string, string>;
+  patch(edits: readonly ConfEdit[]): Patch;
+  /** Reloads the source with edited file contents, keyed by absolute path. Undefined if the result is invalid. */
+  reread(edited: ReadonlyMap<string, string>): Promise<LoadedCluster | undefined>;
+}
+
+interface ReadOptions extends Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'> {
+  /** A cluster file with corrections. It is read for the path, whichever source it names. */
+  readonly project?: string | undefined;
+}
+
+/** @throws QuorateError for invalid input that has no source location */
+export async function readUserCluster(
+  path: string,
+  software?: Versions,
+  options: ReadOptions = {},
+): Promise<UserCluster | ImportProblems> {
+  const packaged = findPackagedCluster(path, '.', DISK_FILES);
+  const source = packaged ? toPosixPath(relative('.', packaged)) : path;
+  const read = await readSource(source, software, options).catch(async (error: unknown) => {
+    // A project with a copy of a cluster has no configuration files but those that imports skip.
+    const own = join(path, CLUSTER_FILE);
+    const isEmpty = error instanceof QuorateError && error.code === 'command-line/no-conf-files';
+    if (!isEmpty || !existsSync(own)) throw error;
+    return { ...(await readSource(own, software, options)), isFallback: true };
+  });
+  if ('problems' in read) return read;
+  const { registry, model } = read.cluster;
+  const deployed = registry.plugins.filter((plugin) => isPluginDeployed(plugin, model));
+  const more = [...unrackedDaemons(read.hosts), ...releaseAssumptions(deployed, model.software)];
+  return {
+    ...read,
+    assumed: [...read.assumed, ...more],
+    assumptions: [...read.assumptions, ...more.map(({ why }) => why)],
+  };
+}
+
+async function readSource(
+  path: string,
+  software: Versions | undefined,
+  options: ReadOptions,
+): Promise<UserCluster | ImportProblems> {
+  const reread: UserCluster['reread'] = async (edited) => {
+    try {
+      const target = await readUserCluster(path, software, {
+        ...options,
+        edited,
+        onProgress: undefined,
+      });
+      return 'problems' in target ? undefined : target.cluster;
+    } catch (error) {
+      if (error instanceof QuorateError) return undefined;
+      throw error;
+    }
+  };
+  const read = options.project || isOurs(path) ? readClusterFile : readPlainSource;
+  const found = await read(path, software, options);
+  return 'problems' in found ? found : { ...found, reread };
+}
+
+type ReadResult = Promise<Omit<UserCluster, 'reread'> | ImportProblems>;
+
+async function readPlainSource(
+  path: string,
+  software: Versions = {},
+  options: ReadOptions,
+): ReadResult {
+  const corrections = { ...NO_CORRECTIONS, software };
+  const imported = await importCluster(path, { ...options, corrections });
+  if ('problems' in imported) return imported;
+  const texts = new Map([...(options.edited ?? []), ...imported.files]);
+  const loaded = await loadScenarios([CLUSTER_FILE], { cwd: imported.into, texts, software });
+  const found = firstValidCluster(loaded);
+  if (!found) return loaded;
+  const warnings = found.warnings.filter(({ at }) => !imported.isAtStandIn(at));
+  return { ...imported, cluster: { ...found, warnings, imported } };
+}
+
+async function readClusterFile(
+  path: string,
+  software: Versions | undefined,
+  options: ReadOptions,
+): ReadResult {
+  const { project, edited } = options;
+  let imported: ImportedCluster | undefined;
+  const importSource: SourceImporter = async ({ path: named, into, corrections }) => {
+    const source = project ? path : displayPath('.', named);
+    const found = await importCluster(source, { ...options, into, corrections });
+    if ('problems' in found) return found;
+    imported = found;
+    return { ...sourceForLoader(found, resolve()), isOtherVersion: resolve(source) !== named };
+  };
+  const loaded = await loadScenarios([project ?? path], { software, texts: edited, importSource });
+  const cluster = firstValidCluster(loaded);
+  if (!cluster) return loaded;
+  return imported
+    ? withCorrections(imported, cluster, project ?? path)
+    : describeClusterFile(path, cluster, loaded.sources);
+}
+
+/** The source is what the user changes, so the result is described as the source is. */
+function withCorrections(
+  imported: ImportedCluster,
+  cluster: LoadedCluster,
+  project: string,
+): Omit<UserCluster, 'reread'> {
+  const asImported = new Map(imported.hosts.map((host) => [host.name, host]));
+  const hosts = hostsOf(cluster, new Map()).map((host) => {
+    const { isGuessed = false, daemons = [] } = asImported.get(host.name) ?? {};
+    const own = host.daemons.map((one) => daemons.find(({ role }) => role === one.role) ?? one);
+    return { ...host, isGuessed, daemons: own };
+  });
+  const known = new Set(imported.assumed.map(({ why }) => why));
+  const added = (cluster.model.assumed ?? []).filter(({ why }) => !known.has(why));
+  const isOpen = ({ keys }: Guess) =>
+    keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
+  return {
+    ...imported,
+    project,
+    uncorrected: imported.plan,
+    // The file may lie in its source. Its corrections are compared apart.
+    sourceTexts: () =>
+      new Map(
+        [...imported.sourceTexts()].filter(
+          ([name]) => resolve(imported.path, name) !== resolve(project),
+        ),
+      ),
+    cluster,
+    hosts,
+    assumed: [...imported.assumed, ...added],
+    assumptions: [
+      `The corrections in \`${project}\` apply.`,
+      ...imported.assumptions,
+      ...added.map(describeAssumption),
+    ],
+    guesses: imported.guesses.filter(isOpen),
+    pods: new Map([...imported.pods].filter(([name]) => findNamed(cluster.model.hosts, name))),
+  };
+}
+
+async function describeClusterFile(
+  path: string,
+  cluster: LoadedCluster,
+  sources: LoadedFiles['sources'],
+): ReadResult {
+  const { racks, assumptions: ofRacks } = await racksOf(cluster);
+  const assumed = [...(cluster.model.assumed ?? []), ...ofRacks];
+  const sourceTexts = () =>
+    new Map(
+      [...sources].map(([name, text]) => [
+        isClusterName(name) && name !== path ? name : toPosixPath(relative(dirname(path), name)),
+        text,
+      ]),
+    );
+  return {
+    path,
+    source: 'a cluster file',
+    isClusterFile: true,
+    sourceTexts,
+    sourceFiles: filesOfCluster(path, [...sources.keys()]),
+    hosts: hostsOf(cluster, racks),
+    assumptions: uniqueBy(assumed, ({ why }) => why).map(describeAssumption),
+    assumed,
+    guesses: [],
+    pods: new Map(),
+    saveCommands: [],
+    cluster,
+    patch: (edits) => patchCluster(cluster, sources, edits),
+  };
+}
+
+/** @throws QuorateError assess/no-daemons */
+export function requireDaemons({ path, cluster }: UserCluster): void {
+  if (!cluster.model.hosts.some(({ roles }) => roles.length > 0))
+    throw new QuorateError('assess/no-daemons', { path });
+}
+
+/** Lists the daemons whose hosts are guessed, as `NameNode on m1`. */
+export function guessedDaemons(hosts: readonly ImportedHost[]): string[] {
+  return hosts.flatMap(({ name, daemons }) =>
+    daemons.flatMap(({ role, isGuessed }) => (isGuessed ? `${role} on ${name}` : [])),
+  );
+}
+
+/** The cluster of a cluster file or a scenario. Undefined if the files have problems. */
+export function firstValidCluster({ loaded, problems }: LoadedFiles): LoadedCluster | undefined {
+  const [first] = loaded;
+  if (!first || problems.length > 0) return undefined;
+  return 'cluster' in first ? first.cluster : first;
+}
+
+/** The files that a cluster file has read, and the others in the folders of its configuration. */
+function filesOfCluster(path: string, read: readonly string[]): SourceFile[] {
+  const used = read.filter((name) => existsSync(name)).map((name) => resolve(name));
+  const top = resolve(dirname(path));
+  const folders = unique(used.filter((file) => !/\.ya?ml$/.test(file)).map(dirname));
+  const beside = folders
+    .filter((folder) => folder !== top)
+    .flatMap((folder) => listFilesBelow(folder, { skips: (_, kind) => kind === 'folder' }).files);
+  return unique([...used, ...beside])
+    .sort()
+    .map((file) => ({
+      path: toPosixPath(relative(top, file)),
+      use: used.includes(file) ? 'used' : 'unread',
+    }));
+}
+
+/** The racks that the tables of a cluster file tell, or else its topology script. */
+async function racksOf({ model, registry }: LoadedCluster): Promise<ScriptRacks> {
+  const files = model.hosts.flatMap(({ conf }) => Object.values(conf));
+  const texts = new Map(files.map(({ name, text }) => [posix.basename(name), text]));
+  const racked = registry.plugins.flatMap(
+    ({ importing }) => importing?.racks?.(model.hosts[0]!, { texts }) ?? [],
+  );
+  const topology = findTopology(registry.plugins, model.hosts);
+  if (topology?.script && racked.length === 0 && !model.hosts.some(({ rack }) => rack)) {
+    const servers = model.hosts.filter(({ roles }) => roles.length > 0);
+    return racksOfScript(topology, new Map(files.map(({ path, text }) => [path, text])), servers);
+  }
+  const racks = new Map(
+    racked.toReversed().map(({ name, rack }) => [findNamed(model.hosts, name)?.name ?? name, rack]),
+  );
+  return { racks, assumptions: [] };
+}
+
+function hostsOf({ model }: LoadedCluster, racks: ScriptRacks['racks']): ImportedHost[] {
+  return model.hosts.map((host) => {
+    const { rack = racks.get(host.name), site } = host;
+    const daemons = host.roles.map((role) => ({ role, isGuessed: false }));
+    return {
+      name: host.name,
+      ...(rack && { rack }),
+      ...(site && { site }),
+      isGuessed: false,
+      daemons,
+    };
+  });
+}

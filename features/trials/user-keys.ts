@@ -1,0 +1,206 @@
+/** Finds where the user's files set each key, for the report, and which keys the simulation ignores. */
+
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import { capitalized } from '../../core/report/document/wording.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import type { ClusterDraft } from './cluster-files.ts';
+
+const WITHOUT_EFFECT = ['conf/not-modelled', 'conf/unknown-key'];
+/** Codes of warnings that are harmless in production. */
+const UNIMPORTANT = ['conf/deprecated'];
+/** A log has values as short as this by chance. */
+const MAX_CHANCE_LENGTH = 5;
+
+/** The user's keys that have no effect in the simulation. */
+export interface IgnoredKeys {
+  readonly ofRecovery: readonly {
+    readonly key: string;
+    readonly file: string;
+    readonly line: number;
+  }[];
+  readonly harmless: number;
+}
+
+export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
+  const ofRecovery = new Map<string, IgnoredKeys['ofRecovery'][number]>();
+  const harmless = new Set<string>();
+  for (const { code, message, recoveryKey: key, at: loadedAt } of cluster.warnings) {
+    const at = userPlace(loadedAt, cluster);
+    if (!at) continue;
+    if (key !== undefined) ofRecovery.set(key, { key, file: at.file, line: at.line });
+    else if (WITHOUT_EFFECT.includes(code)) harmless.add(message);
+  }
+  return { ofRecovery: [...ofRecovery.values()], harmless: harmless.size };
+}
+
+/** Formats the warnings that matter in production, omitting those that the `earlier` draft already had. */
+export function formatImportantWarnings(draft: ClusterDraft, earlier?: ClusterDraft): string[] {
+  const known = earlier && placesByWarning(earlier);
+  return [...placesByWarning(draft)].flatMap(([text, [first, ...others]]) => {
+    const also = others.length > 0 ? ` (also ${others.join(', ')})` : '';
+    return known?.has(text) ? [] : `${first}: ${text}${also}`;
+  });
+}
+
+/** Groups source locations by warning text, since the loader repeats a warning for each per-host file. */
+function placesByWarning({ original, secrets }: ClusterDraft): Map<string, Set<string>> {
+  const places = new Map<string, Set<string>>();
+  for (const warning of original.warnings.filter(isImportant)) {
+    const text = secrets.inMessage(sentenceOf(warning));
+    places.set(text, (places.get(text) ?? new Set()).add(placeOf(warning.at, original)));
+  }
+  return places;
+}
+
+/** Whether a warning is worth reporting. One about an ignored key is only if the key looks misspelled. */
+function isImportant({ code, messages }: Problem): boolean {
+  if (WITHOUT_EFFECT.includes(code)) return messages?.hint?.code === 'did-you-mean';
+  return !UNIMPORTANT.includes(code);
+}
+
+/** Returns the declaration of a key, from the first configuration file that has it. */
+export function declaredKey({ configurationFiles }: Registry, key: string) {
+  return [...configurationFiles.values()]
+    .map(({ definition }) => definition.keys[key])
+    .find(Boolean);
+}
+
+/** Returns a key's value, or undefined if no file declares the key or its value differs between hosts. */
+export function configuredValue(
+  key: string,
+  { model, registry }: LoadedCluster,
+): string | undefined {
+  const type = declaredKey(registry, key);
+  const values = model.hosts.map(({ conf, release }) => {
+    const written = Object.values(conf).flatMap(({ keys }) => keys[key] ?? []);
+    return written.length > 0 ? written : (release?.defaults[key] ?? type?.default);
+  });
+  const [value, ...others] = new Set(values.flat());
+  return type && others.length === 0 ? value : undefined;
+}
+
+/** Lists the keys that these log lines mention by name or by value. */
+export function findKeysInLog(log: readonly string[], { original }: ClusterDraft): string[] {
+  const text = log.join('\n');
+  const words = new Set(text.match(/[\w.-]*\w/g));
+  const found = new Map<string, string>();
+  for (const { name: host, conf } of original.model.hosts) {
+    for (const { name, keys } of Object.values(conf)) {
+      for (const [key, value] of Object.entries(keys)) {
+        const origin = original.origins.get(host)?.get(name)?.get(key);
+        const isNamed =
+          words.has(key) ||
+          (/[./]\w*[a-z]/.test(value) && value.length > 8 && text.includes(value.trim()));
+        if (isNamed && origin?.kind === 'written')
+          found.set(key, `${placeOf(origin.at, original)}: \`${key}\``);
+      }
+    }
+  }
+  for (const [name, { definition }] of original.registry.configurationFiles) {
+    const unset = Object.keys(definition.keys).filter(
+      (key) => key.includes('.') && words.has(key) && !found.has(key),
+    );
+    for (const key of unset) found.set(key, `\`${key}\` is not set in ${name}`);
+  }
+  return [...found.values()];
+}
+
+/**
+ * Lists the warnings about what keeps a service from working. `proven` are those in the user's own files that name
+ * something that the log has too.
+ */
+export function warningsInLog(
+  log: readonly string[],
+  plugin: PluginDefinition | undefined,
+  { original, secrets }: ClusterDraft,
+): { proven: string[]; others: string[] } {
+  const warnings = stoppingWarnings(plugin, original);
+  const dotted = log.join('\n').match(/[\w.-]*\w/g) ?? [];
+  const words = new Set(dotted.flatMap((word) => [word, ...word.split('.')]));
+  const isProven = ({ message, at }: Problem) =>
+    userPlace(at, original) !== undefined &&
+    !original.imported?.isComposed(at) &&
+    [...message.matchAll(/`([^`]+)`/g)].some(([, word = '']) => words.has(word));
+  const sentences = (some: readonly Problem[]) =>
+    uniqueBy(some, sentenceOf).map(
+      (warning) => `${placeOf(warning.at, original)}: ${secrets.inMessage(sentenceOf(warning))}`,
+    );
+  return {
+    proven: sentences(warnings.filter(isProven)),
+    others: sentences(warnings.filter((warning) => !isProven(warning))),
+  };
+}
+
+/** Whether the files have a mistake with which the service never works. */
+export function hasFatalMistake(
+  plugin: PluginDefinition | undefined,
+  cluster: LoadedCluster,
+): boolean {
+  return stoppingWarnings(plugin, cluster).some(
+    ({ code, at }) =>
+      !cluster.registry.advice.get(code)?.definition.needsLog && !cluster.imported?.isComposed(at),
+  );
+}
+
+/** Leaves out the lines that quote a key or a value that an import has composed. */
+export function linesAboutUsersText(
+  log: readonly string[],
+  { model, origins, imported }: LoadedCluster,
+): string[] {
+  const quotesImport = (line: string) =>
+    model.hosts.some(({ name: host, conf }) =>
+      Object.values(conf).some(({ name, keys }) =>
+        Object.entries(keys).some(([key, value]) => {
+          const isQuoted =
+            line.includes(key) || (value.length > MAX_CHANCE_LENGTH && line.includes(value));
+          const origin = isQuoted ? origins.get(host)?.get(name)?.get(key) : undefined;
+          return origin?.kind === 'written' && imported?.isComposed(origin.at);
+        }),
+      ),
+    );
+  return log.filter((line) => !quotesImport(line));
+}
+
+/** The warnings about mistakes that can keep this plugin's service from working. */
+export function stoppingWarnings(
+  plugin: PluginDefinition | undefined,
+  original: LoadedCluster,
+): Problem[] {
+  // Include the warnings of required plugins that have no service themselves.
+  const parts = original.registry.plugins.filter(
+    (definition) =>
+      definition.name === plugin?.name ||
+      (!definition.service && plugin?.requires?.[definition.name]),
+  );
+  return original.warnings.filter(
+    ({ code }) =>
+      original.registry.advice.get(code)?.definition.stopsService &&
+      parts.some(({ name }) => code.startsWith(`${name}/`)),
+  );
+}
+
+/** Returns `file:line` of a key in the user's files. Undefined if they do not have it as a key. */
+export function placeOfKey(file: string, key: string, cluster: LoadedCluster): string | undefined {
+  for (const files of cluster.origins.values()) {
+    const origin = files.get(file)?.get(key);
+    const at = origin?.kind === 'written' && userPlace(origin.at, cluster);
+    if (at) return `${at.file}:${at.line}`;
+  }
+  return undefined;
+}
+
+function sentenceOf({ message, hint }: Problem): string {
+  return `${message}${hint ? `. ${capitalized(hint)}` : ''}`;
+}
+
+function userPlace(at: Span, { imported }: LoadedCluster): Span | undefined {
+  return imported ? imported.placeInSource(at) : at;
+}
+
+function placeOf(loadedAt: Span, cluster: LoadedCluster): string {
+  const at = userPlace(loadedAt, cluster);
+  return at ? `${at.file}:${at.line}` : 'As simulated';
+}

@@ -1,0 +1,139 @@
+/** One generated cluster, with or without changed keys, and the scenarios that were saved for it. */
+
+import { posix } from 'node:path';
+import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import type { RunPool } from '../../core/runner/pool/run-pool.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import type { LeftOut } from '../../core/scenario/experiment-result.ts';
+import { fingerprint } from '../../core/scenario/fingerprint/fingerprint.ts';
+import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
+import { CLUSTER_FILE } from '../import/index.ts';
+import { runExperiment } from '../why/experiment.ts';
+import { type ClusterDraft, clusterFiles, isSelfContained } from './cluster-files.ts';
+import { requireNoProblems, type TrialOutput, TrialRunner } from './runner.ts';
+import type { ScenarioText } from './scenario.ts';
+import type { StoredRuns } from './stored-runs.ts';
+import { firstValidCluster } from './target.ts';
+import {
+  type Claim,
+  decideVerdict,
+  describeUnfinishedRuns,
+  type RecordedRun,
+  type RunSubject,
+  type TrialVerdict,
+} from './verdict.ts';
+
+/** Each run starts the whole cluster. Halving needs about two runs for each doubling of the keys. */
+const MAX_EXPERIMENT_RUNS = 30;
+
+/** Thrown when a signal has stopped the runs. */
+export class Interrupted extends Error {}
+
+export interface VariantContext {
+  readonly pool: RunPool;
+  /** The absolute folder that generated file paths are relative to. It need not exist. */
+  readonly root: string;
+  /** The runs of all variants. */
+  readonly record: RecordedRun[];
+  readonly store?: StoredRuns | undefined;
+}
+
+export class ClusterVariant {
+  /** The text of each generated file, keyed by its path relative to the root. */
+  readonly files: Map<string, string>;
+  private readonly runner: TrialRunner;
+  private readonly clusterHash: string;
+
+  /** `folder` is relative to the root, and empty for the root itself. */
+  constructor(
+    readonly context: VariantContext,
+    readonly draft: ClusterDraft,
+    private readonly folder: string,
+  ) {
+    const { pool, root, record } = context;
+    const files = clusterFiles(draft, `${root}/${folder}`);
+    this.files = new Map([...files].map(([path, text]) => [posix.join(folder, path), text]));
+    this.clusterHash = fingerprint(files);
+    this.runner = new TrialRunner(pool, '', root, record);
+  }
+
+  async cluster(): Promise<LoadedCluster> {
+    const file = posix.join(this.folder, CLUSTER_FILE);
+    return firstValidCluster(await this.load(file, this.files.get(file)!))!;
+  }
+
+  /** @throws Interrupted */
+  async run(
+    { name, text }: ScenarioText,
+    { keepOutages = false, subject = 'judged' as RunSubject } = {},
+  ): Promise<TrialOutput> {
+    const scenario = (await this.load(this.fileFor(name), text)).scenarios[0]!;
+    const key = fingerprint([this.clusterHash, text, keepOutages]);
+    const store = isSelfContained(this.draft) ? this.context.store : undefined;
+    const end = await this.runner.run(
+      scenario,
+      { keepChart: true, keepReach: false, keepOutages },
+      { key, store, ...(this.folder === '' ? { subject, source: text } : { subject: 'changed' }) },
+    );
+    if (end.result.interrupted) throw new Interrupted();
+    return end;
+  }
+
+  /** Returns the steps and keys without which a failed run passes, as `run --why` does. @throws Interrupted */
+  async findCauses(
+    { name, text }: ScenarioText,
+    { result }: TrialOutput,
+  ): Promise<readonly LeftOut[]> {
+    const { pool, root: cwd } = this.context;
+    const loaded = await this.load(this.fileFor(name), text);
+    const scenario = loaded.scenarios[0]!;
+    const maxRuns = MAX_EXPERIMENT_RUNS;
+    const found = await runExperiment({
+      scenario,
+      result,
+      loaded,
+      cwd,
+      pool,
+      maxRuns,
+      keepsLimits: true,
+    });
+    if (found?.experiment.end === 'interrupted') throw new Interrupted();
+    return found?.passesWithout ?? [];
+  }
+
+  /** Adds the scenario to `files`, and returns its path. */
+  save({ name, text }: ScenarioText): string {
+    const file = this.fileFor(name);
+    this.files.set(file, text);
+    return file;
+  }
+
+  /** Judges the runs of all variants, and saves those that the report lists for their harm. */
+  verdict(claims: readonly Claim[]): TrialVerdict & { readonly unfinishedRuns: string[] } {
+    const { record } = this.context;
+    const unfinishedRuns = describeUnfinishedRuns(record);
+    const doubts = unfinishedRuns.map((): Claim => ({ holds: 'unknown' }));
+    const { status, otherHarms } = decideVerdict(record, [...claims, ...doubts]);
+    const saved = otherHarms.map(({ source: text, ...harm }) =>
+      text === undefined ? harm : { ...harm, scenario: this.save({ name: harm.run, text }) },
+    );
+    return { status, otherHarms: saved, unfinishedRuns };
+  }
+
+  /** Returns a scenario's file path. Appends a number if different scenario names map to the same path. */
+  private fileFor(name: string): string {
+    const stem = posix.join(this.folder, name.toLowerCase().replace(/[^a-z\d]+/g, '-'));
+    for (let number = 1; ; number++) {
+      const file = `${stem}${number > 1 ? `-${number}` : ''}.yaml`;
+      if (!this.files.has(file)) return file;
+    }
+  }
+
+  /** @throws QuorateError assess/invalid-scenario */
+  private async load(file: string, text: string): Promise<LoadedFiles> {
+    return requireNoProblems(
+      await this.runner.read([[file, text], ...this.files]),
+      (why, line) => new QuorateError('assess/invalid-scenario', { file, why }, line),
+    );
+  }
+}

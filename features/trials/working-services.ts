@@ -1,0 +1,350 @@
+/** Runs a cluster without a fault, and leaves out the services that do not work even then. */
+
+import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import type { Selector } from '../../core/plugin/matchers/selector.ts';
+import type { RunOutput } from '../../core/runner/pool/run-pool.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
+import type { LeftOut } from '../../core/scenario/experiment-result.ts';
+import type { Step } from '../../core/scenario/model.ts';
+import type { LogQuote } from '../../core/scenario/result.ts';
+import type { Check } from '../../core/scenario/step-parts.ts';
+import { pluginSpan, type Stage, stagePath } from '../../core/scenario/validate/stages.ts';
+import { startCommand } from '../../core/scenario/validate/start-roles.ts';
+import { servicesOf, standInsNamedIn, standInsOf } from '../import/index.ts';
+import type { ClusterDraft } from './cluster-files.ts';
+import { extractFailureFacts, isUndecided, outputLines } from './facts.ts';
+import type { Harm } from './harm.ts';
+import type { TrialOutput } from './runner.ts';
+import type { TrialClients } from './scenario.ts';
+import { faultFreeScenario, firstAnswerScenario } from './scenario.ts';
+import {
+  listServices,
+  serviceNameOf,
+  servicesWithFailedClients,
+  type TestedService,
+} from './services.ts';
+import { type BlockingKey, blockingKeys, isUsersOwn, refusesValue } from './start-rules.ts';
+import { findKeysInLog, hasFatalMistake, linesAboutUsersText, warningsInLog } from './user-keys.ts';
+import { ClusterVariant, type VariantContext } from './variant.ts';
+import { toPlainData } from './yaml-text.ts';
+
+/** A service that does not work even without a fault. */
+export interface BrokenService {
+  readonly service: string;
+  readonly why: string;
+  /** Log lines of the daemon or the client. */
+  readonly log: readonly string[];
+  /** Keys mentioned in the log or a warning, each with its location in the user's files. */
+  readonly keys: readonly string[];
+  readonly scenario: string;
+  readonly harms?: readonly Harm[];
+  /** The stand-ins of the import that may be the cause, so that nothing is known about the real service. */
+  readonly standIn?: Assumption;
+  /** True if no known rule of the real software explains it, so that the real service may well work. */
+  readonly isNotSimulated?: boolean;
+  /** What an experiment has found for such a service. */
+  readonly blockingKeys?: readonly BlockingKey[];
+}
+
+export interface WorkingServices {
+  readonly variant: ClusterVariant;
+  readonly cluster: LoadedCluster;
+  readonly services: readonly TestedService[];
+  /** Their run without a fault. */
+  readonly run: TrialOutput;
+}
+
+export interface ServiceCheck {
+  /** Undefined if nothing works. */
+  readonly working: WorkingServices | undefined;
+  readonly broken: readonly BrokenService[];
+  /** The clusters and scenarios of the runs that failed. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+const MAX_LOG_LINES = 5;
+const MAX_ERROR_LINES = 30;
+const MAX_LOG_COLUMNS = 1_000;
+
+/** Drops broken services until the rest work. `without` lists plugins known to be broken. @throws Interrupted */
+export async function findWorkingServices(
+  context: VariantContext,
+  first: ClusterDraft,
+  options: Omit<TrialClients, 'services'>,
+  { folder = '', without = [] as readonly string[] } = {},
+): Promise<ServiceCheck> {
+  const broken: BrokenService[] = [];
+  const files = new Map<string, string>();
+  const idle = new Set(without);
+  const unstarted = new Set<string>();
+  let whole: LoadedCluster | undefined;
+  for (let draft = first; ; ) {
+    const variant = new ClusterVariant(context, draft, folder);
+    const cluster = await variant.cluster();
+    whole ??= cluster;
+    const { model, registry } = cluster;
+    const services = listServices(registry.plugins, model).filter(
+      ({ plugin }) => !idle.has(plugin.name),
+    );
+    const setting = { ...options, services };
+    if (services.length === 0 && broken.length > 0) return { working: undefined, broken, files };
+    const run = await variant.run(faultFreeScenario(setting));
+    const { failure, steps } = run.result;
+    if (!failure || isUndecided(failure) || (failure.step === 'end' && failure.exit === 1))
+      return { working: { variant, cluster, services, run }, broken, files };
+    const done = steps.filter(({ setup, depth, passed }) => setup && depth === 0 && passed);
+    const stuckAt = setupSteps(whole, unstarted)[done.length];
+    const inStage = stuckAt && ownerOf(stuckAt, whole);
+    // Blame the first service whose clients fail. Later services may fail only because they depend on it.
+    const [unserved] = servicesWithFailedClients(services, failure);
+    const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
+    const keptFolder = `${folder}broken-${plugin?.name ?? 'cluster'}`;
+    for (const [path, text] of new ClusterVariant(context, draft, keptFolder).files)
+      files.set(path, text);
+    const scenario = `${keptFolder}/without-a-fault.yaml`;
+    files.set(scenario, faultFreeScenario(setting).text);
+    const service = plugin ? nameOf(plugin, registry) : 'The cluster';
+    // Changes that are only tried need no cause.
+    const findCauses = async () =>
+      folder === '' ? searchCauses(variant, setting, run, unserved) : [];
+    const failed = {
+      service,
+      plugin,
+      run,
+      scenario,
+      isAtStart: Boolean(inStage),
+      unserved,
+      findCauses,
+    };
+    if (!broken.some((other) => other.service === service))
+      broken.push(await explainFailure(failed, cluster, broken, first));
+    if (!plugin || unstarted.has(plugin.name)) return { working: undefined, broken, files };
+    idle.add(plugin.name);
+    if (inStage) draft = { ...draft, stages: stagesWithout(unstarted.add(inStage), whole) };
+  }
+}
+
+/** Experiments on the shortest scenario that shows the failure. @throws Interrupted */
+async function searchCauses(
+  { context, draft }: ClusterVariant,
+  clients: TrialClients,
+  run: TrialOutput,
+  unserved: TestedService | undefined,
+): Promise<readonly LeftOut[]> {
+  const variant = new ClusterVariant({ ...context, record: [] }, draft, '');
+  const isAtFirstStep = run.result.failure?.step === '1';
+  if (!unserved || !isAtFirstStep) return variant.findCauses(faultFreeScenario(clients), run);
+  const short = firstAnswerScenario(clients, unserved);
+  return variant.findCauses(short, await variant.run(short));
+}
+
+interface FailedService extends Pick<BrokenService, 'service' | 'scenario'> {
+  readonly plugin: PluginDefinition | undefined;
+  readonly run: TrialOutput;
+  readonly isAtStart: boolean;
+  /** Set if its clients fail. */
+  readonly unserved: TestedService | undefined;
+  findCauses(): Promise<readonly LeftOut[]>;
+}
+
+/** Looks for a rule of the real software. Without one, an experiment looks for the key. @throws Interrupted */
+async function explainFailure(
+  failed: FailedService,
+  { model, registry }: LoadedCluster,
+  earlier: readonly BrokenService[],
+  draft: ClusterDraft,
+): Promise<BrokenService> {
+  const { service, scenario, plugin, run, isAtStart, unserved } = failed;
+  const log = logOf(run, unserved, registry).map((line) => line.slice(0, MAX_LOG_COLUMNS));
+  const missing = plugin?.service?.workers?.find(
+    (role) => !model.hosts.some(({ roles }) => roles.includes(role)),
+  );
+  const { proven, others } = warningsInLog(log, plugin, draft);
+  // If the daemons run and the clients have logged an error, a warning counts only if that error confirms it.
+  const needsProof = !isAtStart && log.length > 0;
+  const hints = proven.length > 0 || needsProof ? proven : others;
+  const needed = neededAmong(earlier, plugin, registry);
+  const hasRule =
+    isUsersOwn(plugin, draft) ||
+    proven.length > 0 ||
+    missing !== undefined ||
+    refusesValue(linesAboutUsersText(log, draft.original)) ||
+    isKnownViolation(run, registry, model) ||
+    (!needsProof && hasFatalMistake(plugin, draft.original)) ||
+    needed.some(({ isNotSimulated }) => !isNotSimulated);
+  const blocking =
+    hasRule || needed.length > 0 ? [] : blockingKeys(await failed.findCauses(), draft);
+  const isInUsersFiles = proven.length > 0 || blocking.some(({ place }) => place);
+  const error = [...log, ...blocking.map(({ key }) => key), missing].join('\n');
+  const standIn = isInUsersFiles
+    ? undefined
+    : standInFor({ service, error, hasRule }, needed, draft);
+  return {
+    service,
+    why: describeFailure(failed, missing),
+    log,
+    keys: [...findKeysInLog(log, draft), ...hints],
+    scenario,
+    ...(run.harms.length > 0 && { harms: run.harms }),
+    ...(standIn && { standIn }),
+    ...((!hasRule || standIn) && { isNotSimulated: true }),
+    ...(blocking.length > 0 && { blockingKeys: blocking }),
+  };
+}
+
+/** Whether the run broke an invariant for a reason that a plugin knows, and that needs no fault. */
+function isKnownViolation(
+  { result }: RunOutput,
+  { failureModes }: Registry,
+  cluster: ClusterPlan,
+): boolean {
+  const facts = extractFailureFacts(result, []);
+  if (facts.invariant === undefined) return false;
+  return [...failureModes.values()].some(
+    ({ definition: { needs, matches, change } }) =>
+      !needs && matches(facts) && change?.(cluster)?.length !== 0,
+  );
+}
+
+function describeFailure(
+  { run, isAtStart, unserved }: FailedService,
+  missingRole: string | undefined,
+): string {
+  const because = missingRole ? `; no host runs a ${missingRole}` : '';
+  if (isAtStart) return `it does not start: ${startFailureOf(run)}${because}`;
+  return unserved ? `its clients do not succeed${because}` : run.result.failure!.message;
+}
+
+function neededAmong(
+  broken: readonly BrokenService[],
+  plugin: PluginDefinition | undefined,
+  { plugins }: Registry,
+): BrokenService[] {
+  const needed = plugins.filter(({ name }) => plugin?.requires?.[name]).map(serviceNameOf);
+  return broken.filter(({ service }) => needed.includes(service));
+}
+
+/** Returns why nothing is known about the broken services, if each may be broken by a stand-in. */
+export function standInOfAll(broken: readonly BrokenService[]): Assumption | undefined {
+  return broken.every(({ standIn }) => standIn) ? broken[0]?.standIn : undefined;
+}
+
+/** A plugin without clients of its own, such as that of the JournalNodes, is a part of the service that needs it. */
+function nameOf(plugin: PluginDefinition, { plugins }: Registry): string {
+  const [whole] = plugin.service || plugin.workloads ? [] : servicesOf([plugin], plugins);
+  return whole ?? serviceNameOf(plugin);
+}
+
+/** The stand-ins that bear on the error of a service, or that may have broken one that it needs. */
+function standInFor(
+  { service, error, hasRule }: { service: string; error: string; hasRule: boolean },
+  needed: readonly BrokenService[],
+  { original: { model, registry, imported }, secrets }: ClusterDraft,
+): Assumption | undefined {
+  const { assumed = [] } = model;
+  // A failure that is no service's may come from any stand-in.
+  const isService = registry.plugins.some((other) => other.service?.name === service);
+  const touched = isService ? service : undefined;
+  const named = standInsOf(standInsNamedIn(error, assumed, imported?.assumed), touched);
+  // A rule would make it a failure of the user's, so then each stand-in that may have set it off counts.
+  const own = named ?? (hasRule ? standInsOf(assumed, touched) : undefined);
+  if (own) return { ...own, why: secrets.inMessage(own.why) };
+  return needed.find(({ standIn }) => standIn)?.standIn;
+}
+
+export function startFailureOf({ result: { failure, steps } }: Pick<RunOutput, 'result'>): string {
+  const command = steps.find(({ passed }) => !passed)?.commands.at(-1);
+  if (command) return `\`${command.text.split('\n')[0]}\` fails on ${command.host}`;
+  return failure!.actual?.split('\n')[0] ?? failure!.message;
+}
+
+/** Returns the clients' error with the log of a failed job, or else a daemon's last warnings, or else the end of the failed command's output. */
+export function logOf(
+  { result: { failure, steps } }: Pick<RunOutput, 'result'>,
+  unserved: TestedService | undefined,
+  { roles }: Registry,
+): readonly string[] {
+  const { log, outages, childLog } = failure!;
+  const outage = outages?.find(({ workload }) => workload === unserved?.handle);
+  const pluginOf = (quote: LogQuote) => rootPluginOf(roles.get(quote.process)?.plugin ?? '');
+  if (outage?.said) {
+    const error = [outage.said, ...(outage.saidFurther ?? [])].filter((line) => line.trim());
+    const isOfJob = childLog && pluginOf(childLog) === unserved?.plugin.name;
+    return [...error.slice(0, MAX_ERROR_LINES), ...(isOfJob ? linesOf(childLog) : [])];
+  }
+  // Ignore warnings from other services' daemons, since they do not explain why these clients fail.
+  const isOwn =
+    !unserved ||
+    log?.process === unserved.workload.workload ||
+    roles.get(log?.process ?? '')?.plugin === unserved.plugin.name;
+  if (log && isOwn) return linesOf(log);
+  const lines = outputLines(steps.find(({ passed }) => !passed)?.commands.at(-1));
+  return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MAX_LOG_LINES);
+}
+
+function linesOf({ host, process, lines }: LogQuote): string[] {
+  return lines.map((line, at) => (at === 0 ? `${host} ${process}: ${line}` : line));
+}
+
+/** Returns the plugin that a step of a stage starts. Goes by the role, since HDFS's stage also starts ZooKeeper. */
+function ownerOf(step: Step, { stages, registry }: LoadedCluster): string | undefined {
+  if (![...stages.values()].some(({ at, steps }) => !at && steps.includes(step))) return undefined;
+  const role = [...registry.roles].find(
+    ([name, { plugin, definition }]) =>
+      registry.plugins.some((other) => other.name === plugin && other.service) &&
+      (step.verb === 'run'
+        ? step.text.includes(startCommand(name, definition))
+        : step.verb === 'expect' && step.checks.some((check) => isCheckOfRole(check, name))),
+  );
+  return role?.[1].plugin ?? declaringPlugin(step, registry);
+}
+
+function isCheckOfRole(check: Check, role: string): boolean {
+  if (check.kind !== 'check') return check.checks.some((inner) => isCheckOfRole(inner, role));
+  const selectors = Object.values(check.options) as (Selector | undefined)[];
+  return selectors.some((selector) => selector?.kind === 'role' && selector.role === role);
+}
+
+function declaringPlugin({ at }: Step, { plugins }: Registry): string | undefined {
+  return plugins.find(({ name }) => at.file === pluginSpan(name).file)?.name;
+}
+
+/** Returns the steps of a stage that plugins wrote, without those of `plugins`. */
+function stepsWithout(
+  plugins: ReadonlySet<string>,
+  { steps }: Stage,
+  cluster: LoadedCluster,
+): Step[] {
+  const isKept = (step: Step) =>
+    [ownerOf(step, cluster), declaringPlugin(step, cluster.registry)].every(
+      (owner) => !plugins.has(owner ?? ''),
+    );
+  return steps.filter(isKept);
+}
+
+function isRewritten({ name, at }: Stage): boolean {
+  return !at && ['formatted', 'running'].includes(name);
+}
+
+function stagesWithout(plugins: ReadonlySet<string>, cluster: LoadedCluster) {
+  const stages = [...cluster.stages.values()].filter(isRewritten).map((stage) => {
+    const plain = stepsWithout(plugins, stage, cluster).map((step) =>
+      toPlainData(cluster.written.get(step)!),
+    );
+    return [stage.name, [...plain, { wait: '1s' }]];
+  });
+  return Object.fromEntries(stages);
+}
+
+/** Returns the steps that start the cluster, in order. Undefined stands for a wait of {@link stagesWithout}. */
+function setupSteps(cluster: LoadedCluster, without: ReadonlySet<string>): (Step | undefined)[] {
+  return stagePath('running', cluster.stages)!.flatMap((stage): readonly (Step | undefined)[] =>
+    without.size > 0 && isRewritten(stage)
+      ? [...stepsWithout(without, stage, cluster), undefined]
+      : stage.steps,
+  );
+}

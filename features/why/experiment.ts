@@ -1,0 +1,219 @@
+/** Finds the cause of a failure by running its scenario again, each time without a step or a key, or with a higher limit. */
+
+import { compact } from '../../core/base/util/lists.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
+import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
+import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
+import type { RunPool } from '../../core/runner/pool/run-pool.ts';
+import { suitsExperiment } from '../../core/scenario/experiment-result.ts';
+import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
+import { Sources } from '../../core/scenario/load/sources.ts';
+import type { LoadedFiles } from '../../core/scenario/load-files.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { Failure, ScenarioResult } from '../../core/scenario/result.ts';
+import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import { ClusterKeys } from './cluster-keys.ts';
+import { FailedCheck } from './failed-check.ts';
+import { type LimitCandidate, Limits } from './limits.ts';
+import { Quoter, quoteLimit, type Removable } from './quote.ts';
+import { type Attempt, type Outcome, search } from './search.ts';
+import {
+  type StepCandidate,
+  type StepsOfRun,
+  stepCandidates,
+  stepsOfRun,
+  withoutSteps,
+} from './steps.ts';
+
+const DEFAULT_MAX_RUNS = 200;
+
+export interface ExperimentOptions {
+  /** One of the scenarios of `loaded`. It may have been cut short, or have other limits. */
+  readonly scenario: ScenarioModel;
+  readonly result: ScenarioResult;
+  readonly loaded: Pick<LoadedFiles, 'loaded' | 'sources'>;
+  /** The folder from which the files were loaded; default: the current one. */
+  readonly cwd?: string;
+  /** Stopping the pool ends the experiment, which then returns what it has found. */
+  readonly pool: Pick<RunPool, 'run' | 'plugins'>;
+  /** How many runs the pool takes at the same time; default: 1. */
+  readonly jobs?: number;
+  readonly maxRuns?: number | undefined;
+  /** Only leaves things out, and raises no limit. */
+  readonly keepsLimits?: boolean;
+  /** The wall-clock limit of each run. */
+  readonly timeoutMs?: number | undefined;
+}
+
+type Findings = Required<Pick<Failure, 'passesWithout' | 'passesWith' | 'experiment'>>;
+
+type Candidate = Removable | LimitCandidate;
+
+/** A run in which nothing was changed. */
+interface Control {
+  readonly result: ScenarioResult;
+  readonly steps: StepsOfRun;
+  readonly limits: readonly SpentLimit[];
+}
+
+/** Undefined if the run has no failure that a step or a key could explain. */
+export async function runExperiment(options: ExperimentOptions): Promise<Findings | undefined> {
+  const { scenario, result, loaded } = options;
+  const { failure } = result;
+  // The cells of a matrix share their position, but not this object.
+  const source = loaded.loaded
+    .filter((item) => 'cluster' in item)
+    .find(({ model }) => model.timelineLines === scenario.timelineLines);
+  if (!source || !failure || result.interrupted || !suitsExperiment(failure)) return undefined;
+  return new Experiment(options, source, new FailedCheck(failure, result.steps)).findings();
+}
+
+class Experiment {
+  private readonly scenario: ScenarioModel;
+  private readonly keys: ClusterKeys;
+  private readonly quoter: Quoter;
+  private readonly limits: Limits;
+  /** By seed. */
+  private readonly controls = new Map<string, Promise<Control>>();
+
+  constructor(
+    private readonly options: ExperimentOptions,
+    private readonly source: LoadedScenario,
+    private readonly check: FailedCheck,
+  ) {
+    const { scenario, loaded, pool, cwd = process.cwd() } = options;
+    const sources = new Sources(DISK_FILES, cwd, loaded.sources);
+    this.scenario = check.shorten(scenario);
+    this.keys = new ClusterKeys(source.cluster, sources, pool.plugins);
+    this.limits = new Limits(source.cluster.registry);
+    this.quoter = new Quoter(source.cluster);
+  }
+
+  async findings(): Promise<Findings> {
+    const { result, maxRuns = DEFAULT_MAX_RUNS } = this.options;
+    const kinds = this.candidatesByKind(await this.control(result.seed));
+    const run = (attempts: readonly Attempt<Candidate>[]) => this.runAll(attempts);
+    const { confirmed, ...found } = await search({
+      kinds,
+      partsOf,
+      seed: result.seed,
+      maxRuns,
+      run,
+    });
+    const quote = (candidates: readonly Candidate[]) =>
+      mostPrecise(candidates.filter(isRemovable)).flatMap((one) => this.quoter.linesOf(one));
+    return {
+      passesWithout: quote(confirmed),
+      passesWith: confirmed.filter(isLimit).map(quoteLimit),
+      experiment: {
+        ...found,
+        candidates: kinds.flat().filter(isRemovable).length,
+        untried: found.untried.filter(isRemovable).length,
+        unconfirmed: quote(found.unconfirmed),
+        failsDifferently: quote(found.failsDifferently),
+        withoutEvidence: quote(found.withoutEvidence),
+        ranOut: kinds
+          .flat()
+          .filter(isLimit)
+          .map(({ limit }) => limit),
+      },
+    };
+  }
+
+  /** Keys and edits come first. Unread keys are a kind of their own, so that two runs can clear them all. */
+  private candidatesByKind(control: Control): Candidate[][] {
+    const steps = stepCandidates(this.scenario, this.source.written, control.steps);
+    const keys = this.keys.candidates();
+    const spent = this.options.keepsLimits ? [] : control.limits;
+    const has =
+      (...verbs: string[]) =>
+      ({ ran }: StepCandidate) =>
+        verbs.includes(ran[0]!.verb);
+    const [isEdit, isPause] = [has('configure', 'write'), has('wait')];
+    return [
+      steps.filter(isEdit),
+      keys.filter((key) => !this.quoter.isUnread(key)),
+      keys.filter((key) => this.quoter.isUnread(key)),
+      this.limits.candidates(spent, this.scenario.cluster.hosts, [...control.steps.keys()]),
+      steps.filter((step) => !isEdit(step) && !isPause(step)),
+      steps.filter(isPause),
+    ];
+  }
+
+  private async runAll(attempts: readonly Attempt<Candidate>[]): Promise<Outcome[]> {
+    const scheduler = new OrderedScheduler({
+      count: attempts.length,
+      jobs: this.options.jobs ?? 1,
+      begin: (index) => this.run(attempts[index]!),
+      isLast: (outcome) => outcome === undefined,
+    });
+    const outcomes: Outcome[] = [];
+    for (const index of attempts.keys()) {
+      const outcome = await scheduler.take(index)?.report;
+      if (outcome === undefined) break;
+      outcomes.push(outcome);
+    }
+    return outcomes;
+  }
+
+  /** Undefined if the run was interrupted. */
+  private async run({ changes, seed }: Attempt<Candidate>): Promise<Outcome | undefined> {
+    const control = await this.control(seed);
+    const scenario = changes.length > 0 && (await this.changed(changes, control));
+    if (scenario === undefined) return 'no-evidence';
+    const { result } = scenario ? await this.play(scenario, seed) : control;
+    if (result.interrupted) return undefined;
+    const outcome = this.check.outcomeIn(result);
+    // A run that was aborted has no trace to compare.
+    const isSameRun = result.traceEvents > 0 && result.traceHash === control.result.traceHash;
+    return outcome === 'fails' && isSameRun ? 'unchanged' : outcome;
+  }
+
+  /** Undefined if the scenario makes no sense with these changes. */
+  private async changed(changes: readonly Candidate[], control: Control) {
+    const steps = changes.filter((candidate) => 'steps' in candidate);
+    const keys = changes.filter((candidate) => 'conf' in candidate);
+    const shorter = withoutSteps(this.scenario, steps, control.steps);
+    const scenario = shorter && (await this.keys.without(shorter, keys));
+    return scenario && this.limits.raised(scenario, changes.filter(isLimit));
+  }
+
+  private control(seed: number): Promise<Control> {
+    return getOrCreate(this.controls, String(seed), async () => {
+      const { result, course } = await this.play(this.scenario, seed, true);
+      const steps = stepsOfRun(this.scenario, course?.steps ?? [], result.steps);
+      return { result, steps, limits: course?.limits ?? [] };
+    });
+  }
+
+  private play(scenario: ScenarioModel, seed: number, keepCourse = false) {
+    const { pool, timeoutMs, result: failed } = this.options;
+    const ofSweep = failed.failure?.kind !== 'sometimes';
+    const options = { seed, executor: 'inline', keepTrace: false, keepCourse, ofSweep } as const;
+    return pool.run({ scenario, options, timeoutMs });
+  }
+}
+
+function isLimit(candidate: Candidate): candidate is LimitCandidate {
+  return 'limit' in candidate;
+}
+
+function isRemovable(candidate: Candidate): candidate is Removable {
+  return !isLimit(candidate);
+}
+
+function partsOf(candidate: Candidate): readonly Candidate[] {
+  if (isLimit(candidate)) return compact([candidate.lower]);
+  return ('steps' in candidate && candidate.rounds) || [];
+}
+
+/** Drops a whole `configure` step if one of its keys is listed. */
+function mostPrecise(candidates: readonly Removable[]): Removable[] {
+  const parts = candidates.filter((candidate) => 'steps' in candidate).filter(({ key }) => key);
+  const withListedKey = new Set(parts.flatMap(({ ran }) => ran));
+  const hasListedKey = (whole: Removable) =>
+    'steps' in whole &&
+    whole.key === undefined &&
+    whole.ran.some((step) => withListedKey.has(step));
+  return candidates.filter((candidate) => !hasListedKey(candidate));
+}

@@ -1,0 +1,68 @@
+/** The check that has failed: how much of the scenario it needs, and whether it holds in another run. */
+
+import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
+import type { Failure, ScenarioResult, StepResult } from '../../core/scenario/result.ts';
+import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
+import type { Outcome } from './search.ts';
+
+/** What a run may take beyond twice the time of the failed one. Without some step, a command may hang. */
+const SPARE_TIME_US = 900_000_000;
+const ONLY_SET_UP = { bindings: [], workloads: [], always: [], never: [], whenever: [] };
+
+export class FailedCheck {
+  /** Undefined if something failed that watches the whole run, such as an invariant. */
+  readonly step: StepResult | undefined;
+
+  constructor(
+    private readonly failure: Failure,
+    steps: readonly StepResult[],
+  ) {
+    this.step = steps.findLast(({ path, passed }) => path === failure.step && !passed);
+  }
+
+  /** Returns the scenario up to the failed step. */
+  shorten(scenario: ScenarioModel): ScenarioModel {
+    const { step, failure } = this;
+    const whole = { ...scenario, fails: undefined };
+    if (!step || step.path.startsWith('end')) return whole;
+    const timeline = scenario.timeline.slice(0, Number.parseInt(step.path, 10));
+    const watchedUs = allSteps(timeline).reduce(
+      (sum, other) => sum + ((other.verb === 'expect' && other.throughout) || 0),
+      0,
+    );
+    const { cluster } = scenario;
+    const enoughUs = Math.round(2_000 * failure.atMs) + watchedUs + SPARE_TIME_US;
+    const limits = { ...cluster.limits, time: Math.min(cluster.limits.time, enoughUs) };
+    const part = { ...whole, timeline, eventually: [], cluster: { ...cluster, limits } };
+    return step.setup ? { ...part, ...ONLY_SET_UP } : part;
+  }
+
+  outcomeIn({ steps, failure, passed }: ScenarioResult): Outcome {
+    if (failure && this.isSameCheck(failure, steps))
+      return whatItSaw(failure) === whatItSaw(this.failure) ? 'fails' : 'fails-differently';
+    // The keys of a cluster decide which steps set it up, so the set-up counts as one check.
+    if (this.step?.setup) return passed ? 'holds' : 'no-evidence';
+    const hasHeld = (step: StepResult) =>
+      this.isSameStep(step) && step.passed && step.skipped === undefined;
+    // A watch or an invariant may break at any time, so only a whole run shows that it holds.
+    return (this.step ? steps.some(hasHeld) : passed) ? 'holds' : 'no-evidence';
+  }
+
+  private isSameCheck({ by, at }: Failure, steps: readonly StepResult[]): boolean {
+    if (this.step) return steps.some((step) => this.isSameStep(step) && !step.passed);
+    const own = this.failure;
+    return by === own.by && at.file === own.at.file && at.line === own.at.line;
+  }
+
+  private isSameStep({ path, setup, file, line, verb, title }: StepResult): boolean {
+    const own = this.step;
+    if (own?.setup) return setup;
+    if (path !== own?.path || file !== own.file || line !== own.line) return false;
+    // A title may name a host that the seed has chosen. But goals share their path, and a pause may replace a step.
+    return path === 'end' || verb === 'wait' ? title === own.title : true;
+  }
+}
+
+function whatItSaw({ actual, message, log }: Failure): string {
+  return [actual ?? message, log?.lines.at(-1) ?? ''].map(messageSignature).join('\n');
+}

@@ -1,0 +1,99 @@
+/** Lists the keys in the text of a configuration file, each with a way to remove it. */
+
+import { isMap, isScalar, LineCounter, parseDocument } from 'yaml';
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import type { ConfigurationFile } from '../../core/plugin/declarations/define.ts';
+import { removeProperty, removeXmlProperty } from '../../core/stdlib/formats/edit-keys.ts';
+import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
+import { lastOfEach, readProperties } from '../../core/stdlib/formats/properties.ts';
+
+export interface FileKey {
+  readonly key: string;
+  /** Undefined if it is no plain value, and so must not be shown. */
+  readonly value: string | undefined;
+  readonly line: number;
+  /** Also works on a text from which other keys have been removed. */
+  removeFrom(text: string): string;
+}
+
+const VARIABLE = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)\s*=/;
+
+export function keysInFile(text: string, format: ConfigurationFile['format']): FileKey[] {
+  if (format === 'hadoop-xml') return xmlKeys(text);
+  if (format === 'properties') return propertyKeys(text);
+  return format === 'document' ? documentKeys(text) : variables(text);
+}
+
+/** The paths that an XML file includes. */
+export function includedPaths(text: string): string[] {
+  const paths: string[] = [];
+  readHadoopXml(text, (href) => {
+    paths.push(href);
+    return EMPTY_FILE;
+  });
+  return paths;
+}
+
+const EMPTY_FILE = { text: '<configuration/>', include: () => undefined };
+
+function xmlKeys(text: string): FileKey[] {
+  const read = readHadoopXml(text, () => EMPTY_FILE);
+  if ('failure' in read) return [];
+  const last = uniqueBy(read.properties.toReversed(), ({ name }) => name).reverse();
+  return last.map(({ name, value = '', nameAt }) => ({
+    key: name,
+    value,
+    line: nameAt.line,
+    removeFrom: (rest) => removeXmlProperty(rest, [name]),
+  }));
+}
+
+function propertyKeys(text: string): FileKey[] {
+  return [...lastOfEach(readProperties(text)).values()].map((property) => ({
+    ...property,
+    removeFrom: (rest) => removeProperty(rest, property.key),
+  }));
+}
+
+/** The leaves of a JSON or YAML document. */
+function documentKeys(text: string): FileKey[] {
+  const lineCounter = new LineCounter();
+  const keys: FileKey[] = [];
+  const visit = (node: unknown, above: readonly unknown[]) => {
+    for (const { key, value } of isMap(node) ? node.items : []) {
+      if (!isScalar(key)) continue;
+      const path = [...above, key.value];
+      visit(value, path);
+      if (isMap(value)) continue;
+      keys.push({
+        key: path.join('.'),
+        value: isScalar(value) ? String(value.value) : undefined,
+        line: lineCounter.linePos(key.range?.[0] ?? 0).line,
+        removeFrom: (rest) => removeFromDocument(rest, path),
+      });
+    }
+  };
+  visit(parseDocument(text, { lineCounter }).contents, []);
+  return keys;
+}
+
+function removeFromDocument(text: string, path: readonly unknown[]): string {
+  // JSON is also YAML, and has no aliases that could lose their anchor.
+  const document = parseDocument(JSON.stringify(parseDocument(text).toJS()));
+  document.deleteIn(path.map(String));
+  return `${JSON.stringify(document.toJS(), undefined, 2)}\n`;
+}
+
+/** Assignments on one line, as in a script that sets the environment. */
+function variables(text: string): FileKey[] {
+  const keys: FileKey[] = [];
+  for (const [at, line] of text.split('\n').entries()) {
+    const key = VARIABLE.exec(line)?.[1];
+    const isContinued = line.trimEnd().endsWith('\\') || line.split('"').length % 2 === 0;
+    // A line of Base64 may end with `=`.
+    if (key === undefined || isContinued || line.trimEnd().endsWith('=')) continue;
+    const removeFrom = (rest: string) => rest.split('\n').with(at, '').join('\n');
+    keys.push({ key, value: undefined, line: at + 1, removeFrom });
+  }
+  return keys;
+}

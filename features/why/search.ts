@@ -1,0 +1,196 @@
+/** Decides which runs an experiment makes, and what follows from them. It knows nothing of scenarios. */
+
+import { halves } from '../../core/base/util/lists.ts';
+
+/**
+ * What became of the failed check in another run. `unchanged` means that the whole run was the same, and
+ * `no-evidence` that it was invalid or did not reach the check.
+ */
+export type Outcome = 'holds' | 'fails' | 'fails-differently' | 'unchanged' | 'no-evidence';
+
+export interface Attempt<T> {
+  readonly changes: readonly T[];
+  readonly seed: number;
+}
+
+export interface SearchPlan<T> {
+  /** The candidates by kind, the most useful kind first. */
+  readonly kinds: readonly (readonly T[])[];
+  /** The smaller changes that a candidate consists of. They are tried if it has an effect, and then take its place. */
+  partsOf?(candidate: T): readonly T[];
+  /** The seed of the failed run. */
+  readonly seed: number;
+  readonly maxRuns: number;
+  /** Returns the outcomes in order. After an interruption, it returns only those that it has by then. */
+  run(attempts: readonly Attempt<T>[]): Promise<readonly Outcome[]>;
+}
+
+export interface SearchResult<T> {
+  /** The check holds with each of these changes, with other seeds too. */
+  readonly confirmed: readonly T[];
+  /** It holds with these at the seed of the failure, which may be luck. */
+  readonly unconfirmed: readonly T[];
+  readonly withoutEvidence: readonly T[];
+  readonly failsDifferently: readonly T[];
+  /** Left out only together with others, or not at all. */
+  readonly untried: readonly T[];
+  /** The other seeds with which the unchanged scenario fails the check, and those with which it holds. */
+  readonly failingSeeds: readonly number[];
+  readonly passingSeeds: readonly number[];
+  readonly runs: number;
+  readonly end: 'done' | 'budget' | 'interrupted' | 'not-repeated';
+}
+
+/** Up to this many candidates of a kind are tried one by one, since halving would save little. */
+const FEW_CANDIDATES = 12;
+/** A group of this size is split into single candidates. */
+const SMALL_GROUP = 4;
+/** Findings are confirmed after this many runs, before the rest of the search uses up the budget. */
+const BATCH = 16;
+/** How many other seeds are tried, and how many of them a candidate must turn from failing to holding. */
+const IF_ALWAYS_FAILING = { seeds: 2, cured: 2 };
+/** Any change may make such a failure vanish by chance, so it needs more evidence. */
+const IF_SOMETIMES_FAILING = { seeds: 12, cured: 3 };
+
+/** Finds the changes with which the check holds. The result does not depend on the speed of the runs. */
+export function search<T>(plan: SearchPlan<T>): Promise<SearchResult<T>> {
+  return new Search(plan).result();
+}
+
+class Search<T> {
+  private runs = 0;
+  private end: SearchResult<T>['end'] = 'done';
+  private readonly outcomes = new Map<T, Outcome>();
+  private readonly confirmed = new Set<T>();
+  private readonly failingSeeds: number[] = [];
+  private readonly passingSeeds: number[] = [];
+  private standard = IF_ALWAYS_FAILING;
+
+  constructor(private readonly plan: SearchPlan<T>) {}
+
+  async result(): Promise<SearchResult<T>> {
+    const { kinds } = this.plan;
+    await this.repeatFailure();
+    for (const kind of kinds)
+      await this.narrow(kind.length > FEW_CANDIDATES ? halves(kind) : oneByOne(kind));
+    // A half can hide the cause, if it also has something that the check needs.
+    for (const kind of kinds) {
+      if (kind.some((candidate) => this.confirmed.has(candidate))) break;
+      await this.narrow(oneByOne(kind.filter((candidate) => !this.outcomes.has(candidate))));
+    }
+    await this.narrow(oneByOne(kinds.flat().flatMap((candidate) => this.openParts(candidate))));
+    const holding = kinds.flat().flatMap((candidate) => this.smallestHolding(candidate));
+    const having = (outcome: Outcome | undefined) =>
+      kinds.flat().filter((candidate) => this.outcomes.get(candidate) === outcome);
+    return {
+      confirmed: holding.filter((candidate) => this.confirmed.has(candidate)),
+      unconfirmed: holding.filter((candidate) => !this.confirmed.has(candidate)),
+      withoutEvidence: having('no-evidence'),
+      failsDifferently: having('fails-differently'),
+      untried: having(undefined),
+      failingSeeds: this.failingSeeds,
+      passingSeeds: this.passingSeeds,
+      runs: this.runs,
+      end: this.end,
+    };
+  }
+
+  private openParts(candidate: T): readonly T[] {
+    const outcome = this.outcomes.get(candidate);
+    const hasEffect = outcome !== undefined && outcome !== 'fails' && outcome !== 'unchanged';
+    return hasEffect ? (this.plan.partsOf?.(candidate) ?? []) : [];
+  }
+
+  /** Prefers what is confirmed, and then the parts, unless there are several and each of them will do. */
+  private smallestHolding(candidate: T): readonly T[] {
+    const parts = this.openParts(candidate);
+    const isConfirmed = (one: T) => this.confirmed.has(one);
+    const holds = (one: T) => this.outcomes.get(one) === 'holds';
+    const counts = [candidate, ...parts].some(isConfirmed) ? isConfirmed : holds;
+    const enough = parts.filter(counts);
+    const isTelling = enough.length === 1 || (enough.length > 0 && enough.length < parts.length);
+    return counts(candidate) && !isTelling ? [candidate] : enough;
+  }
+
+  /** Runs the scenario with nothing left out, to learn which seeds fail. */
+  private async repeatFailure(): Promise<void> {
+    const { seed } = this.plan;
+    const [again] = await this.run([{ changes: [], seed }]);
+    if (again && !isFailure(again)) this.end = 'not-repeated';
+    const smallest = Array.from({ length: IF_SOMETIMES_FAILING.seeds + 1 }, (_, at) => at + 1);
+    const others = smallest.filter((other) => other !== seed);
+    await this.trySeeds(others.slice(0, IF_ALWAYS_FAILING.seeds));
+    if (this.failingSeeds.length === IF_ALWAYS_FAILING.seeds) return;
+    this.standard = IF_SOMETIMES_FAILING;
+    await this.trySeeds(others.slice(IF_ALWAYS_FAILING.seeds, IF_SOMETIMES_FAILING.seeds));
+  }
+
+  private async trySeeds(seeds: readonly number[]): Promise<void> {
+    const outcomes = await this.run(seeds.map((seed) => ({ changes: [], seed })));
+    this.failingSeeds.push(...seeds.filter((_, at) => isFailure(outcomes[at])));
+    this.passingSeeds.push(...seeds.filter((_, at) => outcomes[at] === 'holds'));
+  }
+
+  /** Leaves out each group, and splits those without which the check does not fail as before. */
+  private async narrow(groups: readonly (readonly T[])[]): Promise<void> {
+    const smaller: T[][] = [];
+    for (let at = 0; at < groups.length; at += BATCH)
+      smaller.push(...(await this.tryGroups(groups.slice(at, at + BATCH))));
+    if (smaller.length > 0) await this.narrow(smaller);
+  }
+
+  /** Returns the parts that are still to be tried. */
+  private async tryGroups(groups: readonly (readonly T[])[]): Promise<T[][]> {
+    const outcomes = await this.run(groups.map((changes) => ({ changes, seed: this.plan.seed })));
+    const smaller: T[][] = [];
+    for (const [at, outcome] of outcomes.entries()) {
+      const group = groups[at]!;
+      if (group.length === 1 || outcome === 'unchanged') {
+        for (const candidate of group) await this.settle(candidate, outcome);
+      } else if (outcome !== 'fails') {
+        smaller.push(...(group.length > SMALL_GROUP ? halves(group) : oneByOne(group)));
+      }
+    }
+    return smaller;
+  }
+
+  private async settle(candidate: T, outcome: Outcome): Promise<void> {
+    this.outcomes.set(candidate, outcome);
+    if (outcome === 'holds' && (await this.helpsWithOtherSeeds(candidate)))
+      this.confirmed.add(candidate);
+  }
+
+  private async helpsWithOtherSeeds(candidate: T): Promise<boolean> {
+    const { failingSeeds, passingSeeds, standard } = this;
+    if (failingSeeds.length < standard.cured) return false;
+    const cured = await this.countHolding(candidate, failingSeeds);
+    if (cured === undefined || cured < standard.cured) return false;
+    // A change of timing only moves the failure to other seeds.
+    return (await this.countHolding(candidate, passingSeeds)) !== undefined;
+  }
+
+  /** Undefined if the check fails with one of the seeds, or if not all of them were run. */
+  private async countHolding(candidate: T, seeds: readonly number[]): Promise<number | undefined> {
+    const outcomes = await this.run(seeds.map((seed) => ({ changes: [candidate], seed })));
+    if (outcomes.length < seeds.length || outcomes.some(isFailure)) return undefined;
+    return outcomes.filter((outcome) => outcome === 'holds').length;
+  }
+
+  private async run(wanted: readonly Attempt<T>[]): Promise<readonly Outcome[]> {
+    if (this.end !== 'done' || wanted.length === 0) return [];
+    const allowed = wanted.slice(0, this.plan.maxRuns - this.runs);
+    const outcomes = await this.plan.run(allowed);
+    this.runs += outcomes.length;
+    if (outcomes.length < allowed.length) this.end = 'interrupted';
+    else if (allowed.length < wanted.length) this.end = 'budget';
+    return outcomes;
+  }
+}
+
+function isFailure(outcome: Outcome | undefined): boolean {
+  return outcome === 'fails' || outcome === 'fails-differently' || outcome === 'unchanged';
+}
+
+function oneByOne<T>(items: readonly T[]): T[][] {
+  return items.map((item) => [item]);
+}

@@ -1,0 +1,152 @@
+/** The steps, and the keys of `configure` steps, that an experiment can leave out. */
+
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { MapNode, Span } from '../../core/plugin/values/source.ts';
+import type { BegunStep } from '../../core/runner/collectors/progress.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
+import type { StepResult } from '../../core/scenario/result.ts';
+import type { StepSources } from '../../core/scenario/validate/scope-context.ts';
+import { asList, entryOf } from '../../core/scenario/validate/shape.ts';
+
+/** The steps that began in a run, in that order. One that was still running at the end has no result. */
+export type StepsOfRun = ReadonlyMap<Step, StepResult | undefined>;
+
+/** A line of the timeline. In a loop or a file of steps it runs in several rounds, each of which is a step. */
+export interface StepCandidate {
+  /** The steps that are left out together, and those of them that ran. */
+  readonly steps: readonly Step[];
+  readonly ran: readonly Step[];
+  /** Set if only this key of a `configure` is left out. */
+  readonly key?: string;
+  readonly at: Span;
+  /** Set if it is one of several rounds; the first is 1. */
+  readonly round?: number;
+  /** Each of its rounds alone, if there are several. */
+  readonly rounds?: readonly StepCandidate[];
+}
+
+export function stepsOfRun(
+  { timeline }: ScenarioModel,
+  begun: readonly BegunStep[],
+  results: readonly StepResult[],
+): StepsOfRun {
+  const steps = allSteps(timeline);
+  const byPath = new Map(results.map((result) => [result.path, result]));
+  return new Map(begun.map(({ path, index }) => [steps[index]!, byPath.get(path)]));
+}
+
+/** Lists the steps that act and have run. A check changes nothing, so leaving it out would show nothing. */
+export function stepCandidates(
+  { timeline }: ScenarioModel,
+  written: StepSources,
+  run: StepsOfRun,
+): StepCandidate[] {
+  const actions = [...run.keys()].filter(isAction);
+  const earlier = actions.filter((step) => run.get(step)?.passed !== false);
+  // Without the last `wait`, the check would only look before the harm has come.
+  const chosen = new Set(
+    earlier.slice(0, earlier.findLastIndex(({ verb }) => verb !== 'wait') + 1),
+  );
+  const byLine = new Map(
+    groupBy(allSteps(timeline), placeOf).map((all) => [placeOf(all[0]!), all]),
+  );
+  return groupBy(actions, placeOf).flatMap((begun) => {
+    const ran = begun.filter((step) => chosen.has(step));
+    if (ran.length === 0) return [];
+    // Another run may get to further rounds, or choose others. But the one that has failed must stay.
+    const steps = ran.length < begun.length ? ran : byLine.get(placeOf(ran[0]!))!;
+    const line = { steps, ran, at: ran[0]!.at };
+    const keys = keysOf(line, written);
+    return (keys.length === 1 ? keys : [...keys, line]).map((part) => withRounds(part, begun));
+  });
+}
+
+function isAction(step: Step): boolean {
+  if (step.verb === 'wait') return 'duration' in step.until;
+  return !('steps' in step) && step.verb !== 'expect' && step.verb !== 'let';
+}
+
+/** Each key of a `configure`. */
+function keysOf(line: StepCandidate, written: StepSources): StepCandidate[] {
+  const namesIn = (step: Step) =>
+    step.verb === 'configure' ? [...Object.keys(step.set), ...step.unset] : [];
+  return unique(line.ran.flatMap(namesIn)).map((key) => {
+    const ran = line.ran.filter((step) => namesIn(step).includes(key));
+    return { ...line, ran, key, at: placeOfKey(key, written.get(ran[0]!)) ?? line.at };
+  });
+}
+
+function placeOfKey(key: string, source: MapNode | undefined): Span | undefined {
+  const [set, unset] = ['set', 'unset'].map((word) => source && entryOf(source, word)?.value);
+  const removed = (unset ? asList(unset) : []).find(
+    (node) => node.kind === 'scalar' && node.text === key,
+  );
+  return removed?.at ?? (set?.kind === 'map' ? entryOf(set, key)?.keyAt : undefined);
+}
+
+function withRounds(line: StepCandidate, begun: readonly Step[]): StepCandidate {
+  if (begun.length === 1) return line;
+  const rounds = line.ran.map((step) => ({
+    ...line,
+    steps: [step],
+    ran: [step],
+    round: begun.indexOf(step) + 1,
+  }));
+  return rounds.length === 1 ? { ...rounds[0]!, steps: line.steps } : { ...line, rounds };
+}
+
+/**
+ * Replaces each step with a pause as long as it took in `run`, so that later steps keep their numbers and
+ * roughly their times. Undefined if another step needs its output.
+ */
+export function withoutSteps(
+  scenario: ScenarioModel,
+  candidates: readonly StepCandidate[],
+  run: StepsOfRun,
+): ScenarioModel | undefined {
+  const whole = candidates.filter(({ key }) => key === undefined).flatMap(({ steps }) => steps);
+  if (whole.some((step) => isOutputUsed(step, scenario))) return undefined;
+  const leftOut = new Set(whole);
+  const lacksFault = whole.some(({ verb }) => verb === 'fault');
+  /** A name can be bound again, so this follows the steps in their order. */
+  const lostHandles = new Set<string | undefined>();
+  const rewrite = (step: Step): Step => {
+    if ('steps' in step) return { ...step, steps: step.steps.map(rewrite) };
+    if (leftOut.has(step)) {
+      if (step.as !== undefined) lostHandles.add(step.as);
+      return pauseFor(step, step.verb === 'wait' ? undefined : run.get(step));
+    }
+    if (lostHandles.has(awaitedHandle(step))) return pauseFor(step, run.get(step));
+    lostHandles.delete(step.as);
+    if (step.verb === 'heal' && lacksFault) return { ...step, orSkip: true };
+    return step.verb === 'configure' ? withoutKeys(step, candidates) : step;
+  };
+  return { ...scenario, timeline: scenario.timeline.map(rewrite) };
+}
+
+function isOutputUsed({ verb, as }: Step, { timeline, eventually }: ScenarioModel): boolean {
+  if (as === undefined || verb === 'fault') return false;
+  return JSON.stringify([timeline, eventually]).replaceAll(' ', '').includes(`\${{${as}.`);
+}
+
+function awaitedHandle(step: Step): string | undefined {
+  if (step.verb === 'heal' && step.word === undefined) return step.handle;
+  return step.verb === 'wait' && 'handle' in step.until ? step.until.handle : undefined;
+}
+
+function pauseFor(step: Step, ran: StepResult | undefined): Step<'wait'> {
+  const duration = ran ? Math.round(1_000 * (ran.endMs - ran.startMs)) : 0;
+  // With its own title, the pause could pass for the check that has failed.
+  return { ...step, verb: 'wait', title: 'left out', until: { duration }, within: undefined };
+}
+
+function withoutKeys(step: Step<'configure'>, candidates: readonly StepCandidate[]): Step {
+  const own = candidates.filter(({ steps }) => steps.includes(step));
+  const stays = (name: string) => !own.some(({ key }) => key === name);
+  const set = Object.fromEntries(Object.entries(step.set).filter(([key]) => stays(key)));
+  return { ...step, set, unset: step.unset.filter(stays) };
+}
+
+function placeOf({ at }: Step): string {
+  return `${at.file}:${at.line}:${at.column}`;
+}

@@ -1,0 +1,26 @@
+/** Which failures get a second run with more time. */
+
+import { expect, test } from 'vitest';
+import { isPastWaiting } from '../../../../cli/commands/run/past-waiting.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { play } from '../../../../features/test-api/index.ts';
+
+const KILL = '{ fault: kill, process: QuorumPeerMain, host: m2 }';
+
+test.each([
+  [`${KILL}, { expect: { cluster: whole } }`, '', true],
+  [`${KILL}, { expect: { cluster: whole } }`, 'systemd: {},', false],
+  [`${KILL}, { expect: { cluster: led } }`, '', false],
+  [`${KILL}, { expect: { process: QuorumPeerMain, host: m2, is: running } }`, '', true],
+  [`${KILL}, { expect: { event: process/exited, times: 0 } }`, '', true],
+  [`${KILL}, { expect: { event: process/exited, times: 1000 } }`, '', false],
+  ['{ host: m1, run: no-such-command }', '', true],
+  ['{ host: m1, run: ls /absent }', '', false],
+])('%s, in a cluster with `%s`, is past waiting: %s', async (steps, keys, expected) => {
+  const text = `cluster: { ${keys} hosts: { "m[1:3]": { roles: QuorumPeerMain } } }\ntimeline: [${steps}]`;
+  const { scenarios } = await loadScenarios(['inline.yaml'], {
+    texts: new Map([['inline.yaml', text]]),
+  });
+  const { result } = await play(text, { executor: 'inline' });
+  expect(isPastWaiting(result.failure!, scenarios[0]!, result.steps)).toBe(expected);
+});

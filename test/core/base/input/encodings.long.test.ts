@@ -1,0 +1,62 @@
+/** Commands read files as the shells and editors of Windows write them, and expand globs themselves. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readOldReport } from '../../../../cli/commands/assess/old-report.ts';
+import { looksLikeOutput } from '../../../../core/base/output/marks.ts';
+import { folderWith, type Texts } from '../../../features/import/support.ts';
+import { quorate } from '../../../support/cli.ts';
+
+const REPORTS = 'test/fixtures/reports/c7fb610b';
+const RUN = readFileSync(`${REPORTS}/run.json`, 'utf8');
+const LOG = 'ERROR Invalid config, exiting abnormally\nmyid file is missing\n';
+
+describe.each<[string, (text: string) => Buffer]>([
+  ['UTF-8 with a mark', (text) => Buffer.from(text)],
+  ['UTF-16LE', (text) => Buffer.from(text, 'utf16le')],
+  ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
+])('in %s', (_, encode) => {
+  function encodedFolder(texts: Texts): string {
+    const folder = folderWith({});
+    for (const [name, text] of Object.entries(texts))
+      writeFileSync(join(folder, name), encode(`\uFEFF${text.replaceAll('\n', '\r\n')}`));
+    return folder;
+  }
+
+  test.each<[string, Texts, string]>([
+    ['merge-reports a.json', { 'a.json': RUN }, 'a lost leader'],
+    ['troubles a.log', { 'a.log': LOG }, 'myid'],
+    ['validate', { 'quorate.config.yaml': 'sead: 7\n' }, '`seed`'],
+  ])('`%s` answers as for UTF-8', async (line, texts, word) => {
+    const plain = await quorate(line.split(' '), {}, folderWith(texts));
+    expect(plain.stdout + plain.stderr).toContain(word);
+    expect(await quorate(line.split(' '), {}, encodedFolder(texts))).toEqual(plain);
+  });
+
+  test('a report of `assess` opens, and is not taken for a source of an import', () => {
+    const stored = `${REPORTS}/assess.json`;
+    const path = join(encodedFolder({ 'old.json': readFileSync(stored, 'utf8') }), 'old.json');
+    expect(readOldReport(path)).toEqual(readOldReport(stored));
+    expect(looksLikeOutput(path)).toBe(true);
+  });
+});
+
+test('a file in UTF-16 that is cut off is refused, and not read as empty', async () => {
+  const folder = folderWith({ 'c.yaml': 'plugins: [zookeeper]\nhosts: [m1]\nconf: .\n' });
+  writeFileSync(join(folder, 'java.env'), Buffer.from('\uFEFFA=1', 'utf16le').subarray(0, -1));
+  const { code, stdout, stderr } = await quorate(['validate', 'c.yaml'], {}, folder);
+  expect(stdout + stderr).toContain('damaged or cut off');
+  expect(code).toBe(2);
+});
+
+test.each([
+  ['merge-reports', '*/*.json', 'shard/a.json'],
+  ['merge-reports', 'sh*', 'shard'],
+  ['troubles', '*.log', 'a.log'],
+])('`%s %s` expands the glob', async (command, glob, path) => {
+  const folder = folderWith({ 'shard/a.json': RUN, 'a.log': LOG });
+  expect(await quorate([command, glob], {}, folder)).toEqual(
+    await quorate([command, path], {}, folder),
+  );
+});

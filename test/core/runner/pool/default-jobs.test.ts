@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { defaultJobs, type RunSize } from '../../../../core/runner/pool/default-jobs.ts';
+
+const runs = (count: number, size: Partial<RunSize> = {}): RunSize[] =>
+  Array(count).fill({ hosts: 5, hasHostThreads: false, ...size });
+
+test.each([
+  ['one per core when inline', runs(20), 64_000, 8],
+  ['half as many with host threads', runs(20, { hasHostThreads: true }), 64_000, 4],
+  ['no more than there are runs', runs(3), 64_000, 3],
+  ['one without any run', [], 64_000, 1],
+  ['fewer in a small container', runs(20), 2_048, 3],
+  ['fewer with one large cluster', [...runs(20), ...runs(1, { hosts: 2_000 })], 8_000, 2],
+  ['one even if it does not fit', runs(20), 256, 1],
+])('jobs on eight cores: %s', (_, sizes, memoryMb, jobs) => {
+  expect(defaultJobs(sizes, { cores: 8, memoryMb })).toBe(jobs);
+});

@@ -1,0 +1,86 @@
+/** Each rule of strict level 1 fails a wrong scenario, and passes a harmless twin that differs in one place. */
+
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { definePlugin, type System, t } from '../../../../core/plugin/index.ts';
+import { connect } from '../../../../core/plugin/zookeeper.ts';
+import { STRICT_RULES, type StrictRule } from '../../../../core/scenario/strict-levels.ts';
+import { play } from '../../../../features/test-api/index.ts';
+
+async function multi(sys: System, [operation = '']: readonly string[]) {
+  await (await connect(sys, 'm1:2181')).multi([JSON.parse(operation)]);
+}
+
+const user = definePlugin({
+  name: 'user',
+  summary: 'Passes unchecked options to the ZooKeeper client',
+  commands: { multi: { summary: 'Runs one operation', usage: 'multi JSON', main: multi } },
+  workloads: {
+    exits: {
+      summary: 'Exits at once',
+      options: { status: t.int({ about: 'its exit status' }) },
+      example: { status: '0' },
+      main: (_sys, { status }) => Number(status),
+    },
+  },
+});
+
+const KILL = '{ fault: kill, process: leader QuorumPeerMain }';
+const OFF = '{ fault: power-off, host: m1 }';
+const WORK = 'workloads: { w: { workload: zookeeper/counters, host: c1, every: 1s } }';
+const CREATE = `\n  - host: m1\n    run: >\n      multi '{ "create": "/a", X }'`;
+
+/** The scenario from `timeline:` on, and the two values of its `X`. */
+type Twins = readonly [scenario: string, wrong: string, harmless: string];
+
+// biome-ignore format: a table
+const TWINS: Partial<Record<StrictRule, Twins>> = {
+  'check/cannot-match': ['[{ expect: { event: process/exited, signal: X, times: 0 } }]', 'SIGKILL', 'KILL'],
+  'check/dead-client': [`[{ wait: 3s }, { fault: power-off, host: X }, { wait: 5s }]\n${WORK}\neventually: { measure: w.errors, is: at most 99 }`, 'c1', 'm1'],
+  'check/deposed-leader': ['[{ fault: pause, process: X QuorumPeerMain }, { expect: { count: leader QuorumPeerMain, is: 1 }, for: 1s }]', 'leader', 'any follower'],
+  'check/goal-already-met': ['[{ host: m1, run: touch X }, { as: fix, host: m1, run: touch /f }]\nexercise: { task: Create /f }\neventually: { file: /f, host: m1 }', '/f', '/g'],
+  'check/harm-refused': ['[{ host: m1, run: iptables -P INPUT X || true }]', 'DROP', 'ACCEPT'],
+  'check/held-before-fault': [`[${KILL}, { expect: { count: QuorumPeerMain, is: X }, within: 5s }]`, 'at least 1', '2'],
+  'check/held-only-at-first': ['[{ host: m1, run: touch /f, as: mark }, { wait: 1s }, { host: m1, run: X /f }, { expect: { file: /f, host: m1 }, within: 2s, since: mark }]', 'rm', 'cat'],
+  'check/matches-everything': ['[{ host: m1, run: hostname, expect: { matches: "X" } }]', '.*', 'm.*'],
+  'check/misplaced-option': [CREATE, '"mode": "ephemeral"', '"mode": "ephemeral", "options": { "mode": "ephemeral" }'],
+  'check/missing-dollar': ['[{ host: m1, run: "X {{port}} /etc/hosts", exit: 1 }]\nlet: { port: 2181 }', 'cat', 'grep -F'],
+  'check/never-triggered': ['[{ host: m1, run: touch X; sleep 1; touch /b }]\nwhenever: { when: { file: /a, host: m1 }, then: { file: /b, host: m1 }, within: 5s }', '/c', '/a'],
+  'check/no-checks': [`[${OFF}, { host: m2, run: uname, X }]`, 'skip: later', 'name: later'],
+  'check/no-operations': [`[{ wait: X }, { expect: { measure: w.errors, is: 0 } }]\n${WORK}`, '1us', '5s'],
+  'check/nothing-to-check': ['[{ wait: 1s }]\nnever: { file: X, host: m1, contains: oops }', '/etc/hots', '/etc/hosts'],
+  'check/one-seed': ['[{ host: m1, run: uname }]\nX: at most 1s }', 'over-seeds: { measure: zookeeper.without-leader, most', 'eventually: { measure: zookeeper.without-leader, is'],
+  'check/random-hosts': ['[{ wait: 1s }]\nalways: { process: QuorumPeerMain, host: X of QuorumPeerMain, is: running }', 'minority', 'majority'],
+  'check/rest-without-fault': ['[X, { expect: { file: /etc/hosts, host: rest }, for: 1s }]', '{ wait: 1s }', OFF],
+  'check/shutdown-never-began': ['[{ host: m1, run: shutdown -r +5; X }]', 'true', 'shutdown -c'],
+  'check/some-hosts': ['[{ host: m1, run: touch /f }, { expect: { not: { file: /f, host: [X, m3] } } }]', 'm1', 'm2'],
+  'check/too-soon': ['[{ fault: pause, process: X QuorumPeerMain }, { expect: { count: leader QuorumPeerMain, except: old, is: 0 } }]\nlet: { old: leader QuorumPeerMain }', 'leader', 'any follower'],
+  'check/unknown': ['[{ wait: 1s }, { fault: pause, process: each QuorumPeerMain }, { wait: X }, { heal: all }, { wait: 10s }]\nalways: { znode: /zookeeper }', '1m', '1s'],
+  'check/unknown-option': [CREATE, '"options": { "mdoe": "ephemeral" }', '"options": { "data": "spare" }'],
+  'check/workload-failed': ['[{ host: m1, run: sleep 1 }]\nworkloads: { w: { workload: user/exits, host: c1, status: X } }', '1', '0'],
+};
+
+/** These need their own cluster or plugin, so their twins are next to their other tests. */
+const TESTED_ELSEWHERE: readonly StrictRule[] = [
+  'check/job-failed', // plugins/yarn-ha/application-check.test.ts
+  'check/shared-memory', // core/plugin/process-memory.test.ts
+  'cluster/added-voter', // check/roles.test.ts
+  'cluster/no-daemon', // check/roles.test.ts
+];
+
+beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));
+afterAll(() => void vi.restoreAllMocks());
+
+test.each(Object.entries(TWINS))(
+  '%s spares its twin',
+  async (rule, [scenario, wrong, harmless]) => {
+    const options = { cluster: 'quorate/zookeeper', plugins: [user], strict: true };
+    const run = (value: string) => play(`timeline: ${scenario.replace('X', value)}\n`, options);
+    (await run(wrong)).expectFailed(rule);
+    (await run(harmless)).expectPassed();
+  },
+);
+
+test('every rule of level 1 has a twin', () => {
+  const rules = Object.entries(STRICT_RULES).flatMap(([rule, level]) => (level === 1 ? rule : []));
+  expect([...Object.keys(TWINS), ...TESTED_ELSEWHERE].toSorted()).toEqual(rules.toSorted());
+});

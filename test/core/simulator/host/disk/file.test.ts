@@ -1,0 +1,112 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { FileWrite } from '../../../../../core/simulator/host/disk/content.ts';
+import { File } from '../../../../../core/simulator/host/disk/file.ts';
+
+/** What a file is to be: all writes applied one after another, once to the cache, once at fsync. */
+class Twice {
+  cached = new Uint8Array(0);
+  durable = new Uint8Array(0);
+  dirty: FileWrite[] = [];
+
+  write(write: FileWrite): void {
+    this.cached = applied(this.cached, write);
+    this.dirty.push(write);
+  }
+
+  sync(count: number): void {
+    for (const write of this.dirty.splice(0, count)) this.durable = applied(this.durable, write);
+  }
+
+  discardDirty(count: number): void {
+    this.dirty.splice(0, count);
+  }
+
+  crash(kept: number): void {
+    this.sync(kept);
+    this.dirty = [];
+    this.cached = this.durable.slice();
+  }
+}
+
+function applied(content: Uint8Array, write: FileWrite): Uint8Array<ArrayBuffer> {
+  const end = write.kind === 'size' ? write.size : write.offset + write.bytes.length;
+  const size = write.kind === 'size' ? end : Math.max(end, content.length);
+  const changed = new Uint8Array(size);
+  changed.set(content.subarray(0, size));
+  if (write.kind === 'data') changed.set(write.bytes, write.offset);
+  return changed;
+}
+
+const bytes = fc.uint8Array({ minLength: 0, maxLength: 8 });
+const action = fc.oneof(
+  { weight: 4, arbitrary: fc.record({ what: fc.constant('append' as const), bytes }) },
+  fc.record({ what: fc.constant('overwrite' as const), offset: fc.nat(12), bytes }),
+  fc.record({ what: fc.constant('size' as const), size: fc.nat(24) }),
+  fc.record({
+    what: fc.constantFrom('sync', 'discardDirty', 'crash'),
+    part: fc.double({ min: 0, max: 1, noNaN: true }),
+  }),
+);
+
+const isSame = (a: Uint8Array, b: Uint8Array) => Buffer.compare(a, b) === 0;
+
+// With the large unit, writes cross pages, and some are long runs of zeros.
+test.each([
+  { unit: 1, numRuns: 500 },
+  { unit: 16_384, numRuns: 40 },
+])('the cache has all writes, and the disk has the synced ones: $unit', ({ unit, numRuns }) => {
+  const widened = (bytes: Uint8Array) =>
+    Buffer.concat([...bytes].map((byte) => Buffer.alloc(unit, byte % 2 === 0 ? 0 : byte)));
+  fc.assert(
+    fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
+      const file = new File();
+      const model = new Twice();
+      for (const one of actions) {
+        if ('part' in one) {
+          const count = Math.round(one.part * file.dirtyCount);
+          if (one.what === 'crash')
+            file.crash(
+              () => count,
+              () => 0,
+            );
+          else file[one.what as 'sync' | 'discardDirty'](count);
+          model[one.what as 'sync' | 'discardDirty' | 'crash'](count);
+        } else {
+          const write: FileWrite =
+            one.what === 'size'
+              ? { kind: 'size', size: one.size * unit }
+              : {
+                  kind: 'data',
+                  offset: one.what === 'append' ? file.size : one.offset * unit,
+                  bytes: widened(one.bytes),
+                };
+          file.write(write);
+          model.write(write);
+        }
+        expect(file.dirtyCount).toBe(model.dirty.length);
+        expect(isSame(file.read(), model.cached)).toBe(true);
+        expect(
+          isSame(file.read(3 * unit, 2 * unit), model.cached.subarray(3 * unit, 5 * unit)),
+        ).toBe(true);
+        expect(isSame(file.readSynced(), model.durable)).toBe(true);
+      }
+    }),
+    { numRuns },
+  );
+});
+
+test.each([
+  { synced: 30, appends: [30, 30], left: 75 },
+  { synced: 0, appends: [2_000], left: 1_000 },
+  { synced: 30, appends: [], left: undefined },
+  { synced: 0, appends: [30], left: undefined },
+  { synced: 64, appends: [64], left: undefined },
+])('only an unsynced append that can span two sectors is torn: %j', ({ synced, appends, left }) => {
+  const file = new File(new Uint8Array(synced));
+  for (const length of appends)
+    file.write({ kind: 'data', offset: file.size, bytes: new Uint8Array(length) });
+  const whole = file.size;
+  expect(file.tearLastAppend()).toBe(left !== undefined);
+  expect([file.size, file.readSynced().length]).toEqual([left ?? whole, left ?? synced]);
+});

@@ -1,0 +1,47 @@
+/** HTTP messages arrive in any pieces, with a length or in chunks. */
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type HttpMessage, MessageReader } from '../../../../core/stdlib/http/message.ts';
+
+const bytes = fc.uint8Array({ maxLength: 300 });
+const text = (one: string) => Buffer.from(one, 'latin1');
+
+function chunked(parts: readonly Uint8Array[]): Buffer {
+  const chunks = parts
+    .filter(({ length }) => length > 0)
+    .flatMap((part) => [text(`${part.length.toString(16)}\r\n`), part, text('\r\n')]);
+  return Buffer.concat([
+    text('PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n'),
+    ...chunks,
+    text('0\r\n\r\n'),
+  ]);
+}
+
+function withLength(parts: readonly Uint8Array[]): Buffer {
+  const body = Buffer.concat(parts);
+  return Buffer.concat([text(`PUT / HTTP/1.1\r\nContent-Length: ${body.length}\r\n\r\n`), body]);
+}
+
+test('a message is parsed however its bytes are split', () => {
+  const cuts = fc.array(fc.nat(2_000), { maxLength: 8 });
+  const encoding = fc.constantFrom(chunked, withLength);
+  fc.assert(
+    fc.property(fc.array(bytes, { maxLength: 4 }), cuts, encoding, (parts, cuts, encode) => {
+      const sent = encode(parts);
+      const places = [
+        0,
+        ...cuts.filter((at) => at < sent.length).sort((a, b) => a - b),
+        sent.length,
+      ];
+      const reader = new MessageReader();
+      const read: HttpMessage[] = [];
+      for (let at = 1; at < places.length; at++) {
+        const message = reader.push(sent.subarray(places[at - 1], places[at]));
+        if (message) read.push(message);
+      }
+      expect(read.map(({ body }) => Buffer.from(body))).toEqual([Buffer.concat(parts)]);
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});

@@ -1,0 +1,93 @@
+/** A background job that outlives the run fails strict level 2 only if it would have done harm. */
+
+import { expect, test } from 'vitest';
+import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
+
+const NOTE = 'check/harm-pending';
+const BOTH_RUN = '{ expect: { count: Agent, is: 2 } }';
+const scenario = (command: string, last = BOTH_RUN) => `timeline:
+  - { wait: 1s }
+  - { host: m1, run: ${JSON.stringify(command)} }
+  - ${last}`;
+
+test.each([
+  ['ssh m2 COMMAND &', 'reboot'],
+  ['nohup sh -c "sleep 2; COMMAND" &', 'reboot'],
+  ['(sleep 30; COMMAND) &', 'pkill -f Agent'],
+  ['(sleep 30; COMMAND) &', 'pkill -STOP -f Agent'],
+  ['(sleep 30; COMMAND) &', 'tool=iptables; $tool -A INPUT -j DROP'],
+  ['(sleep 3600; COMMAND) &', 'shutdown -r +5'],
+  ['echo "sleep 5; COMMAND" >job.sh; bash job.sh &', 'poweroff'],
+  ['ssh m2 "(sleep 5; COMMAND) >/dev/null 2>&1 &"', 'reboot'],
+  ['while true; do sleep 100; COMMAND; done &', 'reboot'],
+])('level 2 fails `%s` with %s, but not with a harmless command', async (job, harm) => {
+  const failureWith = async (command: string) =>
+    (await resultAt(2, scenario(job.replace('COMMAND', command)))).failure;
+  expect(await failureWith(harm)).toMatchObject({ by: NOTE, at: { line: 3 } });
+  expect(await failureWith('date')).toBeUndefined();
+});
+
+test.each([
+  '{ expect: { file: /etc/hosts, host: m1 } }',
+  '{ wait: 1s }\nalways: { file: /etc/hosts, host: m1 }',
+  '{ wait: 1s }\neventually: { file: /etc/hosts, host: m1 }',
+  '{ wait: 1s }\neventually: { host: m1, run: test -e /etc/hosts }',
+  '{ wait: 1s }\neventually: [{ file: /etc/hosts, host: m1 }, { host: m1, run: mkdir /once }]',
+  `{ expect: { file: /etc/hosts, host: m1 } }
+eventually: { name: known, file: /missing, host: m1 }
+fails: { by: known }`,
+])('a job does harm if it makes this false: %s', async (last) => {
+  expect(await verdictsByLevel(scenario('(sleep 9; rm /etc/hosts) &', last))).toEqual([
+    'passed',
+    NOTE,
+  ]);
+  expect(await verdictsByLevel(scenario('(sleep 9; ls /etc/hosts) &', last))).toEqual([
+    'passed',
+    'passed',
+  ]);
+});
+
+test.each([
+  ['sleep 100000 &', BOTH_RUN],
+  ['(sleep 9; reboot) & kill $!', '{ wait: 1s }'],
+  ['(sleep 9; pkill -f Agent) &', '{ wait: 10s }'],
+])('`%s` leaves nothing pending after %s', async (command, last) => {
+  const { vacuous } = await resultAt(1, scenario(command, last));
+  expect(vacuous.filter(({ code }) => code)).toEqual([]);
+});
+
+test('level 1 prints a note, and level 2 reports the same run', async () => {
+  const text = scenario('(sleep 9; reboot) &');
+  const [first, second] = [await resultAt(1, text), await resultAt(2, text)];
+  expect(first.passed).toBe(true);
+  expect(first.vacuous.map(({ code }) => code)).toContain('check/job-running');
+  expect(second.traceHash).toBe(first.traceHash);
+  expect(second.failure?.message).toContain('m1 shuts down');
+});
+
+test('a job that sleeps for too long to be observed is not taken for harmless', async () => {
+  expect(await verdictsByLevel(scenario('(sleep 30d; reboot) &'))).toEqual(['passed', NOTE]);
+});
+
+test('a cluster can accept pending harm', async () => {
+  const without = [{ warning: NOTE, because: 'it is a safety net' }];
+  expect((await resultAt(2, scenario('(sleep 9; reboot) &'), { without })).passed).toBe(true);
+});
+
+test.each([
+  ['echo reboot | at now + 1 minute || true', 'check/job-not-scheduled'],
+  ['sudo systemd-run --on-active=5 reboot || true', 'check/job-not-scheduled'],
+  ['echo reboot | /usr/bin/at now || true', 'check/job-not-scheduled'],
+  ['echo "* * * * * reboot" | crontab - || true', 'check/job-not-scheduled'],
+  ['crontab -u root -l || crontab -r || true', 'passed'],
+  ['command -v at || echo at noon', 'passed'],
+])('at level 2, `%s` gives %s', async (command, verdict) => {
+  expect(await verdictsByLevel(scenario(command))).toEqual(['passed', verdict]);
+});
+
+test('a client may end after the checks that rely on it, but not go on to do harm', async () => {
+  const last = '{ wait: 1s }\neventually: { file: /root/out, host: m1 }';
+  const client = '(echo held; sleep 60) | cat >out; rm out';
+  expect((await resultAt(2, scenario(`(${client}) &`, last))).failure).toBeUndefined();
+  expect((await resultAt(2, scenario(`(${client}; reboot) &`, last))).failure?.by).toBe(NOTE);
+});

@@ -1,0 +1,41 @@
+/** A daemon's script that the simulated host could not run in full. */
+
+import { expect, test } from 'vitest';
+import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
+
+const NOTE = 'check/script-incomplete';
+const withHook = (script: string) => `timeline:
+  - { host: m1, write: /root/hook.sh, content: ${JSON.stringify(script)} }
+  - { wait: 61s }
+  - { expect: { count: Agent, is: 2 } }`;
+
+test.each([
+  ['python3 -c "print(1)"', 'python3'],
+  ['if smartctl -H /dev/sda 2>/dev/null | grep -q FAILED; then echo ERROR; fi', 'smartctl'],
+  ['state=$(/opt/raid/status) || true', '/opt/raid/status'],
+  ['ssh m2 "sudo ipmitool power off 2>/dev/null || true"', 'ipmitool'],
+  ['ssh m2 ssh c1 python3 fence.py', 'python3'],
+  ['timeout 5 sensors', 'sensors'],
+  ["echo '#!/usr/bin/ruby' >/tmp/a; chmod +x /tmp/a; /tmp/a", '/usr/bin/ruby'],
+])('level 2 fails a run whose daemon ran: %s', async (script, program) => {
+  expect(await verdictsByLevel(withHook(script))).toEqual(['passed', NOTE]);
+  const { vacuous } = await resultAt(1, withHook(script));
+  expect(vacuous.filter(({ code }) => code === NOTE)).toMatchObject([
+    { check: 'Agent', why: expect.stringContaining(program) },
+  ]);
+});
+
+test.each([
+  withHook('df / | grep -q 100% && echo ERROR'),
+  withHook('ssh m2 exit 127'),
+  withHook('if false; then smartctl -H /dev/sda; fi; exit 127'),
+  'timeline: [{ host: m1, run: "smartctl; python3; true" }]',
+  'timeline: [{ wait: 1s }, { host: c1, run: ssh m1 smartctl, exit: 127 }]',
+])('level 2 passes if no daemon lacked a program: %s', async (text) => {
+  expect(await verdictsByLevel(text)).toEqual(['passed', 'passed']);
+});
+
+test('a cluster can accept the gap', async () => {
+  const without = [{ warning: NOTE, because: 'the real hosts lack it too' }];
+  expect(await verdictsByLevel(withHook('sensors'), { without })).toEqual(['passed', 'passed']);
+});

@@ -1,0 +1,16 @@
+/** A file of the cluster that no disk can hold is the user's mistake, in every executor. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+
+const below = (conf: object) => ({ cluster: { hosts: ['z1'], conf }, timeline: [{ wait: '1s' }] });
+
+test.each([
+  ['inline', { 'zoo.cfg': { dataDir: '/etc/hosts/data' } }],
+  ['threads', { '/etc/hosts/data': 'one line\n' }],
+] as const)('%s, a path below a file is refused', async (executor, conf) => {
+  await expect(play(below(conf), { executor })).rejects.toMatchObject({
+    code: 'cluster/file-not-placed',
+    exit: 2,
+  });
+});

@@ -1,0 +1,324 @@
+/** What the reports of `quorate assess` say about given results. */
+
+import { join } from 'node:path';
+import { parseXml } from '@rgrove/parse-xml';
+import { describe, expect, test } from 'vitest';
+import { Secrets } from '../../../../core/redaction/secrets.ts';
+import type { RenderOptions } from '../../../../core/report/document/document.ts';
+import { RENDERERS } from '../../../../core/report/document/renderers.ts';
+import type { LoadedCluster } from '../../../../core/scenario/cluster-loader.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import type { TimeSpent } from '../../../../core/scenario/result.ts';
+import type { Assessment, Cell, Change, Row } from '../../../../features/assess/assessment.ts';
+import { assessmentDocument } from '../../../../features/assess/report/document.ts';
+import { type ImportedCluster, importCluster } from '../../../../features/import/index.ts';
+import type { UserCluster } from '../../../../features/trials/target.ts';
+import { formatImportantWarnings } from '../../../../features/trials/user-keys.ts';
+import { lost } from '../../trials/scripted.ts';
+import { HA, HA_HDFS, project } from '../project.ts';
+
+const LIMIT_MS = 90_000;
+
+/** As `readUserCluster`, which would load all plugins from their sources here. */
+async function targetOf(files: Parameters<typeof project>[0]): Promise<UserCluster> {
+  const path = join(project(files).folder, 'etc');
+  const imported = (await importCluster(path)) as ImportedCluster;
+  const { loaded } = await loadScenarios(['cluster.yaml'], {
+    cwd: imported.into,
+    texts: imported.files,
+  });
+  const cluster = { ...(loaded[0] as LoadedCluster), imported };
+  return { ...imported, path, cluster, reread: async () => cluster };
+}
+
+let known: Promise<UserCluster> | undefined;
+const haTarget = () => (known ??= targetOf(HA));
+
+function cell(seconds: number, more: Partial<Cell> = {}, spent: TimeSpent[] = []): Cell {
+  const toMs = seconds * 1_000;
+  const outage = { workload: 'hdfs', subject: 'a client', fromMs: 0, toMs, isOpen: false };
+  return {
+    service: 'HDFS',
+    holds: toMs <= LIMIT_MS,
+    outageMs: toMs,
+    needsOperator: false,
+    lost: {},
+    outage: { ...outage, spent, said: undefined },
+    scenario: 'a run.yaml',
+    ...more,
+  };
+}
+
+function row(name: string, only: Cell, more: Partial<Row> = {}): Row {
+  const empty = { alike: [], singlePoints: [], problems: [], notes: [], scenarios: [] };
+  return { name, holds: only.holds, cells: [only], ...empty, ...more };
+}
+
+const changed = (seconds: number, changes = [1]) => ({
+  after: { ...row('', cell(seconds)), changes },
+});
+
+const change = (key: string): Change => ({
+  set: [{ file: 'core-site.xml', key, before: '0', value: '60000' }],
+  price: 'Slow calls are sent again.',
+});
+
+async function render(
+  format: string,
+  given: Partial<Assessment>,
+  options?: Partial<RenderOptions>,
+) {
+  const target = await haTarget();
+  const rows = given.rows ?? [];
+  const assessment: Assessment = {
+    path: 'etc',
+    source: target.source,
+    hosts: target.hosts,
+    assumptions: [],
+    passed: rows.every(({ holds }) => holds) && !given.interrupted && !given.broken,
+    interrupted: false,
+    seed: 1,
+    limitMs: LIMIT_MS,
+    waitMs: 1_200_000,
+    services: ['HDFS'],
+    broken: [],
+    withoutFault: row('no fault', cell(0)),
+    rows,
+    changes: [],
+    ignoredKeys: { ofRecovery: [], harmless: 0 },
+    warnings: [],
+    ...given,
+  };
+  const document = assessmentDocument({ assessment, files: new Map() }, target, '/');
+  return RENDERERS.get(format)!(
+    { ...document, replays: async () => undefined },
+    { colour: false, columns: 200, verbose: false, version: '1', ...options },
+  );
+}
+
+describe('the terminal', () => {
+  const large = {
+    rows: [
+      ...Array.from({ length: 30 }, (_, at) => row(`host${at} fails`, cell(200), changed(50))),
+      row('a harmless failure', cell(3)),
+    ],
+    changes: Array.from({ length: 25 }, (_, at) => change(`a.rather.long.key.number-${at}.ms`)),
+  };
+
+  test.each([60, 80, 110])('ends with a summary of 45 lines at %i columns', async (columns) => {
+    const lines = (await render('pretty', large, { columns })).trimEnd().split('\n');
+    const summary = lines.slice(lines.indexOf(' The worst for each service'));
+    expect(summary.length).toBeLessThanOrEqual(45);
+    expect(summary.join('\n')).toMatch(/HDFS.*200 s → ✓\s+50 s.*host0.*number-0\.ms.* FAIL /s);
+    const [account, table] = lines.join('\n').split('\n\n');
+    expect(account).toContain('What is assessed');
+    expect(table!.split('\n').slice(0, 3).join('\n')).toMatch(
+      /Single failures.*host0 fails.*200 s → ✓ 50 s/s,
+    );
+    expect(lines.filter((line) => line.length > columns)).toEqual([]);
+  });
+
+  test('explains equal outages once, and names all rows only with -v', async () => {
+    const brief = await render('pretty', large);
+    expect(brief.match(/waited 200 s/g)).toHaveLength(1);
+    expect(brief).not.toContain('a harmless failure');
+    const whole = await render('pretty', large, { verbose: true });
+    for (const text of ['a harmless failure', 'host29 fails', 'number-24.ms'])
+      expect(whole).toContain(text);
+  });
+});
+
+describe('the verdict', () => {
+  const fine = row('ash is cut off', cell(5));
+  const guessed = cell(200, { unknown: 'supply the file that lists the masters' });
+  const broken = [{ service: 'YARN', why: 'it hangs', log: [], keys: [], scenario: '' }];
+
+  test.each<[string, Partial<Assessment>]>([
+    ['PASS  Cluster prod: both single failures are survived', { rows: [fine, fine] }],
+    [
+      'PASS  Cluster prod: the one selected failure is survived; `--only cut` left out 16 failures',
+      { rows: [fine], only: { text: 'cut', skipped: 16 } },
+    ],
+    [
+      'UNKNOWN  Cluster prod: 1 of 2 single failures is not decided by the files',
+      { rows: [row('elm is cut off', guessed), fine] },
+    ],
+    ['UNKNOWN  Cluster prod: the run was interrupted;', { rows: [fine], interrupted: true }],
+    [
+      'FAIL  Cluster prod: YARN does not work even without a fault; both single failures are survived by HDFS',
+      { rows: [fine, fine], broken, notRun: ['YARN'] },
+    ],
+    [
+      'FAIL  Cluster prod: 1 of 2 single failures is not survived; 1 change fixes it, and breaks 1 other (HDFS 200 s → ✗ 100 s)',
+      {
+        rows: [row('slow', cell(200), changed(50)), row('quick', cell(5), changed(100, []))],
+        changes: [change('key')],
+      },
+    ],
+  ])('%s', async (verdict, given) => {
+    expect(await render('pretty', given)).toContain(verdict);
+  });
+});
+
+describe('an explanation', () => {
+  test('names the host that failed in its run, and the value that a key has', async () => {
+    const { hosts } = (await haTarget()).cluster.model;
+    const what = `connect to ${hosts.find(({ name }) => name === 'elm')!.address}:9866`;
+    const key = 'dfs.client.socket-timeout';
+    const spent = [65_000, 70_000].map((ms) => ({ ms, what, key, limitMs: ms }));
+    const worst = cell(135, { fault: 'elm loses power', range: { minMs: 40_000, runs: 5 } }, spent);
+    const text = await render('markdown', { rows: [row('ash loses power', worst)] });
+    expect(text).toContain('#### HDFS, when elm loses power: 40–135 s');
+    expect(text.match(/connect to .*/g)).toEqual(
+      Array(2).fill('connect to elm:9866; `dfs.client.socket-timeout` = 60000'),
+    );
+  });
+
+  test('names no best run for an outage that has not ended', async () => {
+    const open = cell(125, { needsOperator: true, range: { minMs: 124_000, runs: 2 } });
+    const text = await render('pretty', { rows: [row('slow', open)] });
+    expect(text).toContain('was still waiting after 2 min.');
+  });
+
+  test("in a terminal quotes the clients' error beside the time-outs", async () => {
+    const slow = cell(200, {}, [{ ms: 200_000, what: 'no answer', key: undefined, limitMs: 0 }]);
+    const refused = { ...slow, outage: { ...slow.outage!, said: 'No DataNode is left' } };
+    expect(await render('pretty', { rows: [row('slow', refused)] })).toContain('│ No DataNode');
+  });
+
+  test('has the figure of an unknown cell, and says what a loss is in words', async () => {
+    const harms = [{ ...lost(3, 'append.twice'), counts: 'lines that were written twice' }];
+    const losing = row('b', cell(1, { holds: false, lost: { twice: 3 } }), { harms });
+    const text = await render('pretty', {
+      rows: [row('a', cell(200, { unknown: 'A guess.' })), losing],
+    });
+    expect(text).toMatch(/\? a +\? 200 s.*lines that were written twice: 3/s);
+  });
+
+  test("of servers that cannot recover gives their reason in place of the client's wait", async () => {
+    const spent = [{ ms: 200_000, what: 'no answer', key: undefined, limitMs: 0 }];
+    const stuck = cell(200, { needsOperator: true, stoppedBy: ['Fencing fails.'] }, spent);
+    const text = await render('pretty', { rows: [row('slow', stuck)] });
+    expect([text.includes('Fencing fails.'), text.includes('no answer')]).toEqual([true, false]);
+  });
+
+  test('never rounds an outage down to the limit', async () => {
+    const rows = [row('slow', cell(300.2))];
+    expect(await render('pretty', { rows, limitMs: 300_000 })).toContain('301 s');
+  });
+
+  test.each(['pretty', 'markdown', 'html', 'junit'])(
+    'in %s does not say that no key helps if the search was interrupted',
+    async (format) => {
+      const rows = [row('slow', cell(200))];
+      expect(await render(format, { rows })).toContain('knows no key');
+      expect(await render(format, { rows, isAdviceIncomplete: true })).not.toContain(
+        'knows no key',
+      );
+    },
+  );
+});
+
+test.each(['pretty', 'markdown', 'html'])('%s shows all of the advice', async (format) => {
+  const seconds = (value: number) =>
+    ({ value: value * 1_000, unit: 'ms', isLowerBound: false }) as const;
+  const floor = { value: '30000', reason: 'calls can be slow', source: 'a guide' };
+  const [key] = change('ipc.client.rpc-timeout.ms').set;
+  const given: Partial<Assessment> = {
+    rows: [row('slow', cell(200), { ...changed(95), down: [{ host: 'w1', role: 'DataNode' }] })],
+    notRun: ['HBase'],
+    changes: [
+      {
+        set: [{ ...key!, readers: 'both', restart: ['JournalNode'], floor }],
+        price: 'Slow calls are sent again.',
+        shortens: { service: 'HDFS', fault: 'ash pauses', ms: 180_000 },
+        pauses: [{ role: 'NameNode', before: seconds(45), after: seconds(30.9) }],
+      },
+      {
+        ...change('a.fence'),
+        shortens: { service: 'YARN', fault: 'ash pauses', ms: 240_000, isWholeOutage: true },
+      },
+    ],
+    decisions: [{ ...change('a.risky.key'), alternative: 'Cut the power.', rows: [] }],
+    bestLimitMs: 95_000,
+    proposedLimitsMs: { HDFS: 95_000 },
+    margins: [{ role: 'ZKFC', pause: { ...seconds(9), isLowerBound: true }, fsync: seconds(0.5) }],
+  };
+  const text = await render(format, given, { verbose: true });
+  const expected = [
+    ...['DataNode on w1', 'not run', 'HBase was not measured', '✗ 95 s', 'Slow calls are sent'],
+    ...[
+      'clients and daemons',
+      'JournalNode',
+      'calls can be slow (a guide)',
+      '30 s instead of 45 s',
+    ],
+    ...['a wait of 180 s for HDFS, when ash pauses', 'An empty cluster cannot vouch'],
+    'a part of an outage of 240 s for YARN',
+    ...['a.risky.key', 'Cut the power.', '--limit HDFS=1m35s', '≥ 9 s', '500 ms'],
+  ];
+  expect(expected.filter((part) => !text.includes(part))).toEqual([]);
+});
+
+test.each(['pretty', 'markdown', 'html'])(
+  '%s shows the gain of one service beside the long wait of another',
+  async (format) => {
+    const both = (hdfs: number, yarn: number) => ({
+      ...row('slow', cell(hdfs)),
+      holds: false,
+      cells: [cell(hdfs), cell(yarn, { service: 'YARN' })],
+    });
+    const rows = [{ ...both(960, 1_140), after: { ...both(75, 476), changes: [1] } }];
+    const text = await render(format, {
+      rows,
+      services: ['HDFS', 'YARN'],
+      changes: [change('key')],
+    });
+    expect(text).toContain('(HDFS 16 min → ✓ 75 s, YARN 19 min → ✗ 476 s)');
+    expect(text.match(/16 min → ✓ 75 s/g)!.length).toBeGreaterThanOrEqual(3);
+  },
+);
+
+test.each(['pretty', 'markdown', 'html', 'junit'])(
+  '%s does not keep quiet about an accepted risk that never ends',
+  async (format) => {
+    const accepted = row('slow', cell(1_200, { needsOperator: true }), { accepted: 'It is rare.' });
+    expect(await render(format, { rows: [accepted] })).toContain(
+      'accepted: It is rare. (It never recovers',
+    );
+  },
+);
+
+test('names from the files make no markup', async () => {
+  const rows = [row('<img src=x> | @all', cell(200, { scenario: 'a"b.yaml' }))];
+  for (const format of ['html', 'markdown'])
+    expect(await render(format, { rows })).not.toMatch(/[^\\]<img|a"b/);
+  expect(parseXml(await render('junit', { rows })).root?.attributes.failures).toBe('1');
+});
+
+describe('a warning', () => {
+  const warningsOf = ({ cluster }: UserCluster) =>
+    formatImportantWarnings({ original: cluster, hosts: [], secrets: new Secrets(), edits: [] });
+
+  test('about an assumed value names no file', async () => {
+    const { 'dfs.ha.fencing.methods': _, 'dfs.namenode.shared.edits.dir': __, ...keys } = HA_HDFS;
+    expect(warningsOf(await targetOf({ ...HA, 'etc/hdfs-site.xml': keys }))).toEqual([
+      expect.stringMatching(/^As simulated: `shell/),
+    ]);
+  });
+
+  test('about a key in a blueprint names the blueprint', async () => {
+    const zoo = { tickTime: '2000', initLimit: '10', syncLimit: '5', tcpKeepAlive: 'true' };
+    const blueprint = {
+      Blueprints: { stack_name: 'HDP', stack_version: '3.1' },
+      configurations: [{ 'zoo.cfg': { ...zoo, dataDir: '/zk', clientPort: '2181' } }],
+      host_groups: [{ name: 'zk', cardinality: '3', components: [{ name: 'ZOOKEEPER_SERVER' }] }],
+    };
+    const text = JSON.stringify(blueprint, undefined, 1);
+    const report = await project({ 'plan.json': text }).assess('plan.json', '--only', 'killed');
+    const line = text.split('\n').findIndex((found) => found.includes('tcpKeepAlive')) + 1;
+    expect(report.ignoredKeys.ofRecovery).toEqual([
+      { key: 'tcpKeepAlive', file: 'plan.json', line },
+    ]);
+  });
+});

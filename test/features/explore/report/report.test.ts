@@ -1,0 +1,87 @@
+/** What the reports of `quorate explore` say about a stored exploration. */
+
+import { expect, test } from 'vitest';
+import type { Exploration, Finding } from '../../../../features/explore/exploration.ts';
+import { project } from '../../assess/project.ts';
+
+/** With only the fields that release 0.1 wrote. */
+const FINDING: Finding = {
+  cause: 'shop/slow-till',
+  title: 'orders are not served',
+  storms: 2,
+  first: 1,
+  faults: ['{ fault: kill, host: a }', '{ fault: pause, host: b }'],
+  reasons: ['the till waits'],
+  cure: 'Give up sooner.',
+  isCured: true,
+  scenario: { file: 'findings/shop-slow-till.yaml', text: 'timeline: []', steps: 3 },
+};
+
+async function report(format: string, more: Partial<Exploration>): Promise<string> {
+  const exploration: Exploration = {
+    path: 'clusters/shop.yaml',
+    folder: 'findings',
+    seed: 1,
+    id: 'a',
+    passed: false,
+    interrupted: false,
+    storms: 5,
+    failed: 2,
+    wallTimeMs: 1_000,
+    findings: [FINDING],
+    coverage: { states: {}, transitions: {}, kinds: { kill: 1 }, pairs: {} },
+    notes: [],
+    ...more,
+  };
+  const stored = JSON.stringify({
+    schema: 'quorate-exploration/1',
+    quorate: '0.1.0',
+    ...exploration,
+  });
+  const here = project({ 'stored.json': stored });
+  return (await here.run('merge-reports', 'stored.json', '--reporter', format)).stdout;
+}
+
+const FORMATS = ['pretty', 'markdown', 'html', 'junit'];
+
+test.each(FORMATS)('a report of an earlier release opens as %s', async (format) => {
+  const text = await report(format, {});
+  expect(text).toContain('It needs each of these 2 steps');
+  expect(text).toContain('Give up sooner. The scenario passes with it.');
+});
+
+test.each(FORMATS)(
+  '%s names the key and value of a fix, and only what was tried',
+  async (format) => {
+    const set = [{ file: 'shop.cfg', key: 'till.patience', value: '7s' }];
+    const text = await report(format, { findings: [{ ...FINDING, set, isMinimal: false }] });
+    expect(text).toMatch(/till\.patience.*7s/);
+    expect(text).not.toContain('needs each');
+  },
+);
+
+test('a fix that weakens safety stands apart, with the safe way', async () => {
+  const set = [{ file: 'shop.cfg', key: 'till.check', value: 'false' }];
+  const text = await report('pretty', { findings: [{ ...FINDING, set, saferFix: 'Buy a till.' }] });
+  expect(text).toMatch(/The safe way: Buy a till.*weaken safety\n.*till\.check/s);
+  expect(text).not.toContain('What to change');
+});
+
+test('the appendix names the points that were hit, and those that never were', async () => {
+  const points = { Till: { 'rpc/pay': { seen: 4, hit: 2 }, fsync: { seen: 3, hit: 0 } } };
+  const coverage = { states: { Till: {} }, transitions: {}, kinds: { kill: 1 }, pairs: {}, points };
+  const text = await report('markdown', { coverage });
+  expect(text).toMatch(/Not reached.*fsync.*Reached.*rpc\/pay \(2\)/s);
+  expect(text).not.toContain('points hit');
+});
+
+test.each([
+  [[2, 0, 0], /Tried 1 of 3 known combinations.*about 10 min more/],
+  [[0, 0], /Tried 0 of 2 known combinations of point and fault\./],
+  [[1, 3], /Tried 2 of 2 .*A longer search/],
+])('the report says how far the sweep got: %j', async (counts, expected) => {
+  const combinations = Object.fromEntries(counts.entries());
+  const coverage = { states: {}, transitions: {}, kinds: { kill: 1 }, pairs: {}, combinations };
+  const text = await report('pretty', { coverage, wallTimeMs: 300_000 });
+  expect(text.replaceAll(/\s+/g, ' ')).toMatch(expected);
+});

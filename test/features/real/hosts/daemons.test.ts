@@ -1,0 +1,84 @@
+/** The states that real runs read from the logs of daemons. */
+
+import { expect, test } from 'vitest';
+import type { RealRole } from '../../../../core/plugin/real.ts';
+import { EVENT_KIND } from '../../../../core/simulator/host/kinds.ts';
+import { DaemonStates } from '../../../../features/real/hosts/daemons.ts';
+import hbase from '../../../../plugins/hbase/real/index.ts';
+import hdfs from '../../../../plugins/hdfs-ha/real/index.ts';
+import zookeeper from '../../../../plugins/zookeeper/real/index.ts';
+
+const registered = (host: string) =>
+  `Block pool BP-1 (Datanode Uuid 7) service to ${host}:9000 successfully registered with NN`;
+const ACTIVE = 'Acknowledging ACTIVE Namenode Block pool BP-1 (Datanode Uuid 7) service to m1:9000';
+
+test.each([
+  ['before', [registered('m1'), registered('m2'), ACTIVE]],
+  ['after', [registered('m1'), ACTIVE, registered('m2')]],
+])('a DataNode serves if it registers with the standby %s it has found the active', (_, lines) => {
+  const daemons = new DaemonStates(new Map([['DataNode', hdfs.roles.DataNode]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'DataNode' } });
+  const states = lines
+    .flatMap((line) => daemons.handleLogLine(1, line))
+    .map(({ data }) => data.state);
+  expect(states).toEqual(['registered', 'serving']);
+});
+
+test('a controller is back in the election although its call to the restarted NameNode has failed', () => {
+  const program = 'DFSZKFailoverController';
+  const daemons = new DaemonStates(
+    new Map([[program, { ...hdfs.roles[program], events: [] }]]),
+    () => 0,
+  );
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  const statesAfter = (line: string) =>
+    daemons.handleLogLine(1, `ha.ZKFailoverController: ${line}`).map(({ data }) => data.state);
+  expect(statesAfter('Quitting master election for NameNode at m1')).toEqual(['withdrawn']);
+  expect(statesAfter("Couldn't make NameNode at m1 active")).toEqual([]);
+  expect(statesAfter("Couldn't transition NameNode at m1 to standby state")).toEqual(['standby']);
+});
+
+test('a session has the id that a simulated server would tell, also with a server id above 127', () => {
+  const program = 'QuorumPeerMain';
+  const daemons = new DaemonStates(
+    new Map([[program, zookeeper.roles[program] as RealRole]]),
+    () => 0,
+  );
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  const line = 'INFO  [CommitProcessor:1:Sessions] - Opened session 0xff00000000000001 of 4000 ms';
+  expect(daemons.handleLogLine(1, line)).toMatchObject([
+    { kind: 'zookeeper/session-opened', data: { session: 1n - 2n ** 56n, timeoutMs: 4000 } },
+  ]);
+});
+
+test.each([
+  ['RS_CLOSE_REGION-regionserver/m2:16020-0', 1],
+  ['RpcServer.default.FPBQ.Fifo.handler=25,queue=1,port=16020', 0],
+])('the thread %s closes %d regions that were open', (thread, count) => {
+  const program = 'HRegionServer';
+  const daemons = new DaemonStates(new Map([[program, hbase.roles[program] as RealRole]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  const line = `INFO  [${thread}] regionserver.HRegion: Closed t,h,1798500624913.191d441a.`;
+  expect(daemons.handleLogLine(1, line)).toHaveLength(count);
+});
+
+test('a NameNode that is low on space has a defect until it leaves safe mode', () => {
+  const program = 'NameNode';
+  const daemons = new DaemonStates(new Map([[program, hdfs.roles[program] as RealRole]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  const defects = [
+    'STATE* Safe mode is ON.',
+    'NameNode low on available disk space. Entering safe mode.',
+    'Starting CacheReplicationMonitor',
+    'STATE* Leaving safe mode after 40 secs',
+  ].map((line) => daemons.handleLogLine(1, line) && (daemons.publishedBy(1)?.defect ?? undefined));
+  const low = 'in safe mode for lack of disk space';
+  expect(defects).toEqual([undefined, low, low, undefined]);
+});
+
+test('the client of a workload is no daemon, or it would never get the command to stop', () => {
+  const daemons = new DaemonStates(new Map([['DataNode', hdfs.roles.DataNode]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'DataNode' } });
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 2, data: { program: 'hdfs-ha/append' } });
+  expect([1, 2].map((pid) => daemons.isDaemon(pid))).toEqual([true, false]);
+});

@@ -1,0 +1,113 @@
+/** The steps of the rollbacks, mostly of plans that move or add a master. */
+
+import { expect, test } from 'vitest';
+import type { PlanStep } from '../../../features/rehearse/plan/plan.ts';
+import { reportWays, WayBackTrials } from '../../../features/rehearse/runs/rollback-trials.ts';
+import { HA, HA_HDFS, zooCfg } from '../assess/project.ts';
+import { planned } from './planned.ts';
+
+const MOVED = { 'dfs.namenode.rpc-address.prod.nn2': 'fir:8020' };
+const MANUAL = { 'dfs.ha.automatic-failover.enabled': 'false' };
+const YARN = {
+  'yarn.resourcemanager.ha.enabled': 'true',
+  'yarn.resourcemanager.ha.automatic-failover.enabled': 'false',
+  'yarn.resourcemanager.cluster-id': 'prod',
+  'yarn.resourcemanager.ha.rm-ids': 'rm1,rm2',
+  'yarn.resourcemanager.hostname.rm1': 'ash',
+  'yarn.resourcemanager.hostname.rm2': 'elm',
+};
+
+async function waysOf(file: string, old: object, changed: object) {
+  const path = `etc/${file}-site.xml`;
+  const files = { ...HA, 'etc/workers': 'w1\n', [path]: { ...old } };
+  return (await planned(files, { [path]: { ...old, ...changed } })).plan.ways;
+}
+
+const movedNameNode = (keys = {}) => waysOf('hdfs', { ...HA_HDFS, ...keys }, MOVED);
+const movedManager = () => waysOf('yarn', YARN, { 'yarn.resourcemanager.hostname.rm2': 'fir' });
+
+function scriptOf(steps: readonly PlanStep[], title: string): string {
+  const { typed = [] } = steps.find((step) => step.title === title)!;
+  return typed.map(({ run }) => run).join('\n');
+}
+
+test.each([
+  ['DFSZKFailoverController', movedNameNode, /-failover nn2 nn1.*stop zkfc/s],
+  ['NameNode', () => movedNameNode(MANUAL), /-transitionToActive nn1.*stop namenode/s],
+  ['ResourceManager', movedManager, /-transitionToActive rm1.*stop resourcemanager/s],
+])('a new %s hands over before it stops', async (role, ways, commands) => {
+  expect(scriptOf((await ways())[0]!.back, `Stop ${role} on fir`)).toMatch(commands);
+});
+
+test('a controller forgets a NameNode only after another has taken over', async () => {
+  const [last] = await movedNameNode();
+  expect(scriptOf(last!.back, 'Restart DFSZKFailoverController on ash')).toMatch(
+    /-getServiceState nn1 \| grep -qx active.*stop zkfc/s,
+  );
+});
+
+test('no graceful failover goes to a controller that would ask one that has stopped', async () => {
+  const [last] = await waysOf('hdfs', HA_HDFS, {
+    'dfs.ha.namenodes.prod': 'nn1,nn2,nn3',
+    'dfs.namenode.rpc-address.prod.nn3': 'fir:8020',
+  });
+  const commands = last!.back.flatMap(({ typed }) => typed).map(({ run = '' }) => run);
+  const [newOne, firstOld] = commands.flatMap((run, at) => (run.includes('stop zkfc') ? at : []));
+  expect(commands.slice(newOne, firstOld).join()).not.toContain('-failover');
+  expect(commands.slice(firstOld).join()).toContain('-failover');
+});
+
+test.each([
+  ['NameNode', movedNameNode],
+  ['ResourceManager', movedManager],
+])('a %s that has moved is back before its peer restarts', async (role, ways) => {
+  const titles = (await ways())[0]!.back.map(({ title }) => title);
+  expect(titles.filter((title) => title.includes(`${role} on`))).toEqual([
+    `Stop ${role} on fir`,
+    `Start ${role} on elm`,
+    `Check ${role} on elm`,
+    `Restart ${role} on ash`,
+  ]);
+});
+
+test('a step says so if it stops the last master that works', async () => {
+  const [after, ifDown] = (await movedNameNode()).map(
+    ({ back }) => back.find(({ title }) => title === 'Stop NameNode on fir')?.why,
+  );
+  expect([after, ifDown]).toEqual([undefined, expect.stringContaining('No other NameNode')]);
+});
+
+test('the list has no step that only a failed way takes', async () => {
+  const zoo = (more: string) => ({ 'zoo.cfg': zooCfg(['z1', 'z2', 'z3'], more) });
+  const { plan } = await planned(zoo('syncLimit=5'), zoo('syncLimit=7'));
+  const hostsIfBlocked = (step: number) => {
+    const outcomes = plan.ways.map((way) => {
+      const blocked = way.step === step && !way.stopped ? 'it fails' : undefined;
+      return [way, { blocked, scenario: undefined }] as const;
+    });
+    const { steps } = reportWays(plan, new Map(outcomes));
+    return new Set(steps.flatMap(({ title }) => title.match(/z\d/) ?? []));
+  };
+  expect(hostsIfBlocked(3)).toEqual(new Set(['z1', 'z2', 'z3']));
+  expect(hostsIfBlocked(4)).toEqual(new Set(['z1', 'z2']));
+});
+
+test('a rollback that fails only with the second seed is not offered', async () => {
+  const zoo = (more: string) => ({ 'zoo.cfg': zooCfg(['z1'], more) });
+  const { context, plan } = await planned(zoo('maxClientCnxns=5'), zoo('maxClientCnxns=7'));
+  const { variant } = context.subject;
+  const run = variant.run.bind(variant);
+  const MARK = 'echo the daemon stays down';
+  const ways = plan.ways.map((way) => {
+    const marked = { ...way.back.at(-1)!, title: 'Mark', commands: [{ host: 'z1', run: MARK }] };
+    return way.stopped ? { ...way, back: [...way.back, marked] } : way;
+  });
+  variant.run = (scenario, options) => {
+    const isUnlucky = scenario.text.includes('\nseed: 2\n');
+    const text = isUnlucky ? scenario.text.replace(MARK, 'ls /missing') : scenario.text;
+    return run({ ...scenario, text }, options);
+  };
+  const { waysBack } = await new WayBackTrials(context, { ...plan, ways }, 1).runAll([], [2]);
+  const reasons = waysBack.from.flatMap(({ blocked }) => blocked ?? []);
+  expect(reasons).toEqual([expect.stringMatching(/^if its daemon stays down: .*seed 2/)]);
+});
