@@ -42,7 +42,6 @@ export async function play(
     executor,
     perThread: 1,
     windows: 'reach',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => {
       onWindow();

@@ -85,7 +85,10 @@ async function checkRow(
   const runs = await Promise.all(
     Array.from({ length: seeds }, async (_, at) => {
       const [seed, saved] = [at + 1, loaded[at % files.length]!];
-      const { result } = await runner.run(saved.scenarios[0]!, { seed, keepReach: false });
+      const { result } = await runner.run(saved.scenarios[0]!, {
+        seed,
+        collect: { coverage: false },
+      });
       if (faultTimeMs(result) === undefined) return undefined;
       const { registry, model } = firstValidCluster(saved)!;
       const longer = listServices(registry.plugins, model).flatMap((service) => {

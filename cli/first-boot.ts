@@ -65,7 +65,6 @@ async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
   const { result } = await runScenario(scenario, {
     seed: 1,
     executor: 'inline',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},

@@ -48,6 +48,6 @@ export function createPoolRunner(
   seed: number,
   overrides: Pick<RunRequest, 'timeoutMs' | 'onStep'> = {},
 ): InteractiveRunner {
-  const options = { executor: 'inline', seed, keepTrace: false, ofSweep: true } as const;
+  const options = { executor: 'inline', seed, ofSweep: true } as const;
   return (client, signal) => pool.run({ scenario, options, client, signal, ...overrides });
 }

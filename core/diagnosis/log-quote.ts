@@ -51,17 +51,24 @@ function lastLines(lines: readonly string[]): string[] {
 }
 
 /** The last warnings and errors of each log on these lanes, before `end`. */
-export async function lastWarnings(coordinator: Coordinator, lanes: number[], end: number) {
+export async function lastWarnings(
+  coordinator: Coordinator,
+  lanes: readonly number[],
+  end: number,
+) {
   const all = await readLogs(coordinator, lanes, { kind: 'all-complaints' });
   return all.flatMap(([time, text]) => (time < end ? text : []));
 }
 
 /** The distinct ERROR and FATAL entries of the logs on these lanes. */
-export async function loggedErrors(coordinator: Coordinator, lanes: number[]): Promise<string[]> {
+export async function loggedErrors(
+  coordinator: Coordinator,
+  lanes: readonly number[],
+): Promise<string[]> {
   return (await readLogs(coordinator, lanes, { kind: 'errors' })).map(([, text]) => text);
 }
 
-async function readLogs(coordinator: Coordinator, lanes: number[], probe: HostProbe) {
+async function readLogs(coordinator: Coordinator, lanes: readonly number[], probe: HostProbe) {
   const entries: LogWarning[] = [];
   for (const lane of lanes) entries.push(...(await askHost<LogWarning>(coordinator, lane, probe)));
   return entries;

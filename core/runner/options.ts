@@ -1,11 +1,11 @@
 /** The options of a run. */
 
 import type { Text } from '../base/errors/message.ts';
-import type { PointsRequest } from '../diagnosis/trace/point.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import type { StepResult } from '../scenario/result.ts';
 import type { WindowMode } from '../simulator/kernel/coordinator.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
+import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
 import type { ExternalPeers } from './modes/served-run.ts';
 
@@ -24,31 +24,8 @@ export interface RunOptions {
   readonly plugins?: PluginSource;
   /** Blocks the wall clock, network and file system for the whole thread. Use only in a thread dedicated to runs. */
   readonly fenced?: boolean;
-  readonly keepTrace: boolean;
-  readonly keepChart?: boolean;
-  /** Adds the coverage of the run to the report: its states, transitions and faults. */
-  readonly keepReach?: boolean;
-  /** Adds what each program has used to that coverage. */
-  readonly keepFootprints?: boolean;
-  /** Adds these points to that coverage, if the run passes. */
-  readonly keepPoints?: PointsRequest;
-  /** Adds the last warnings of all logs to the result of a failed run. */
-  readonly keepWarnings?: boolean;
-  /** Lists the daemons that end by themselves with an error. */
-  readonly keepAborts?: boolean;
-  /** Adds the distinct errors of all logs to the report. */
-  readonly keepErrors?: boolean;
-  /** Adds the states of the daemons to each step's result. */
-  readonly keepStates?: boolean;
-  readonly keepOutages?: boolean;
-  /** Adds the time-outs that each step waited for to its result. */
-  readonly keepTimeOuts?: boolean;
-  /** Adds the steps that began and the limits that ran out to the report. */
-  readonly keepCourse?: boolean;
-  /** Adds every process that started to the report. */
-  readonly keepProcesses?: boolean;
-  /** Adds the explained outages and the longest wait to the result, which takes a look at the whole trace. */
-  readonly keepWaits?: boolean;
+  /** The data to gather beside the verdict. */
+  readonly collect?: CollectorRequests | undefined;
   /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
   readonly budget?: { readonly fromUs: number; readonly events: number };
   /** Only for tests, which compare the tracking of reads with evaluating everything every time. */

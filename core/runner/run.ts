@@ -1,11 +1,9 @@
 /** Runs a scenario under Node, with one thread per host or with all hosts in the current thread. */
 
 import { setImmediate } from 'node:timers/promises';
-import type { RunCoverage } from '../diagnosis/trace/coverage.ts';
 import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import { areBuiltIn } from '../plugin/loading/reserved.ts';
-import type { RunChart } from '../scenario/chart.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
 import type { Executor } from '../simulator/kernel/executor.ts';
@@ -17,22 +15,16 @@ import { findSharedProperties, setHostsOfThread } from '../workers/process-globa
 import { ProgressBoard } from '../workers/progress-board.ts';
 import { ThreadsExecutor } from '../workers/threads.ts';
 import { simulateConfirmed } from './clients/confirmed-run.ts';
-import type { RunCourse } from './collectors/progress.ts';
-import type { StartedProcess } from './collectors/started-processes.ts';
+import type { Collected } from './collectors/collector.ts';
 import { createInlineExecutor } from './machines.ts';
 import { withMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import type { RunSpecification } from './specification.ts';
 
-export interface RunReport {
+export interface RunReport extends Collected {
   readonly result: ScenarioResult;
-  /** The events of all hosts, merged into one order. Empty without `keepTrace`. */
+  /** Empty unless it was requested. */
   readonly trace: readonly TraceRecord[];
-  readonly chart: RunChart | undefined;
-  readonly reach?: RunCoverage | undefined;
-  readonly errors?: readonly string[] | undefined;
-  readonly course?: RunCourse | undefined;
-  readonly processes?: readonly StartedProcess[] | undefined;
 }
 
 /** The threads of `--executor threads` for more than `MAX_HOST_THREADS` hosts. */
@@ -51,23 +43,10 @@ export async function runScenario(
   const progress = new ProgressBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
-  const { result, reader, errors, footprints, points, course, processes } = await simulateConfirmed(
-    scenario,
-    run,
-  );
+  const { result, reader: _, ...collected } = await simulateConfirmed(scenario, run);
   const shared = options.executor === 'inline' ? findSharedProperties() : [];
   if (options.executor === 'inline') setHostsOfThread(undefined);
-  return {
-    result: withMistakes(result, shared, scenario),
-    trace: options.keepTrace ? reader.trace : [],
-    chart: options.keepChart ? reader.chart() : undefined,
-    reach: options.keepReach
-      ? { ...reader.reach(), ...(footprints && { footprints }), ...(points && { points }) }
-      : undefined,
-    errors,
-    course,
-    processes,
-  };
+  return { trace: [], ...collected, result: withMistakes(result, shared, scenario) };
 }
 
 /** Returns a function that periodically yields to the event loop, so that host threads' output appears promptly. */

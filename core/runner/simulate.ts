@@ -5,15 +5,8 @@
 
 import { messageAt, messageFromNotes, msg, render } from '../base/errors/message.ts';
 import { uniqueBy } from '../base/util/lists.ts';
-import { withAwaitedTimeOuts } from '../diagnosis/awaited-timeouts.ts';
 import { explainFailure } from '../diagnosis/failure.ts';
-import { lastWarnings, loggedErrors } from '../diagnosis/log-quote.ts';
-import { isCoverageKind } from '../diagnosis/trace/coverage.ts';
-import { type Footprint, readFootprints, readHostCalls } from '../diagnosis/trace/footprints.ts';
-import type { Point } from '../diagnosis/trace/point.ts';
-import { readPoints } from '../diagnosis/trace/read-points.ts';
 import { TraceReader, type TraceReaderSources } from '../diagnosis/trace/trace-reader.ts';
-import { explainWaits } from '../diagnosis/waits.ts';
 import { summaryOf } from '../plugin/declarations/assumption.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import { blankResult } from '../scenario/blank.ts';
@@ -40,9 +33,8 @@ import { WorldView } from '../timeline/view/cluster-view.ts';
 import { ReadTracker } from '../timeline/view/reads.ts';
 import { WorkloadHistories } from '../timeline/workloads/histories.ts';
 import { collectCappedTimes } from './capped-times.ts';
-import { watchAborts } from './collectors/aborts.ts';
-import { begunSteps, type RunCourse, spentLimits } from './collectors/progress.ts';
-import { type StartedProcess, startedProcesses } from './collectors/started-processes.ts';
+import type { Collected } from './collectors/collector.ts';
+import { collect, createCollectors } from './collectors/collectors.ts';
 import { withHitCalls } from './hit-calls.ts';
 import { loadClusterRegistry } from './machines.ts';
 import { collectMistakes } from './mistakes.ts';
@@ -52,14 +44,9 @@ import { servedMode } from './modes/served-mode.ts';
 import type { RunOptions } from './options.ts';
 import { createRunSpecification, type RunSpecification } from './specification.ts';
 
-export interface SimulationResult {
+export interface SimulationResult extends Collected {
   readonly result: ScenarioResult;
   readonly reader: TraceReader;
-  readonly errors?: readonly string[];
-  readonly footprints?: readonly Footprint[];
-  readonly points?: readonly Point[] | undefined;
-  readonly course?: RunCourse;
-  readonly processes?: readonly StartedProcess[];
 }
 
 export interface SimulationOptions
@@ -83,9 +70,10 @@ export async function simulate(
 ): Promise<SimulationResult> {
   const startedAt = performance.now();
   const mode = selectMode(options);
+  const collectors = createCollectors(options.collect);
   const spec = {
     ...createRunSpecification(scenario, options.seed, mode.neighbours),
-    recordedRoles: options.keepPoints?.roles,
+    recordedRoles: collectors.find(({ recordedRoles }) => recordedRoles)?.recordedRoles,
   };
   const registry = await loadClusterRegistry(spec, options.plugins);
   const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
@@ -102,7 +90,7 @@ export async function simulate(
   const runner = new TimelineRunner(timeline, view, registry, scenario, mode, options);
   options.prepare?.(runner);
   const vacuousInvariants = mode.checksInvariants ? watchInvariants(runner) : () => [];
-  const aborts = options.keepAborts && watchAborts(runner);
+  for (const collector of collectors) collector.attach?.(runner);
   endOnFailure(runner, names);
   if (mode.endsWithTimeline) endAtLimit(runner);
   timeline.lane.at(0, () => {
@@ -114,7 +102,9 @@ export async function simulate(
     lanes: names.length,
     lookahead: spec.lookahead,
     windows: options.windows ?? 'reach',
-    keepTrace: options.keepTrace ? Number.POSITIVE_INFINITY : maxEvents,
+    keepTrace: collectors.some(({ keepsWholeTrace }) => keepsWholeTrace)
+      ? Number.POSITIVE_INFINITY
+      : maxEvents,
     pace: mode.pace,
     inputs: mode.inputs,
     yieldToEventLoop: options.yieldToEventLoop,
@@ -172,51 +162,28 @@ export async function simulate(
       ],
       ...(hasOtherRuns && exercised.length > 0 && { exercised }),
       workloads: runner.workloads.results.map((result) => histories.addTo(result)),
-      ...(aborts && { aborts }),
       ...collectCappedTimes(annotations, registry, scenario),
       ...collectCaveats(annotations, names, runner.shutdowns.caveats),
       ...collectAssumptions(scenario),
-      ...(found &&
-        options.keepWarnings && { warnings: await lastWarnings(coordinator, lanes, outcome.end) }),
       wallTimeMs: performance.now() - startedAt,
       passed: failure === undefined && !interrupted,
-      steps: options.keepTimeOuts ? withAwaitedTimeOuts(steps, reader.explainer) : steps,
+      steps,
       failure,
       expectedFailure,
       brokeAsTold: expectedFailure,
       sightings: runner.sightings,
       measures: runner.measures.results,
       ...(checkedMeasures.length > 0 && { checkedMeasures }),
-      ...(options.keepWaits && !interrupted && explainWaits(runner, reader, found)),
       takeovers: runner.measures.takeovers,
       rewrites: runner.commands.rewrites,
       traceHash: outcome.hash,
       traceEvents: outcome.events,
       virtualTimeMs: outcome.end / 1_000,
     };
-    const points =
-      options.keepPoints && result.passed
-        ? readPoints(options.keepPoints, {
-            registry,
-            hosts: await readHostCalls(coordinator, scenario.cluster.hosts),
-            trace: outcome.log.merged(isCoverageKind),
-            steps: runner.steps,
-            lookaheadUs: spec.lookahead,
-          })
-        : undefined;
+    const finished = { runner, coordinator, spec, outcome, reader, annotations, names, result };
     return {
-      result,
       reader,
-      points,
-      ...(options.keepErrors && { errors: await loggedErrors(coordinator, lanes) }),
-      ...(options.keepFootprints && { footprints: await readFootprints(coordinator, lanes) }),
-      ...(options.keepProcesses && { processes: startedProcesses(reader.trace, names) }),
-      ...(options.keepCourse && {
-        course: {
-          steps: begunSteps(scenario.timeline, runner.stepTracker),
-          limits: spentLimits(reader.explainer.history, annotations, registry),
-        },
-      }),
+      ...(await collect(collectors, { ...finished, hostLanes: lanes, failure: found })),
     };
   } finally {
     await executor.stop();

@@ -177,9 +177,9 @@ export interface StepResult extends Translatable {
   readonly hit?: readonly string[];
   /** The call that triggered a `fault`. It is added when the run ends. */
   readonly hitCall?: HitCall;
-  /** The time-outs that had to expire before it passed. Only with the option `keepTimeOuts`. */
+  /** The time-outs that had to expire before it passed. Only with the collector `timeouts`. */
   readonly timeOuts?: readonly CauseLink[];
-  /** The daemons after the step, as `m1 NameNode active`. Only with the option `keepStates`. */
+  /** The daemons after the step, as `m1 NameNode active`. Only with the collector `states`. */
   readonly states?: readonly string[];
 }
 
@@ -243,7 +243,7 @@ export interface WorkloadResult {
   readonly measures: Readonly<Record<string, MeasureResult>>;
   /** A warning, set if a check used the overall `longest-gap` but one client, file or region waited much longer. */
   readonly gapHides?: string;
-  /** Every outage of a second or more. Only with the option `keepOutages`. */
+  /** Every outage of a second or more. Only with the collector `outages`. */
   readonly outages?: readonly Pick<OutageResult, 'fromMs' | 'toMs' | 'isOpen'>[];
   /** The result of the linearizability check. Set only if the workload declares a data model. */
   readonly history?: HistoryResult;

@@ -71,8 +71,6 @@ export interface TimelineOptions {
   readonly seed: number;
   /** If a transcript's expected output differs, report an update for the file instead of a failure. */
   readonly update?: boolean;
-  readonly keepStates?: boolean;
-  readonly keepOutages?: boolean;
   readonly onStep: (step: StepResult) => void;
 }
 
@@ -99,6 +97,8 @@ export class TimelineRunner implements StepContext {
   /** The faults that are still waiting for their trigger, by id. */
   readonly armed = new Map<string, ArmedStep>();
   readonly steps: StepResult[] = [];
+  /** Each is called when a step ends, and adds to its result. */
+  readonly stepDetails: (() => Partial<StepResult>)[] = [];
   failure: FailureDraft | undefined;
   /** The checks of `eventually` that failed after the one in `failure`. */
   readonly otherFailures: OtherFailure[] = [];
@@ -164,7 +164,7 @@ export class TimelineRunner implements StepContext {
     this.shells = new BranchShells(timeline);
     this.edits = new FileEdits(timeline);
     this.shutdowns = new Shutdowns(this);
-    this.workloads = new Workloads(this, options.keepOutages);
+    this.workloads = new Workloads(this);
     this.measures = new Measures(this, this.workloads);
     // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
@@ -408,15 +408,6 @@ export class TimelineRunner implements StepContext {
     });
   }
 
-  private states(): string[] {
-    const { registry, view } = this;
-    return view
-      .processes()
-      .filter(({ jvm, program }) => jvm && registry.roles.has(program))
-      .map(({ host, program, state = 'starting' }) => `${host} ${program} ${state}`)
-      .sort();
-  }
-
   private report(
     step: Step,
     scope: StepScope,
@@ -448,8 +439,8 @@ export class TimelineRunner implements StepContext {
       ...((step.verb === 'write' || step.verb === 'configure') &&
         outcome.hosts && { hosts: outcome.hosts }),
       ...(outcome.hit?.length ? { hit: outcome.hit } : {}),
-      ...(this.options.keepStates && { states: this.states() }),
     };
+    for (const details of this.stepDetails) Object.assign(result, details());
     this.steps.push(result);
     this.options.onStep(result);
   }

@@ -42,7 +42,11 @@ export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): 
   };
 }
 
-export function stormCoverage(storm: Storm, result: ScenarioResult, reach: RunCoverage): Coverage {
+export function stormCoverage(
+  storm: Storm,
+  result: ScenarioResult,
+  coverage: RunCoverage,
+): Coverage {
   const { actions, combination } = storm;
   const ones = (names: readonly string[]): Counts =>
     Object.fromEntries(names.map((name) => [name, 1]));
@@ -54,7 +58,7 @@ export function stormCoverage(storm: Storm, result: ScenarioResult, reach: RunCo
   };
   const done = actions.filter(({ step }, at) =>
     step.fault
-      ? reach.struck.includes(`${at + 1}`)
+      ? coverage.struck.includes(`${at + 1}`)
       : !result.steps.some(({ path, skipped }) => path === `${at + 1}` && skipped),
   );
   // A point is hit only if each step of its link did its part: the point came, and the fault struck.
@@ -64,22 +68,22 @@ export function stormCoverage(storm: Storm, result: ScenarioResult, reach: RunCo
   );
   const isTried = hit.at(-1) === links.at(-1) && done.includes(stormFaults(storm).at(-1)!);
   return {
-    states: byRole(reach.states),
-    transitions: byRole(reach.transitions),
+    states: byRole(coverage.states),
+    transitions: byRole(coverage.transitions),
     kinds: ones(done.flatMap(({ kind }) => kind ?? [])),
-    pairs: ones(reach.pairs),
-    points: pointCoverage(reach, hit),
+    pairs: ones(coverage.pairs),
+    points: pointCoverage(coverage, hit),
     combinations: ones(combination && isTried ? [combination] : []),
   };
 }
 
-function pointCoverage(reach: RunCoverage, hits: readonly NonNullable<StormAction['link']>[]) {
+function pointCoverage(coverage: RunCoverage, hits: readonly NonNullable<StormAction['link']>[]) {
   const points: Record<string, Record<string, PointCounts>> = {};
   const mark = (role: string, name: string, hit: number) => {
     points[role] ??= {};
     points[role][name] = { seen: 1, hit };
   };
-  for (const point of reach.points ?? []) mark(point.role, pointName(point), 0);
+  for (const point of coverage.points ?? []) mark(point.role, pointName(point), 0);
   for (const { role, point } of hits) mark(role, point, 1);
   return points;
 }

@@ -199,14 +199,16 @@ class Explorer {
   }
 
   private async judge(number: number, { trial, diagnoses }: Outcome): Promise<void> {
-    const { storm, result, reach } = trial;
+    const { storm, result, coverage } = trial;
     if (result.interrupted) return;
     const guide = this.guides[storm.subject]!;
     if (number > 0) this.storms++;
     if (!result.passed) this.failed++;
-    if (reach) this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, reach));
+    if (coverage)
+      this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
     const teaches = number === 0 || this.options.isGuided;
-    if (reach && result.passed) guide.learn(storm, teaches ? reach : { ...reach, points: [] });
+    if (coverage && result.passed)
+      guide.learn(storm, teaches ? coverage : { ...coverage, points: [] });
     for (const caveat of result.caveats ?? []) {
       if (this.caveats.has(caveat.name)) continue;
       this.caveats.add(caveat.name);
@@ -222,8 +224,8 @@ class Explorer {
       if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
       if (diagnosis.trial.symptom!.detail === 'during-fault') guide.avoidLossOf(storm);
     }
-    const { storms, failed, coverage } = this;
-    this.listener.onStorm({ storms, failed, coverage }, number, trial);
+    const { storms, failed } = this;
+    this.listener.onStorm({ storms, failed, coverage: this.coverage }, number, trial);
   }
 
   /** Returns a note for each entry of `accept` that looks like a misspelt cause. */

@@ -57,12 +57,12 @@ async function observeSubject(
     const { timeline, ...script } = stormToScenario(storm, subject);
     const steps = [...timeline.slice(0, storm.actions.length), { wait: '10s' }];
     const trial = { ...script, timeline: steps, sometimes: { cluster: 'whole' } };
-    const { result, reach } = await runner.run(
+    const { result, coverage } = await runner.run(
       requireFirstScenario(await runner.load(subject.written, trial)),
-      { keepFootprints: true },
+      { collect: { coverage: { footprints: true } } },
     );
-    const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, reach });
-    return { subject: built, result, reach };
+    const built = await buildSubject(loaded, index, runner, { vary, addsWorkloads, coverage });
+    return { subject: built, result, coverage };
   };
   const hasOwn = loaded.model.workloads.length > 0;
   const first = await runWithoutStorm(!hasOwn);
@@ -114,14 +114,14 @@ interface BuildOptions {
   readonly vary: boolean;
   readonly addsWorkloads: boolean;
   /** The coverage of the run without a fault. */
-  readonly reach?: RunCoverage | undefined;
+  readonly coverage?: RunCoverage | undefined;
 }
 
 async function buildSubject(
   { model, root, written: steps, cluster: own }: LoadedScenario,
   index: number,
   runner: TrialRunner,
-  { vary, addsWorkloads, reach }: BuildOptions,
+  { vary, addsWorkloads, coverage }: BuildOptions,
 ): Promise<ScenarioUnderTest> {
   const { folder } = runner;
   const { registry } = own;
@@ -149,7 +149,7 @@ async function buildSubject(
   const plugins = registry.plugins.flatMap(({ name, storms }) =>
     storms ? { name, ...storms } : [],
   );
-  const targets = findFaultTargets(cluster, registry, nemesis, clients, reach);
+  const targets = findFaultTargets(cluster, registry, nemesis, clients, coverage);
   const commands = plugins.flatMap((plugin) =>
     (plugin.commands?.(cluster, client, Object.values(workloads)) ?? []).map((command) => ({
       ...command,

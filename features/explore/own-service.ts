@@ -22,7 +22,7 @@ import { buildStormCluster } from './trial.ts';
 /** Returns the subject unchanged if faults can hit no role of the user. `calm` is the run without a fault. */
 export async function withOwnService(
   subject: ScenarioUnderTest,
-  calm: Pick<TrialOutput, 'result' | 'reach'>,
+  calm: Pick<TrialOutput, 'result' | 'coverage'>,
   runner: TrialRunner,
 ): Promise<ScenarioUnderTest> {
   const { targets, registry } = subject;
@@ -30,9 +30,9 @@ export async function withOwnService(
     isUsersPlugin(registry.roles.get(role)!.plugin),
   );
   const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
-  if (!main || !calm.result.passed || !calm.reach) return subject;
+  if (!main || !calm.result.passed || !calm.coverage) return subject;
   const failover = await runFailover(subject, main, runner);
-  const runs = { calm: calm.reach, failover: failover?.reach };
+  const runs = { calm: calm.coverage, failover: failover?.coverage };
   const roles = ofUser.map((target) => {
     const use = readRoleUse(target.role, runs, registry);
     // A user who asks for faults of disks may know of a write that these runs did not reach.
@@ -55,7 +55,9 @@ async function runFailover(
   const storm = { ...base, actions: [...base.actions, ...actions], skipsWaits: true };
   const written = buildStormCluster(storm, subject, true);
   const loaded = await runner.load(written, stormToScenario(storm, subject));
-  const output = await runner.run(requireFirstScenario(loaded), { keepFootprints: true });
+  const output = await runner.run(requireFirstScenario(loaded), {
+    collect: { coverage: { footprints: true } },
+  });
   return { ...output, step: `${base.actions.length + 1}` };
 }
 

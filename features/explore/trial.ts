@@ -23,7 +23,7 @@ export interface Trial {
   readonly storm: Storm;
   readonly result: ScenarioResult;
   /** The coverage of the run. Undefined if its thread had to be terminated. */
-  readonly reach: RunCoverage | undefined;
+  readonly coverage: RunCoverage | undefined;
   /** How the storm failed. Undefined if it passed or was interrupted. */
   readonly symptom: FailureSignature | undefined;
   /** Set if a step failed that checks the service. */
@@ -115,7 +115,9 @@ export class StormRunner {
     const key = JSON.stringify(this.sourceOf(storm));
     const output =
       outputs.get(key) ??
-      this.runner.run(scenario, { keepPoints: pointsRequestOf(storm, subject) });
+      this.runner.run(scenario, {
+        collect: { coverage: { points: pointsRequestOf(storm, subject) } },
+      });
     outputs.set(key, output);
     if (outputs.size > MAX_REMEMBERED_RUNS) outputs.delete(outputs.keys().next().value!);
     return output;
@@ -125,8 +127,8 @@ export class StormRunner {
     return this.trialOf(storm, await this.runOnce(storm, scenario));
   }
 
-  private trialOf(storm: Storm, { result, reach, harms }: TrialOutput): Trial {
+  private trialOf(storm: Storm, { result, coverage, harms }: TrialOutput): Trial {
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
-    return { storm, result, reach, harms, phase, symptom: classifyFailure(result, phase) };
+    return { storm, result, coverage, harms, phase, symptom: classifyFailure(result, phase) };
   }
 }

@@ -28,7 +28,11 @@ export default async function runReal(
   const relaxed = withSlack(scenario, slackMs, registry);
   const logs = keepLogs === undefined ? undefined : createLogFolder(keepLogs, scenario.file);
   let executor: RealExecutor | undefined;
-  const { result, reader } = await simulateConfirmed(relaxed, {
+  const {
+    result,
+    reader: _,
+    ...collected
+  } = await simulateConfirmed(relaxed, {
     ...options,
     plugins: IMPORT_SOURCE,
     mode: realMode(clock, slackMs),
@@ -54,9 +58,5 @@ export default async function runReal(
     errors: executor?.errors ?? [],
     ...(logs !== undefined && { logs }),
   };
-  return {
-    result: { ...result, real },
-    trace: options.keepTrace ? reader.trace : [],
-    chart: options.keepChart ? reader.chart() : undefined,
-  };
+  return { trace: [], ...collected, result: { ...result, real } };
 }

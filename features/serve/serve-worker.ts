@@ -127,7 +127,6 @@ class ServedWorker {
         seed,
         executor,
         watch,
-        keepTrace: false,
         fenced: true,
         interrupted: () => false,
         onStep: (step) => this.post({ kind: 'step', step }),

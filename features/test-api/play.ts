@@ -15,7 +15,8 @@ import { prepareWidths } from '../../core/report/width.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { Deadline } from '../../core/runner/pool/deadline.ts';
-import { type RunReport, runScenario } from '../../core/runner/run.ts';
+import type { RunReport } from '../../core/runner/run.ts';
+import { runScenario } from '../../core/runner/run.ts';
 import { preparedForLevel, withNotesVerified } from '../../core/runner/verdict/verify-notes.ts';
 import { skippedResult } from '../../core/scenario/blank.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
@@ -241,7 +242,7 @@ async function runWithTimeout(
   scenario: ScenarioModel,
   options: Pick<RunOptions, 'seed' | 'executor'> & { readonly plugins: PluginSource },
   timeoutMs: number | undefined,
-): Promise<Pick<RunReport, 'result' | 'trace'>> {
+): Promise<RunReport> {
   const startedAt = performance.now();
   const steps: StepResult[] = [];
   const abort = new AbortController();
@@ -251,7 +252,7 @@ async function runWithTimeout(
   try {
     const { result, trace } = await runScenario(scenario, {
       ...options,
-      keepTrace: true,
+      collect: { trace: true },
       watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => deadline.error !== undefined,
       abort: abort.signal,

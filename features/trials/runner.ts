@@ -100,9 +100,9 @@ export class TrialRunner {
     { subject = 'judged', source, key, store }: RunLabel = {},
   ): Promise<TrialOutput> {
     const { name, seed } = scenario;
-    const usual = { executor: 'inline', perThread: 1, windows: 'reach', keepTrace: false } as const;
-    const ofTrials = { seed, keepReach: true, keepWarnings: true, keepAborts: true, ofSweep: true };
-    const run = () => this.pool.run({ scenario, options: { ...usual, ...ofTrials, ...options } });
+    const usual = { executor: 'inline', perThread: 1, windows: 'reach', ofSweep: true } as const;
+    const collect = { coverage: true, warnings: true, aborts: true, ...options.collect };
+    const run = () => this.pool.run({ scenario, options: { ...usual, seed, ...options, collect } });
     const output = await (key === undefined
       ? run()
       : getOrCreate(runsOf(this.pool), key, () => storedOrNew(store, key, run)));

@@ -65,14 +65,14 @@ export class ClusterVariant {
   /** @throws Interrupted */
   async run(
     { name, text }: ScenarioText,
-    { keepOutages = false, subject = 'judged' as RunSubject } = {},
+    { withOutages = false, subject = 'judged' as RunSubject } = {},
   ): Promise<TrialOutput> {
     const scenario = (await this.load(this.fileFor(name), text)).scenarios[0]!;
-    const key = fingerprint([this.clusterHash, text, keepOutages]);
+    const key = fingerprint([this.clusterHash, text, withOutages]);
     const store = isSelfContained(this.draft) ? this.context.store : undefined;
     const end = await this.runner.run(
       scenario,
-      { keepChart: true, keepReach: false, keepOutages },
+      { collect: { chart: true, coverage: false, outages: withOutages } },
       { key, store, ...(this.folder === '' ? { subject, source: text } : { subject: 'changed' }) },
     );
     if (end.result.interrupted) throw new Interrupted();

@@ -2,6 +2,7 @@
 
 import { compact } from '../../core/base/util/lists.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
+import type { CollectorRequests } from '../../core/runner/collectors/collectors.ts';
 import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
 import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { RunPool } from '../../core/runner/pool/run-pool.ts';
@@ -180,16 +181,16 @@ class Experiment {
 
   private control(seed: number): Promise<Control> {
     return getOrCreate(this.controls, String(seed), async () => {
-      const { result, course } = await this.play(this.scenario, seed, true);
-      const steps = stepsOfRun(this.scenario, course?.steps ?? [], result.steps);
-      return { result, steps, limits: course?.limits ?? [] };
+      const { result, progress } = await this.play(this.scenario, seed, { progress: true });
+      const steps = stepsOfRun(this.scenario, progress?.steps ?? [], result.steps);
+      return { result, steps, limits: progress?.limits ?? [] };
     });
   }
 
-  private play(scenario: ScenarioModel, seed: number, keepCourse = false) {
+  private play(scenario: ScenarioModel, seed: number, collect: CollectorRequests = {}) {
     const { pool, timeoutMs, result: failed } = this.options;
     const ofSweep = failed.failure?.kind !== 'sometimes';
-    const options = { seed, executor: 'inline', keepTrace: false, keepCourse, ofSweep } as const;
+    const options = { seed, executor: 'inline', collect, ofSweep } as const;
     return pool.run({ scenario, options, timeoutMs });
   }
 }

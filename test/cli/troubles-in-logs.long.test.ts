@@ -147,7 +147,7 @@ test('an unknown error is not explained by one with similar words', () => {
 
 test('a run reports the errors in its logs, also of a daemon that has ended', async () => {
   const { scenarios } = await loadScenarios(['clusters/troubles/zk-damaged-snapshot.yaml']);
-  const { errors } = await play(scenarios[0]!, 1, { ...INLINE, keepErrors: true });
+  const { errors } = await play(scenarios[0]!, 1, { ...INLINE, collect: { errors: true } });
   expect(errors).toContainEqual(expect.stringMatching(/Unable to load database on disk\njava/));
 });
 

@@ -31,8 +31,8 @@ function verdictOf(
   const registry = registries.get(scenario.cluster)!;
   return gradeSteps({ scenario, registry }, steps, async (client, signal) => {
     const { result, errors = [] } = await runScenario(scenario, {
-      ...{ ...INLINE, seed: scenario.seed, keepTrace: false, ofSweep: true, client },
-      keepErrors: true,
+      ...{ ...INLINE, seed: scenario.seed, ofSweep: true, client },
+      collect: { errors: true },
       watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => signal.aborted,
       onStep: () => {},

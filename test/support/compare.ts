@@ -40,7 +40,10 @@ export class Comparison {
     modes: readonly Mode[],
     before: ScenarioModel,
   ): Promise<ScenarioResult & { readonly errors: readonly string[] }> {
-    const { result, errors = [] } = await play(scenario, seed, { ...INLINE, keepErrors: true });
+    const { result, errors = [] } = await play(scenario, seed, {
+      ...INLINE,
+      collect: { errors: true },
+    });
     const first = { traceHash: result.traceHash, failure: result.failure?.message };
     for (const mode of modes) {
       const outcome = await this.outcome(mode, scenario, seed, before);

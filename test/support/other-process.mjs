@@ -20,7 +20,6 @@ async function outcome({ scenario, seed }) {
       executor: 'inline',
       perThread: 1,
       windows: 'reach',
-      keepTrace: false,
       watch: new SharedArrayBuffer((scenario.cluster.hosts.length + 1) * SLOT_BYTES),
     },
     port: port2,

@@ -6,10 +6,7 @@ import { createRunSpecification } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { ProgressBoard } from '../../core/workers/progress-board.ts';
 
-export type Way = Pick<
-  RunOptions,
-  'executor' | 'perThread' | 'windows' | 'ofSweep' | 'keepChart' | 'keepErrors' | 'keepProcesses'
->;
+export type Way = Pick<RunOptions, 'executor' | 'perThread' | 'windows' | 'ofSweep' | 'collect'>;
 
 export const INLINE: Way = { executor: 'inline', perThread: 1, windows: 'reach' };
 
@@ -35,14 +32,13 @@ export function play(
   scenario: ScenarioModel,
   seed: number,
   way: Way = INLINE,
-  keepTrace = false,
+  withTrace = false,
   outside?: RunOptions['outside'],
 ): Promise<RunReport> {
   return runScenario(scenario, {
     seed,
     ...way,
-    keepTrace,
-    keepStates: true,
+    collect: { ...way.collect, trace: withTrace, states: true },
     outside,
     watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,

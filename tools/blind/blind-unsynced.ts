@@ -28,8 +28,8 @@ export async function findUnsyncedWrites(runner: TrialRunner, firstSeed: number)
     for (let number = 0; number <= MAX_STORMS; number++) {
       const random = new RandomStream(seed, `storm/${number}`);
       const storm = number === 0 ? guide.calm() : guide.next(random, true);
-      const { symptom, reach } = await unsynced.run(storm);
-      if (!symptom) guide.learn(storm, reach!);
+      const { symptom, coverage } = await unsynced.run(storm);
+      if (!symptom) guide.learn(storm, coverage!);
       if (symptom && (await synced.run(storm)).result.passed) return number;
     }
     return null;

@@ -142,7 +142,7 @@ async function search(errors: readonly string[]): Promise<void> {
       left = left.filter((one) => one !== culprit.error);
       if (left.length > 0) trial = await play(storm, left);
     }
-    if (trial.result.passed) guide.learn(storm, trial.reach!);
+    if (trial.result.passed) guide.learn(storm, trial.coverage!);
     if (trial.symptom?.detail === 'during-fault') guide.avoidLossOf(storm);
     queue.push(draw(storms + MAX_STORMS_IN_FLIGHT));
   }

@@ -26,7 +26,6 @@ export async function resultWith(path: string, tracker: ReadTracker): Promise<Sc
     seed: scenario.seed ?? 1,
     executor: 'inline',
     tracker,
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep() {},

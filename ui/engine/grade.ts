@@ -10,7 +10,7 @@ export function createGradingRunner(
 ): InteractiveRunner {
   return async (client, signal) => {
     const interrupted = () => signal.aborted || isStopped();
-    const options = { seed, client, interrupted, ofSweep: true, keepTrace: false };
+    const options = { seed, client, interrupted, ofSweep: true };
     const { result } = await runInline(scenario, options);
     return { result, lines: [] };
   };

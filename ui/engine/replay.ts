@@ -104,7 +104,6 @@ class PausedRun implements InteractiveClient {
       seed: base.seed,
       client: this,
       ofSweep: true,
-      keepTrace: false,
       interrupted: () => this.isStopped,
       onStep: ({ commands }) => {
         for (const command of commands) this.commands.set(command.terminal, command);

@@ -13,7 +13,6 @@ export function runInline(
   return simulateConfirmed(scenario, {
     executor: 'inline',
     windows: 'reach',
-    keepTrace: true,
     plugins: PLUGINS,
     makeHosts: (spec) => createInlineExecutor(spec, PLUGINS, undefined),
     yieldToEventLoop: createYielder(),

@@ -39,9 +39,11 @@ export async function runAndCollect(
   let reportedAt = performance.now();
   const { result, reader } = await runInline(extendTimeLimits(scenario, longerMs), {
     seed,
-    keepTimeOuts: longerMs > 0,
-    keepWaits: true,
-    keepAborts: Object.keys(scenario.cell).length > 0,
+    collect: {
+      timeouts: longerMs > 0,
+      waits: true,
+      aborts: Object.keys(scenario.cell).length > 0,
+    },
     interrupted: () => watch.current.stopped,
     onStep: ({ path, setup }) => {
       // Counts only top-level steps. Setup steps are nested one level deeper, with paths such as `0.1`.

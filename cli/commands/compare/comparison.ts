@@ -91,7 +91,7 @@ export interface CompareContext {
   readonly onProgress: (line: string) => void;
 }
 
-export const SIMULATION = { executor: 'inline', keepStates: true, keepTrace: false } as const;
+export const SIMULATION = { executor: 'inline', collect: { states: true } } as const;
 const BUSY_LOAD_PER_CORE = 4;
 /** Matches the error that a real host's launcher prints for an unsupported command. */
 const UNSUPPORTED = /quorate: (real hosts have no .*)/;

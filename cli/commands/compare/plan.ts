@@ -44,7 +44,7 @@ export async function planComparison(
   const part = saved?.leftOut ? await findPlayablePart(scenario, saved.leftOut) : playable;
   const uptimeMs = saved ? (saved.uptimeMs ?? 0) : pickUptimeUs(scenario.uptime, seed) / 1_000;
   const played = withFixedUptime(part.scenario, uptimeMs);
-  const options = { ...SIMULATION, seed, keepProcesses: !saved };
+  const options = { ...SIMULATION, seed, collect: { ...SIMULATION.collect, processes: !saved } };
   const { result: first, processes = [] } = await pool.run({ scenario: played, options });
   if (isBrokenRun(first)) return brokenComparison(scenario, first);
   const lacking = saved ? [] : await findLackingCommands(played, processes);

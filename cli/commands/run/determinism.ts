@@ -80,10 +80,13 @@ function runVariant(
   run: PlannedRun,
   execution: Variant['execution'],
   pool: RunPool,
-  keepTrace: boolean,
+  withTrace: boolean,
 ): Promise<VariantRun> {
-  if (!execution) return inSecondProcess(run, keepTrace);
-  return pool.run({ scenario: run.scenario, options: { seed: run.seed, keepTrace, ...execution } });
+  if (!execution) return inSecondProcess(run, withTrace);
+  return pool.run({
+    scenario: run.scenario,
+    options: { seed: run.seed, collect: { trace: withTrace }, ...execution },
+  });
 }
 
 function nondeterminismReport(
@@ -156,16 +159,16 @@ async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string,
   return new Map(owners);
 }
 
-async function inSecondProcess(run: PlannedRun, keepTrace: boolean): Promise<VariantRun> {
+async function inSecondProcess(run: PlannedRun, withTrace: boolean): Promise<VariantRun> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
   try {
     const trace = join(folder, 'trace.jsonl');
     const main = fileURLToPath(compiledModule('cli/main.js'));
     const parameters = [...replayArguments(run), '--no-config'];
-    if (keepTrace) parameters.push('--trace', trace);
+    if (withTrace) parameters.push('--trace', trace);
     const stdout = await outputOf([main, ...parameters, '--reporter', 'json']);
     const report = JSON.parse(stdout) as JsonReport;
-    const lines = keepTrace ? (await readFile(trace, 'utf8')).split('\n').slice(0, -1) : [];
+    const lines = withTrace ? (await readFile(trace, 'utf8')).split('\n').slice(0, -1) : [];
     const traceHash = report.scenarios[0]?.traceHash || 'no trace';
     return { result: { traceHash, failure: undefined, interrupted: false }, lines };
   } finally {

@@ -52,9 +52,8 @@ async function repeat(
     options: {
       seed: options.seed,
       executor: 'inline',
-      keepTrace: false,
       ofSweep: true,
-      keepTimeOuts: true,
+      collect: { timeouts: true },
       budget,
     },
     timeoutMs,

@@ -145,10 +145,12 @@ async function execute(
       update,
       executor: verifyDeterminism ? 'threads' : executor,
       runner: real,
-      keepTrace: traceFile !== undefined,
-      keepChart: reporter.wantsCharts,
-      keepWaits: isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose),
-      keepAborts: isCell,
+      collect: {
+        trace: traceFile !== undefined,
+        chart: reporter.wantsCharts,
+        waits: isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose),
+        aborts: isCell,
+      },
       outside: recording && { inputs: recording.inputs, neighbours: recording.neighbours },
     },
     traceFile: traceFile?.replaceAll('{seed}', String(seed)),
@@ -201,7 +203,7 @@ function quietRequest(
 ): RunRequest {
   return {
     scenario,
-    options: { seed: options.seed, executor: 'inline', keepTrace: false, ofSweep: true },
+    options: { seed: options.seed, executor: 'inline', ofSweep: true },
     timeoutMs,
     ...(signal && { signal }),
   };

@@ -97,7 +97,7 @@ class Session {
   /** Returns the exit code. */
   async run(pool: RunPool, executor: 'threads' | 'inline'): Promise<number> {
     const { live, io, scenario, seed, style } = this;
-    const options = { seed, executor, keepTrace: false };
+    const options = { seed, executor };
     try {
       for (;;) {
         const { result } = await live.run((client, signal) =>

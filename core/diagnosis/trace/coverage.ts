@@ -29,9 +29,9 @@ export interface RunCoverage {
   readonly moments: readonly EventAfterStep[];
   /** The hosts that the selectors of the steps resolved to. */
   readonly choices: readonly { step: string; selector: string; hosts: readonly string[] }[];
-  /** Set with `keepFootprints`. */
+  /** Set only on request. */
   readonly footprints?: readonly Footprint[];
-  /** Set with `keepPoints`. */
+  /** Set only on request. */
   readonly points?: readonly Point[];
 }
 

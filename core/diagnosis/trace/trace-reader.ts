@@ -35,7 +35,7 @@ export class TraceReader {
     this.cachedExplainer = undefined;
   }
 
-  reach(): RunCoverage {
+  coverage(): RunCoverage {
     return new CoverageReader(this.sources).read(this.records ?? this.sources.read(isCoverageKind));
   }
 

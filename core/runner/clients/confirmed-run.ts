@@ -86,7 +86,7 @@ async function tryClients(
   let trial: ClientTrial | undefined;
   await simulate(scenario, {
     ...shared,
-    keepTrace: false,
+    collect: {},
     onStep: () => {},
     interrupted: () => trial?.outcome !== undefined || options.interrupted(),
     prepare(runner) {

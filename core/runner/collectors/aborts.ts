@@ -3,17 +3,20 @@
 import { isDaemonRole } from '../../plugin/loading/registry.ts';
 import type { AbortResult } from '../../scenario/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import type { RunContext } from '../../timeline/run-context.ts';
+import type { Collector } from './collector.ts';
 
-/** Returns a list that grows during the run. */
-export function watchAborts({ timeline, registry, view }: RunContext): readonly AbortResult[] {
+export function abortsCollector(): Collector {
   const aborts: AbortResult[] = [];
-  timeline.on(EVENT_KIND.exited, ({ lane, time, data }) => {
-    const [role, code] = [String(data.program), Number(data.code)];
-    // A JVM that is stopped by the signal N returns 128 + N.
-    const isError = (code >= 1 && code <= 127) || code === 255;
-    if (isError && isDaemonRole(registry, role))
-      aborts.push({ host: view.hostOf(lane), role, atMs: time / 1_000 });
-  });
-  return aborts;
+  return {
+    attach({ timeline, registry, view }) {
+      timeline.on(EVENT_KIND.exited, ({ lane, time, data }) => {
+        const [role, code] = [String(data.program), Number(data.code)];
+        // A JVM that is stopped by the signal N returns 128 + N.
+        const isError = (code >= 1 && code <= 127) || code === 255;
+        if (isError && isDaemonRole(registry, role))
+          aborts.push({ host: view.hostOf(lane), role, atMs: time / 1_000 });
+      });
+    },
+    collect: () => ({ result: { aborts } }),
+  };
 }

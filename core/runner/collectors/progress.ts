@@ -1,4 +1,4 @@
-/** What `--why` needs to know of a run beside its result: the steps that began, and the limits that ran out. */
+/** How far a run got: the steps that began, and the limits that ran out. */
 
 import { uniqueBy } from '../../base/util/lists.ts';
 import type { TraceIndex } from '../../diagnosis/trace-index.ts';
@@ -8,6 +8,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { RAN_OUT_TAG } from '../../simulator/host/timeout.ts';
 import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { StepTracker } from '../../timeline/step-tracker.ts';
+import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 
 export interface RunCourse {
   readonly steps: readonly BegunStep[];
@@ -33,7 +34,18 @@ export interface SpentLimit {
 /** ZooKeeper's word for the time-out that the client of a session has asked for. */
 const SESSION_TIME_OUT = 'sessionTimeout';
 
-export function begunSteps(timeline: readonly Step[], tracker: StepTracker): BegunStep[] {
+export function readProgress(
+  { scenario, stepTracker, registry }: TimelineRunner,
+  history: TraceIndex,
+  annotations: readonly Annotation[],
+): RunCourse {
+  return {
+    steps: begunSteps(scenario.timeline, stepTracker),
+    limits: spentLimits(history, annotations, registry),
+  };
+}
+
+function begunSteps(timeline: readonly Step[], tracker: StepTracker): BegunStep[] {
   const indexes = new Map(allSteps(timeline).map((step, index) => [step, index]));
   return [...tracker.begun].flatMap(([path, step]) => {
     const index = indexes.get(step);
@@ -41,7 +53,7 @@ export function begunSteps(timeline: readonly Step[], tracker: StepTracker): Beg
   });
 }
 
-export function spentLimits(
+function spentLimits(
   history: TraceIndex,
   annotations: readonly Annotation[],
   registry: Registry,

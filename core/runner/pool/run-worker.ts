@@ -3,16 +3,13 @@
 import type { MessagePort } from 'node:worker_threads';
 import { english } from '../../base/errors/message.ts';
 import { type PlainError, toPlainError } from '../../base/errors/plain-error.ts';
-import type { RunCoverage } from '../../diagnosis/trace/coverage.ts';
 import { importPlugin } from '../../plugin/loading/loader.ts';
 import { SecretMask } from '../../redaction/secret-mask.ts';
 import { traceLines } from '../../report/trace-lines.ts';
-import type { RunChart } from '../../scenario/chart.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
 import { saveBytecode } from '../../workers/compiled.ts';
-import type { RunCourse } from '../collectors/progress.ts';
-import type { StartedProcess } from '../collectors/started-processes.ts';
+import type { Collected } from '../collectors/collector.ts';
 import type {
   Breakpoints,
   InteractiveClient,
@@ -58,18 +55,11 @@ export type RunMessage =
   | { readonly kind: 'ask'; readonly place: PauseState }
   | { readonly kind: 'event'; readonly event: InteractiveEvent };
 
-export interface RunOutput {
+/** A run that crashed has collected nothing. */
+export interface RunOutput extends Omit<Collected, 'trace'> {
   readonly result: ScenarioResult;
   /** The trace in the format of `--trace`, if it was kept in memory instead of written. */
   readonly lines: readonly string[];
-  /** Set with `keepChart`, unless the run crashed. */
-  readonly chart?: RunChart | undefined;
-  /** Set with `keepReach`, unless the run crashed. */
-  readonly reach?: RunCoverage | undefined;
-  /** Set with `keepCourse`, unless the run crashed. */
-  readonly course?: RunCourse | undefined;
-  /** Set with `keepProcesses`, unless the run crashed. */
-  readonly processes?: readonly StartedProcess[] | undefined;
 }
 
 /** `traceLost` is the error if the trace could not be written. Errors are plain data, to cross threads. */
@@ -97,9 +87,8 @@ export default async function runWorker(
   const flag = new Int32Array(task.interrupt);
   const post = (message: RunMessage) => port.postMessage(message);
   try {
-    const { result, trace, chart, reach, course, processes } = await (
-      await loadRunner(task.options)
-    )(scenario, {
+    const run = await loadRunner(task.options);
+    const { trace, ...output } = await run(scenario, {
       ...task.options,
       client: task.stops && remoteClient(port, task.stops),
       fenced: true,
@@ -107,11 +96,9 @@ export default async function runWorker(
       onStep: (step) => post({ kind: 'step', step }),
       onProgress: progressReporter(task, post),
     });
-    const { keepTrace } = task.options;
-    const shown = SecretMask.of(task.traceSecrets).inData(trace);
-    const lines = keepTrace ? traceLines(scenario, shown) : [];
-    if (traceFile === undefined) return { result, lines, chart, reach, course, processes };
-    return { result, lines: [], chart, traceLost: await append(traceFile, lines) };
+    const lines = traceLines(scenario, SecretMask.of(task.traceSecrets).inData(trace));
+    if (traceFile === undefined) return { ...output, lines };
+    return { ...output, lines: [], traceLost: await append(traceFile, lines) };
   } catch (error) {
     return { error: toPlainError(error) };
   } finally {

@@ -94,10 +94,7 @@ export class Workloads {
   /** By workload: all that its measures are computed from, except for the time. */
   private readonly part: TrackedPart;
 
-  constructor(
-    private readonly context: RunContext,
-    private readonly keepsOutages = false,
-  ) {
+  constructor(private readonly context: RunContext) {
     this.part = context.view.tracker.part('workloads');
     if (context.scenario.workloads.length > 0) this.listen();
   }
@@ -336,7 +333,6 @@ export class Workloads {
         ),
         measures,
         ...(gapHides && { gapHides: english(gapHides) }),
-        ...(this.keepsOutages && { outages: this.outagesOf(running) }),
       };
     });
   }
@@ -367,7 +363,8 @@ export class Workloads {
     });
   }
 
-  private outagesOf({ log }: RunningWorkload): NonNullable<WorkloadResult['outages']> {
+  outagesOf(name: string): NonNullable<WorkloadResult['outages']> {
+    const { log } = this.running.get(name)!;
     return log
       .outages(this.context.timeline.now)
       .filter((outage) => periodLength(outage) >= MIN_OUTAGE_US)

@@ -91,7 +91,8 @@ class Shrinker {
   async run(): Promise<void> {
     await this.tryChange({ uptimeUs: undefined });
     await this.cutAfterFailure();
-    if (this.best.reach) await this.tryChange(pinRandomSelectors(this.storm, this.best.reach));
+    if (this.best.coverage)
+      await this.tryChange(pinRandomSelectors(this.storm, this.best.coverage));
     await this.tryChange({ skipsWaits: true });
     await this.dropStepsNotRun();
     if (this.storm.lasting)

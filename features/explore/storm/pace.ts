@@ -63,7 +63,7 @@ export function failoverActions(
 
 export interface MeasuredRun {
   readonly result: ScenarioResult;
-  readonly reach?: RunCoverage | undefined;
+  readonly coverage?: RunCoverage | undefined;
   /** The path of the step that injected the fault. */
   readonly step: string;
 }
@@ -74,7 +74,7 @@ export function readPace(
   calm: ScenarioResult,
   failover: MeasuredRun | undefined,
 ): Pace {
-  const moments = failover?.reach?.moments.filter(({ step }) => step === failover.step) ?? [];
+  const moments = failover?.coverage?.moments.filter(({ step }) => step === failover.step) ?? [];
   const elected = moments.find((one) => one.role === role && one.state && one.state === leads);
   const outageMs = failover && longestMs(failover.result, 'longest-outage');
   const endedMs = outageMs !== undefined && outageMs < MAX_OUTAGE_MS ? outageMs : undefined;

@@ -11,16 +11,16 @@ import type { FaultTargets } from './storm-random.ts';
 
 /**
  * Finds the hosts, roles and ports that faults may target. `hosts` omits `clients`, the workloads' hosts, which must
- * stay up to report results. `reach` is the coverage of the fault-free run.
+ * stay up to report results. `coverage` is that of the fault-free run.
  */
 export function findFaultTargets(
   { hosts }: ClusterPlan,
   registry: Registry,
   { targets }: Nemesis,
   clients: readonly string[],
-  reach: RunCoverage | undefined,
+  coverage: RunCoverage | undefined,
 ): FaultTargets {
-  const { states: reached = [], sharedRoles = [] } = reach ?? {};
+  const { states: reached = [], sharedRoles = [] } = coverage ?? {};
   const isTarget = (host: string, role: string) =>
     targets?.some(
       (target) =>

@@ -180,7 +180,6 @@ async function play(timeline: readonly object[]): Promise<ScenarioResult> {
   const { result } = await runScenario(scenarios[0], {
     seed: 1,
     executor: 'inline',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(2).shared,
     interrupted: () => false,
     onStep: () => {},

@@ -93,7 +93,7 @@ const LOG_LINE =
 const STACK_FRAME = /^\s+(at \S+\(.*\)|\.\.\. \d+ (more|common frames omitted))$/;
 const CONTINUATION = /^(\s|Caused by: |[\w.$]+(Exception|Error)\b)/;
 
-/** @param result must come from a run with `keepStates` */
+/** @param result must come from a run with the collector `states` */
 export function outcomeOf(result: ScenarioResult): Outcome {
   const stage = result.steps.filter(({ setup }) => setup);
   const zeroMs = stage.at(-1)?.endMs ?? 0;

@@ -112,7 +112,7 @@ export async function runTrial(
   );
   const scenario = scenarioOf(context, script, services);
   const end = await variant.run(scenario, {
-    keepOutages: true,
+    withOutages: true,
     subject: script.isOld ? 'old' : 'judged',
   });
   let file: string | undefined;

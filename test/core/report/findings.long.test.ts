@@ -36,7 +36,6 @@ async function run(scenario: ScenarioModel): Promise<ScenarioResult> {
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},

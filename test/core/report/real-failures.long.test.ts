@@ -28,7 +28,6 @@ async function drawn(name: string): Promise<{ short: string; whole: string }> {
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},

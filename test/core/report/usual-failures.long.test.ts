@@ -40,7 +40,6 @@ async function explained({
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    keepTrace: false,
     watch: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},

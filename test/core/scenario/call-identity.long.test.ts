@@ -50,9 +50,14 @@ test('`multi` still counts a `multiRead` in a finding of an earlier release', as
 });
 
 test.each(['inline', 'threads'])('each line is a separate point with %s', async (executor) => {
-  const keepPoints = { roles: ['Owner'], windows: [{ step: '1', until: '3' }] };
-  const { reach } = await run('{ wait: 1s }', '', { executor, keepPoints, keepReach: true });
-  const points = reach!.points!.filter(({ kind, name }) => kind === 'answer' || name === 'fsync');
+  const request = { roles: ['Owner'], windows: [{ step: '1', until: '3' }] };
+  const { coverage } = await run('{ wait: 1s }', '', {
+    executor,
+    collect: { coverage: { points: request } },
+  });
+  const points = coverage!.points!.filter(
+    ({ kind, name }) => kind === 'answer' || name === 'fsync',
+  );
   expect(
     points.map(({ name, place, caller, nthOnHost }) => [name, place, caller, nthOnHost]),
   ).toEqual([

@@ -31,7 +31,7 @@ test('the successes of one subject do not hide the outage of another', async () 
 test("the chart of a passing run shows the outage in the client's row", async () => {
   const workloads = 'workloads: { w: { workload: rules/pair, host: m1, heals: 12s } }\n';
   const scenario = await scenarioOf(`  - { wait: 20s }\n${workloads}`);
-  const chart = (await play(scenario, 1, { ...INLINE, keepChart: true })).chart!;
+  const chart = (await play(scenario, 1, { ...INLINE, collect: { chart: true } })).chart!;
   const rows = layOutRows(chart, []).filter(({ outage }) => outage);
   expect(rows.map((row) => describeAt({ chart, events: [] }, row, 5_000))).toEqual([
     expect.stringMatching(/^m1 w: the second waited (9|10)\.\d s, since 2\./),

@@ -18,7 +18,7 @@ async function lackingIn(cluster: object, run: string): Promise<string[]> {
     join(tempProject({ 'a.yaml': text }).root, 'a.yaml'),
   ]);
   expect(problems).toEqual([]);
-  const { processes } = await play(scenarios[0]!, 1, { ...INLINE, keepProcesses: true });
+  const { processes } = await play(scenarios[0]!, 1, { ...INLINE, collect: { processes: true } });
   return findLackingCommands(scenarios[0]!, processes!);
 }
 

@@ -93,7 +93,7 @@ describe('a variant', () => {
     );
     const variant = new ClusterVariant(context, draft, '');
     const changed = new ClusterVariant(context, draft, 'tried');
-    await variant.run(scenario('fine'), { subject: 'old', keepOutages: true });
+    await variant.run(scenario('fine'), { subject: 'old', withOutages: true });
     await changed.run(scenario('with a change'));
     expect(variant.verdict([{ holds: true }])).toMatchObject({
       status: 'pass',
@@ -113,15 +113,15 @@ describe('a variant', () => {
       seed: 7,
       executor: 'inline',
       windows: 'reach',
-      keepTrace: false,
-      keepChart: true,
-      keepReach: false,
-      keepAborts: true,
-      keepWarnings: true,
       ofSweep: true,
     };
     expect(requests.slice(0, 2)).toMatchObject(
-      [true, false].map((keepOutages) => ({ options: { ...usual, keepOutages } })),
+      [true, false].map((outages) => ({
+        options: {
+          ...usual,
+          collect: { chart: true, coverage: false, aborts: true, warnings: true, outages },
+        },
+      })),
     );
     expect(variant.verdict([{ holds: true }])).toMatchObject({
       status: 'fail',

@@ -44,7 +44,7 @@ async function afterCalmRun(nemesis: string) {
   const [loaded] = await load(true, nemesis);
   const subject = await prepareScenarioUnderTest(loaded!, 0, runner, false);
   const [trials, guide] = [new StormRunner(runner, [subject]), new StormGenerator(subject)];
-  guide.learn(guide.calm(), (await trials.run(guide.calm())).reach!);
+  guide.learn(guide.calm(), (await trials.run(guide.calm())).coverage!);
   return { trials, guide };
 }
 
@@ -167,8 +167,8 @@ test('a fault whose call never comes counts neither for its kind nor for its poi
     const actions = chain.actions.map((action) =>
       action.kind ? { ...action, step: { ...action.step, nth } } : action,
     );
-    const { storm, result, reach } = await trials.run({ ...chain, actions });
-    const { kinds, points, combinations } = stormCoverage(storm, result, reach!);
+    const { storm, result, coverage } = await trials.run({ ...chain, actions });
+    const { kinds, points, combinations } = stormCoverage(storm, result, coverage!);
     expect(combinations).toEqual(nth === 1 ? { [chain.combination!]: 1 } : {});
     return [kinds, points!.Sender!['rpc/ping (relay.js:57)']];
   };

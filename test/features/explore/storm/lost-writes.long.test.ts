@@ -28,7 +28,7 @@ test.each([
     const guide = new StormGenerator(trials.subjects[0]!);
     let trial = await trials.run(guide.calm());
     for (let number = 1; number <= 80 && !trial.symptom; number++) {
-      guide.learn(trial.storm, trial.reach!);
+      guide.learn(trial.storm, trial.coverage!);
       trial = await trials.run(guide.next(new RandomStream(2, `storm/${number}`), true));
     }
     expect(trial.symptom?.name).toBe('linearizability');

@@ -1,0 +1,54 @@
+/** The interface of a collector: an optional part of a run that gathers one kind of data for a caller. */
+
+import type { RunCoverage } from '../../diagnosis/trace/coverage.ts';
+import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
+import type { RunChart } from '../../scenario/chart.ts';
+import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import type { Coordinator, RunOutcome } from '../../simulator/kernel/coordinator.ts';
+import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { RunSpecification } from '../specification.ts';
+import type { RunCourse } from './progress.ts';
+import type { StartedProcess } from './started-processes.ts';
+
+/** A collector only observes: the trace and the verdict are the same without it. */
+export interface Collector {
+  /** Keeps every event, even in a mode that limits them. */
+  readonly keepsWholeTrace?: boolean;
+  /** The hosts of these roles record every call. */
+  readonly recordedRoles?: readonly string[] | undefined;
+  /** Called before the run starts. */
+  attach?(runner: TimelineRunner): void;
+  /** Called after the verdict, while the hosts can still answer. */
+  collect?(run: FinishedRun): Contribution | Promise<Contribution>;
+}
+
+export interface FinishedRun {
+  readonly runner: TimelineRunner;
+  readonly coordinator: Coordinator;
+  readonly spec: RunSpecification;
+  readonly outcome: RunOutcome;
+  readonly reader: TraceReader;
+  readonly annotations: readonly Annotation[];
+  /** The name of each lane. */
+  readonly names: readonly string[];
+  readonly hostLanes: readonly number[];
+  /** The failure that ended the run, even if the scenario expects it. */
+  readonly failure: Failure | undefined;
+  readonly result: ScenarioResult;
+}
+
+/** The data that comes beside a result. Each field is set only if its collector was requested. */
+export interface Collected {
+  readonly trace?: readonly TraceRecord[];
+  readonly chart?: RunChart;
+  readonly coverage?: RunCoverage;
+  readonly errors?: readonly string[];
+  readonly progress?: RunCourse;
+  readonly processes?: readonly StartedProcess[];
+}
+
+export interface Contribution extends Collected {
+  /** Details to add to the result. */
+  readonly result?: Partial<Omit<ScenarioResult, 'passed' | 'failure' | 'interrupted'>>;
+}

@@ -1,0 +1,99 @@
+/** The collectors by name. Callers request them with plain data, which can cross threads. */
+
+import { withAwaitedTimeOuts } from '../../diagnosis/awaited-timeouts.ts';
+import { lastWarnings, loggedErrors } from '../../diagnosis/log-quote.ts';
+import { explainWaits } from '../../diagnosis/waits.ts';
+import { abortsCollector } from './aborts.ts';
+import type { Collected, Collector, FinishedRun } from './collector.ts';
+import { coverageCollector } from './coverage.ts';
+import { readProgress } from './progress.ts';
+import { startedProcesses } from './started-processes.ts';
+import { statesCollector } from './states.ts';
+
+const COLLECTORS = {
+  /** The events of all hosts, merged into one order. */
+  trace: (): Collector => ({
+    keepsWholeTrace: true,
+    collect: ({ reader }) => ({ trace: reader.trace }),
+  }),
+  chart: (): Collector => ({ collect: ({ reader }) => ({ chart: reader.chart() }) }),
+  /** The states, transitions and faults of the run. */
+  coverage: coverageCollector,
+  /** The distinct errors of all logs. */
+  errors: (): Collector => ({
+    collect: async ({ coordinator, hostLanes }) => ({
+      errors: await loggedErrors(coordinator, hostLanes),
+    }),
+  }),
+  /** The steps that began, and the limits that ran out. */
+  progress: (): Collector => ({
+    collect: ({ runner, reader, annotations }) => ({
+      progress: readProgress(runner, reader.explainer.history, annotations),
+    }),
+  }),
+  /** Every process that started. */
+  processes: (): Collector => ({
+    collect: ({ reader, names }) => ({ processes: startedProcesses(reader.trace, names) }),
+  }),
+
+  /** In the result of a failed run: the last warnings of all logs. */
+  warnings: (): Collector => ({
+    async collect({ failure, coordinator, hostLanes, outcome }) {
+      if (!failure) return {};
+      return { result: { warnings: await lastWarnings(coordinator, hostLanes, outcome.end) } };
+    },
+  }),
+  /** In the result: the daemons that ended by themselves with an error. */
+  aborts: abortsCollector,
+  /** In the result: the explained outages and the longest wait. This reads the whole trace. */
+  waits: (): Collector => ({
+    collect: ({ runner, reader, failure, result }) =>
+      result.interrupted ? {} : { result: explainWaits(runner, reader, failure) },
+  }),
+  /** In each workload's result: every outage of a second or more. */
+  outages: (): Collector => ({
+    collect({ runner, result }) {
+      const workloads = result.workloads.map((workload) => ({
+        ...workload,
+        outages: runner.workloads.outagesOf(workload.name),
+      }));
+      return { result: { workloads } };
+    },
+  }),
+  /** In each step's result: the states of the daemons. */
+  states: statesCollector,
+  /** In each step's result: the timeouts that it waited for. */
+  timeouts: (): Collector => ({
+    collect: ({ reader, result }) => ({
+      result: { steps: withAwaitedTimeOuts(result.steps, reader.explainer) },
+    }),
+  }),
+} satisfies Record<string, (settings: never) => Collector>;
+
+type CollectorName = keyof typeof COLLECTORS;
+
+/** Requests a collector with `true`, or with its settings if it has any. */
+export type CollectorRequests = {
+  readonly [N in CollectorName]?: boolean | Parameters<(typeof COLLECTORS)[N]>[0];
+};
+
+export function createCollectors(requests: CollectorRequests = {}): Collector[] {
+  return Object.entries(COLLECTORS).flatMap(([name, create]) => {
+    const request = requests[name as CollectorName];
+    return request ? create(request === true ? undefined : request) : [];
+  });
+}
+
+/** Returns the result with the details that the collectors add, and the data that they gather beside it. */
+export async function collect(
+  collectors: readonly Collector[],
+  run: FinishedRun,
+): Promise<Collected & Pick<FinishedRun, 'result'>> {
+  let gathered = { result: run.result };
+  for (const collector of collectors) {
+    const { result } = gathered;
+    const contribution = await collector.collect?.({ ...run, result });
+    gathered = { ...gathered, ...contribution, result: { ...result, ...contribution?.result } };
+  }
+  return gathered;
+}

@@ -1,0 +1,42 @@
+/** Collects the coverage of a run, and on request the places where further faults could go. */
+
+import { isCoverageKind } from '../../diagnosis/trace/coverage.ts';
+import { readFootprints, readHostCalls } from '../../diagnosis/trace/footprints.ts';
+import type { Point, PointsRequest } from '../../diagnosis/trace/point.ts';
+import { readPoints } from '../../diagnosis/trace/read-points.ts';
+import type { Collector, FinishedRun } from './collector.ts';
+
+export interface CoverageSettings {
+  /** Adds what each program has used. */
+  readonly footprints?: boolean;
+  /** Adds these points, if the run passes. */
+  readonly points?: PointsRequest | undefined;
+}
+
+export function coverageCollector({ footprints, points }: CoverageSettings = {}): Collector {
+  return {
+    recordedRoles: points?.roles,
+    async collect(run) {
+      const { coordinator, hostLanes, reader, result } = run;
+      const coverage = {
+        ...reader.coverage(),
+        ...(footprints && { footprints: await readFootprints(coordinator, hostLanes) }),
+        ...(points && result.passed && { points: await pointsOf(run, points) }),
+      };
+      return { coverage };
+    },
+  };
+}
+
+async function pointsOf(
+  { runner, coordinator, outcome, spec }: FinishedRun,
+  request: PointsRequest,
+): Promise<readonly Point[]> {
+  return readPoints(request, {
+    registry: runner.registry,
+    hosts: await readHostCalls(coordinator, spec.cluster.hosts),
+    trace: outcome.log.merged(isCoverageKind),
+    steps: runner.steps,
+    lookaheadUs: spec.lookahead,
+  });
+}
