@@ -7,7 +7,7 @@ import type { WindowMode } from '../simulator/kernel/coordinator.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
 import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
-import type { ExternalPeers } from './modes/served-run.ts';
+import type { ExternalPeers } from './modes/served-controller.ts';
 
 export interface RunOptions {
   readonly seed: number;

@@ -14,10 +14,10 @@ import { ignoreExitRejections, setCurrentExecutor } from '../workers/fence.ts';
 import { findSharedProperties, setHostsOfThread } from '../workers/process-globals.ts';
 import { ProgressBoard } from '../workers/progress-board.ts';
 import { ThreadsExecutor } from '../workers/threads.ts';
+import { withMistakes } from './annotations/mistakes.ts';
 import { simulateConfirmed } from './clients/confirmed-run.ts';
 import type { Collected } from './collectors/collector.ts';
 import { createInlineExecutor } from './machines.ts';
-import { withMistakes } from './mistakes.ts';
 import type { RunOptions } from './options.ts';
 import type { RunSpecification } from './specification.ts';
 

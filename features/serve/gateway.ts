@@ -8,7 +8,7 @@ import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type HostPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
 import type { RoleServing } from '../../core/plugin/declarations/role.ts';
-import type { WebPort } from '../../core/runner/modes/served-run.ts';
+import type { WebPort } from '../../core/runner/modes/served-controller.ts';
 import type { OutsideGateway, OutsideInput } from '../../core/simulator/host/outside.ts';
 import {
   type Endpoint,

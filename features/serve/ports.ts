@@ -3,7 +3,7 @@
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import { servedRole } from '../../core/runner/modes/served-run.ts';
+import { servedRole } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
 import type { Neighbour, PortForward } from './endpoints.ts';
 import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';

@@ -4,7 +4,11 @@ import type { MessagePort } from 'node:worker_threads';
 import { type PlainError, toPlainError } from '../../core/base/errors/plain-error.ts';
 import { traceLines } from '../../core/report/trace-lines.ts';
 import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
-import type { LiveConnection, ServedRunApi, WebPort } from '../../core/runner/modes/served-run.ts';
+import type {
+  LiveConnection,
+  ServedRunApi,
+  WebPort,
+} from '../../core/runner/modes/served-controller.ts';
 import { runScenario } from '../../core/runner/run.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';

@@ -4,7 +4,7 @@ import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { fromPlainError } from '../../core/base/errors/plain-error.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
-import type { StepAnswer } from '../../core/runner/modes/served-run.ts';
+import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
 import { Watchdog } from '../../core/runner/pool/watchdog.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';

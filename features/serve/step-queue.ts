@@ -1,7 +1,7 @@
 /** Validates submitted steps against the run's current state, and starts them in order of arrival. */
 
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import type { StepAnswer } from '../../core/runner/modes/served-run.ts';
+import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel, Step } from '../../core/scenario/model.ts';
 import type { StandaloneStepContext } from '../../core/scenario/validate/standalone-step.ts';
 import type { ServedRun } from './served-run.ts';

@@ -7,7 +7,7 @@ import { plainFormat } from '../../core/report/style.ts';
 import type { TraceLine } from '../../core/report/trace-lines.ts';
 import { prepareWidths } from '../../core/report/width.ts';
 import type { HostState } from '../../core/runner/modes/interactive-client.ts';
-import { type StepAnswer, servingDeclaration } from '../../core/runner/modes/served-run.ts';
+import { type StepAnswer, servingDeclaration } from '../../core/runner/modes/served-controller.ts';
 import { syntheticSpan, toSourceNode } from '../../core/scenario/load/plain.ts';
 import type { CommandResult } from '../../core/scenario/result.ts';
 import { readStandaloneStep } from '../../core/scenario/validate/standalone-step.ts';

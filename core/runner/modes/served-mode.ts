@@ -14,7 +14,7 @@ import {
   ServedRunController,
   servingDeclaration,
   webPorts,
-} from './served-run.ts';
+} from './served-controller.ts';
 
 /** A served run may last for hours, so it cannot keep every event. */
 const MAX_KEPT_EVENTS = 5_000;

@@ -4,7 +4,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Style } from '../../../core/report/style.ts';
 import { formatTimestamp } from '../../../core/report/units.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
-import type { StepAnswer } from '../../../core/runner/modes/served-run.ts';
+import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';

@@ -9,7 +9,7 @@ import type {
   InteractiveEvent,
   InteractiveRequest,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { StepAnswer } from '../../../core/runner/modes/served-run.ts';
+import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
 import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';

@@ -1,17 +1,17 @@
 /** Collects the times that programs asked for and did not get, such as the time-out of a ZooKeeper session. */
 
-import { groupBy, unique } from '../base/util/lists.ts';
-import type { Registry } from '../plugin/loading/registry.ts';
-import { allSteps, type ScenarioModel } from '../scenario/model.ts';
-import type { ScenarioResult } from '../scenario/result.ts';
+import { groupBy, unique } from '../../base/util/lists.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
+import type { ScenarioResult } from '../../scenario/result.ts';
 import {
   CAPPED_TAG,
   type CappedTime,
   fromCappedAnnotation,
   SESSION_TIME_OUT,
-} from '../simulator/host/capped.ts';
-import type { Annotation } from '../simulator/kernel/trace.ts';
-import { DEFAULT_TIMEOUT_MS } from '../zookeeper/client/options.ts';
+} from '../../simulator/host/capped.ts';
+import type { Annotation } from '../../simulator/kernel/trace.ts';
+import { DEFAULT_TIMEOUT_MS } from '../../zookeeper/client/options.ts';
 
 export function collectCappedTimes(
   annotations: readonly Annotation[],

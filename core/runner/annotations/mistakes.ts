@@ -1,19 +1,19 @@
 /** Turns the mistakes that a run has met in a plugin's code into notes, which reports show and `--strict` judges. */
 
-import { uniqueBy } from '../base/util/lists.ts';
-import { isDaemonRole, type Registry } from '../plugin/loading/registry.ts';
-import { formatSuggestion, nearestStrictly } from '../plugin/values/names.ts';
-import { warning } from '../plugin/values/problem.ts';
-import type { ScenarioModel } from '../scenario/model.ts';
-import type { ScenarioResult, VacuousCheck } from '../scenario/result.ts';
-import { toNote } from '../scenario/strict.ts';
+import { uniqueBy } from '../../base/util/lists.ts';
+import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
+import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
+import { warning } from '../../plugin/values/problem.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { ScenarioResult, VacuousCheck } from '../../scenario/result.ts';
+import { toNote } from '../../scenario/strict.ts';
 import {
   fromMistakeAnnotation,
   MISTAKE_TAG,
   type ProgramMistake,
   SCRIPT_INCOMPLETE,
-} from '../simulator/host/mistakes.ts';
-import type { Annotation } from '../simulator/kernel/trace.ts';
+} from '../../simulator/host/mistakes.ts';
+import type { Annotation } from '../../simulator/kernel/trace.ts';
 
 export function collectMistakes(
   annotations: readonly Annotation[],
