@@ -41,14 +41,13 @@ import type { TraceIndex } from './trace-index.ts';
 const MAX_OPERATION_ERRORS = 3;
 
 export async function explainFailure(
+  draft: FailureDraft,
   runner: TimelineRunner,
   outcome: RunOutcome,
   reader: TraceReader,
   coordinator: Coordinator,
   names: readonly string[],
-): Promise<Failure | undefined> {
-  const draft = runner.failure;
-  if (!draft) return undefined;
+): Promise<Failure> {
   const { explainer } = reader;
   const { history } = explainer;
   const atMs = Math.min(draft.time, outcome.end) / 1_000;

@@ -23,7 +23,6 @@ export function abortedResult(run: AbortedRun): ScenarioResult {
   const { scenario, error, steps, timeMs } = run;
   return {
     ...blankResult(scenario, run.options),
-    passed: false,
     steps,
     failure: abortedFailure(scenario, error, { steps, seed: run.options.seed }, timeMs),
     virtualTimeMs: timeMs,

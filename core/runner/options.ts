@@ -4,10 +4,15 @@ import type { Text } from '../base/errors/message.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import type { StepResult } from '../scenario/result.ts';
 import type { WindowMode } from '../simulator/kernel/coordinator.ts';
+import type { Executor } from '../simulator/kernel/executor.ts';
+import type { ProgressListener } from '../simulator/kernel/lane.ts';
+import type { TimelineRunner } from '../timeline/timeline-runner.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
 import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
+import type { RunMode } from './modes/run-mode.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
+import type { RunSpecification } from './specification.ts';
 
 export interface RunOptions {
   readonly seed: number;
@@ -42,4 +47,19 @@ export interface RunOptions {
   readonly client?: InteractiveClient | undefined;
   /** External programs that take part in the run. If set, the run has no limits and ends only on request. */
   readonly outside?: ExternalPeers | undefined;
+}
+
+/** The options of `simulate`, whose caller provides what differs between Node, a browser and real hosts. */
+export interface SimulationOptions
+  extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
+  readonly plugins: PluginSource;
+  readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
+  /** Replaces the simulated mode, if `makeHosts` creates real hosts. */
+  readonly mode?: RunMode;
+  /** Called before anything of the run is scheduled. */
+  readonly onRunnerCreated?: (runner: TimelineRunner) => void;
+  /** Reports the currently running process to the watchdog. */
+  readonly progress?: ProgressListener;
+  /** Called between look-ahead windows, so that this thread can receive messages. */
+  readonly yieldToEventLoop?: () => Promise<void> | undefined;
 }

@@ -7,7 +7,7 @@ import type { Failure, ScenarioResult } from './result.ts';
 import type { StepBase } from './step-parts.ts';
 import { pickUptimeUs } from './uptime.ts';
 
-/** Returns a passed result without steps, for callers to fill in. */
+/** Returns a result without steps, for callers to fill in. It has not passed until it is judged. */
 export function blankResult(
   scenario: ScenarioModel,
   { seed, executor }: Pick<ScenarioResult, 'seed' | 'executor'>,
@@ -26,7 +26,7 @@ export function blankResult(
       uptimeRange: formatDurationRange(uptime),
     }),
     executor,
-    passed: true,
+    passed: false,
     skipped: undefined,
     interrupted: false,
     steps: [],
@@ -42,14 +42,6 @@ export function blankResult(
     virtualTimeMs: 0,
     wallTimeMs: 0,
   };
-}
-
-/** Returns the result of a scenario that has `skip`. A skipped scenario counts as passed. */
-export function skippedResult(
-  scenario: ScenarioModel,
-  options: Pick<ScenarioResult, 'seed' | 'executor'>,
-): ScenarioResult {
-  return { ...blankResult(scenario, options), skipped: scenario.skip };
 }
 
 /** Returns the fields common to all steps, for a step that is generated instead of read from a file. */

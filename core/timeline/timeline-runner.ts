@@ -28,7 +28,12 @@ import {
 import { ClientEvidence } from './assertions/client-evidence.ts';
 import { FaultEffectChecker } from './assertions/effects.ts';
 import { EmptyChecks } from './assertions/empty-checks.ts';
-import { type FailedSteps, isNamedBy, NO_STEPS } from './assertions/expected-failure.ts';
+import {
+  type FailedSteps,
+  isNamedBy,
+  type LocatedFailure,
+  NO_STEPS,
+} from './assertions/expected-failure.ts';
 import { checkEventually, failOnUntriggeredFault, GOALS_PATH } from './assertions/final-checks.ts';
 import { JobHarm } from './assertions/job-harm.ts';
 import { noteMissedStep } from './assertions/missed-steps.ts';
@@ -105,7 +110,7 @@ export class TimelineRunner implements StepContext {
   failedIn: FailedSteps = NO_STEPS;
   readonly uptimeUs: number;
   /** The final check that `fails` names. It becomes the run's failure only if nothing else fails. */
-  private knownFailure: { failure: FailureDraft; failedIn: FailedSteps } | undefined;
+  knownFailure: LocatedFailure | undefined;
   startedAt = 0;
   current: Text = '';
   currentAt: Span;
@@ -359,13 +364,6 @@ export class TimelineRunner implements StepContext {
     this.failedIn = NO_STEPS;
     this.stepTracker.ends(GOALS_PATH);
     return true;
-  }
-
-  /** Called after the run's last verdict. */
-  restoreKnownFailure(): void {
-    if (this.failure || !this.knownFailure) return;
-    this.failure = this.knownFailure.failure;
-    this.failedIn = this.knownFailure.failedIn;
   }
 
   private async waitUntil(step: Step, moment: number): Promise<void> {

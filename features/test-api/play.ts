@@ -17,12 +17,15 @@ import type { RunOptions } from '../../core/runner/options.ts';
 import { Deadline } from '../../core/runner/pool/deadline.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { runScenario } from '../../core/runner/run.ts';
-import { preparedForLevel, withNotesVerified } from '../../core/runner/verdict/verify-notes.ts';
-import { skippedResult } from '../../core/scenario/blank.ts';
+import {
+  judgeRun,
+  preparedForLevel,
+  SuiteJudge,
+  skippedResult,
+} from '../../core/runner/verdict/verdict.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
-import { applyStrict, NotesOfFile, withNotesOfInvocation } from '../../core/scenario/strict.ts';
 import {
   STRICT_LEVELS,
   type StrictLevel,
@@ -118,16 +121,13 @@ async function runAll<P extends readonly PluginDefinition[]>(
   loaded: Loaded,
   options: PlayOptions<P>,
 ): Promise<PlayedRun<P>[]> {
-  const notes = new NotesOfFile();
-  const level = selectedLevel(options);
-  const isStrict = level !== undefined;
+  const suite = new SuiteJudge();
+  const strictLevel = selectedLevel(options);
   const runs: PlayedRun<P>[] = [];
   for (const [at, scenario] of scenarios.entries()) {
-    const judge = (result: ScenarioResult) => {
-      const own = withNotesOfInvocation(result, scenario, { isSweep: false, isStrict });
-      const noted = notes.settle(own, scenarios[at + 1]?.file !== scenario.file);
-      return isStrict ? applyStrict(noted, level) : noted;
-    };
+    const isLastOfFile = scenarios[at + 1]?.file !== scenario.file;
+    const place = { strictLevel, seeds: [], isLastSeed: true, isLastOfFile };
+    const judge = (result: ScenarioResult) => suite.judge(result, place);
     runs.push(await runOne(scenario, loaded, options, judge));
   }
   return runs;
@@ -221,9 +221,9 @@ async function runOne<P extends readonly PluginDefinition[]>(
     if (executor === 'inline') lastInlineRun = running.catch(() => {});
     return running;
   };
-  const level = selectedLevel(options);
-  const { result: played, trace } = await run(preparedForLevel(scenario, level));
-  const result = judge(level ? await withNotesVerified(played, scenario, level, run) : played);
+  const strictLevel = selectedLevel(options);
+  const { result: played, trace } = await run(preparedForLevel(scenario, strictLevel));
+  const result = judge(await judgeRun(played, scenario, { strictLevel, replay: run }));
   await prepareWidths(JSON.stringify(result), ...sources.values());
   const events = registries.get(scenario.cluster)?.events.keys() ?? [];
   const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };

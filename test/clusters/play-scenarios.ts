@@ -5,9 +5,10 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
+import { applyStrict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { Failure } from '../../core/scenario/result.ts';
-import { applyStrict, isAboutAllRuns } from '../../core/scenario/strict.ts';
+import { isAboutAllRuns } from '../../core/scenario/strict.ts';
 import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';
 import { holdToSaved } from '../real/saved.ts';
 import { Comparison, type Mode } from '../support/compare.ts';

@@ -55,7 +55,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     sources: [
       'core/scenario/strict.ts',
       'core/scenario/strict-levels.ts',
-      'core/runner/verdict/runs-judge.ts',
+      'core/runner/verdict/*.ts',
     ],
     tests: ['test/core/runner/verdict/strict.test.ts', 'test/core/scenario/strict-levels.test.ts'],
   },

@@ -2,7 +2,8 @@
 
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import { createInlineExecutor } from '../../core/runner/machines.ts';
-import type { SimulationOptions, SimulationResult } from '../../core/runner/simulate.ts';
+import type { SimulationOptions } from '../../core/runner/options.ts';
+import type { SimulationResult } from '../../core/runner/simulate.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { PLUGINS } from './plugins.ts';
 

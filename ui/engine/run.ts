@@ -2,6 +2,7 @@
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
+import { judgeRun } from '../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
@@ -56,7 +57,7 @@ export async function runAndCollect(
       watch.progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
     },
   });
-  const report = await renderRunReport(files.loaded, scenario, result);
+  const report = await renderRunReport(files.loaded, scenario, await judgeRun(result, scenario));
   return { ...report, reader, chart: reader.chart() };
 }
 

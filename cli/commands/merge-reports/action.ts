@@ -3,7 +3,7 @@
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
-import { RunsJudge } from '../../../core/runner/verdict/runs-judge.ts';
+import { SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { DocumentFlags } from '../../output/documents.ts';
 import { toReportedError } from '../../output/errors.ts';
@@ -35,7 +35,7 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
     scenarios: runs.map(({ name, file, seed }) => ({ name, file, seed })),
   });
   const scenarios: ScenarioReport[] = [];
-  const judge = new RunsJudge();
+  const judge = new SuiteJudge();
   for (const [at, sweep] of sweeps.entries()) {
     const seeds = sweep.map(({ seed }) => seed);
     for (const report of sweep) {

@@ -17,9 +17,10 @@ import { loadClusterRegistry } from '../../../core/runner/machines.ts';
 import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { createRunSpecification } from '../../../core/runner/specification.ts';
+import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 
 type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows'>;
@@ -59,9 +60,9 @@ export async function verifyDeterminism(
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
     const { result: other } = await runVariant(run, variant.execution, pool, false);
-    if (other.interrupted) return { ...first, passed: false, interrupted: true };
+    if (other.interrupted) return conclude(first, { interrupted: true });
     // If the run crashed, report its error, which is more useful than a trace mismatch.
-    if (other.traceHash === '') return { ...first, passed: false, failure: other.failure };
+    if (other.traceHash === '') return conclude(first, { failure: other.failure });
     hashes.push({ name: variant.name, traceHash: other.traceHash });
     if (other.traceHash === traceHash) continue;
     const determinism: DeterminismReport = { variants: hashes, same: false };
@@ -99,19 +100,15 @@ function nondeterminismReport(
   const error = new QuorateError('executor/not-deterministic', parameters, detail);
   const { code, message, hint: cure } = error;
   const at = { file: first.file, line: first.line, column: 1, length: 1 };
-  return {
-    ...first,
-    passed: false,
-    determinism,
-    failure: {
-      ...blankFailure({ kind: code, by: code, message, at }),
-      expected: `trace ${first.traceHash}`,
-      actual: `trace ${determinism.variants.at(-1)!.traceHash}`,
-      exit: 3,
-      cure,
-      detail,
-    },
+  const failure: Failure = {
+    ...blankFailure({ kind: code, by: code, message, at }),
+    expected: `trace ${first.traceHash}`,
+    actual: `trace ${determinism.variants.at(-1)!.traceHash}`,
+    exit: 3,
+    cure,
+    detail,
   };
+  return { ...conclude(first, { failure }), determinism };
 }
 
 async function firstDifference(

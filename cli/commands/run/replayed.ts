@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 
@@ -9,12 +10,12 @@ import type { ScenarioResult } from '../../../core/scenario/result.ts';
 export function compareWithRecording(run: PlannedRun, result: ScenarioResult): ScenarioResult {
   const recorded = run.recording?.traceHash;
   if (recorded === undefined || recorded === result.traceHash) {
-    return { ...result, passed: result.failure === undefined, interrupted: false };
+    return conclude(result, { interrupted: false });
   }
   const hashes = { played: result.traceHash.slice(0, 12), recorded: recorded.slice(0, 12) };
   const { code, message, hint: cure } = new QuorateError('serve/not-as-recorded', hashes);
   const failure = blankFailure({ kind: code, by: code, message, at: run.scenario.at });
   // The failure message explains the difference better than the hash.
   const actual = result.failure?.message;
-  return { ...result, passed: false, failure: { ...failure, cure, actual } };
+  return conclude(result, { failure: { ...failure, cure, actual } });
 }

@@ -11,12 +11,14 @@ import {
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { HARM_PENDING } from '../../../core/runner/verdict/pending-jobs.ts';
-import { RunsJudge } from '../../../core/runner/verdict/runs-judge.ts';
-import { preparedForLevel, withNotesVerified } from '../../../core/runner/verdict/verify-notes.ts';
-import { skippedResult } from '../../../core/scenario/blank.ts';
+import {
+  judgeRun,
+  preparedForLevel,
+  SuiteJudge,
+  skippedResult,
+} from '../../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { withNotesOfInvocation } from '../../../core/scenario/strict.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import type { SignalHandler } from '../../signal-handler.ts';
 import type { InteractiveRun } from './interactive-run.ts';
@@ -64,7 +66,7 @@ export async function executeRuns(
     pool.stopAll();
   };
   const reports: ScenarioReport[] = [];
-  const judge = new RunsJudge(info.shard !== undefined);
+  const judge = new SuiteJudge(info.shard !== undefined);
   for (const [at, planned] of runs.entries()) {
     const task = scheduler.take(at);
     if (!task) break;
@@ -181,18 +183,15 @@ async function execute(
     isRepeatable && sweep.length < 2
       ? await withLaterOutcome(verified, request, pool, onRepeat)
       : verified;
-  const { strictLevel } = settings;
-  const isStrict = strictLevel !== undefined;
-  const report =
-    isRepeatable && isStrict
-      ? await withNotesVerified(explained, scenario, strictLevel, (longer) =>
-          pool.run(quietRequest(longer, request)),
-        )
-      : explained;
+  const judged = await judgeRun(explained, scenario, {
+    strictLevel: settings.strictLevel,
+    isSweep: sweep.length > 1,
+    isPartial: cut !== undefined,
+    replay: isRepeatable ? (longer) => pool.run(quietRequest(longer, request)) : undefined,
+  });
   progress?.end(planned);
   const { seedLimits } = scenario;
-  const invocation = { isSweep: sweep.length > 1, isStrict: isStrict && !cut };
-  const noted = withCommands(withNotesOfInvocation(report, scenario, invocation), planned, session);
+  const noted = withCommands(judged, planned, session);
   return { report: { ...noted, cut, ...(seedLimits.length > 0 && { seedLimits }) }, chart };
 }
 

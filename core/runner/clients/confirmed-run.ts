@@ -5,12 +5,10 @@ import type { ScenarioModel } from '../../scenario/model.ts';
 import type { StepResult, VacuousCheck } from '../../scenario/result.ts';
 import type { ClientChange, ClientEvidence } from '../../timeline/assertions/client-evidence.ts';
 import { CheckNotes } from '../../timeline/assertions/notes.ts';
-import {
-  type SimulationOptions,
-  type SimulationResult,
-  selectMode,
-  simulate,
-} from '../simulate.ts';
+import { selectMode } from '../modes/select-mode.ts';
+import type { SimulationOptions } from '../options.ts';
+import { type SimulationResult, simulate } from '../simulate.ts';
+import { conclude } from '../verdict/verdict.ts';
 import { type ClientOutcome, ClientTrial } from './client-probe.ts';
 import { Confirmation, momentBudget, type Unconfirmed } from './confirmation.ts';
 
@@ -31,7 +29,7 @@ export async function simulateConfirmed(
     let evidence!: ClientEvidence;
     const run = await simulate(scenario, {
       ...options,
-      prepare(runner) {
+      onRunnerCreated(runner) {
         evidence = runner.clientEvidence;
         evidence.schedule(confirmation.changes);
       },
@@ -50,10 +48,10 @@ export async function simulateConfirmed(
     const isInterrupted = options.interrupted();
     if (!isFinal && !isInterrupted) continue;
     for (const step of result.steps.slice(reportedSteps)) options.onStep(step);
-    const ending = isInterrupted
-      ? { interrupted: true, passed: false }
-      : { vacuous: [...result.vacuous, ...notesOn(scenario, confirmation.unconfirmed)] };
-    return { ...run, result: { ...result, ...ending, wallTimeMs: performance.now() - startedAt } };
+    const ended = isInterrupted
+      ? conclude(result, { interrupted: true })
+      : { ...result, vacuous: [...result.vacuous, ...notesOn(scenario, confirmation.unconfirmed)] };
+    return { ...run, result: { ...ended, wallTimeMs: performance.now() - startedAt } };
   }
 }
 
@@ -65,7 +63,7 @@ async function simulateLive(
   let evidence!: ClientEvidence;
   const run = await simulate(scenario, {
     ...options,
-    prepare(runner) {
+    onRunnerCreated(runner) {
       evidence = runner.clientEvidence;
     },
   });
@@ -89,7 +87,7 @@ async function tryClients(
     collect: {},
     onStep: () => {},
     interrupted: () => trial?.outcome !== undefined || options.interrupted(),
-    prepare(runner) {
+    onRunnerCreated(runner) {
       runner.clientEvidence.schedule(changes);
       trial = new ClientTrial(runner, atUs);
     },

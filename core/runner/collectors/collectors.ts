@@ -4,7 +4,7 @@ import { withAwaitedTimeOuts } from '../../diagnosis/awaited-timeouts.ts';
 import { lastWarnings, loggedErrors } from '../../diagnosis/log-quote.ts';
 import { explainWaits } from '../../diagnosis/waits.ts';
 import { abortsCollector } from './aborts.ts';
-import type { Collected, Collector, FinishedRun } from './collector.ts';
+import type { Collector } from './collector.ts';
 import { coverageCollector } from './coverage.ts';
 import { readProgress } from './progress.ts';
 import { startedProcesses } from './started-processes.ts';
@@ -82,18 +82,4 @@ export function createCollectors(requests: CollectorRequests = {}): Collector[] 
     const request = requests[name as CollectorName];
     return request ? create(request === true ? undefined : request) : [];
   });
-}
-
-/** Returns the result with the details that the collectors add, and the data that they gather beside it. */
-export async function collect(
-  collectors: readonly Collector[],
-  run: FinishedRun,
-): Promise<Collected & Pick<FinishedRun, 'result'>> {
-  let gathered = { result: run.result };
-  for (const collector of collectors) {
-    const { result } = gathered;
-    const contribution = await collector.collect?.({ ...run, result });
-    gathered = { ...gathered, ...contribution, result: { ...result, ...contribution?.result } };
-  }
-  return gathered;
 }

@@ -5,6 +5,7 @@ import { humanDuration } from '../../report/units.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';
 import { abortedFailure } from '../aborted-run.ts';
+import { conclude } from '../verdict/verdict.ts';
 
 /** How long a run may take to report its state after the timeout. */
 const GRACE_MS = 1_000;
@@ -35,6 +36,6 @@ export class Deadline {
     const { error } = this;
     if (!error || !result.interrupted) return result;
     const failure = abortedFailure(scenario, error, result, result.virtualTimeMs);
-    return { ...result, interrupted: false, failure };
+    return conclude(result, { interrupted: false, failure });
   }
 }

@@ -15,6 +15,12 @@ import {
 } from '../../scenario/over-seeds.ts';
 import type { Failure } from '../../scenario/result.ts';
 
+interface SweepFailure {
+  readonly failure: Failure;
+  /** The number of runs that were judged together. */
+  readonly failureOfSeeds: number;
+}
+
 export class SweepChecker {
   /** The runs of the current scenario so far. */
   private readonly runs: ScenarioReport[] = [];
@@ -22,15 +28,15 @@ export class SweepChecker {
   /** `seeds` is empty if the runs are independent instead of a sweep. */
   constructor(private readonly seeds: readonly number[]) {}
 
-  /** Returns the final report. Must be called in the order of the runs. */
-  check(report: ScenarioReport, isLastSeed: boolean): ScenarioReport {
-    if (this.seeds.length < 2) return report;
+  /** Returns the failure of the sweep, if this is its last run. Must be called in the order of the runs. */
+  check(report: ScenarioReport, isLastSeed: boolean): SweepFailure | undefined {
+    if (this.seeds.length < 2) return undefined;
     this.runs.push(report);
-    if (!isLastSeed) return report;
+    if (!isLastSeed) return undefined;
     const runs = this.runs.splice(0);
-    if (!report.passed || report.skipped !== undefined) return report;
+    if (!report.passed || report.skipped !== undefined) return undefined;
     const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report);
-    return failure ? { ...report, passed: false, failure, failureOfSeeds: runs.length } : report;
+    return failure && { failure, failureOfSeeds: runs.length };
   }
 
   private neverSeen(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {

@@ -24,6 +24,11 @@ export interface FailedSteps {
   readonly isStage: boolean;
 }
 
+export interface LocatedFailure {
+  readonly failure: FailureDraft;
+  readonly failedIn: FailedSteps;
+}
+
 export const NO_STEPS: FailedSteps = { running: [], own: [], isStage: false };
 
 /** A step that fails in one of these ways has checked nothing. */

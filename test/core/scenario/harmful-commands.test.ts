@@ -1,8 +1,8 @@
 /** Harmful commands that are not modelled: their refusal, the warning before a run, and the note that fails `--strict`. */
 
 import { expect, test } from 'vitest';
+import { applyStrict } from '../../../core/runner/verdict/verdict.ts';
 import { harmfulCommandsIn } from '../../../core/scenario/harmful-steps.ts';
-import { applyStrict } from '../../../core/scenario/strict.ts';
 import { play } from '../../../features/test-api/index.ts';
 
 const CODE = 'check/harm-refused';

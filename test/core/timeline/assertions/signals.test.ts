@@ -1,7 +1,7 @@
 /** What checks conclude from a lamp that is on, off, hidden or doubtful over time, and what their failures say. */
 
 import { describe, expect, test } from 'vitest';
-import { applyStrict } from '../../../../core/scenario/strict.ts';
+import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
 import { failureOf, LIT, resultOf, turning, verdictOf } from '../lamp.ts';
 
 const OTHER = '{ lamp/lit: m2 }';

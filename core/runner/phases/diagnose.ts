@@ -1,0 +1,31 @@
+/** The phase after a failed run: finds the causes of its failure in the trace and on the hosts. */
+
+import { explainFailure } from '../../diagnosis/failure.ts';
+import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
+import type { Failure } from '../../scenario/result.ts';
+import { GOALS_PATH } from '../../timeline/assertions/final-checks.ts';
+import type { FailureDraft } from '../../timeline/outcome.ts';
+import type { Execution } from './execute.ts';
+import type { PreparedRun } from './prepare.ts';
+
+export function diagnose(
+  run: PreparedRun,
+  execution: Execution,
+  draft: FailureDraft,
+): Promise<Failure> {
+  const reader = readerUpToFailure(run, execution, draft);
+  return explainFailure(draft, run.runner, execution.outcome, reader, run.coordinator, run.names);
+}
+
+/** What the later checks of `eventually` did cannot explain the failure of an earlier one. */
+function readerUpToFailure(
+  { readTrace }: PreparedRun,
+  { outcome, reader }: Execution,
+  { step, time: failedAtUs }: FailureDraft,
+): TraceReader {
+  if (step !== GOALS_PATH || failedAtUs >= outcome.end) return reader;
+  return readTrace(
+    (wants) => outcome.log.merged(wants).filter(({ time }) => time <= failedAtUs),
+    failedAtUs,
+  );
+}

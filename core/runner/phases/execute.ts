@@ -1,0 +1,40 @@
+/** The second phase of a run: advances virtual time until the run ends, and gathers the evidence for its verdict. */
+
+import type { TraceReader } from '../../diagnosis/trace/trace-reader.ts';
+import type { RunOutcome } from '../../simulator/kernel/coordinator.ts';
+import type { Annotation } from '../../simulator/kernel/trace.ts';
+import { WorkloadHistories } from '../../timeline/workloads/histories.ts';
+import type { ExecutionEvidence } from '../verdict/execution-stages.ts';
+import type { PreparedRun } from './prepare.ts';
+
+export interface Execution {
+  readonly outcome: RunOutcome;
+  readonly evidence: ExecutionEvidence;
+  readonly histories: WorkloadHistories;
+  readonly reader: TraceReader;
+  readonly annotations: readonly Annotation[];
+}
+
+export async function execute(run: PreparedRun): Promise<Execution> {
+  const { runner, coordinator, hooks, options } = run;
+  const histories = new WorkloadHistories(runner);
+  await histories.open();
+
+  const outcome = await coordinator.run();
+
+  const { reason, end, log } = outcome;
+  const wasInterrupted = reason === 'interrupted' || hooks.wasStoppedEarly?.() === true;
+  const { failure, failedIn } = runner;
+  const evidence: ExecutionEvidence = {
+    endUs: end,
+    wasInterrupted,
+    isSweep: options.ofSweep ?? false,
+    timelineFailure: failure && { failure, failedIn },
+    stalledStep: reason === 'idle' ? { title: runner.current, at: run.scenario.at } : undefined,
+    sightings: runner.sightings,
+    historyFailure: wasInterrupted ? undefined : histories.check(end, options.progress),
+    knownFailure: runner.knownFailure,
+  };
+  const reader = run.readTrace((wants) => log.merged(wants), end);
+  return { outcome, evidence, histories, reader, annotations: log.annotations(end) };
+}

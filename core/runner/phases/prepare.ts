@@ -1,0 +1,189 @@
+/** The first phase of a run: creates its hosts, its timeline and the coordinator between them. */
+
+import { messageAt, msg } from '../../base/errors/message.ts';
+import { TraceReader, type TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
+import type { Registry } from '../../plugin/loading/registry.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { VacuousCheck } from '../../scenario/result.ts';
+import { Coordinator } from '../../simulator/kernel/coordinator.ts';
+import type { Executor } from '../../simulator/kernel/executor.ts';
+import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
+import { watchInvariants } from '../../timeline/assertions/invariants.ts';
+import { TimelineHost } from '../../timeline/timeline.ts';
+import { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import { WorldView } from '../../timeline/view/cluster-view.ts';
+import { ReadTracker } from '../../timeline/view/reads.ts';
+import type { Collector } from '../collectors/collector.ts';
+import { createCollectors } from '../collectors/collectors.ts';
+import { loadClusterRegistry } from '../machines.ts';
+import type { RunHooks, RunMode } from '../modes/run-mode.ts';
+import { selectMode } from '../modes/select-mode.ts';
+import type { SimulationOptions } from '../options.ts';
+import { createRunSpecification, type RunSpecification } from '../specification.ts';
+
+interface RunPlan {
+  readonly scenario: ScenarioModel;
+  readonly options: SimulationOptions;
+  readonly mode: RunMode;
+  readonly collectors: readonly Collector[];
+  readonly spec: RunSpecification;
+  /** The name of each lane. */
+  readonly names: readonly string[];
+  /** The wall-clock time at which the preparation began. */
+  readonly startedAtMs: number;
+}
+
+export interface PreparedRun extends RunPlan {
+  readonly executor: Executor;
+  readonly runner: TimelineRunner;
+  readonly coordinator: Coordinator;
+  readonly hooks: RunHooks;
+  /** Returns the notes about invariants that have had nothing to check. */
+  invariantNotes(): readonly VacuousCheck[];
+  /** Returns a reader of the given events. `endUs` defaults to the current time. */
+  readTrace(read: TraceReaderSources['read'], endUs?: number): TraceReader;
+}
+
+/** The order matters: at one virtual time, the timeline runs its events in the order in which they were scheduled. */
+export async function prepare(
+  scenario: ScenarioModel,
+  options: SimulationOptions,
+): Promise<PreparedRun> {
+  const plan = planRun(scenario, options);
+  const { mode, spec, names } = plan;
+  const registry = await loadClusterRegistry(spec, options.plugins);
+  const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
+
+  const runner = createRunner(plan, registry);
+  options.onRunnerCreated?.(runner);
+  const invariantNotes = mode.checksInvariants ? watchInvariants(runner) : () => [];
+  for (const collector of plan.collectors) collector.attach?.(runner);
+  endOnFailure(runner, names);
+  if (mode.endsWithTimeline) endAtLimit(runner);
+  scheduleStart(runner);
+
+  const coordinator = createCoordinator(plan, executor, runner);
+  const readTrace = traceReaders(runner, coordinator, names);
+  const hooks = mode.attach({ runner, executor, coordinator, readTrace });
+  runner.hooks = hooks;
+  return { ...plan, executor, runner, coordinator, hooks, invariantNotes, readTrace };
+}
+
+function planRun(scenario: ScenarioModel, options: SimulationOptions): RunPlan {
+  const startedAtMs = performance.now();
+  const mode = selectMode(options);
+  const collectors = createCollectors(options.collect);
+  const spec = {
+    ...createRunSpecification(scenario, options.seed, mode.neighbours),
+    recordedRoles: collectors.find(({ recordedRoles }) => recordedRoles)?.recordedRoles,
+  };
+  const hosts = [...scenario.cluster.hosts, ...spec.outside];
+  const names = ['the timeline', ...hosts.map(({ name }) => name)];
+  return { scenario, options, mode, collectors, spec, names, startedAtMs };
+}
+
+function createRunner(
+  { scenario, options, mode, spec, names }: RunPlan,
+  registry: Registry,
+): TimelineRunner {
+  const { hosts } = scenario.cluster;
+  const lanes = new Map(hosts.map(({ name, index }) => [name, index]));
+  const timeline = new TimelineHost(lanes, spec.lookahead);
+  timeline.lane.progress = options.progress;
+  const { tracker = new ReadTracker() } = options;
+  const view = new WorldView(timeline, tracker, names, hosts, mode.maxKeptEvents);
+  return new TimelineRunner(timeline, view, registry, scenario, mode, options);
+}
+
+/** Ends the run when a host reports a defect in its code, such as an uncaught exception. */
+function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
+  runner.timeline.on(FAILED_EVENT, (record) => {
+    const error = errorOfFailedEvent(record.data);
+    runner.fail({
+      kind: error.code,
+      message: messageAt(error, 'message'),
+      at: runner.currentAt,
+      actual: names[record.lane],
+      about: record,
+      exit: 3,
+      hint: messageAt(error, 'hint'),
+    });
+  });
+}
+
+function endAtLimit(runner: TimelineRunner): void {
+  const { timeline, scenario } = runner;
+  const { time } = scenario.cluster.limits;
+  timeline.lane.at(time + runner.uptimeUs, () =>
+    runner.fail({
+      kind: 'kernel/too-long',
+      message: msg`[run-reached-limit] the run reached the limit of ${time / 1e6} s of virtual time`,
+      at: runner.currentAt,
+      exit: 3,
+      hint: msg`[shorten-scenario-raise] Shorten the scenario, or raise \`limits.time\` in the cluster file, or \`--max-time\`.`,
+    }),
+  );
+}
+
+function scheduleStart(runner: TimelineRunner): void {
+  const { lane } = runner.timeline;
+  lane.at(0, () => {
+    lane.markWoken();
+    runner.run().catch((error: unknown) => runner.failOnException(error));
+  });
+}
+
+function createCoordinator(
+  { options, mode, collectors, spec, names }: RunPlan,
+  executor: Executor,
+  runner: TimelineRunner,
+): Coordinator {
+  const isOverBudget = budgetGuard(executor, options);
+  const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
+  return new Coordinator(executor, runner.timeline, {
+    lanes: names.length,
+    lookahead: spec.lookahead,
+    windows: options.windows ?? 'reach',
+    keepTrace: keepsAll ? Number.POSITIVE_INFINITY : mode.maxKeptEvents,
+    pace: mode.pace,
+    inputs: mode.inputs,
+    yieldToEventLoop: options.yieldToEventLoop,
+    interrupted: (time) => {
+      options.onProgress(time, runner.current);
+      return options.interrupted() || isOverBudget(time);
+    },
+  });
+}
+
+/** Returns a function to call before each window, which says whether the run has spent its budget of events. */
+function budgetGuard(
+  executor: Executor,
+  { budget }: SimulationOptions,
+): (timeUs: number) => boolean {
+  let firedBefore: number | undefined;
+  return (timeUs) => {
+    if (!budget || timeUs < budget.fromUs) return false;
+    const { fired = 0 } = executor;
+    firedBefore ??= fired;
+    return fired - firedBefore > budget.events;
+  };
+}
+
+function traceReaders(
+  runner: TimelineRunner,
+  coordinator: Coordinator,
+  names: readonly string[],
+): PreparedRun['readTrace'] {
+  return (read, endUs = runner.timeline.now) =>
+    new TraceReader({
+      read,
+      names,
+      registry: runner.registry,
+      cluster: runner.scenario.cluster,
+      endMs: endUs / 1_000,
+      alterations: runner.alterations,
+      outages: () => runner.workloads.outageBars,
+      annotations: () => coordinator.annotations(endUs),
+      stepAt: (path) => runner.stepTracker.stepAt(path),
+    });
+}

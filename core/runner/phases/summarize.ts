@@ -1,0 +1,55 @@
+/** The phase that writes down what a run did: its steps, notes and measures. The result has no verdict yet. */
+
+import { uniqueBy } from '../../base/util/lists.ts';
+import { summaryOf } from '../../plugin/declarations/assumption.ts';
+import { blankResult } from '../../scenario/blank.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import { collectCappedTimes } from '../annotations/capped-times.ts';
+import { collectCaveats } from '../annotations/caveats.ts';
+import { withHitCalls } from '../annotations/hit-calls.ts';
+import { collectMistakes } from '../annotations/mistakes.ts';
+import type { Execution } from './execute.ts';
+import type { PreparedRun } from './prepare.ts';
+
+export function summarize(
+  { scenario, options, runner, names, invariantNotes, startedAtMs }: PreparedRun,
+  { outcome, evidence, histories, annotations }: Execution,
+  failure: Failure | undefined,
+): ScenarioResult {
+  const { registry, measures } = runner;
+  const { exercised } = runner.notes;
+  const checkedMeasures = measures.checked;
+  const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
+  return {
+    ...blankResult(scenario, options),
+    interrupted: evidence.wasInterrupted,
+    vacuous: [
+      ...runner.notes.all,
+      ...(failure ? [] : invariantNotes()),
+      ...collectMistakes(annotations, registry, scenario),
+    ],
+    ...(hasOtherRuns && exercised.length > 0 && { exercised }),
+    workloads: runner.workloads.results.map((result) => histories.addTo(result)),
+    ...collectCappedTimes(annotations, registry, scenario),
+    ...collectCaveats(annotations, names, runner.shutdowns.caveats),
+    ...collectAssumptions(scenario),
+    steps: withHitCalls(runner.steps, annotations, runner.alterations),
+    sightings: runner.sightings,
+    measures: measures.results,
+    ...(checkedMeasures.length > 0 && { checkedMeasures }),
+    takeovers: measures.takeovers,
+    rewrites: runner.commands.rewrites,
+    traceHash: outcome.hash,
+    traceEvents: outcome.events,
+    virtualTimeMs: outcome.end / 1_000,
+    wallTimeMs: performance.now() - startedAtMs,
+  };
+}
+
+function collectAssumptions({ cluster }: ScenarioModel): Pick<ScenarioResult, 'assumptions'> {
+  // A saved snapshot has no source to import, but lists its assumptions itself.
+  const listed = (cluster.assumed ?? []).map((one) => ({ summary: summaryOf(one), text: one.why }));
+  const all = [...(cluster.unsettled?.assumptions ?? []), ...listed];
+  return all.length > 0 ? { assumptions: uniqueBy(all, ({ text }) => text) } : {};
+}

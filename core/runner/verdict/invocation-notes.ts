@@ -1,0 +1,41 @@
+/** The notes that depend on how a scenario is run, and not on what happened in the run. */
+
+import { warning } from '../../plugin/values/problem.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
+import { watchedChecks } from '../../scenario/monitors.ts';
+import type { ScenarioResult } from '../../scenario/result.ts';
+import { toNote } from '../../scenario/strict.ts';
+
+export function withNotesOfInvocation<R extends ScenarioResult>(
+  result: R,
+  scenario: ScenarioModel,
+  { isSweep, isStrict }: { readonly isSweep: boolean; readonly isStrict: boolean },
+): R {
+  const [limit] = isSweep ? [] : scenario.seedLimits;
+  const notes = [
+    ...(limit ? [toNote('over-seeds', warning('check/one-seed', {}, limit.at))] : []),
+    ...(isStrict && checksNothing(scenario)
+      ? [toNote('timeline', warning('check/no-checks', {}, scenario.at))]
+      : []),
+  ].filter(({ code }) => !scenario.silencedNotes?.includes(code!));
+  return { ...result, vacuous: [...result.vacuous, ...notes] };
+}
+
+/** Whether the timeline has steps, but nothing is checked from its first fault on. */
+function checksNothing(scenario: ScenarioModel): boolean {
+  const { timeline, eventually, seedLimits, fails } = scenario;
+  const skipped = allSteps(allSteps(timeline).filter(({ skip }) => skip !== undefined));
+  const steps = allSteps(timeline).filter((step) => !skipped.includes(step));
+  const watches = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
+    watchedChecks,
+  );
+  const first = steps.findIndex(({ verb }) => verb === 'fault');
+  const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(canFail);
+  const hasOther = fails || watches.length + finalChecks.length + seedLimits.length > 0;
+  return timeline.length > 0 && !hasOther && !steps.slice(first + 1).some(canFail);
+}
+
+function canFail(step: Step): boolean {
+  if (step.verb === 'wait') return 'event' in step.until;
+  return ['expect', 'run', 'type', 'transcript'].includes(step.verb);
+}

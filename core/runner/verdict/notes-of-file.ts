@@ -1,0 +1,27 @@
+/** Judges empty checks over all runs of a file, since one cell or seed can refute such a note for the others. */
+
+import { groupBy } from '../../base/util/lists.ts';
+import type { ScenarioResult } from '../../scenario/result.ts';
+import { isAboutAllRuns, moreSevere, noteKey } from '../../scenario/strict.ts';
+
+/** The notes go to the last run of the file, unless some run has refuted them. */
+export class NotesOfFile {
+  private runs: ScenarioResult[] = [];
+
+  /** Must be called in the order of the runs. */
+  settle<R extends ScenarioResult>(result: R, isLastOfFile: boolean): R {
+    const { runs } = this;
+    runs.push(result);
+    if (isLastOfFile) this.runs = [];
+    if (isLastOfFile && runs.length === 1) return result;
+    const own = result.vacuous.filter(({ code }) => !isAboutAllRuns(code));
+    // A run that ended early might have refuted them.
+    if (!isLastOfFile || runs.some(({ passed }) => !passed)) return { ...result, vacuous: own };
+    const exercised = new Set(runs.flatMap((run) => run.exercised ?? []));
+    const empty = runs
+      .flatMap(({ vacuous }) => vacuous)
+      .filter((note) => isAboutAllRuns(note.code) && !exercised.has(noteKey(note)));
+    const kept = groupBy(empty, noteKey).map((same) => same.reduce(moreSevere));
+    return { ...result, vacuous: [...own, ...kept] };
+  }
+}

@@ -1,0 +1,171 @@
+/**
+ * Decides every verdict, in this order:
+ *
+ * 1. `selectFailure` and `judgeExecution` judge one execution of a timeline.
+ * 2. `judgeRun` settles the run's notes, with replays if they are needed.
+ * 3. `SuiteJudge` applies what depends on the other cells and seeds, and on `--strict`.
+ *
+ * It does no I/O and reads no clock. Only `conclude` sets `passed`.
+ */
+
+import type { ScenarioReport } from '../../report/reporter.ts';
+import { blankFailure, blankResult } from '../../scenario/blank.ts';
+import type { ExpectedFailure } from '../../scenario/fails.ts';
+import type { ScenarioModel } from '../../scenario/model.ts';
+import type { Failure, ScenarioResult } from '../../scenario/result.ts';
+import { isAboutAllRuns } from '../../scenario/strict.ts';
+import {
+  failingLevel,
+  STRICT_RULES,
+  type StrictLevel,
+  strictFlags,
+} from '../../scenario/strict-levels.ts';
+import {
+  applyExpectedFailure,
+  type FailedSteps,
+  type LocatedFailure,
+  NO_STEPS,
+} from '../../timeline/assertions/expected-failure.ts';
+import {
+  type ExecutionEvidence,
+  failByHistory,
+  failIfNeverHeld,
+  failIfStalled,
+  restoreKnownFailure,
+} from './execution-stages.ts';
+import { withNotesOfInvocation } from './invocation-notes.ts';
+import { NotesOfFile } from './notes-of-file.ts';
+import { HARM_PENDING, withPendingJobsVerified } from './pending-jobs.ts';
+import { SweepChecker } from './sweep-checker.ts';
+import { withEarlyCheckVerified } from './too-soon.ts';
+
+/** A run passes if it was not interrupted and nothing has failed. */
+export function conclude<R extends ScenarioResult>(
+  result: R,
+  changes: Partial<Pick<ScenarioResult, 'failure' | 'interrupted'>> = {},
+): R {
+  const changed = { ...result, ...changes };
+  return { ...changed, passed: changed.failure === undefined && !changed.interrupted };
+}
+
+/** The result of a scenario that has `skip`, which counts as passed. */
+export function skippedResult(
+  scenario: ScenarioModel,
+  options: Pick<ScenarioResult, 'seed' | 'executor'>,
+): ScenarioResult {
+  return conclude({ ...blankResult(scenario, options), skipped: scenario.skip });
+}
+
+const EXECUTION_STAGES = [failIfStalled, failIfNeverHeld, failByHistory, restoreKnownFailure];
+
+/** Returns the one failure that the run reports, if there is any. */
+export function selectFailure(evidence: ExecutionEvidence): LocatedFailure | undefined {
+  let selected = evidence.timelineFailure;
+  for (const stage of EXECUTION_STAGES) selected = stage(selected, evidence);
+  return selected;
+}
+
+/** Compares the selected failure with the scenario's `fails`, which an interrupted run cannot meet. */
+export function judgeExecution(
+  result: ScenarioResult,
+  fails: ExpectedFailure | undefined,
+  selected: Failure | undefined,
+  failedIn: FailedSteps = NO_STEPS,
+): ScenarioResult {
+  const expected = result.interrupted ? undefined : fails;
+  const { failure, expectedFailure } = applyExpectedFailure(expected, selected, failedIn);
+  return conclude({ ...result, expectedFailure, brokeAsTold: expectedFailure }, { failure });
+}
+
+/** Call it before the run: a level that rejects an unconfirmed `cluster: serving` must not skip any of its moments. */
+export function preparedForLevel(
+  scenario: ScenarioModel,
+  level: StrictLevel | undefined,
+): ScenarioModel {
+  const code = 'check/serving-unconfirmed';
+  const applies = (level ?? 0) >= STRICT_RULES[code] && !scenario.silencedNotes?.includes(code);
+  return applies ? { ...scenario, triesAllMoments: true } : scenario;
+}
+
+export interface RunCircumstances {
+  /** Undefined if the run is not strict. */
+  readonly strictLevel?: StrictLevel | undefined;
+  /** Whether the scenario also runs with other seeds. */
+  readonly isSweep?: boolean;
+  /** Whether the user has asked for only the first part of the timeline. */
+  readonly isPartial?: boolean;
+  /** Undefined if the run cannot be replayed. Its notes then stand. */
+  readonly replay?: Rerun | undefined;
+}
+
+type Rerun = (longer: ScenarioModel) => Promise<{ readonly result: ScenarioResult }>;
+
+export async function judgeRun(
+  executed: ScenarioResult,
+  scenario: ScenarioModel,
+  { strictLevel, isSweep = false, isPartial = false, replay }: RunCircumstances = {},
+): Promise<ScenarioResult> {
+  const isStrict = strictLevel !== undefined;
+  let result = executed;
+  if (isStrict && replay) {
+    result = await withEarlyCheckVerified(result, scenario, replay);
+    if (strictLevel >= STRICT_RULES[HARM_PENDING])
+      result = await withPendingJobsVerified(result, scenario, replay);
+  }
+  return withNotesOfInvocation(result, scenario, { isSweep, isStrict: isStrict && !isPartial });
+}
+
+export interface RunPlace {
+  /** Undefined if the run is not strict. */
+  readonly strictLevel: StrictLevel | undefined;
+  /** The seeds of the scenario's sweep. Empty if its runs are independent. */
+  readonly seeds: readonly number[];
+  readonly isLastSeed: boolean;
+  readonly isLastOfFile: boolean;
+}
+
+/** Gives each run its last verdict. */
+export class SuiteJudge {
+  private readonly notes = new NotesOfFile();
+  private sweep: SweepChecker | undefined;
+
+  /** A shard sees only some of the runs, and leaves what depends on all of them to `merge-reports`. */
+  constructor(private readonly isShard = false) {}
+
+  /** Must be called in the order of the runs. */
+  judge(report: ScenarioReport, place: RunPlace): ScenarioReport {
+    if (this.isShard) return judgeInShard(report, place);
+    const noted = this.notes.settle(report, place.isLastOfFile);
+    const strict = place.strictLevel ? applyStrict(noted, place.strictLevel) : noted;
+    return this.applySweep(strict, place);
+  }
+
+  private applySweep(report: ScenarioReport, { seeds, isLastSeed }: RunPlace): ScenarioReport {
+    this.sweep ??= new SweepChecker(seeds);
+    const ofSweep = this.sweep.check(report, isLastSeed);
+    if (isLastSeed) this.sweep = undefined;
+    if (ofSweep) return conclude({ ...report, ...ofSweep });
+    const isOfSeeds = seeds.length > 1 && isAboutAllRuns(report.failure?.by);
+    return isOfSeeds ? { ...report, failureOfSeeds: seeds.length } : report;
+  }
+}
+
+function judgeInShard(report: ScenarioReport, { strictLevel, seeds }: RunPlace): ScenarioReport {
+  if (!strictLevel) return report;
+  const isAlone = seeds.length < 2 && Object.keys(report.cell).length === 0;
+  const marked = { ...report, isStrict: true, strictLevel };
+  return applyStrict(marked, strictLevel, (code) => isAlone || !isAboutAllRuns(code));
+}
+
+/** Turns the first note that `counts`, and that fails at this level, into the failure of a run that has passed. */
+export function applyStrict<R extends ScenarioResult>(
+  result: R,
+  level: StrictLevel = 1,
+  counts: (code: string) => boolean = () => true,
+): R {
+  const note = result.vacuous.find((note) => failingLevel(note) <= level && counts(note.code!));
+  if (!result.passed || !note?.at) return result;
+  const message = `${strictFlags(failingLevel(note)).join(' ')}: ${note.why}`;
+  const failure = blankFailure({ kind: 'strict', by: note.code!, message, at: note.at });
+  return conclude(result, { failure: { ...failure, atMs: result.virtualTimeMs, cure: note.hint } });
+}
