@@ -12,6 +12,7 @@ import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
 import type { RunMode } from './modes/run-mode.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
+import type { Replay } from './replay/replay.ts';
 import type { RunSpecification } from './specification.ts';
 
 export interface RunOptions {
@@ -31,6 +32,8 @@ export interface RunOptions {
   readonly fenced?: boolean;
   /** The data to gather beside the verdict. */
   readonly collect?: CollectorRequests | undefined;
+  /** Makes this a replay of the run with the same seed. It has several if it is the replay of a replay. */
+  readonly replays?: readonly Replay[] | undefined;
   /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
   readonly budget?: { readonly fromUs: number; readonly events: number };
   /** Only for tests, which compare the tracking of reads with evaluating everything every time. */

@@ -43,7 +43,12 @@ export async function runScenario(
   const progress = new ProgressBoard(options.watch);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
-  const { result, reader: _, ...collected } = await simulateConfirmed(scenario, run);
+  const {
+    result,
+    reader: _reader,
+    clients: _clients,
+    ...collected
+  } = await simulateConfirmed(scenario, run);
   const shared = options.executor === 'inline' ? findSharedProperties() : [];
   if (options.executor === 'inline') setHostsOfThread(undefined);
   return { trace: [], ...collected, result: withMistakes(result, shared, scenario) };

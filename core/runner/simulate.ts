@@ -6,6 +6,7 @@
 import type { TraceReader } from '../diagnosis/trace/trace-reader.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ScenarioResult } from '../scenario/result.ts';
+import type { ClientOutcome } from './clients/client-probe.ts';
 import type { Collected } from './collectors/collector.ts';
 import type { SimulationOptions } from './options.ts';
 import { collect } from './phases/collect.ts';
@@ -18,6 +19,8 @@ import { judgeExecution, selectFailure } from './verdict/verdict.ts';
 export interface SimulationResult extends Collected {
   readonly result: ScenarioResult;
   readonly reader: TraceReader;
+  /** What the clients of a replay have found. Undefined if it ended before they did. */
+  readonly clients: ClientOutcome | undefined;
 }
 
 /** @throws QuorateError if loading a plugin or running a host fails */
@@ -32,7 +35,8 @@ export async function simulate(
     const failure = failed && (await diagnose(run, execution, failed.failure));
     const summary = summarize(run, execution, failure);
     const result = judgeExecution(summary, run.scenario.fails, failure, failed?.failedIn);
-    return await collect(run, execution, failure, result);
+    const collected = await collect(run, execution, failure, result);
+    return { ...collected, clients: run.clients?.outcome };
   } finally {
     await run.executor.stop();
   }

@@ -71,7 +71,7 @@ export interface ScenarioModel extends Watches {
   readonly notes?: readonly CheckWarning[];
   /** The codes of the notes about checks that the cluster's `without` suppresses. Absent if there are none. */
   readonly silencedNotes?: readonly string[];
-  /** Set in a trial run, which waits at its end for background jobs, and fails if they do harm. */
+  /** Set in a replay that waits at its end for background jobs, and fails if they do harm. */
   readonly awaitsJobs?: boolean;
   /** Set in a strict run, whose clients confirm `cluster: serving` at every moment, whatever that costs. */
   readonly triesAllMoments?: boolean;

@@ -27,4 +27,6 @@ export interface TimelineHooks {
   onStepFailure?(step: Step, scope: StepScope, error: Error): Promise<void>;
   afterLastStep?(scope: StepScope, nextPath: NextPath): Promise<void>;
   afterFinalChecks?(): Promise<void>;
+  /** Called at any time, by a replay. */
+  pause?(): void;
 }

@@ -30,7 +30,8 @@ export default async function runReal(
   let executor: RealExecutor | undefined;
   const {
     result,
-    reader: _,
+    reader: _reader,
+    clients: _clients,
     ...collected
   } = await simulateConfirmed(relaxed, {
     ...options,

@@ -15,6 +15,7 @@ import { prepareWidths } from '../../core/report/width.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { Deadline } from '../../core/runner/pool/deadline.ts';
+import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { runScenario } from '../../core/runner/run.ts';
 import {
@@ -200,6 +201,8 @@ function pluginSourceFor(pluginObjects: readonly PluginDefinition[]): PluginSour
   }
 }
 
+type OwnRunOptions = Pick<RunOptions, 'seed' | 'executor' | 'plugins' | 'collect' | 'replays'>;
+
 /** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */
 let lastInlineRun: Promise<unknown> = Promise.resolve();
 
@@ -215,15 +218,23 @@ async function runOne<P extends readonly PluginDefinition[]>(
     const result = skippedResult(scenario, { seed, executor });
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
-  const run = (model: ScenarioModel) => {
-    const start = () => runWithTimeout(model, { seed, executor, plugins }, options.timeoutMs);
+  const run = (model: ScenarioModel, runOptions: OwnRunOptions) => {
+    const start = () => runWithTimeout(model, runOptions, options.timeoutMs);
     const running = executor === 'inline' ? lastInlineRun.then(start) : start();
     if (executor === 'inline') lastInlineRun = running.catch(() => {});
     return running;
   };
+  // With `threads`, the user's code must stay out of the test's thread in replays too.
+  const replay: Replayer = async (request) =>
+    (await run(scenario, { ...replayOptions(seed, request), executor, plugins })).result;
   const strictLevel = selectedLevel(options);
-  const { result: played, trace } = await run(preparedForLevel(scenario, strictLevel));
-  const result = judge(await judgeRun(played, scenario, { strictLevel, replay: run }));
+  const { result: played, trace } = await run(preparedForLevel(scenario, strictLevel), {
+    seed,
+    executor,
+    plugins,
+    collect: { trace: true },
+  });
+  const result = judge(await judgeRun(played, scenario, { strictLevel, replay }));
   await prepareWidths(JSON.stringify(result), ...sources.values());
   const events = registries.get(scenario.cluster)?.events.keys() ?? [];
   const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };
@@ -240,7 +251,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
 
 async function runWithTimeout(
   scenario: ScenarioModel,
-  options: Pick<RunOptions, 'seed' | 'executor'> & { readonly plugins: PluginSource },
+  options: OwnRunOptions,
   timeoutMs: number | undefined,
 ): Promise<RunReport> {
   const startedAt = performance.now();
@@ -252,7 +263,6 @@ async function runWithTimeout(
   try {
     const { result, trace } = await runScenario(scenario, {
       ...options,
-      collect: { trace: true },
       watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => deadline.error !== undefined,
       abort: abort.signal,

@@ -4,6 +4,7 @@
  */
 
 import { afterAll, expect, test } from 'vitest';
+import { adaptScenario } from '../../core/runner/replay/adapt-scenario.ts';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
 import { applyStrict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
@@ -31,9 +32,9 @@ export function playScenarios(
     test(`${scenario.file}: ${scenario.name} (seed ${seed}, ${ways})`, async () => {
       const before = scenarios[(at + 1) % scenarios.length]!;
       const result = await comparison.compare(scenario, seed, modes, before);
-      const verified = await withPendingJobsVerified(result, scenario, async (longer) => ({
-        result: await comparison.compare(longer, seed, [], before),
-      }));
+      const verified = await withPendingJobsVerified(result, scenario, (replay) =>
+        comparison.compare(adaptScenario(scenario, replay), seed, [], before),
+      );
       // One cell, or another seed, cannot show that a check is empty.
       const isAlone = seed === scenario.seed && Object.keys(scenario.cell).length === 0;
       const strict = applyStrict(

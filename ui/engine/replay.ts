@@ -25,7 +25,7 @@ import type {
   ReplayRequest,
   WebResponse,
 } from './protocol.ts';
-import { extendTimeLimits } from './run.ts';
+import { waitLonger } from './run.ts';
 import { runInline } from './run-inline.ts';
 
 /** Runs a task when the thread is free. */
@@ -98,10 +98,14 @@ class PausedRun implements InteractiveClient {
     private readonly base: LabSetup,
     { timeMs, earlier = [], longerMs = 0 }: ReplayRequest,
   ) {
-    this.stops = { ...base.stops, ...(timeMs !== undefined && { timeMs }) };
+    this.stops = base.stops;
+    const replays = waitLonger(longerMs);
+    if (timeMs !== undefined)
+      replays.push({ until: { timeUs: Math.round(timeMs * 1_000) }, next: 'pause' });
     this.earlier = [...(earlier as readonly PlainStep[])];
-    this.ended = runInline(extendTimeLimits(base.scenario, longerMs), {
+    this.ended = runInline(base.scenario, {
       seed: base.seed,
+      replays,
       client: this,
       ofSweep: true,
       interrupted: () => this.isStopped,

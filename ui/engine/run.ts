@@ -2,9 +2,9 @@
 
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
+import type { Replay } from '../../core/runner/replay/replay.ts';
 import { judgeRun } from '../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
-import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
 import type { RunProgress, RunRequest } from './protocol.ts';
@@ -38,8 +38,9 @@ export async function runAndCollect(
   const all = scenario.setup.length + scenario.timeline.length;
   let done = 0;
   let reportedAt = performance.now();
-  const { result, reader } = await runInline(extendTimeLimits(scenario, longerMs), {
+  const { result, reader } = await runInline(scenario, {
     seed,
+    replays: waitLonger(longerMs),
     collect: {
       timeouts: longerMs > 0,
       waits: true,
@@ -61,19 +62,8 @@ export async function runAndCollect(
   return { ...report, reader, chart: reader.chart() };
 }
 
-/**
- * Extends each `within` of a scenario. Steps that passed end at the same time as before, so only
- * the failed step waits longer.
- */
-export function extendTimeLimits(scenario: ScenarioModel, longerMs: number): ScenarioModel {
-  if (longerMs === 0) return scenario;
-  const longer = (steps: readonly Step[]): readonly Step[] =>
-    steps.map((step) => ({
-      ...step,
-      ...('steps' in step && { steps: longer(step.steps) }),
-      ...('within' in step &&
-        step.within && { within: { ...step.within, max: step.within.max + longerMs * 1_000 } }),
-    })) as readonly Step[];
-  const { setup, timeline } = scenario;
-  return { ...scenario, setup: longer(setup), timeline: longer(timeline) };
+/** The replay in which a step that missed its deadline waits longer, if the user has asked for that. */
+export function waitLonger(longerMs: number): Replay[] {
+  if (longerMs === 0) return [];
+  return [{ until: 'missed-deadline', next: 'extend-limits', extraUs: longerMs * 1_000 }];
 }

@@ -1,8 +1,10 @@
-/** Finds out when a failed check would have held, by repeating the run with more time for that one step. */
+/** Finds out when a failed check would have held, by replaying the run with more time for that one step. */
 
 import { runningTimeOuts } from '../../../core/report/later.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
-import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
+import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
+import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Failure, PendingTimeout, ScenarioResult } from '../../../core/scenario/result.ts';
 import { isPastWaiting } from './past-waiting.ts';
 
@@ -43,27 +45,16 @@ export async function withLaterOutcome(
 async function repeat(
   failure: Failure,
   patient: PatientRun,
-  { options, timeoutMs, signal }: RunRequest,
+  request: RunRequest,
   pool: RunPool,
 ): Promise<Failure['later']> {
   const budget = { fromUs: failure.atMs * 1_000, events: BUDGET_EVENTS };
-  const again = await pool.run({
-    scenario: patient.scenario,
-    options: {
-      seed: options.seed,
-      executor: 'inline',
-      ofSweep: true,
-      collect: { timeouts: true },
-      budget,
-    },
-    timeoutMs,
-    ...(signal && { signal }),
-  });
-  return laterOutcome(failure, patient, again.result);
+  const again = await pool.replay(request, patient.replay, { collect: { timeouts: true }, budget });
+  return laterOutcome(failure, patient, again);
 }
 
 interface PatientRun {
-  readonly scenario: ScenarioModel;
+  readonly replay: KeepWaiting;
   readonly limitMs: number;
   readonly hadLimit: boolean;
   /** When the step would have ended, had its check been true at once. */
@@ -97,7 +88,7 @@ function laterOutcome(
   };
 }
 
-/** The scenario up to the failed step, with a long `within` there. Undefined if waiting is unlikely to help. */
+/** A replay with a long `within` at the failed step. Undefined if waiting is unlikely to help. */
 function withMoreTime(
   scenario: ScenarioModel,
   { steps, failure }: ScenarioResult,
@@ -105,10 +96,7 @@ function withMoreTime(
 ): PatientRun | undefined {
   const failed = steps.find(({ path, setup }) => path === failure?.step && !setup);
   if (!failed) return undefined;
-  const timeline = scenario.timeline.slice(0, Number.parseInt(failed.path, 10) || 0);
-  const isFailed = ({ at, title }: Step) =>
-    at.file === failed.file && at.line === failed.line && title === failed.title;
-  const step = allSteps(timeline).find(isFailed);
+  const step = stepOfResult(scenario, failed);
   if (step?.verb !== 'expect' && step?.verb !== 'run' && step?.verb !== 'wait') return undefined;
   // Repeating a slow command until it is quick would only hide the delay.
   if (step.verb === 'run' && step.result.took) return undefined;
@@ -129,15 +117,10 @@ function withMoreTime(
   const usual = step.within ?? { min: 0, max: 0, every: SECOND_US, since: undefined, at: step.at };
   const every = typed === 'rarely' ? Math.max(usual.every, RARELY_US) : usual.every;
   const within = { ...usual, every, max: usual.max + extraUs };
-  const extend = (list: readonly Step[]): readonly Step[] =>
-    list.map((other) => {
-      if ('steps' in other) return { ...other, steps: extend(other.steps) };
-      return isFailed(other) ? ({ ...other, within } as Step) : other;
-    });
-  const patient = { ...scenario, timeline: extend(timeline), eventually: [], fails: undefined };
+  const replay: KeepWaiting = { until: failed, next: 'wait', within };
   const lastsUs = (step.verb === 'expect' && step.throughout) || 0;
   const earliestEndMs = failed.startMs + lastsUs / 1_000;
-  return { scenario: patient, limitMs: within.max / 1_000, hadLimit, earliestEndMs };
+  return { replay, limitMs: within.max / 1_000, hadLimit, earliestEndMs };
 }
 
 function timeToOutlastUs(pending: readonly PendingTimeout[] = []): number {

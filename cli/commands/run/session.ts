@@ -8,7 +8,7 @@ import {
   scenarioRef,
   whyOffer,
 } from '../../../core/runner/pool/planned-run.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { HARM_PENDING } from '../../../core/runner/verdict/pending-jobs.ts';
 import {
@@ -18,7 +18,6 @@ import {
   skippedResult,
 } from '../../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
-import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import type { SignalHandler } from '../../signal-handler.ts';
 import type { InteractiveRun } from './interactive-run.ts';
@@ -187,25 +186,12 @@ async function execute(
     strictLevel: settings.strictLevel,
     isSweep: sweep.length > 1,
     isPartial: cut !== undefined,
-    replay: isRepeatable ? (longer) => pool.run(quietRequest(longer, request)) : undefined,
+    replay: isRepeatable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,
   });
   progress?.end(planned);
   const { seedLimits } = scenario;
   const noted = withCommands(judged, planned, session);
   return { report: { ...noted, cut, ...(seedLimits.length > 0 && { seedLimits }) }, chart };
-}
-
-/** A request with the seed and limits of another, of which no reporter hears. */
-function quietRequest(
-  scenario: ScenarioModel,
-  { options, timeoutMs, signal }: RunRequest,
-): RunRequest {
-  return {
-    scenario,
-    options: { seed: options.seed, executor: 'inline', ofSweep: true },
-    timeoutMs,
-    ...(signal && { signal }),
-  };
 }
 
 /** Adds to a failure the commands that repeat it and find its cause. */

@@ -34,20 +34,15 @@ export class ClientTrial {
   private readonly systems = new Map<string, Attempts>();
   private hosts: readonly string[] = [];
 
-  /** Create it before the run starts, so that it precedes all else that happens at its time. */
-  constructor(
-    private readonly runner: TimelineRunner,
-    atUs: number,
-  ) {
+  constructor(private readonly runner: TimelineRunner) {
     const { timeline } = runner;
-    timeline.lane.at(atUs, () => this.begin());
     timeline.on(ATTEMPT_ENDED, (record) => this.onEnded(record));
     timeline.on(FAILED_EVENT, ({ data }) => {
       this.outcome ??= { holds: 'unknown', why: messageAt(errorOfFailedEvent(data), 'message') };
     });
   }
 
-  private begin(): void {
+  begin(): void {
     const { runner } = this;
     const { timeline } = runner;
     // A fault that waits for its trigger lies in the future, and the clients must not set it off.

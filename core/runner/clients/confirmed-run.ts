@@ -9,7 +9,7 @@ import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
 import { type SimulationResult, simulate } from '../simulate.ts';
 import { conclude } from '../verdict/verdict.ts';
-import { type ClientOutcome, ClientTrial } from './client-probe.ts';
+import type { ClientOutcome } from './client-probe.ts';
 import { Confirmation, momentBudget, type Unconfirmed } from './confirmation.ts';
 
 const NOTE = 'check/serving-unconfirmed';
@@ -80,21 +80,15 @@ async function tryClients(
   changes: readonly ClientChange[],
   atUs: number,
 ): Promise<ClientOutcome> {
-  const { budget: _budget, tracker: _tracker, ...shared } = options;
-  let trial: ClientTrial | undefined;
-  await simulate(scenario, {
+  const { budget: _budget, tracker: _tracker, replays = [], ...shared } = options;
+  const { clients } = await simulate(scenario, {
     ...shared,
+    replays: [...replays, { until: { timeUs: atUs }, next: 'run-clients' }],
     collect: {},
     onStep: () => {},
-    interrupted: () => trial?.outcome !== undefined || options.interrupted(),
-    onRunnerCreated(runner) {
-      runner.clientEvidence.schedule(changes);
-      trial = new ClientTrial(runner, atUs);
-    },
+    onRunnerCreated: (runner) => runner.clientEvidence.schedule(changes),
   });
-  return (
-    trial?.outcome ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` }
-  );
+  return clients ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` };
 }
 
 function notesOn(scenario: ScenarioModel, unconfirmed: readonly Unconfirmed[]): VacuousCheck[] {

@@ -14,8 +14,6 @@ export interface Breakpoints {
   readonly at?: { readonly file: string; readonly line: number; readonly column: number };
   /** Pause before the step with this path, or before the `parallel` step that contains it. */
   readonly path?: string;
-  /** Pause at this virtual time, even in the middle of a step. No further step begins until `continue`. */
-  readonly timeMs?: number;
   /** Pause before every step of the scenario file. */
   readonly every?: boolean;
   /** Pause after a step of the scenario file has failed, before the run ends. */

@@ -19,6 +19,7 @@ export function interactiveMode(base: RunMode, client: InteractiveClient): RunMo
         onStepBegin: (step, scope) => session.begins(step, scope),
         onStepFailure: (step, scope, error) => session.atFailure(step, scope, error),
         afterLastStep: (scope, nextPath) => session.atEnd(scope, nextPath),
+        pause: () => session.pauseNow(),
       };
     },
   };

@@ -52,12 +52,6 @@ export class InteractiveSession {
   ) {
     this.inspector = new RunInspector(context, readTrace);
     client.attachTrace?.(readTrace);
-    const { timeMs } = client.stops;
-    if (timeMs !== undefined) {
-      context.timeline.lane.at(Math.round(timeMs * 1_000), () => {
-        this.timedPause = this.pauseAtTime();
-      });
-    }
     context.timeline.on(EVENT_KIND.output, ({ lane, data }) => {
       const { terminal, ...part } = data as unknown as { terminal: string } & ScreenPart;
       this.client.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });
@@ -88,9 +82,10 @@ export class InteractiveSession {
     await this.pause('failure', step, scope, typedPaths(scope.path), toStepError(failure));
   }
 
-  private async pauseAtTime(): Promise<void> {
+  /** Pauses even in the middle of a step. No further step begins until the client continues. */
+  pauseNow(): void {
     const scope = { names: this.context.names, path: '', depth: 0, setup: false };
-    await this.pause('moment', undefined, scope, typedPaths(''));
+    this.timedPause = this.pause('moment', undefined, scope, typedPaths(''));
   }
 
   begins(step: Step, scope: StepScope): void {

@@ -13,12 +13,15 @@ import { TimelineHost } from '../../timeline/timeline.ts';
 import { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { WorldView } from '../../timeline/view/cluster-view.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
+import type { ClientTrial } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';
 import { createCollectors } from '../collectors/collectors.ts';
 import { loadClusterRegistry } from '../machines.ts';
 import type { RunHooks, RunMode } from '../modes/run-mode.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
+import { adaptScenario } from '../replay/adapt-scenario.ts';
+import { scheduleReplays } from '../replay/schedule-replays.ts';
 import { createRunSpecification, type RunSpecification } from '../specification.ts';
 
 interface RunPlan {
@@ -38,6 +41,8 @@ export interface PreparedRun extends RunPlan {
   readonly runner: TimelineRunner;
   readonly coordinator: Coordinator;
   readonly hooks: RunHooks;
+  /** Set in a replay that runs clients. */
+  readonly clients: ClientTrial | undefined;
   /** Returns the notes about invariants that have had nothing to check. */
   invariantNotes(): readonly VacuousCheck[];
   /** Returns a reader of the given events. `endUs` defaults to the current time. */
@@ -56,21 +61,23 @@ export async function prepare(
 
   const runner = createRunner(plan, registry);
   options.onRunnerCreated?.(runner);
+  const clients = scheduleReplays(runner, options.replays ?? []);
   const invariantNotes = mode.checksInvariants ? watchInvariants(runner) : () => [];
   for (const collector of plan.collectors) collector.attach?.(runner);
   endOnFailure(runner, names);
   if (mode.endsWithTimeline) endAtLimit(runner);
   scheduleStart(runner);
 
-  const coordinator = createCoordinator(plan, executor, runner);
+  const coordinator = createCoordinator(plan, executor, runner, clients);
   const readTrace = traceReaders(runner, coordinator, names);
   const hooks = mode.attach({ runner, executor, coordinator, readTrace });
   runner.hooks = hooks;
-  return { ...plan, executor, runner, coordinator, hooks, invariantNotes, readTrace };
+  return { ...plan, executor, runner, coordinator, hooks, clients, invariantNotes, readTrace };
 }
 
-function planRun(scenario: ScenarioModel, options: SimulationOptions): RunPlan {
+function planRun(original: ScenarioModel, options: SimulationOptions): RunPlan {
   const startedAtMs = performance.now();
+  const scenario = (options.replays ?? []).reduce(adaptScenario, original);
   const mode = selectMode(options);
   const collectors = createCollectors(options.collect);
   const spec = {
@@ -137,6 +144,7 @@ function createCoordinator(
   { options, mode, collectors, spec, names }: RunPlan,
   executor: Executor,
   runner: TimelineRunner,
+  clients: ClientTrial | undefined,
 ): Coordinator {
   const isOverBudget = budgetGuard(executor, options);
   const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
@@ -150,7 +158,7 @@ function createCoordinator(
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
       options.onProgress(time, runner.current);
-      return options.interrupted() || isOverBudget(time);
+      return clients?.outcome !== undefined || options.interrupted() || isOverBudget(time);
     },
   });
 }

@@ -9,10 +9,11 @@ import { maxBy } from '../../base/util/lists.ts';
 import { IMPORT_SOURCE, type PluginSource } from '../../plugin/loading/loader.ts';
 import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { StepResult } from '../../scenario/result.ts';
+import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
 import { compiledModule } from '../../workers/compiled.ts';
 import { abortedResult, threadDiedError } from '../aborted-run.ts';
 import type { InteractiveClient } from '../modes/interactive-client.ts';
+import { type Replay, replayOptions } from '../replay/replay.ts';
 import { Deadline } from './deadline.ts';
 import type {
   PlainRunOptions,
@@ -178,6 +179,21 @@ export class RunPool {
     const timeMs = steps.reduce((ms, { endMs }) => Math.max(ms, endMs), reachedMs);
     const result = abortedResult({ scenario, options, error, steps, timeMs, wallTimeMs });
     return { result, lines: [] };
+  }
+
+  /** Replays a run with the seed and the limits of its request. None of the request's listeners hears of it. */
+  async replay(
+    { scenario, options, timeoutMs, signal }: RunRequest,
+    replay: Replay,
+    more: Pick<PlainRunOptions, 'collect' | 'budget'> = {},
+  ): Promise<ScenarioResult> {
+    const { result } = await this.run({
+      scenario,
+      options: { ...replayOptions(options.seed, replay), ...more },
+      timeoutMs,
+      ...(signal && { signal }),
+    });
+    return result;
   }
 
   async close(): Promise<void> {

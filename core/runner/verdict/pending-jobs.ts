@@ -1,11 +1,12 @@
-/** Finds out whether the background jobs that outlived a run would have done harm, by waiting for them in a second run. */
+/** Finds out whether the background jobs that outlived a run would have done harm, by waiting for them in a replay. */
 
 import { messageAt } from '../../base/errors/message.ts';
 import { warning } from '../../plugin/values/problem.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';
 import { noteKey, toNote } from '../../scenario/strict.ts';
-import { JOB_RUNNING, LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-harm.ts';
+import { JOB_RUNNING } from '../../timeline/assertions/job-harm.ts';
+import type { Replayer } from '../replay/replay.ts';
 
 export const HARM_PENDING = 'check/harm-pending';
 
@@ -13,23 +14,16 @@ export const HARM_PENDING = 'check/harm-pending';
 export async function withPendingJobsVerified(
   result: ScenarioResult,
   scenario: ScenarioModel,
-  run: (longer: ScenarioModel) => Promise<{ readonly result: ScenarioResult }>,
+  replay: Replayer,
 ): Promise<ScenarioResult> {
   const jobs = result.vacuous.filter(({ code }) => code === JOB_RUNNING);
   if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(HARM_PENDING))
     return result;
-  const { passed, failure } = (await run(awaitingJobs(scenario))).result;
+  const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
   const others = result.vacuous.filter((note) => !jobs.includes(note));
   if (!failure) return passed ? { ...result, vacuous: others } : result;
   const blamed = noteKey({ code: JOB_RUNNING, at: failure.at });
   const { check, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
   const harm = messageAt(failure, 'message');
   return { ...result, vacuous: [...others, toNote(check, warning(HARM_PENDING, { harm }, at!))] };
-}
-
-function awaitingJobs(scenario: ScenarioModel): ScenarioModel {
-  const { cluster } = scenario;
-  // Leaves room for the shorter waits before and after that sleep.
-  const limits = { ...cluster.limits, time: cluster.limits.time + 2 * LONGEST_JOB_SLEEP_US };
-  return { ...scenario, cluster: { ...cluster, limits }, awaitsJobs: true };
 }

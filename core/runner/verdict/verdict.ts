@@ -26,6 +26,7 @@ import {
   type LocatedFailure,
   NO_STEPS,
 } from '../../timeline/assertions/expected-failure.ts';
+import type { Replayer } from '../replay/replay.ts';
 import {
   type ExecutionEvidence,
   failByHistory,
@@ -95,10 +96,8 @@ export interface RunCircumstances {
   /** Whether the user has asked for only the first part of the timeline. */
   readonly isPartial?: boolean;
   /** Undefined if the run cannot be replayed. Its notes then stand. */
-  readonly replay?: Rerun | undefined;
+  readonly replay?: Replayer | undefined;
 }
-
-type Rerun = (longer: ScenarioModel) => Promise<{ readonly result: ScenarioResult }>;
 
 export async function judgeRun(
   executed: ScenarioResult,
@@ -108,7 +107,7 @@ export async function judgeRun(
   const isStrict = strictLevel !== undefined;
   let result = executed;
   if (isStrict && replay) {
-    result = await withEarlyCheckVerified(result, scenario, replay);
+    result = await withEarlyCheckVerified(result, replay);
     if (strictLevel >= STRICT_RULES[HARM_PENDING])
       result = await withPendingJobsVerified(result, scenario, replay);
   }

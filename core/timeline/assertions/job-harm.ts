@@ -1,4 +1,4 @@
-/** Notes the background jobs that outlive a run. A trial run waits for them instead, and fails at their first harm. */
+/** Notes the background jobs that outlive a run. A replay waits for them instead, and fails at their first harm. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
@@ -15,7 +15,7 @@ import { Monitor } from './monitor.ts';
 import { isAction } from './step-order.ts';
 
 export const JOB_RUNNING = 'check/job-running';
-/** The second run waits at most this long for a sleeping job. */
+/** A replay waits at most this long for a sleeping job. */
 export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
 /** A job that keeps working for this long without harm, such as a polling loop, counts as harmless. */
 const WATCH_US = 16 * 60 * 1_000_000;

@@ -1,0 +1,80 @@
+/** Applies the replays that depart from a run at one of its steps, by changing the timeline from there on. */
+
+import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
+import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-harm.ts';
+import type { ExtendLimits, KeepWaiting, KeepWatching, Replay } from './replay.ts';
+
+export function adaptScenario(scenario: ScenarioModel, replay: Replay): ScenarioModel {
+  switch (replay.next) {
+    case 'watch':
+      return keepWatching(scenario, replay);
+    case 'wait':
+      return keepWaiting(scenario, replay);
+    case 'extend-limits':
+      return extendLimits(scenario, replay);
+    case 'await-jobs':
+      // Leaves room for the shorter waits before and after the longest sleep.
+      return { ...withLongerRun(scenario, 2 * LONGEST_JOB_SLEEP_US), awaitsJobs: true };
+    case 'run-clients':
+    case 'pause':
+      return scenario;
+  }
+}
+
+/** The later steps were not meant to run so late. */
+function keepWatching(scenario: ScenarioModel, { until, forUs }: KeepWatching): ScenarioModel {
+  const all = allSteps(scenario.timeline);
+  const isWatched = ({ at }: Step) =>
+    at.file === until.file && at.line === until.line && at.column === until.column;
+  const later = new Set(all.slice(all.findLastIndex(isWatched) + 1));
+  const timeline = mapSteps(scenario.timeline, (step) => {
+    if (later.has(step)) return [];
+    return step.verb === 'expect' && isWatched(step) ? { ...step, throughout: forUs } : step;
+  });
+  return { ...withLongerRun(scenario, all.filter(isWatched).length * forUs), timeline };
+}
+
+function keepWaiting(scenario: ScenarioModel, { until, within }: KeepWaiting): ScenarioModel {
+  const timeline = mapSteps(timelineUpTo(scenario, until), (step) =>
+    isStepOf(until, step) ? ({ ...step, within } as Step) : step,
+  );
+  return { ...scenario, timeline, eventually: [], fails: undefined };
+}
+
+/** Returns the step of the scenario that has produced a result. */
+export function stepOfResult(
+  scenario: ScenarioModel,
+  result: KeepWaiting['until'],
+): Step | undefined {
+  return allSteps(timelineUpTo(scenario, result)).find((step) => isStepOf(result, step));
+}
+
+function timelineUpTo({ timeline }: ScenarioModel, { path }: KeepWaiting['until']): Step[] {
+  return timeline.slice(0, Number.parseInt(path, 10) || 0);
+}
+
+function isStepOf({ file, line, title }: KeepWaiting['until'], step: Step): boolean {
+  return step.at.file === file && step.at.line === line && step.title === title;
+}
+
+function extendLimits(scenario: ScenarioModel, { extraUs }: ExtendLimits): ScenarioModel {
+  const extend = (step: Step): Step => {
+    if (!('within' in step) || !step.within) return step;
+    return { ...step, within: { ...step.within, max: step.within.max + extraUs } };
+  };
+  const { setup, timeline } = scenario;
+  return { ...scenario, setup: mapSteps(setup, extend), timeline: mapSteps(timeline, extend) };
+}
+
+/** Replaces each step that is not a group. */
+function mapSteps(steps: readonly Step[], replace: (step: Step) => Step | Step[]): Step[] {
+  return steps.flatMap((step) =>
+    'steps' in step ? { ...step, steps: mapSteps(step.steps, replace) } : replace(step),
+  );
+}
+
+function withLongerRun(scenario: ScenarioModel, extraUs: number): ScenarioModel {
+  const { cluster } = scenario;
+  const limits = { ...cluster.limits, time: cluster.limits.time + extraUs };
+  return { ...scenario, cluster: { ...cluster, limits } };
+}

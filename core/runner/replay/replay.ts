@@ -1,0 +1,57 @@
+/**
+ * A replay repeats a run with the same seed `until` some moment, and then does something else `next`.
+ * Runs are deterministic, so nothing before that moment differs. A request is plain data, which can cross threads.
+ */
+
+import type { Span } from '../../plugin/values/source.ts';
+import type { ScenarioResult, StepResult } from '../../scenario/result.ts';
+import type { TimeLimit } from '../../scenario/step-parts.ts';
+
+export type Replay = KeepWatching | KeepWaiting | ExtendLimits | AwaitJobs | RunClients | Pause;
+
+/** The `expect` step at this place must stay true, in every round. The steps after it are dropped. */
+export interface KeepWatching {
+  readonly until: Pick<Span, 'file' | 'line' | 'column'>;
+  readonly next: 'watch';
+  readonly forUs: number;
+}
+
+/** The step that failed gets another time limit. The timeline ends with the top-level step that contains it. */
+export interface KeepWaiting {
+  readonly until: Pick<StepResult, 'path' | 'file' | 'line' | 'title'>;
+  readonly next: 'wait';
+  readonly within: TimeLimit;
+}
+
+/** Every `within` gets more time. Steps that passed end as before, so only a step that failed waits longer. */
+export interface ExtendLimits {
+  readonly until: 'missed-deadline';
+  readonly next: 'extend-limits';
+  readonly extraUs: number;
+}
+
+/** Waits for the background jobs that are still running, and fails at their first harm. */
+export interface AwaitJobs {
+  readonly until: 'end';
+  readonly next: 'await-jobs';
+}
+
+/** Suspends the timeline, and lets a new client of each system write. The result has their outcome in `clients`. */
+export interface RunClients {
+  readonly until: { readonly timeUs: number };
+  readonly next: 'run-clients';
+}
+
+/** Hands the run to its interactive client, even in the middle of a step. */
+export interface Pause {
+  readonly until: { readonly timeUs: number };
+  readonly next: 'pause';
+}
+
+/** Replays one particular run. */
+export type Replayer = (replay: Replay) => Promise<ScenarioResult>;
+
+/** Returns the options of a replay. It sees only a part of the timeline, so an unmet `sometimes` must not fail it. */
+export function replayOptions(seed: number, replay: Replay) {
+  return { seed, executor: 'inline', ofSweep: true, replays: [replay] } as const;
+}

@@ -1,0 +1,25 @@
+/** Applies the replays that depart from a run at a virtual time. */
+
+import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import { ClientTrial } from '../clients/client-probe.ts';
+import type { Replay } from './replay.ts';
+
+/**
+ * Call it before the run starts, so that each departure precedes all else that happens at its time.
+ * Returns the clients, if a replay runs any. The run ends once they have an outcome.
+ */
+export function scheduleReplays(
+  runner: TimelineRunner,
+  replays: readonly Replay[],
+): ClientTrial | undefined {
+  const { lane } = runner.timeline;
+  let clients: ClientTrial | undefined;
+  for (const { until, next } of replays) {
+    if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
+    if (next === 'run-clients') {
+      clients = new ClientTrial(runner);
+      lane.at(until.timeUs, () => clients?.begin());
+    }
+  }
+  return clients;
+}
