@@ -1,0 +1,146 @@
+/** Takes one planned run to its own verdict. What depends on other runs is judged afterwards, in order. */
+
+import type { ScenarioReport } from '../../../core/report/reporter.ts';
+import type { TaskHooks } from '../../../core/runner/pool/ordered-scheduler.ts';
+import {
+  type PlannedRun,
+  replayCommand,
+  scenarioRef,
+  whyOffer,
+} from '../../../core/runner/pool/planned-run.ts';
+import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
+import { HARM_PENDING } from '../../../core/runner/verdict/pending-jobs.ts';
+import { judgeRun, preparedForLevel, skippedResult } from '../../../core/runner/verdict/verdict.ts';
+import type { RunChart } from '../../../core/scenario/chart.ts';
+import type { ScenarioResult } from '../../../core/scenario/result.ts';
+import type { ReporterGroup } from '../../output/reporters.ts';
+import type { SignalHandler } from '../../signal-handler.ts';
+import type { InteractiveRun } from './interactive-run.ts';
+import { withLaterOutcome } from './later.ts';
+import type { ProgressLine } from './progress.ts';
+import { executorOf, type RunSettings } from './settings.ts';
+import type { Experiments } from './why.ts';
+
+export interface RunSession {
+  readonly settings: RunSettings;
+  readonly real?: CustomRunner | undefined;
+  readonly reporter: ReporterGroup;
+  readonly progress?: ProgressLine | undefined;
+  readonly pool: RunPool;
+  readonly interruption: SignalHandler;
+  readonly interactiveRun?: InteractiveRun | undefined;
+  readonly experiments?: Experiments | undefined;
+}
+
+export interface ExecutedRun {
+  readonly report: ScenarioReport;
+  readonly chart?: RunChart | undefined;
+}
+
+/** `onFailure` gets a failure early, if a replay is about to delay the report. */
+export async function executeRun(
+  planned: PlannedRun,
+  session: RunSession,
+  hooks: TaskHooks,
+  onFailure: (report: ScenarioReport) => void,
+): Promise<ExecutedRun> {
+  const { pool, progress, settings, real, interactiveRun } = session;
+  const { scenario, seed, cut, recording, sweep = settings.sweep } = planned;
+  if (scenario.skip !== undefined)
+    return { report: skippedResult(scenario, { seed, executor: executorOf(scenario, settings) }) };
+  const isSweep = sweep.length > 1;
+  const isReplayable = !interactiveRun && !real && !recording;
+
+  progress?.begin(planned);
+  const request = requestFor(planned, session, hooks);
+  const { result, chart } = await (interactiveRun ?? pool).run(request);
+  const verified = await verifyTrace(result, planned, request, session);
+  const onRepeat = () => onFailure(withCommands(verified, planned, session));
+  const explained =
+    isReplayable && !isSweep ? await withLaterOutcome(verified, request, pool, onRepeat) : verified;
+  const judged = await judgeRun(explained, scenario, {
+    strictLevel: settings.strictLevel,
+    isSweep,
+    isPartial: cut !== undefined,
+    replay: isReplayable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,
+  });
+  progress?.end(planned);
+
+  const { seedLimits } = scenario;
+  const report = withCommands(judged, planned, session);
+  return { report: { ...report, cut, ...(seedLimits.length > 0 && { seedLimits }) }, chart };
+}
+
+function requestFor(
+  planned: PlannedRun,
+  { progress, settings, real, reporter }: RunSession,
+  { signal, onStep }: TaskHooks,
+): RunRequest {
+  const { traceFile, verifyDeterminism, update, timeoutMs } = settings;
+  const { scenario, seed, recording, sweep = settings.sweep } = planned;
+  const ref = scenarioRef(planned);
+  const isCell = Object.keys(scenario.cell).length > 0;
+  return {
+    scenario: preparedForLevel(scenario, settings.strictLevel),
+    options: {
+      seed,
+      ofSweep: sweep.length > 1,
+      update,
+      executor: verifyDeterminism ? 'threads' : executorOf(scenario, settings),
+      runner: real,
+      collect: {
+        trace: traceFile !== undefined,
+        chart: reporter.wantsCharts,
+        waits: isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose),
+        aborts: isCell,
+      },
+      outside: recording && { inputs: recording.inputs, neighbours: recording.neighbours },
+    },
+    traceFile: traceFile?.replaceAll('{seed}', String(seed)),
+    traceSecrets: reporter.mask.secrets,
+    timeoutMs,
+    signal,
+    onStep,
+    onProgress(timeMs, title) {
+      progress?.update(planned, timeMs, reporter.mask.inData(title));
+      reporter.notify('onProgress', timeMs, title, ref);
+    },
+  };
+}
+
+/** Compares the trace with that of the recording under `--replay`, and of other executors under `--verify-determinism`. */
+async function verifyTrace(
+  result: ScenarioResult,
+  planned: PlannedRun,
+  { scenario }: RunRequest,
+  { settings, pool, interruption }: RunSession,
+): Promise<ScenarioResult> {
+  const isFullReplay = planned.recording && !interruption.signal;
+  const replayed = isFullReplay
+    ? (await import('./replayed.ts')).compareWithRecording(planned, result)
+    : result;
+  if (!settings.verifyDeterminism) return replayed;
+  const { verifyDeterminism } = await import('./determinism.ts');
+  return verifyDeterminism({ ...planned, scenario }, replayed, pool);
+}
+
+/** Adds to a failure the commands that repeat it and find its cause. */
+export function withCommands(
+  report: ScenarioReport,
+  planned: PlannedRun,
+  session: RunSession,
+): ScenarioReport {
+  const { failure } = report;
+  if (!failure) return report;
+  // Only the end of the whole timeline shows that a job is still pending.
+  const replay = replayCommand(
+    planned,
+    failure.by === HARM_PENDING ? planned.scenario.at : failure.at,
+  );
+  const offersWhy = !session.experiments && !session.real && !session.interactiveRun;
+  return {
+    ...report,
+    failure: { ...failure, replay, ...(offersWhy && whyOffer(planned, failure)) },
+  };
+}

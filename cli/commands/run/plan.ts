@@ -1,0 +1,70 @@
+/** The second phase of `quorate run`: selects the runs, and prepares what they need. */
+
+import { dirname, resolve } from 'node:path';
+import { openOutput } from '../../../core/base/output/outputs.ts';
+import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import { allowEmptySelection, type Selection, selectRuns } from '../../selection/selection.ts';
+import type { AppliedConfig } from '../command.ts';
+import type { Invocation, RunArguments } from './invocation.ts';
+import { LastFailedStore } from './last-failed.ts';
+import { selectShard } from './shard.ts';
+import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
+import { sendToWatch, stateOfWatch, type WatchList } from './watch/round.ts';
+
+export interface RunPlan {
+  readonly selection: Selection;
+  /** Set for `--executor real`. */
+  readonly real?: CustomRunner | undefined;
+  /** Set in a round of `--watch`. */
+  readonly affected: AffectedRuns | undefined;
+}
+
+/** @throws QuorateError command-line/unwritable, and errors of installing the real software */
+export async function planRuns(invocation: Invocation): Promise<RunPlan> {
+  const { loaded, flags, settings, config } = invocation;
+  const watch = stateOfWatch();
+  if (watch) sendToWatch({ list: watchList(loaded, config) });
+  const chosen = selectFrom(loaded, invocation);
+  const affected = watch && new AffectedRuns(chosen, watch);
+  const selected = affected?.selection ?? chosen;
+  const prepared =
+    settings.executor === 'real'
+      ? await (await import('./real.ts')).prepareRealSelection(selected, flags)
+      : { selection: selected };
+  if (flags.trace !== undefined) openTraces(flags.trace, prepared.selection);
+  return { ...prepared, affected };
+}
+
+export function selectFrom(
+  loaded: LoadedFiles,
+  { targets, flags, settings }: RunArguments,
+): Selection {
+  const { seeds, replayFlags } = settings;
+  const selection = selectRuns(loaded, { ...flags, targets, seeds, flags: replayFlags });
+  const whole = flags.lastFailed ? new LastFailedStore().choose(selection, !seeds) : selection;
+  const chosen = flags.shard ? selectShard(whole, flags.shard, loaded) : whole;
+  // Allow an empty selection if loading was interrupted, since the unread files might have matched.
+  return flags.passWithNoTests || loaded.unread.length > 0 ? allowEmptySelection(chosen) : chosen;
+}
+
+/** The files that affect the run, for `--watch`. */
+function watchList(
+  { sources, registries, loaded }: LoadedFiles,
+  config?: AppliedConfig,
+): WatchList {
+  const imported = loaded.flatMap(
+    (one) => ('cluster' in one ? one.cluster : one).imported?.usedPaths ?? [],
+  );
+  const code = [...registries.keys()].flatMap(codeFilesOf);
+  const files = [...sources.keys(), ...imported, ...(config ? [config.file] : [])].map((file) =>
+    resolve(file),
+  );
+  const codeFolders = [...new Set(code.map((file) => dirname(file)))];
+  return { files: [...new Set([...files, ...code])], code, codeFolders };
+}
+
+function openTraces(pattern: string, { runs }: Selection): void {
+  const files = runs.map(({ seed }) => pattern.replaceAll('{seed}', String(seed)));
+  for (const file of new Set(runs.length > 0 ? files : [pattern])) openOutput(file);
+}

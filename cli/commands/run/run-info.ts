@@ -1,0 +1,68 @@
+/** Describes the selected runs to the reporters, before the first one starts. */
+
+import { memoize } from '../../../core/base/util/maps.ts';
+import { pluginNames } from '../../../core/plugin/loading/registry.ts';
+import type { Problem } from '../../../core/plugin/values/source.ts';
+import type { RunInfo } from '../../../core/report/reporter.ts';
+import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
+import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
+import type { ClusterModel } from '../../../core/scenario/model.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import { warningNotes } from '../../output/warning-notes.ts';
+import type { Selection } from '../../selection/selection.ts';
+import type { Invocation } from './invocation.ts';
+import { executorOf } from './settings.ts';
+import { fingerprintScenarios } from './shard.ts';
+
+const DEFAULT_SEED = 1;
+
+export function describeRuns(
+  { flags, settings, uptime, loaded, reporter }: Invocation,
+  { runs, notes, sweepId }: Selection,
+): RunInfo {
+  const warnings = unnotedWarnings(loaded.warnings, runs);
+  const warned = warningNotes(warnings, loaded.loaded, flags.verbose);
+  return {
+    mode: 'run',
+    version: packageVersion(),
+    seed: runs[0]?.seed ?? settings.seed ?? DEFAULT_SEED,
+    seeds: settings.sweep.length > 0 ? settings.sweep : undefined,
+    shard: flags.shard,
+    sweepId,
+    fingerprints: settings.seeds && flags.reporter ? fingerprintScenarios(runs) : undefined,
+    executor: runs[0] ? executorOf(runs[0].scenario, settings) : settings.executor,
+    scenarios: runs.map(scenarioRef),
+    hostsOf: hostFinder(runs),
+    tunedClusters: [...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? []))],
+    notes: [...notes, ...warned.notes],
+    isNoted: warned.isNoted,
+    findsCauses: Boolean(flags.why || flags.whyRuns),
+    sources: new Map([...loaded.sources].map(([file, text]) => [file, reporter.mask.inFile(text)])),
+    software: flags.software,
+    uptime,
+    plugins: pluginNames(loaded.registries.values()),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
+  };
+}
+
+function hostFinder(runs: readonly PlannedRun[]): NonNullable<RunInfo['hostsOf']> {
+  const rolesOf = memoize(({ hosts }: ClusterModel) =>
+    hosts.map(({ name, roles }) => ({ name, roles })),
+  );
+  const clusters = new Map(
+    runs.map(({ scenario }) => [`${scenario.file} ${scenario.name}`, scenario.cluster]),
+  );
+  return ({ file, name }) => {
+    const cluster = clusters.get(`${file} ${name}`);
+    return cluster && rolesOf(cluster);
+  };
+}
+
+/** A warning that a run repeats as a note beside its verdict is not printed twice. */
+function unnotedWarnings(
+  warnings: readonly Problem[],
+  runs: readonly PlannedRun[],
+): readonly Problem[] {
+  const noted = runs.flatMap(({ scenario }) => scenario.notes ?? []).map(({ problem }) => problem);
+  return warnings.filter((warning) => !noted.includes(warning));
+}
