@@ -1,7 +1,7 @@
 /** The wall time of one failover of each system, simulated and on the real software, from `quorate compare`. */
 
 import { spawnSync } from 'node:child_process';
-import type { Comparison } from '../cli/commands/compare/comparison.ts';
+import type { ScenarioComparison } from '../cli/commands/compare/comparison.ts';
 import type { TimesBeside } from './beside-turmoil.ts';
 import { CLI, SOURCES } from './places.ts';
 
@@ -19,7 +19,9 @@ export function* besideSoftware(): Generator<TimesBeside> {
     const words = [CLI, 'compare', `clusters/${name}`, '--json'];
     const options = { cwd: SOURCES, encoding: 'utf8', maxBuffer: 2 ** 28 } as const;
     const { stdout, stderr } = spawnSync(process.execPath, words, options);
-    const [{ real, simulated, why } = {}]: Partial<Comparison>[] = JSON.parse(stdout || '[]');
+    const [{ real, simulated, why } = {}]: Partial<ScenarioComparison>[] = JSON.parse(
+      stdout || '[]',
+    );
     if (!real?.outcome.passed || !simulated?.passed)
       throw new Error(`${name} did not pass on both sides. ${why ?? stderr}`);
     yield { name, oursMs: real.simulationMs, theirsMs: real.outcome.wallTimeMs };

@@ -5,13 +5,17 @@ import { quoted } from '../core/plugin/values/shell-words.ts';
 import { packageVersion } from '../core/scenario/version.ts';
 import { declaredIn, installSpecifier, isOriginUnknown } from './install-specifier.ts';
 
-export interface Installation {
+export interface InstallInstructions {
   readonly commands: readonly string[];
   readonly notes: readonly string[];
 }
 
 /** Call it after package.json is written. `isNew` is false if the project already had one. */
-export function installation(project: string, isNew: boolean, isPlugin: boolean): Installation {
+export function installation(
+  project: string,
+  isNew: boolean,
+  isPlugin: boolean,
+): InstallInstructions {
   const declared = declaredIn(project);
   const isInstalled = !isNew && declared !== undefined;
   const source = declared ?? installSpecifier(project);

@@ -6,7 +6,7 @@ const CTRL_C = '\x03';
 /** Matches complete lines before a Ctrl-C. Both arrive in one chunk if the process reads slowly. */
 const LINES_BEFORE_CTRL_C = new RegExp(`^.*[\\r\\n](?=[^\\r\\n]*${CTRL_C})`, 's');
 
-export class Keyboard {
+export class TerminalKeyboard {
   readonly input = new PassThrough({ encoding: 'utf8' });
   private typeAhead = '';
   private isReading = false;

@@ -11,7 +11,7 @@ import {
 import { editText } from './external-editor.ts';
 import { History, MAX_HISTORY_LINES } from './history.ts';
 import { HistorySearch } from './history-search.ts';
-import { Keyboard } from './keyboard.ts';
+import { TerminalKeyboard } from './keyboard.ts';
 import { PipedIO } from './piped-io.ts';
 
 /** Timeout that distinguishes a lone Escape from a key sequence. */
@@ -25,7 +25,7 @@ export function openShellIO(session: () => SessionCallbacks): ShellIO {
 
 export class TerminalIO extends ShellIO {
   readonly isTerminal = true;
-  private readonly keyboard: Keyboard;
+  private readonly keyboard: TerminalKeyboard;
   private readonly savedHistory = new History();
   readonly history: readonly string[] = this.savedHistory.lines;
   private editor: Interface | undefined;
@@ -37,7 +37,7 @@ export class TerminalIO extends ShellIO {
       show: (text) => this.draw(text),
       replace: (line) => this.replace(line),
     });
-    this.keyboard = new Keyboard(
+    this.keyboard = new TerminalKeyboard(
       process.stdin,
       () => {
         this.print(`${this.takePartialLine()}^C`);

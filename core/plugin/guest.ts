@@ -17,8 +17,8 @@ export type { Inode, OpenNode } from '../simulator/host/disk/device.ts';
 export { loginEnvironment } from '../simulator/host/host.ts';
 export {
   type Datagram,
+  type DatagramEndpoint,
   type DatagramSocket,
-  type Endpoint,
   isBroadcast,
   RECEIVE_BUFFER_BYTES,
 } from '../simulator/host/network/datagrams.ts';

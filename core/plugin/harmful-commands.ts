@@ -232,19 +232,19 @@ export function harmOf(
   return found?.changes(args, host) && !asksForHelp(args) ? found : undefined;
 }
 
-export interface Harm {
+export interface CommandHarm {
   readonly command: string;
   readonly declared: HarmfulCommand;
 }
 
 /** Returns the harm that a command might do, which only strict level 2 counts. */
-export function possibleHarmOf(command: string, args: readonly string[]): Harm | undefined {
+export function possibleHarmOf(command: string, args: readonly string[]): CommandHarm | undefined {
   const declared = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
   return declared?.mayHarm?.(args) && !asksForHelp(args) ? { command, declared } : undefined;
 }
 
 /** A guess from the words of each simple command, for a script that has not run. */
-export function harmsInScript(script: string): Harm[] {
+export function harmsInScript(script: string): CommandHarm[] {
   const simple = script.replace(/(^|\s)#.*/g, '').split(/[;&|()`\n]/);
   return simple.flatMap((text) => {
     const words = text.match(/[^\s'"]+/g) ?? [];
@@ -260,7 +260,7 @@ export function harmsInScript(script: string): Harm[] {
 }
 
 /** The harm that a refused command would have done itself, or through one that it runs, as `ssh -t m1 reboot` would. */
-export function harmOfRefused(name: string, args: readonly string[]): Harm | undefined {
+export function harmOfRefused(name: string, args: readonly string[]): CommandHarm | undefined {
   const declared = harmOf(name, args);
   if (declared) return { command: name, declared };
   return RUNS_ANOTHER.test(name) ? harmsInScript([name, ...args].join(' '))[0] : undefined;

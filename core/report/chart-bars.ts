@@ -1,11 +1,11 @@
 /** Converts steps, faults and role states to the labelled bars of a run's chart. */
 
-import type { Band, FaultBar, OutageBar, Period } from '../scenario/chart.ts';
+import type { Band, ChartPeriod, FaultBar, OutageBar } from '../scenario/chart.ts';
 import type { StepResult } from '../scenario/result.ts';
 import type { ColourName } from './chart-colours.ts';
 import { humanDuration } from './units.ts';
 
-export interface Bar extends Period {
+export interface Bar extends ChartPeriod {
   readonly text: string;
   readonly colour: ColourName;
   readonly tooltip?: string;
@@ -44,7 +44,7 @@ export function outageBar({ fromMs, toMs, subject }: OutageBar): Bar {
   return { fromMs, toMs, text, colour: 'fault' };
 }
 
-export function stateBars({ spans }: Band, { toMs }: Period): Bar[] {
+export function stateBars({ spans }: Band, { toMs }: ChartPeriod): Bar[] {
   return spans.map((span) => {
     const text = span.state || 'running';
     const until = Math.min(span.toMs, toMs);

@@ -3,9 +3,9 @@
  * ("folded"), so that seconds stay visible in a run of an hour.
  */
 
-import type { Period } from '../scenario/chart.ts';
+import type { ChartPeriod } from '../scenario/chart.ts';
 
-export interface CompressedPeriod extends Period {
+export interface CompressedPeriod extends ChartPeriod {
   readonly left: number;
   readonly right: number;
 }
@@ -26,7 +26,7 @@ const TICK_STEPS_MS = [
 
 /** Creates the time axis for a period. `moments` are the times of all events. */
 export function timeScale(
-  { fromMs, toMs }: Period,
+  { fromMs, toMs }: ChartPeriod,
   moments: Iterable<number>,
   { left, right }: { readonly left: number; readonly right: number },
 ): TimeScale {
@@ -69,7 +69,7 @@ function maxGapLength(gaps: readonly number[]): number {
 
 /** Returns round tick times, spaced so that their labels fit, and skipping compressed periods. */
 function ticksOf(
-  { fromMs, toMs }: Period,
+  { fromMs, toMs }: ChartPeriod,
   at: TimeScale['at'],
   folds: readonly CompressedPeriod[],
   minStepMs: number,

@@ -3,9 +3,9 @@
  * needs no scripts. States are always labelled with text, not only by colour.
  */
 
-import { type HostNames, hostNames } from '../base/util/host-names.ts';
+import { hostNames, type ShortHostNames } from '../base/util/host-names.ts';
 import { compact } from '../base/util/lists.ts';
-import type { FaultBar, HostChart, Period, RunChart } from '../scenario/chart.ts';
+import type { ChartPeriod, FaultBar, HostChart, RunChart } from '../scenario/chart.ts';
 import type { StepResult } from '../scenario/result.ts';
 import {
   type Bar,
@@ -19,7 +19,7 @@ import {
 } from './chart-bars.ts';
 import { COLOURS, type ColourName, DARK_MODE_CSS } from './chart-colours.ts';
 import { type TimeScale, timeScale } from './chart-scale.ts';
-import { formatRanges, groupByHistory, type HostGroup } from './host-groups.ts';
+import { formatRanges, groupByHistory, type RackGroup } from './host-groups.ts';
 import { humanDuration } from './units.ts';
 import { displayWidth, truncate } from './width.ts';
 import { element, type XmlElement } from './xml.ts';
@@ -63,12 +63,12 @@ export function drawChart(chart: RunChart, options: ChartOptions): XmlElement {
 
 class ChartBuilder {
   private readonly shapes: XmlElement[] = [];
-  private readonly period: Period;
+  private readonly period: ChartPeriod;
   private readonly steps: readonly StepResult[];
   private readonly columns: { readonly roles: number; readonly time: number };
   private readonly scale: TimeScale;
-  private readonly names: HostNames;
-  private readonly groups: readonly HostGroup<HostChart>[];
+  private readonly names: ShortHostNames;
+  private readonly groups: readonly RackGroup<HostChart>[];
   private y = MARGIN;
 
   constructor(
@@ -291,17 +291,17 @@ class ChartBuilder {
     this.y += ROW_HEIGHT;
   }
 
-  private isShown({ fromMs, toMs }: Period): boolean {
+  private isShown({ fromMs, toMs }: ChartPeriod): boolean {
     return toMs >= this.period.fromMs && fromMs <= this.period.toMs;
   }
 }
 
-function placeOf({ site, racks }: HostGroup<HostChart>): string {
+function placeOf({ site, racks }: RackGroup<HostChart>): string {
   const parts = [site && `site ${site}`, racks.length > 0 && `rack ${formatRanges(racks)}`];
   return compact(parts).join(' · ') || 'other hosts';
 }
 
-function periodOf(steps: readonly StepResult[], toMs: number): Period {
+function periodOf(steps: readonly StepResult[], toMs: number): ChartPeriod {
   const firstMs = Math.min(...steps.map(({ startMs }) => startMs), toMs);
   const beforeMs = (toMs - firstMs) * LEAD_IN;
   return { fromMs: firstMs < toMs ? Math.max(0, firstMs - beforeMs) : 0, toMs };

@@ -1,6 +1,6 @@
 /** Prepares a result for the text reports: hosts get their display names. */
 
-import { type HostNames, hostNames } from '../base/util/host-names.ts';
+import { hostNames, type ShortHostNames } from '../base/util/host-names.ts';
 import type { CauseLink, Failure, StepResult } from '../scenario/result.ts';
 import type { ScenarioReport } from './reporter.ts';
 
@@ -27,7 +27,7 @@ export function forDisplay(scenario: ScenarioReport, hosts: readonly string[]): 
   };
 }
 
-function shownStep(step: StepResult, names: HostNames): StepResult {
+function shownStep(step: StepResult, names: ShortHostNames): StepResult {
   const { title, verb, hit, commands } = step;
   return {
     ...step,
@@ -37,7 +37,7 @@ function shownStep(step: StepResult, names: HostNames): StepResult {
   };
 }
 
-function shownFailure(failure: Failure, names: HostNames, isOfCommand: boolean): Failure {
+function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: boolean): Failure {
   const { actual, comparable, log, daemons, later, ownEvents } = failure;
   const links = (all: readonly CauseLink[] = []) => all.map((link) => shownLink(link, names));
   // A check of a value may have failed just because of the domain.
@@ -67,7 +67,7 @@ function shownFailure(failure: Failure, names: HostNames, isOfCommand: boolean):
   };
 }
 
-function shownLink<Link extends CauseLink>(link: Link, names: HostNames): Link {
+function shownLink<Link extends CauseLink>(link: Link, names: ShortHostNames): Link {
   const { host, sentence } = link;
   const shown = quotedError(link) ? sentence : names.inText(sentence);
   return { ...link, host: names.of(host), sentence: shown };

@@ -9,17 +9,17 @@ import { prepareReportWidths } from './failure.ts';
 import {
   checkNotes,
   formatCaveat,
-  type Outcome,
   outcomeBadge,
   outcomeOf,
   placedText,
+  type RunStatus,
   testCaseName,
 } from './outcome.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from './reporter.ts';
 import { formatNote } from './style.ts';
 import { TextReporter } from './text-reporter.ts';
 
-const SIGNS: Readonly<Record<Outcome, string>> = {
+const SIGNS: Readonly<Record<RunStatus, string>> = {
   passed: '·',
   failed: 'x',
   broken: '!',

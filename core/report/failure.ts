@@ -10,7 +10,7 @@ import { formatHistory } from './history.ts';
 import { lineDiff } from './line-diff.ts';
 import { formatOutage, limitRemark, longOutages } from './outage.ts';
 import type { ReporterOptions, ScenarioReport } from './reporter.ts';
-import { INDENT, LABEL_WIDTH, labelled, type Row } from './screen.ts';
+import { INDENT, LABEL_WIDTH, type LabelledRow, labelled } from './screen.ts';
 import { type Style, styleFor } from './style.ts';
 import { formatTimestamp, humanDuration } from './units.ts';
 import { describeSeed } from './uptime.ts';
@@ -40,7 +40,7 @@ export function drawFailureStart(scenario: ScenarioReport, options: FailureOptio
   const { failure } = scenario;
   if (!failure) return [];
   const { style, columns = 100 } = options;
-  const rows: Row[] = [
+  const rows: LabelledRow[] = [
     ...reasonRows(failure, style),
     ['before', eventLines(lastEvents(failure), style)],
     ['events', eventLines(failure.ownEvents ?? [], style)],
@@ -87,7 +87,7 @@ export function failureReasons(failure: Failure): string[] {
   return lines.filter((line) => line !== '').map((line) => line.slice(INDENT.length));
 }
 
-function reasonRows(failure: Failure, style: Style): Row[] {
+function reasonRows(failure: Failure, style: Style): LabelledRow[] {
   const { message, history, evidence = [], faults = [], waits = [] } = failure;
   const causes = formatCauses(failure.causes, 'chain', style).map(english);
   return [
@@ -144,7 +144,7 @@ function sourceExcerpt(failure: Failure, { readFile, style, columns }: FailureOp
   return [...lines.map((line) => INDENT + line), ''];
 }
 
-function comparison(failure: Failure, style: Style): Row[] {
+function comparison(failure: Failure, style: Style): LabelledRow[] {
   const { expected, actual, comparable } = failure;
   const often = attemptSummary(failure);
   if (comparable && expected?.includes('\n') && actual?.includes('\n')) {

@@ -1,7 +1,7 @@
 /** Arranges the hosts of a chart by site and rack, and folds those that are alike, for the page and the SVG chart. */
 
 import { groupBy, runsOf, unique } from '../base/util/lists.ts';
-import type { HostChart, Period, RunChart } from '../scenario/chart.ts';
+import type { ChartPeriod, HostChart, RunChart } from '../scenario/chart.ts';
 
 /** A cluster of this size is shown host by host. */
 export const MAX_UNFOLDED_HOSTS = 6;
@@ -13,7 +13,7 @@ const TIME_TOLERANCE = 0.05;
 export type Located = Pick<HostChart, 'name' | 'site' | 'rack'>;
 
 /** The hosts of a rack, or of several racks of one site whose hosts are all alike. */
-export interface HostGroup<Host> {
+export interface RackGroup<Host> {
   readonly site: string | undefined;
   /** Empty for hosts without a rack. */
   readonly racks: readonly string[];
@@ -25,7 +25,7 @@ export interface HostGroup<Host> {
 export function groupHosts<Host extends Located>(
   hosts: readonly Host[],
   areAlike: (a: Host, b: Host) => boolean,
-): HostGroup<Host>[] {
+): RackGroup<Host>[] {
   const mayFold = (a: Host, b: Host) => hosts.length > MAX_UNFOLDED_HOSTS && areAlike(a, b);
   const isUniform = (rack: readonly Host[]) =>
     rack[0]!.rack !== undefined && rack.every((host) => mayFold(rack[0]!, host));
@@ -56,7 +56,7 @@ function fold<T>(items: readonly T[], areAlike: (a: T, b: T) => boolean): T[][] 
 }
 
 /** Folds hosts that had the same faults, and the same states at about the same times, after `fromMs`. */
-export function groupByHistory(chart: RunChart, fromMs: number): HostGroup<HostChart>[] {
+export function groupByHistory(chart: RunChart, fromMs: number): RackGroup<HostChart>[] {
   const toleranceMs = (chart.endMs - fromMs) * TIME_TOLERANCE;
   const histories = new Map(chart.hosts.map((host) => [host, historyOf(host, chart, fromMs)]));
   return groupHosts(chart.hosts, (a, b) => {
@@ -70,7 +70,7 @@ export function groupByHistory(chart: RunChart, fromMs: number): HostGroup<HostC
 
 /** What happened to a host, as a text that is only compared, and when. */
 function historyOf({ name, dark, bands }: HostChart, { faults }: RunChart, fromMs: number) {
-  const recent = <T extends Period>(periods: readonly T[]) =>
+  const recent = <T extends ChartPeriod>(periods: readonly T[]) =>
     periods.filter(({ toMs }) => toMs > fromMs);
   const states = bands.map(({ role, spans }) => [
     role,

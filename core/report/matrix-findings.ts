@@ -7,7 +7,7 @@ import type { Distribution } from '../scenario/over-seeds.ts';
 /** Two like cells with four seeds each separate by chance once in 35 times, with five once in 126. */
 const MAX_CHANCE = 1 / 40;
 
-export interface MeasureRange extends Pick<Distribution, 'least' | 'most'> {
+export interface CellMeasureRange extends Pick<Distribution, 'least' | 'most'> {
   /** A run has no value, or failed for another reason before its end. */
   readonly isPartial: boolean;
 }
@@ -15,23 +15,23 @@ export interface MeasureRange extends Pick<Distribution, 'least' | 'most'> {
 export interface ComparedCell {
   readonly cell: Readonly<Record<string, string>>;
   readonly seeds: number;
-  readonly ranges: ReadonlyMap<string, MeasureRange>;
+  readonly ranges: ReadonlyMap<string, CellMeasureRange>;
 }
 
-export type Difference =
+export type CellDifference =
   | { readonly is: 'none' | 'unknown' }
   | { readonly is: 'lower'; readonly lowest: string; readonly higher: readonly string[] };
 
-export interface Finding {
+export interface MatrixFinding {
   readonly measure: string;
   readonly variable: string;
   /** The values of the other variables. Empty if the finding holds with all of them. */
   readonly where: Readonly<Record<string, string>>;
-  readonly difference: Difference;
+  readonly difference: CellDifference;
 }
 
 /** Compares the cells that differ in one variable only. */
-export function findDifferences(cells: readonly ComparedCell[], measure: string): Finding[] {
+export function findDifferences(cells: readonly ComparedCell[], measure: string): MatrixFinding[] {
   return Object.keys(cells[0]!.cell).flatMap((variable) => {
     const others = ({ cell: { [variable]: _, ...rest } }: ComparedCell) => rest;
     const findings = groupBy(cells, (cell) => JSON.stringify(others(cell)))
@@ -49,8 +49,8 @@ export function findDifferences(cells: readonly ComparedCell[], measure: string)
 }
 
 function compareRanges(
-  cells: readonly { readonly value: string; readonly range: MeasureRange | undefined }[],
-): Difference {
+  cells: readonly { readonly value: string; readonly range: CellMeasureRange | undefined }[],
+): CellDifference {
   const known = cells.flatMap(({ value, range }) =>
     range && !range.isPartial ? { value, ...range } : [],
   );
@@ -59,7 +59,7 @@ function compareRanges(
   const higher = known.filter(({ least }) => lowest && least.value > lowest.most.value);
   if (lowest && higher.length > 0)
     return { is: 'lower', lowest: lowest.value, higher: higher.map(({ value }) => value) };
-  const reachesAll = ({ least }: MeasureRange) =>
+  const reachesAll = ({ least }: CellMeasureRange) =>
     !least.isOpen && known.every(({ most }) => least.value <= most.value);
   return { is: known.length === cells.length && known.every(reachesAll) ? 'none' : 'unknown' };
 }
@@ -104,7 +104,7 @@ function pairsIn(cells: readonly ComparedCell[]): number {
 }
 
 /** `alike` differ only in their measure. */
-function describeFinding(alike: readonly Finding[]): Text {
+function describeFinding(alike: readonly MatrixFinding[]): Text {
   const { variable, where, difference } = alike[0]!;
   const measures = joinTexts(
     alike.map(({ measure }) => measure),

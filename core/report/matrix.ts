@@ -4,7 +4,7 @@ import { messageAt, msg, type Text } from '../base/errors/message.ts';
 import { compact, groupBy, maxBy, unique } from '../base/util/lists.ts';
 import { distributions, seedsWithoutValue } from '../scenario/over-seeds.ts';
 import type { CheckedMeasure, ScenarioResult, TimeSpent } from '../scenario/result.ts';
-import { type ComparedCell, describeFindings, type MeasureRange } from './matrix-findings.ts';
+import { type CellMeasureRange, type ComparedCell, describeFindings } from './matrix-findings.ts';
 import { compareStepPaths } from './step-order.ts';
 import { humanDuration } from './units.ts';
 
@@ -93,7 +93,7 @@ function rowOf(runs: readonly ScenarioResult[], lastStep: string | undefined): M
 function rangesOf(
   runs: readonly ScenarioResult[],
   lastStep: string | undefined,
-): ReadonlyMap<string, MeasureRange> {
+): ReadonlyMap<string, CellMeasureRange> {
   const cutShort = runs.filter((run) => isCutShort(run, lastStep)).length;
   const ranges = [...distributions(runs)].map(([name, { least, most }]) => {
     const isPartial =
@@ -176,7 +176,7 @@ export function columnsOf({ measures, showsTime, rows }: MatrixTable): Column[] 
   ]);
 }
 
-function describeRange(range: MeasureRange | undefined): Text {
+function describeRange(range: CellMeasureRange | undefined): Text {
   if (!range) return '-';
   const { least, most } = range;
   const lowest = messageAt(least, 'text');

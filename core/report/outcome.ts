@@ -14,16 +14,16 @@ import { formatTimestamp, formatVersions, humanDuration, pluralize } from './uni
 import { describeSeed } from './uptime.ts';
 
 /** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
-export type Outcome = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
+export type RunStatus = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
 
-export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioReport): Outcome {
+export function outcomeOf({ passed, interrupted, skipped, failure }: ScenarioReport): RunStatus {
   if (skipped !== undefined) return 'skipped';
   if (passed) return 'passed';
   if (interrupted) return 'interrupted';
   return failure && failure.exit > 1 ? 'broken' : 'failed';
 }
 
-export function outcomeBadge(outcome: Outcome, style: Style): string {
+export function outcomeBadge(outcome: RunStatus, style: Style): string {
   const badges = {
     passed: style.green(' PASS '),
     failed: style.red(' FAIL '),

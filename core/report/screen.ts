@@ -13,7 +13,7 @@ export const SCREEN_COLUMNS = 80;
 const ROOM = SCREEN_COLUMNS - INDENT.length - LABEL_WIDTH;
 
 /** A label and the lines printed beside it. A row without lines is omitted. */
-export type Row = readonly [label: string, lines: readonly string[]];
+export type LabelledRow = readonly [label: string, lines: readonly string[]];
 
 /** A row that can take less room. */
 export interface Part {
@@ -36,7 +36,7 @@ export function textPart(
   return { label, lines: (height) => firstLines(lines, height), ...heights };
 }
 
-export function labelled(rows: readonly Row[], style: Style): string[] {
+export function labelled(rows: readonly LabelledRow[], style: Style): string[] {
   return rows.flatMap(([label, lines]) =>
     lines.map((line, at) => {
       const head = style.dim(padEnd(at === 0 ? label : '', LABEL_WIDTH));

@@ -17,9 +17,9 @@ import {
   fitParts,
   fits,
   INDENT,
+  type LabelledRow,
   labelled,
   type Part,
-  type Row,
   SCREEN_COLUMNS,
   textPart,
 } from './screen.ts';
@@ -94,9 +94,9 @@ export function drawShortFailure(
     (options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT) -
     fitLines(head, SCREEN_COLUMNS).length;
   // A detail that is no stack, such as the difference of two traces, is of no use in part.
-  const whole: Row = ['detail', firstFrame < 0 ? details : []];
+  const whole: LabelledRow = ['detail', firstFrame < 0 ? details : []];
   const shown = fitParts(ranked, height);
-  const rows = inOrder.map((part): Row => [part.label, shown.get(part) ?? []]);
+  const rows = inOrder.map((part): LabelledRow => [part.label, shown.get(part) ?? []]);
   return [...head, ...labelled([...rows, whole], style)];
 }
 

@@ -24,7 +24,7 @@ export interface RunChart {
   readonly outages?: readonly OutageBar[];
 }
 
-export interface OutageBar extends Period, Translatable {
+export interface OutageBar extends ChartPeriod, Translatable {
   readonly host: string;
   readonly workload: string;
   /** The client, file or region that waited. */
@@ -32,14 +32,14 @@ export interface OutageBar extends Period, Translatable {
 }
 
 /** A message in flight from one host to another, such as a vote. */
-export interface Flight extends Period, Translatable {
+export interface Flight extends ChartPeriod, Translatable {
   readonly from: string;
   readonly to: string;
   readonly text: string;
 }
 
 /** A period in which a process holds a lock. A session's lock can outlast the process. */
-export interface Hold extends Period {
+export interface Hold extends ChartPeriod {
   readonly lock: string;
   readonly host: string;
   readonly role: string;
@@ -50,11 +50,11 @@ export interface HostChart {
   readonly site?: string;
   readonly rack?: string;
   /** The periods in which the host was powered off. */
-  readonly dark: readonly Period[];
+  readonly dark: readonly ChartPeriod[];
   readonly bands: readonly Band[];
 }
 
-export interface Period {
+export interface ChartPeriod {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -65,7 +65,7 @@ export interface Band {
   readonly spans: readonly StateSpan[];
 }
 
-export interface StateSpan extends Period {
+export interface StateSpan extends ChartPeriod {
   /** `starting` until the process reports a state. Empty for a role without states. */
   readonly state: string;
   readonly standing: Standing;
@@ -75,7 +75,7 @@ export interface StateSpan extends Period {
   readonly event: EventRef;
 }
 
-export interface FaultBar extends Period, Translatable {
+export interface FaultBar extends ChartPeriod, Translatable {
   readonly title: string;
   /** The affected hosts; empty for all. */
   readonly hosts: readonly string[];
@@ -99,7 +99,7 @@ export interface TimedScreen {
 }
 
 /** A query for the events of one host in the period that a chart shows. */
-export interface EventQuery extends Period {
+export interface EventQuery extends ChartPeriod {
   /** The host name, or empty to query the events of the scenario's timeline. */
   readonly host: string;
   readonly role?: string;

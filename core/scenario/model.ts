@@ -6,7 +6,7 @@ import type { Span } from '../plugin/values/source.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExpectedFailure } from './fails.ts';
-import type { Watches } from './monitors.ts';
+import type { MonitoredChecks } from './monitors.ts';
 import type { Nemesis } from './nemesis.ts';
 import type { SeedLimit } from './over-seeds.ts';
 import type { Binding, Check, CheckWarning, StepBase } from './step-parts.ts';
@@ -28,7 +28,7 @@ type WithSteps<T> = T extends { readonly steps: unknown }
   ? Omit<T, 'steps'> & { readonly steps: readonly Step[] }
   : T;
 
-export interface ScenarioModel extends Watches {
+export interface ScenarioModel extends MonitoredChecks {
   readonly file: string;
   readonly name: string;
   readonly at: Span;

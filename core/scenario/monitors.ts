@@ -17,7 +17,7 @@ export const GROUP_WATCH_WORDS = WATCH_WORDS.filter((word) => WATCHES[word].inGr
 export const FAILING_WATCH_WORDS = WATCH_WORDS.filter((word) => WATCHES[word].failsRun);
 
 /** What a scenario or a group watches. */
-export interface Watches {
+export interface MonitoredChecks {
   readonly always: readonly Check[];
   readonly never: readonly Check[];
   readonly whenever?: readonly Whenever[] | undefined;
@@ -30,7 +30,7 @@ export function isWatchWord(word: string): word is WatchWord {
 }
 
 /** Returns all watched checks, with both sides of each rule. */
-export function watchedChecks(watches: Watches): Check[] {
+export function watchedChecks(watches: MonitoredChecks): Check[] {
   return WATCH_WORDS.flatMap((word) =>
     word === 'whenever'
       ? (watches[word] ?? []).flatMap(({ when, answer }) => [...when, ...answer])

@@ -4,7 +4,7 @@ import type { HostProbe } from '../simulator/host/control.ts';
 import type { Machine } from '../simulator/host/machine.ts';
 import type { PlainValue } from '../simulator/kernel/codec.ts';
 import type { Executor, WindowRequest, WindowResult } from '../simulator/kernel/executor.ts';
-import type { Message } from '../simulator/kernel/message.ts';
+import type { LaneMessage } from '../simulator/kernel/message.ts';
 import { takeWindowResult } from './outside-executor.ts';
 
 export class InlineExecutor implements Executor {
@@ -33,7 +33,7 @@ export class InlineExecutor implements Executor {
     return results;
   }
 
-  async step(lane: number, inbox: readonly Message[]): Promise<WindowResult> {
+  async step(lane: number, inbox: readonly LaneMessage[]): Promise<WindowResult> {
     const machine = this.take({ lane, inbox });
     await machine.lane.step();
     return takeWindowResult(machine.lane);

@@ -2,7 +2,7 @@
 
 import type { Executor, WindowRequest, WindowResult } from '../simulator/kernel/executor.ts';
 import type { Lane } from '../simulator/kernel/lane.ts';
-import type { Message } from '../simulator/kernel/message.ts';
+import type { LaneMessage } from '../simulator/kernel/message.ts';
 
 export class SocketLaneExecutor implements Executor {
   private readonly lanes: ReadonlyMap<number, Lane>;
@@ -32,7 +32,7 @@ export class SocketLaneExecutor implements Executor {
     return [...running, ...results];
   }
 
-  async step(index: number, inbox: readonly Message[]): Promise<WindowResult> {
+  async step(index: number, inbox: readonly LaneMessage[]): Promise<WindowResult> {
     const lane = this.lanes.get(index);
     if (!lane) return this.hosts.step!(index, inbox);
     for (const message of inbox) lane.deliver(message);

@@ -2,7 +2,7 @@
 
 import { Decoder, Encoder, type PlainValue } from '../simulator/kernel/codec.ts';
 import type { WindowRequest, WindowResult } from '../simulator/kernel/executor.ts';
-import type { Message } from '../simulator/kernel/message.ts';
+import type { LaneMessage } from '../simulator/kernel/message.ts';
 import { withReason } from '../simulator/kernel/trace.ts';
 import { isZeros } from '../simulator/kernel/zeros.ts';
 
@@ -85,13 +85,13 @@ function packResult({ lane, next, outbox, trace, detail }: WindowResult) {
 
 type PackedMessage = ReturnType<typeof pack>;
 
-function pack({ to, time, source, sequence, cause, body }: Message) {
+function pack({ to, time, source, sequence, cause, body }: LaneMessage) {
   const { reason } = cause ?? {};
   const why = reason ? ([reason.lane, reason.sequence] as const) : null;
   return [to, time, source, sequence, cause?.lane ?? -1, cause?.sequence ?? 0, body, why] as const;
 }
 
-function unpack([to, time, source, sequence, lane, at, body, why]: PackedMessage): Message {
+function unpack([to, time, source, sequence, lane, at, body, why]: PackedMessage): LaneMessage {
   const own = lane < 0 ? undefined : { lane, sequence: at };
   const cause = why ? withReason(own, { lane: why[0], sequence: why[1] }) : own;
   return { to, time, source, sequence, cause, body };

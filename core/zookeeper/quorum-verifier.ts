@@ -4,7 +4,7 @@
  */
 
 import { inHashOrder } from '../stdlib/java/index.ts';
-import { type Membership, parseMembership } from './zoo-cfg/members.ts';
+import { type ConfiguredMembership, parseMembership } from './zoo-cfg/members.ts';
 import type { ServerSpec } from './zoo-cfg/quorum-config.ts';
 import { formatServerLine } from './zoo-cfg/server-line.ts';
 
@@ -32,7 +32,7 @@ export interface QuorumVerifier {
   readonly text: string;
 }
 
-export function quorumVerifier(members: Membership): QuorumVerifier {
+export function quorumVerifier(members: ConfiguredMembership): QuorumVerifier {
   const { servers, groups, weights, version = 0n } = members;
   const voters = servers.filter((s) => s.role === 'participant').map((s) => s.sid);
   const voting = new Set(voters);

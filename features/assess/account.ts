@@ -4,7 +4,7 @@ import { compact, unique } from '../../core/base/util/lists.ts';
 import { joinNames } from '../../core/report/document/wording.ts';
 import { findTopology, OWN_RACKS } from '../import/index.ts';
 import type { UserCluster } from '../trials/target.ts';
-import type { Account, UntriedFailure } from './assessment.ts';
+import type { PriorAccount, UntriedFailure } from './assessment.ts';
 import type { ClusterLayout, SingleFailure } from './rows/failures.ts';
 
 const MAX_NAMED = 4;
@@ -15,7 +15,7 @@ export function accountOf(
   { everyHost, client, masters, pods }: Omit<ClusterLayout, 'leaders'>,
   failures: readonly SingleFailure[],
   only: string | undefined,
-): Account {
+): PriorAccount {
   const groups = failures.map(({ group }) => group);
   const workers = unique(everyHost.flatMap(({ roles }) => roles)).filter(
     (role) => !masters.includes(role),
@@ -82,6 +82,6 @@ function unknownRacks({ hosts }: UserCluster): UntriedFailure | undefined {
 }
 
 /** The failures that have no row although the files call for them. */
-export function missingFailures(account: Account | undefined): UntriedFailure[] {
+export function missingFailures(account: PriorAccount | undefined): UntriedFailure[] {
   return account?.notTried.filter(({ isNeeded }) => isNeeded) ?? [];
 }

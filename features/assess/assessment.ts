@@ -5,7 +5,7 @@ import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import type { SourceRecord } from '../changes/source-record.ts';
 import type { SourceFile } from '../import/index.ts';
 import type { Harm } from '../trials/harm.ts';
-import type { Daemon } from '../trials/readings.ts';
+import type { TrialDaemon } from '../trials/readings.ts';
 import type { SessionResult } from '../trials/sessions.ts';
 import type { DetectedCluster } from '../trials/target.ts';
 import type { IgnoredKeys } from '../trials/user-keys.ts';
@@ -17,7 +17,7 @@ export const ASSESSMENT_SCHEMA = 'quorate-assessment/1';
 export interface Assessment extends DetectedCluster {
   readonly passed: boolean;
   /** Absent in the reports of earlier releases. */
-  readonly account?: Account;
+  readonly account?: PriorAccount;
   /** A signal stopped the run, so rows are missing. */
   readonly interrupted: boolean;
   readonly seed: number;
@@ -41,7 +41,7 @@ export interface Assessment extends DetectedCluster {
   /** Worst first. */
   readonly rows: readonly Row[];
   /** The configuration changes that improved the result when tested. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly AdvisedChange[];
   readonly ignoredKeys: IgnoredKeys;
   /** Other warnings about the files, each with its source location. */
   readonly warnings: readonly string[];
@@ -52,7 +52,7 @@ export interface Assessment extends DetectedCluster {
   /** True if the search for changes was interrupted. A row that lists no fix may then still have one. */
   readonly isAdviceIncomplete?: boolean;
   /** Changes that help but weaken safety. They are not in `changes`, in `after` or in the patch. */
-  readonly decisions?: readonly Decision[];
+  readonly decisions?: readonly AdviceDecision[];
   /** For each service that misses its limit even with the changes, a limit that it meets with them. */
   readonly proposedLimitsMs?: Readonly<Record<string, number>>;
   /** The highest of `proposedLimitsMs`. */
@@ -64,7 +64,7 @@ export interface Assessment extends DetectedCluster {
   /** Sentences on runs that the simulator ended. With any, the assessment does not pass. */
   readonly unfinishedRuns?: readonly string[];
   /** Bugs of the simulated releases that these failures can meet. They lose no data, and fail no row. */
-  readonly risks?: readonly Risk[];
+  readonly risks?: readonly BugRisk[];
   /** The keys of the simulated cluster, without secrets, as `FILE KEY`. Values that differ by host are joined. */
   readonly settings?: Readonly<Record<string, string>>;
   /** What `--against` needs of the files beside `settings`. */
@@ -76,7 +76,7 @@ export interface Assessment extends DetectedCluster {
 }
 
 /** What is known before any run, besides the hosts and their daemons. */
-export interface Account {
+export interface PriorAccount {
   readonly files: readonly SourceFile[];
   readonly notTried: readonly UntriedFailure[];
 }
@@ -114,7 +114,7 @@ export interface Acceptance {
   readonly isUnlimited?: boolean;
 }
 
-export interface Risk {
+export interface BugRisk {
   /** `ZOOKEEPER-2332` */
   readonly bug: string;
   readonly service: string;
@@ -144,7 +144,7 @@ export interface NewerDefault extends Pick<SimulatedRelease, 'product' | 'title'
   readonly isOfBundledClient?: boolean;
 }
 
-export interface Row extends Outcome {
+export interface Row extends RowOutcome {
   /** "m1 loses power" */
   readonly name: string;
   /** Equivalent hosts or racks that this row also covers. */
@@ -158,7 +158,7 @@ export interface Row extends Outcome {
   /** Time-outs that contribute to this row's outages and have a different default in a newer release. */
   readonly newerDefaults?: readonly NewerDefault[];
   /** The outcome of this failure with all of {@link Assessment.changes} applied. Undefined if it was not rerun. */
-  readonly after?: Outcome & {
+  readonly after?: RowOutcome & {
     /** The 1-based numbers of the changes that address this row. */
     readonly changes: readonly number[];
   };
@@ -174,7 +174,7 @@ export interface ProblemFacts {
 }
 
 /** The worst result of all runs of one failure. */
-export interface Outcome {
+export interface RowOutcome {
   readonly holds: boolean;
   readonly cells: readonly Cell[];
   /** A violated invariant, or why a run has no result. */
@@ -189,7 +189,7 @@ export interface Outcome {
   /** One for each `--session`. */
   readonly sessions?: readonly SessionResult[];
   /** Daemons that exited as a side effect of the fault, and stay down until an operator starts them. */
-  readonly down?: readonly Daemon[];
+  readonly down?: readonly TrialDaemon[];
   /** The harm that `cells` and `problems` describe. */
   readonly harms?: readonly Harm[];
   /** The simulator ended a run, so the figures may be too low. */
@@ -231,7 +231,7 @@ export interface Cell {
   readonly modes?: readonly { readonly id: string; readonly why: string; readonly fix: string }[];
 }
 
-export interface Change {
+export interface AdvisedChange {
   readonly set: readonly ChangedKey[];
   readonly price: string;
   /** What happens without it. */
@@ -263,11 +263,11 @@ export interface ChangedKey extends ConfEdit {
   readonly floor?: { readonly value: string; readonly reason: string; readonly source: string };
 }
 
-export interface Decision extends Change {
+export interface AdviceDecision extends AdvisedChange {
   /** A safe alternative to this change. */
   readonly alternative: string;
   /** The rows that this change helps, with their outcome when it is added to {@link Assessment.changes}. */
-  readonly rows: readonly { readonly name: string; readonly after: Outcome }[];
+  readonly rows: readonly { readonly name: string; readonly after: RowOutcome }[];
 }
 
 /** The largest disturbance that caused no failover, abort or lost work. */

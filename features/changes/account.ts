@@ -3,20 +3,20 @@
 import type { ChangeJudgement, SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
 import { joinNames } from '../../core/report/document/wording.ts';
-import type { Daemon } from '../trials/readings.ts';
+import type { TrialDaemon } from '../trials/readings.ts';
 
 const MAX_PATHS = 3;
 
 export interface Changes {
-  readonly settings: readonly Change[];
+  readonly settings: readonly ChangedSetting[];
   /** The differences that are no key or whole file of the simulated hosts. */
-  readonly others: readonly Difference[];
-  readonly added: readonly Daemon[];
-  readonly removed: readonly Daemon[];
+  readonly others: readonly ConfigDifference[];
+  readonly added: readonly TrialDaemon[];
+  readonly removed: readonly TrialDaemon[];
 }
 
 /** How a difference between OLD and NEW bears on the verdict. */
-export type Account = (
+export type DifferenceAccount = (
   | ChangeJudgement
   /** The real daemon does not start with it. */
   | { readonly is: 'fatal'; readonly why: string }
@@ -29,7 +29,7 @@ export type Account = (
   readonly isOutOfScope?: boolean;
 };
 
-export interface Difference {
+export interface ConfigDifference {
   readonly kind: 'key' | 'variable' | 'option' | 'flag' | 'field' | 'file';
   /** The name for `--accept`. */
   readonly name: string;
@@ -40,11 +40,11 @@ export interface Difference {
   readonly change: 'added' | 'removed' | 'changed';
   /** The old and the new value. Only set for those that cannot be secrets, such as the size of a heap. */
   readonly values?: readonly [before: string | undefined, after: string | undefined] | undefined;
-  readonly account: Account;
+  readonly account: DifferenceAccount;
 }
 
 /** A changed setting. Secrets in its values are replaced by placeholders. A whole-file change has no values. */
-export interface Change extends SettingChange {
+export interface ChangedSetting extends SettingChange {
   /** The hosts on which the setting changes. Empty means all hosts. */
   readonly hosts: readonly string[];
   /** The roles that need a restart or a refresh to apply the change. */
@@ -52,22 +52,22 @@ export interface Change extends SettingChange {
   readonly refresh: readonly string[];
   /** Set if the key has no effect in the simulation. */
   readonly notSimulated: 'harmless' | 'bears-on-recovery' | undefined;
-  readonly account: Account;
+  readonly account: DifferenceAccount;
 }
 
 /** A difference in one place. */
-export type Finding = Omit<Difference, 'places'> & { readonly place: string };
+export type PlacedDifference = Omit<ConfigDifference, 'places'> & { readonly place: string };
 
 export function outOfScope(
   why = 'its effect is not simulated, and real daemons may depend on it',
   check = TRY_UNDER_LOAD,
-): Account {
+): DifferenceAccount {
   return { is: 'unknown', isRisk: true, isOutOfScope: true, why, check };
 }
 
 /** The user's reason for a difference, which is accepted by its name or by each of its paths. */
 export function reasonFor(
-  { name, paths = [] }: Pick<Difference, 'name' | 'paths'>,
+  { name, paths = [] }: Pick<ConfigDifference, 'name' | 'paths'>,
   accepted: Readonly<Record<string, string>>,
 ): string | undefined {
   if (Object.hasOwn(accepted, name)) return accepted[name];
@@ -76,7 +76,7 @@ export function reasonFor(
 }
 
 /** What to show of a difference, and the name that accepts it and as little else as possible. */
-export function labelsOf({ name, paths = [] }: Pick<Difference, 'name' | 'paths'>) {
+export function labelsOf({ name, paths = [] }: Pick<ConfigDifference, 'name' | 'paths'>) {
   const shown = (paths.length > 0 ? paths : [name]).map((path) => `\`${path}\``);
   return { shown: joinNames(shown, MAX_PATHS), toAccept: paths.length === 1 ? paths[0]! : name };
 }
@@ -84,7 +84,7 @@ export function labelsOf({ name, paths = [] }: Pick<Difference, 'name' | 'paths'
 export function changeOf(
   before: string | undefined,
   after: string | undefined,
-): Difference['change'] {
+): ConfigDifference['change'] {
   return before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
 }
 

@@ -5,7 +5,13 @@ import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
 import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';
-import { type Account, type Change, type Changes, type Difference, reasonFor } from './account.ts';
+import {
+  type ChangedSetting,
+  type Changes,
+  type ConfigDifference,
+  type DifferenceAccount,
+  reasonFor,
+} from './account.ts';
 import { listCorrectionChanges } from './corrections.ts';
 import { listOtherDifferences } from './differences.ts';
 import { OTHER_WORDS_NAME } from './java-options.ts';
@@ -14,7 +20,7 @@ import type { Roles } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';
 
-const NO_READER: Account = {
+const NO_READER: DifferenceAccount = {
   is: 'unknown',
   why: 'no daemon of this cluster reads it from this file, so it will not do what you expect',
   check: 'check that it is in the file of the daemon that you mean',
@@ -44,7 +50,10 @@ export function listRolloutChanges(
   const { target, next } = subject;
   const unused = new Set(Object.keys(accepted).filter((name) => !isInChangedScript(name, subject)));
   const unknownNames: string[] = [];
-  const withConsent = (names: Pick<Difference, 'name' | 'paths'>, account: Account): Account => {
+  const withConsent = (
+    names: Pick<ConfigDifference, 'name' | 'paths'>,
+    account: DifferenceAccount,
+  ): DifferenceAccount => {
     const all = [names.name, ...(names.paths ?? [])];
     // A difference that an earlier version did not know may still be accepted.
     if (account.is !== 'fatal' && account.is !== 'must-agree')
@@ -56,7 +65,7 @@ export function listRolloutChanges(
   };
   const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
-  const settings = groups.map((group): Change => {
+  const settings = groups.map((group): ChangedSetting => {
     const { change } = group[0]!;
     const readers = group.flatMap(({ next: host, staying }) =>
       staying
@@ -122,8 +131,8 @@ function isInChangedScript(name: string, { sourceChanges }: RolloutClusters): bo
 export function listAccounts({
   settings,
   others,
-}: Changes): Pick<Difference, 'name' | 'paths' | 'account'>[] {
-  const all: Pick<Difference, 'name' | 'paths' | 'account'>[] = [
+}: Changes): Pick<ConfigDifference, 'name' | 'paths' | 'account'>[] {
+  const all: Pick<ConfigDifference, 'name' | 'paths' | 'account'>[] = [
     ...settings.map(({ key, file, account }) => ({ name: key ?? file, account })),
     ...others,
   ];

@@ -7,13 +7,16 @@ import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import { isImportedFile } from '../../core/scenario/source.ts';
 import { assumedNames } from '../import/index.ts';
 import type { UserCluster } from '../trials/target.ts';
-import { changeOf, type Difference } from './account.ts';
+import { type ConfigDifference, changeOf } from './account.ts';
 
 /** Keys, daemons and releases are compared on the hosts. The other fields change no run. */
 const COMPARED_ELSEWHERE =
   /^(conf|software|source|extends|name|note|settled|without|unknown|stand-ins)\b|^hosts \S+ (conf|roles|add-roles|daemons)\b/;
 
-export function listCorrectionChanges(old: UserCluster, next: UserCluster = old): Difference[] {
+export function listCorrectionChanges(
+  old: UserCluster,
+  next: UserCluster = old,
+): ConfigDifference[] {
   if (old.isClusterFile || next.isClusterFile) return [];
   return [
     ...changedCorrections(old, next),
@@ -24,12 +27,12 @@ export function listCorrectionChanges(old: UserCluster, next: UserCluster = old)
 }
 
 /** Each side is simulated with its own corrections, but no plan turns one into the other. */
-function changedCorrections(old: UserCluster, next: UserCluster): Difference[] {
+function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifference[] {
   if (!old.project || !next.project) return [];
   const [was, is] = [correctionsOf(old), correctionsOf(next)];
   const stays = (host: string) =>
     [old, next].every(({ hosts }) => hosts.some(({ name }) => name === host));
-  return unique([...was.keys(), ...is.keys()]).flatMap((path): Difference[] => {
+  return unique([...was.keys(), ...is.keys()]).flatMap((path): ConfigDifference[] => {
     const [section, host = ''] = path.split(' ');
     if (was.get(path) === is.get(path) || (section === 'hosts' && !stays(host))) return [];
     const change = changeOf(was.get(path), is.get(path));
@@ -44,13 +47,13 @@ function changedCorrections(old: UserCluster, next: UserCluster): Difference[] {
   });
 }
 
-function risk(name: string, place: string, why: string): Difference {
+function risk(name: string, place: string, why: string): ConfigDifference {
   const account = { is: 'unknown', isRisk: true, why } as const;
   return { kind: 'field', name, places: [place], change: 'changed', account };
 }
 
 /** What the source changes, while a correction keeps the new value from the simulation. */
-function hiddenChanges(old: UserCluster, next: UserCluster): Difference[] {
+function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] {
   const { uncorrected, project, cluster } = next;
   const before = old.uncorrected;
   if (!before || !uncorrected || !project) return [];
@@ -98,7 +101,7 @@ function settingsOf({ conf }: HostPlan): Facts {
 }
 
 /** A guess must not fill in what the change has taken away, or has named without supplying it. */
-function newGuesses(old: UserCluster, next: UserCluster): Difference[] {
+function newGuesses(old: UserCluster, next: UserCluster): ConfigDifference[] {
   const guessesOf = ({ assumed }: UserCluster) =>
     assumed.filter(({ affects }) => affects?.verdicts === 'none' && affects.because === 'guess');
   const known = new Set(guessesOf(old).flatMap(assumedNames));
@@ -111,7 +114,7 @@ function newGuesses(old: UserCluster, next: UserCluster): Difference[] {
 }
 
 /** The import sizes disks from the space that keys keep free, but real disks do not grow with a key. */
-function grownDisks(old: UserCluster, next: UserCluster): Difference[] {
+function grownDisks(old: UserCluster, next: UserCluster): ConfigDifference[] {
   const hasGrown = next.cluster.model.disk.capacityBytes > old.cluster.model.disk.capacityBytes;
   if (!hasGrown || (next.project && correctionsOf(next).has('disk capacity'))) return [];
   const why =

@@ -6,12 +6,12 @@ import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { hasRange } from '../../core/plugin/values/host-range.ts';
 import type { UserCluster } from '../trials/target.ts';
 import {
-  type Account,
-  type Change,
+  type ChangedSetting,
+  type ConfigDifference,
   changeOf,
-  type Difference,
-  type Finding,
+  type DifferenceAccount,
   outOfScope,
+  type PlacedDifference,
 } from './account.ts';
 import { amountOf, judgeHarmlessField, MEMORY_LIMIT } from './harmless-fields.ts';
 import { isRangeFieldCovered } from './host-fields.ts';
@@ -22,7 +22,7 @@ import { isRiskyKeyChange, judgeValues, worstAccount } from './judge-settings.ts
 import type { LaunchChange } from './launch-changes.ts';
 import { isLogFile, judgeLogFile } from './log-settings.ts';
 import type { Roles } from './roles.ts';
-import { Scope } from './scope.ts';
+import { DaemonScope } from './scope.ts';
 import type { Variables } from './scripts.ts';
 import { listUpgrades } from './software.ts';
 import type { ValueChange } from './source-changes.ts';
@@ -30,7 +30,7 @@ import { isManifestPath, namesKey, objectOf, ownerOf } from './source-values.ts'
 import { judgeStartCommand } from './start-commands.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';
 
-export const IMAGE_OF_CLIENT: Account = {
+export const IMAGE_OF_CLIENT: DifferenceAccount = {
   is: 'harmless',
   why: 'the verdict covers only the cluster, which does not depend on this client; test the client yourself',
 };
@@ -50,7 +50,7 @@ const MAY_STAY_DOWN = outOfScope(
   'a container that ends may then stay down',
   'check what else starts it again',
 );
-const OF_ROLLOUT: Account = {
+const OF_ROLLOUT: DifferenceAccount = {
   is: 'simulated',
   isRisk: true,
   isOutOfScope: true,
@@ -70,15 +70,15 @@ const PUBLIC_VALUE = / (image|mountPath|volumes|replicas|memory|mem_limit|cpu|ip
 export function listOtherDifferences(
   subject: RolloutClusters,
   roles: Roles,
-  settings: readonly Change[],
-): Difference[] {
+  settings: readonly ChangedSetting[],
+): ConfigDifference[] {
   const judge = new DifferenceJudge(subject, roles, settings);
   const { values: changed, launches } = subject.sourceChanges;
   const findings = [
     ...launches.flatMap((change) => judge.ofLaunch(change)),
     ...changed.flatMap((value) => judge.ofValue(value)),
   ];
-  const likeness = ({ kind, name, change, values }: Finding) =>
+  const likeness = ({ kind, name, change, values }: PlacedDifference) =>
     JSON.stringify([kind, name, change, values]);
   return groupBy(findings, likeness).map((group) => {
     const { place: _, paths: __, ...first } = group[0]!;
@@ -95,20 +95,20 @@ class DifferenceJudge {
   /** The hosts that gain or lose a daemon. */
   private readonly moved: readonly string[];
   private readonly logging: readonly Logging[];
-  private readonly scope: Scope;
+  private readonly scope: DaemonScope;
 
   constructor(
     private readonly subject: RolloutClusters,
     private readonly roles: Roles,
-    private readonly settings: readonly Change[],
+    private readonly settings: readonly ChangedSetting[],
   ) {
     const { added, removed } = daemonChanges(subject);
     this.logging = roles.order.flatMap((role) => roles.procedureOf(role)?.logging ?? []);
-    this.scope = new Scope(subject);
+    this.scope = new DaemonScope(subject);
     this.moved = [...added, ...removed].map(({ host }) => host);
   }
 
-  ofLaunch(change: LaunchChange): Finding[] {
+  ofLaunch(change: LaunchChange): PlacedDifference[] {
     const owners = change.daemons?.hosts.map((host) => this.subject.pods.get(host)?.workload.name);
     const findings = judgeLaunchChange(change, {
       logging: this.logging,
@@ -124,7 +124,7 @@ class DifferenceJudge {
     );
   }
 
-  ofValue(value: ValueChange): Finding[] {
+  ofValue(value: ValueChange): PlacedDifference[] {
     if (this.isAccountedElsewhere(value)) return [];
     const isApart = !this.concernsDaemons(value);
     return this.findingsOf(value).map((finding) => {
@@ -158,7 +158,7 @@ class DifferenceJudge {
     return object === undefined ? 0 : [old, next].filter(has).length;
   }
 
-  private findingsOf(value: ValueChange): Finding[] {
+  private findingsOf(value: ValueChange): PlacedDifference[] {
     const { kind, name, file, path, owner, before, after } = value;
     const container = path[path.indexOf('containers') + 1];
     const within = isManifestPath(path)
@@ -235,7 +235,7 @@ class DifferenceJudge {
   }
 
   /** Undefined for a variable or a flag that sets no key. */
-  private judge(value: ValueChange): Account | undefined {
+  private judge(value: ValueChange): DifferenceAccount | undefined {
     const { kind, name, path, before, after } = value;
     const fields = path.join(' ');
     if (kind === 'key')
@@ -261,7 +261,7 @@ class DifferenceJudge {
       : undefined;
   }
 
-  private judgeFile(value: ValueChange): Account {
+  private judgeFile(value: ValueChange): DifferenceAccount {
     const { name, before, after } = value;
     const { old, next = old } = this.subject;
     if (posix.basename(name) === 'hosts')
@@ -272,7 +272,7 @@ class DifferenceJudge {
     return account.is === 'unknown' ? outOfScope(account.why, account.check) : account;
   }
 
-  private judgeField(value: ValueChange): Account | undefined {
+  private judgeField(value: ValueChange): DifferenceAccount | undefined {
     const { name, path } = value;
     const harmless = judgeHarmlessField(value, this.subject.sourceChanges);
     if (harmless) return harmless;
@@ -283,7 +283,7 @@ class DifferenceJudge {
     return name === 'image' ? this.judgeImage(value) : undefined;
   }
 
-  private judgeImage(value: ValueChange): Account {
+  private judgeImage(value: ValueChange): DifferenceAccount {
     const { path, owner, before = '', after = '' } = value;
     const { old, next = old, sourceChanges } = this.subject;
     if (repositoryOf(before) !== repositoryOf(after)) return OTHER_IMAGE;
@@ -331,7 +331,7 @@ class DifferenceJudge {
     name: string,
     before?: string,
     after?: string,
-  ): Account | undefined {
+  ): DifferenceAccount | undefined {
     const isSimulated = this.settings.some(({ file }) => scripts.includes(file));
     if (isDnsProperty(name))
       return isSimulated ? { is: 'simulated', why: 'the simulated daemons read it' } : undefined;
@@ -376,12 +376,12 @@ class DifferenceJudge {
   }
 }
 
-function asNote(finding: Finding): Finding {
+function asNote(finding: PlacedDifference): PlacedDifference {
   const { isOutOfScope: _, isRisk: __, ...account } = finding.account;
   return { ...finding, account };
 }
 
-function judgeRestartPolicy(before = 'no', after = 'no'): Account {
+function judgeRestartPolicy(before = 'no', after = 'no'): DifferenceAccount {
   const isNoWeaker =
     ['always', 'unless-stopped', before].includes(after) ||
     (before === 'no' && /^on-failure(:\d+)?$/.test(after));
@@ -397,7 +397,7 @@ function judgeRestartPolicy(before = 'no', after = 'no'): Account {
 function judgeDeployPolicy(
   { name, owner }: ValueChange,
   { old, next = old }: RolloutClusters,
-): Account {
+): DifferenceAccount {
   const [was, is] = [restartPolicyOf(old, owner), restartPolicyOf(next, owner)];
   const isTime = name === 'delay' || name === 'window';
   return isTime || !was || !is ? outOfScope() : judgeRestartPolicy(was, is);

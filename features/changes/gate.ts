@@ -10,7 +10,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { joinNames } from '../../core/report/document/wording.ts';
 import { compareVersions } from '../../core/simulator/host/release.ts';
 import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
-import { type Account, type Changes, outOfScope, type Refusal } from './account.ts';
+import { type Changes, type DifferenceAccount, outOfScope, type Refusal } from './account.ts';
 import { listChangedNames } from './checksums.ts';
 import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
 import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
@@ -302,7 +302,7 @@ function objectionsToSources(
 
 function weighSetting(
   { key, file }: SettingChange,
-  account: Account,
+  account: DifferenceAccount,
   unmodelledKeys: readonly string[],
 ): Objection[] {
   const name = key ?? file;
@@ -312,7 +312,7 @@ function weighSetting(
   return weigh(name, account, isUnmodelled || isRiskyKeyChange(account));
 }
 
-function weigh(name: string, account: Account, isRisk: boolean): Objection[] {
+function weigh(name: string, account: DifferenceAccount, isRisk: boolean): Objection[] {
   const { is, why } = account;
   if (account === IMAGE_OF_CLIENT) return [{ name, weight: 'note', why }];
   if (account.isOutOfScope && isRisk) return [{ name, weight: 'risk', isOutOfScope: true, why }];

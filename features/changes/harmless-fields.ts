@@ -2,7 +2,7 @@
 
 import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
 import { parseDuration } from '../../core/plugin/values/duration.ts';
-import type { Account } from './account.ts';
+import type { DifferenceAccount } from './account.ts';
 import { dockerBytes, kubernetesBytes } from './sizes.ts';
 import type { SourceChanges, ValueChange } from './source-changes.ts';
 import { isManifestPath, type SourceValue } from './source-values.ts';
@@ -14,16 +14,22 @@ interface Growth {
   readonly unset: number;
   /** A value may grow to `MAX_FACTOR` times this or the old one, whichever is larger. */
   readonly small: number;
-  readonly account: Account;
+  readonly account: DifferenceAccount;
 }
 
 const GIB = 2 ** 30;
 const NO_LIMIT = Number.POSITIVE_INFINITY;
-const DESCRIBES: Account = { is: 'harmless', why: 'it only describes the object' };
-const MORE: Account = { is: 'harmless', why: 'it only grows; check that the nodes have that much' };
-const PATIENT: Account = { is: 'simulated', why: 'it only gives a container more time' };
-const LOGS: Account = { is: 'harmless', why: 'it changes only how much is logged or kept' };
-const UNUSED: Account = { is: 'harmless', why: 'nothing in the files acts on it' };
+const DESCRIBES: DifferenceAccount = { is: 'harmless', why: 'it only describes the object' };
+const MORE: DifferenceAccount = {
+  is: 'harmless',
+  why: 'it only grows; check that the nodes have that much',
+};
+const PATIENT: DifferenceAccount = { is: 'simulated', why: 'it only gives a container more time' };
+const LOGS: DifferenceAccount = {
+  is: 'harmless',
+  why: 'it changes only how much is logged or kept',
+};
+const UNUSED: DifferenceAccount = { is: 'harmless', why: 'nothing in the files acts on it' };
 
 export const MEMORY_LIMIT = /(limits memory|mem_limit)$/;
 const GROWTHS: readonly Growth[] = [
@@ -70,7 +76,7 @@ const NAMED_PORT =
 export function judgeHarmlessField(
   change: ValueChange,
   { old, next }: SourceChanges,
-): Account | undefined {
+): DifferenceAccount | undefined {
   const { path, name, before, after } = change;
   const fields = path.join(' ');
   if (DESCRIPTIONS.test(fields) || (NAMED_PORT.test(`${fields}=${after}`) && before === undefined))

@@ -6,13 +6,13 @@ import { MAX_FACTOR, MAX_TUNING_FACTOR } from '../../core/plugin/keys/amounts.ts
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
 import { DNS_CACHE_PROPERTIES } from '../../core/simulator/host/network/java-dns-cache.ts';
 import { isJavaProperty, type JavaDoubt, logFolderOf } from '../../core/stdlib/java/index.ts';
-import type { Account, Difference } from './account.ts';
+import type { ConfigDifference, DifferenceAccount } from './account.ts';
 import { compareStarts, type JavaOfSide } from './java-starts.ts';
 import { judgeLogSetting } from './log-settings.ts';
 import type { Variables } from './scripts.ts';
 import { javaBytes } from './sizes.ts';
 
-export type OptionChange = Pick<Difference, 'name' | 'values' | 'account'> & {
+export type OptionChange = Pick<ConfigDifference, 'name' | 'values' | 'account'> & {
   readonly before: string | undefined;
   readonly after: string | undefined;
 };
@@ -48,7 +48,7 @@ export interface OptionContext {
   readonly variables: Variables;
   readonly java: Readonly<Record<'old' | 'next', JavaOfSide>>;
   /** Judges a `-D` option that the simulation reads. */
-  judgeProperty(name: string, before?: string, after?: string): Account | undefined;
+  judgeProperty(name: string, before?: string, after?: string): DifferenceAccount | undefined;
 }
 
 export function hasJavaOptions(variable: string): boolean {
@@ -80,7 +80,7 @@ export function compareJavaOptions(
   return unique([...changed, ...doubted.keys(), ...culprits]).map((name) => {
     const [from, to] = [was.get(name), is.get(name)];
     const isHeap = /^-Xm[sx]$/.test(name);
-    const judge = (): Account | undefined => {
+    const judge = (): DifferenceAccount | undefined => {
       if (refusal && refused.includes(name))
         return { is: 'fatal', why: `Java does not start: ${refusal}` };
       if (name === '-Xmx') return judgeHeap(from, to, context.limitBytes);
@@ -127,13 +127,13 @@ function judgeFirstHeap(
   size = '0',
   limit: string | undefined,
   { isPartial }: OptionContext,
-): Account | undefined {
+): DifferenceAccount | undefined {
   if (javaBytes(size) <= javaBytes(limit))
     return { is: 'harmless', why: 'the first size of the heap is within its limit' };
   return isPartial || javaBytes(size) <= 2 ** 30 ? undefined : UNKNOWN_HEAP;
 }
 
-function judgeProtection(name: string, isAdded: boolean): Account {
+function judgeProtection(name: string, isAdded: boolean): DifferenceAccount {
   if (name.startsWith('-XX:+') === isAdded) return AFTER_CRASH;
   return {
     is: 'unknown',
@@ -143,8 +143,13 @@ function judgeProtection(name: string, isAdded: boolean): Account {
   };
 }
 
-const risk = (why: string, check: string): Account => ({ is: 'unknown', isRisk: true, why, check });
-const DOUBTS: Readonly<Record<JavaDoubt['kind'], Account>> = {
+const risk = (why: string, check: string): DifferenceAccount => ({
+  is: 'unknown',
+  isRisk: true,
+  why,
+  check,
+});
+const DOUBTS: Readonly<Record<JavaDoubt['kind'], DifferenceAccount>> = {
   release: risk(
     'only some releases of Java start with it; name yours, as with `--software java=11`',
     TRY_JAVA,
@@ -167,31 +172,31 @@ const MAY_BE_NEEDED = risk(
   'a daemon may not start or connect without it',
   'start one daemon without it',
 );
-const AFTER_CRASH: Account = { is: 'harmless', why: 'it matters only after a crash' };
-const OTHER_OPTION: Account = {
+const AFTER_CRASH: DifferenceAccount = { is: 'harmless', why: 'it matters only after a crash' };
+const OTHER_OPTION: DifferenceAccount = {
   is: 'unknown',
   why: 'the simulation has no JVM: a real one may pause for longer with it',
   check: TRY_UNDER_LOAD,
 };
-const OTHER_WORDS: Account = {
+const OTHER_WORDS: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
   why: 'words come or go that are no options, or whose text only the real host knows, such as those of a missing script',
   check: 'compare them with the command line of a running daemon',
 };
-const UNKNOWN_HEAP: Account = {
+const UNKNOWN_HEAP: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
   why: 'memory is not simulated, so whether this heap fits your data and hosts is not known',
   check: OF_HEAP,
 };
-const UNREAD_PROPERTY: Account = {
+const UNREAD_PROPERTY: DifferenceAccount = {
   is: 'unknown',
   why: 'the simulated daemons do not read this property, and the real ones may depend on it',
   check: `look up what reads it, then ${TRY_UNDER_LOAD}`,
 };
 
-function judgeYoung(bytes: number, oldBytes: number, heap: number): Account {
+function judgeYoung(bytes: number, oldBytes: number, heap: number): DifferenceAccount {
   const least = (oldBytes || heap / 8) / MAX_FACTOR;
   if (bytes >= least && bytes <= YOUNG_SHARE * heap)
     return { is: 'harmless', why: 'the young generation takes at most a third of the heap' };
@@ -206,7 +211,7 @@ function judgeLogging(
   before: string,
   after: string,
   { variables, logging }: OptionContext,
-): Account | undefined {
+): DifferenceAccount | undefined {
   const [old, next] = [wordsOf(before), wordsOf(after)];
   const changed = [...old, ...next].filter(
     (word) => old.includes(word) !== next.includes(word) && nameOf(word) === name,
@@ -232,7 +237,7 @@ export function judgeHeap(
   after: string | undefined,
   limitBytes: number,
   bareUnit = '',
-): Account {
+): DifferenceAccount {
   const hasUnit = (size = '') => /\D$/.test(size);
   const [was, is] = [before, after].map((size = '') =>
     javaBytes(hasUnit(size) ? size : size + bareUnit),

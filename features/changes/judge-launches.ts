@@ -1,6 +1,6 @@
 /** Judges the changed options and variables of daemons, scripts and containers. */
 
-import { type Account, changeOf, type Finding, outOfScope } from './account.ts';
+import { changeOf, type DifferenceAccount, outOfScope, type PlacedDifference } from './account.ts';
 import {
   compareJavaOptions,
   hasJavaOptions,
@@ -13,18 +13,18 @@ import type { LaunchChange } from './launch-changes.ts';
 import { judgeLogSetting } from './log-settings.ts';
 import { inherited } from './scripts.ts';
 
-const OTHER_COMMANDS: Account = {
+const OTHER_COMMANDS: DifferenceAccount = {
   is: 'unknown',
   isRisk: true,
   why: 'its commands, its line ends or what the simulated shell cannot decide change, and no daemon starts if it fails',
   check: 'run it with `bash -e` on one host',
 };
-const OVERRIDDEN: Account = {
+const OVERRIDDEN: DifferenceAccount = {
   is: 'unknown',
   why: 'another variable or option overrides it for each daemon, so it may not do what you expect',
   check: 'look at the command line of a running daemon',
 };
-const LONGER_PATH: Account = {
+const LONGER_PATH: DifferenceAccount = {
   is: 'unknown',
   why: 'other programs may be found first',
   check: 'look into the new folder',
@@ -35,7 +35,7 @@ type VariableChange = Pick<LaunchChange, 'name' | 'before' | 'after'>;
 export function judgeLaunchChange(
   change: LaunchChange,
   given: Pick<OptionContext, 'limitBytes' | 'logging' | 'judgeProperty' | 'java'>,
-): Finding[] {
+): PlacedDifference[] {
   const { kind, name, before, after, scripts, daemons, variant } = change;
   if (kind === 'commands')
     return [
@@ -64,7 +64,7 @@ export function judgeVariable(
   change: VariableChange,
   place: string,
   context: OptionContext,
-): Finding[] {
+): PlacedDifference[] {
   const { name, before, after } = change;
   const options = hasJavaOptions(name)
     ? optionFindings(change, `${name} of ${place}`, context)
@@ -79,16 +79,20 @@ export function judgeVariable(
 function judgeOtherVariable(
   { name, before, after }: VariableChange,
   { logging }: OptionContext,
-): Account {
+): DifferenceAccount {
   if (name === 'PATH' && after?.includes(inherited(name))) return LONGER_PATH;
   const ofLog = judgeLogSetting(name, before, after, logging);
   return ofLog?.is === 'harmless' ? ofLog : outOfScope(ofLog?.why);
 }
 
-function judgeOptions(change: LaunchChange, place: string, context: OptionContext): Finding[] {
+function judgeOptions(
+  change: LaunchChange,
+  place: string,
+  context: OptionContext,
+): PlacedDifference[] {
   const { name: heapVariable } = change;
   return optionFindings(change, place, context).map(
-    (finding): Finding =>
+    (finding): PlacedDifference =>
       heapVariable && finding.name === '-Xmx'
         ? { ...finding, kind: 'variable', name: heapVariable, values: undefined }
         : finding,
@@ -99,7 +103,7 @@ function optionFindings(
   { name, before = '', after = '' }: VariableChange,
   place: string,
   context: OptionContext,
-): Finding[] {
+): PlacedDifference[] {
   // A variable that is not assigned keeps what it inherits.
   const own = inherited(name);
   const isKept = after.includes(own) || (after === '' && before !== own);
@@ -115,7 +119,7 @@ function optionFindings(
 }
 
 /** Whether a real host takes the branch is not known. */
-function inSomeBranch(account: Account): Account {
+function inSomeBranch(account: DifferenceAccount): DifferenceAccount {
   if (account.is !== 'fatal') return account;
   return {
     is: 'unknown',

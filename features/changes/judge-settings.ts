@@ -9,7 +9,7 @@ import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import { isSecretName } from '../../core/redaction/secrets.ts';
 import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
-import type { Account } from './account.ts';
+import type { DifferenceAccount } from './account.ts';
 import { withOldNames } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';
 import { normalizedScript } from './script-outline.ts';
@@ -19,9 +19,9 @@ import { hostNamed, type RolloutClusters } from './subject.ts';
 
 const CLASS_NAME = /\b[a-z]\w*(\.[a-z]\w*)+\.[A-Z][\w$]*/g;
 const ADDRESS_KEY = /([.-]address|\.port|Port)(\.|$)/;
-const READ: Account = { is: 'simulated', why: 'the simulated daemons read it' };
+const READ: DifferenceAccount = { is: 'simulated', why: 'the simulated daemons read it' };
 
-const unknown = (why: string, check: string): Account => ({ is: 'unknown', why, check });
+const unknown = (why: string, check: string): DifferenceAccount => ({ is: 'unknown', why, check });
 const UNKNOWN = {
   part: unknown('the simulation reads only a part of it', TRY_UNDER_LOAD),
   unread: unknown(
@@ -45,7 +45,7 @@ const UNKNOWN = {
     'list who connects to it, as with `ss -tn`',
   ),
 };
-const SEVERITY: readonly Account['is'][] = [
+const SEVERITY: readonly DifferenceAccount['is'][] = [
   'simulated',
   'harmless',
   'unknown',
@@ -54,12 +54,12 @@ const SEVERITY: readonly Account['is'][] = [
 ];
 
 /** Whether more speaks against an unknown change than that the simulation does not read it, or that it is tuning. */
-export function isRiskyKeyChange(account: Account): boolean {
+export function isRiskyKeyChange(account: DifferenceAccount): boolean {
   const isUnread = [UNKNOWN.part, UNKNOWN.unread, UNKNOWN.missing].includes(account);
   return account.is === 'unknown' && !isUnread && !account.isTuning;
 }
 
-export function worstAccount(accounts: readonly Account[]): Account {
+export function worstAccount(accounts: readonly DifferenceAccount[]): DifferenceAccount {
   return maxBy(accounts, ({ is, isRisk }) => 2 * SEVERITY.indexOf(is) + (isRisk ? 1 : 0))!;
 }
 
@@ -69,7 +69,7 @@ export function judgeSetting(
   host: HostPlan,
   { old, next = old, sourceChanges, renamed }: RolloutClusters,
   roles: Roles,
-): Account {
+): DifferenceAccount {
   const name = posix.basename(change.file);
   const isSplit = () =>
     sourceChanges.values.some(({ conf }) => conf === name) ||
@@ -98,7 +98,7 @@ export function judgeValues(
   host: HostPlan,
   roles: Roles,
   next: HostPlan = { ...host, conf: withEdits(host.conf, [change]) },
-): Account {
+): DifferenceAccount {
   const { file, key } = change;
   const catalogue = keyCatalogue(roles.registry);
   const [before, after] = [change.before, change.after].map(
@@ -133,7 +133,7 @@ export function judgeValues(
   return judgeText(key, before, after) ?? doubt ?? READ;
 }
 
-function judgeText(key: string, before = '', after = ''): Account | undefined {
+function judgeText(key: string, before = '', after = ''): DifferenceAccount | undefined {
   if (isSecretName(key) || /digest$/i.test(key)) return UNKNOWN.secret;
   const known: readonly string[] = before.match(CLASS_NAME) ?? [];
   if (after.match(CLASS_NAME)?.some((name) => !known.includes(name))) return UNKNOWN.class;

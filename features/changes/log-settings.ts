@@ -4,7 +4,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
 import { lastOfEach, readProperties } from '../../core/stdlib/formats/properties.ts';
-import type { Account } from './account.ts';
+import type { DifferenceAccount } from './account.ts';
 import { dockerBytes } from './sizes.ts';
 
 const LEVELS = ['ALL', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'OFF'];
@@ -15,8 +15,11 @@ const SETS_SIZE = /max(filesize|backupindex)$/i;
 const CLASS = /(\.[a-z]\w*){3,}\.[A-Z][\w$]*( |$)/;
 const AUDIT = /audit|security\.?_?logger/i;
 
-const unknown = (why: string, check: string): Account => ({ is: 'unknown', why, check });
-const HARMLESS: Account = { is: 'harmless', why: 'it changes only how much is logged or kept' };
+const unknown = (why: string, check: string): DifferenceAccount => ({ is: 'unknown', why, check });
+const HARMLESS: DifferenceAccount = {
+  is: 'harmless',
+  why: 'it changes only how much is logged or kept',
+};
 const OTHER = unknown(
   'more than a level changes, and a daemon with a wrong appender or path runs without a log',
   'restart one daemon with it, and look at its log files',
@@ -36,7 +39,7 @@ export function judgeLogSetting(
   after: string | undefined,
   logging: readonly Logging[],
   logger = name,
-): Account | undefined {
+): DifferenceAccount | undefined {
   if (SETS_SIZE.test(name)) {
     const growth = dockerBytes(after) / dockerBytes(before);
     return growth <= MAX_FACTOR && growth >= 1 / MAX_FACTOR
@@ -78,7 +81,7 @@ export function judgeLogFile(
   before = '',
   after = '',
   logging: readonly Logging[] = [],
-): Account {
+): DifferenceAccount {
   const [was, is] = [before, after].map(
     name.endsWith('.xml') ? logbackSettings : log4jSettings,
   ) as [Settings, Settings];

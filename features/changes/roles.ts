@@ -3,7 +3,7 @@
 import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import type { Procedure, Setting } from '../../core/plugin/declarations/procedure.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import type { Daemon } from '../trials/readings.ts';
+import type { TrialDaemon } from '../trials/readings.ts';
 
 export interface Roles {
   readonly registry: Registry;
@@ -11,5 +11,5 @@ export interface Roles {
   readonly order: readonly string[];
   procedureOf(role: string): Procedure | undefined;
   reads(role: string, setting: Setting, host: HostPlan): boolean;
-  sorted(daemons: readonly Daemon[]): Daemon[];
+  sorted(daemons: readonly TrialDaemon[]): TrialDaemon[];
 }

@@ -24,7 +24,7 @@ const IMPLICIT_FILE = /^(\.env|(kustomization|values)\.ya?ml)$/;
 const PROJECT_FILE = /\.(ya?ml|txt)$|^(quorate\.config\.|package(-lock)?\.json$|Makefile$)/;
 const TOOL_IMAGE = /exporter|navigator|-ui\b/;
 
-export class Scope {
+export class DaemonScope {
   /** The Compose services or the workloads that run daemons. */
   private readonly members: readonly string[];
   /** The values of both sides that belong to the daemons. */

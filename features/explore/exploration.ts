@@ -27,7 +27,7 @@ export interface Exploration {
   readonly failed: number;
   readonly wallTimeMs: number;
   /** In the order in which they were found. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly StormFinding[];
   /** Harm in any run that no finding stands for. Set only if no finding is open. */
   readonly otherHarms?: readonly OtherHarm[];
   readonly coverage: Coverage;
@@ -35,7 +35,7 @@ export interface Exploration {
   readonly notes: readonly string[];
 }
 
-export interface Finding {
+export interface StormFinding {
   /** The name under which `nemesis.accept` can list this finding, such as `hdfs-ha/stale-read`. */
   readonly cause: string;
   /** A one-line description of the failure. */

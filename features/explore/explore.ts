@@ -12,8 +12,8 @@ import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { TrialRunner } from '../trials/runner.ts';
 import { decideVerdict } from '../trials/verdict.ts';
 import { addCoverage, emptyCoverage, stormCoverage, untestedReason, zeros } from './coverage.ts';
-import type { Coverage, Exploration, Finding } from './exploration.ts';
-import { type Diagnosis, diagnose, fixAsConfLayer } from './finding/causes.ts';
+import type { Coverage, Exploration, StormFinding } from './exploration.ts';
+import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import type { Storm } from './storm/storm.ts';
@@ -30,7 +30,7 @@ export interface ExploreOptions {
   readonly isGuided: boolean;
   readonly vary: boolean;
   /** Returns true if the exploration should stop at this finding. */
-  readonly isEnough: (finding: Finding) => boolean;
+  readonly isEnough: (finding: StormFinding) => boolean;
   readonly verifiesDeterminism: boolean;
   /** Returns true once no more storms should start. */
   readonly isOver: () => boolean;
@@ -56,7 +56,7 @@ const VERIFIED_EVERY = 20;
 
 interface Outcome {
   readonly trial: Trial;
-  readonly diagnoses: readonly Diagnosis[];
+  readonly diagnoses: readonly StormDiagnosis[];
 }
 
 interface NumberedStorm {

@@ -3,12 +3,12 @@
 import { groupBy } from '../../core/base/util/lists.ts';
 import { harmId } from '../trials/harm.ts';
 import { addCoverage } from './coverage.ts';
-import type { Exploration, Finding } from './exploration.ts';
+import type { Exploration, StormFinding } from './exploration.ts';
 
 export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
   const sum = (value: (exploration: Exploration) => number) =>
     shards.reduce((all, shard) => all + value(shard), 0);
-  const byCause = new Map<string, Finding>();
+  const byCause = new Map<string, StormFinding>();
   const found = shards.flatMap(({ findings }) => findings);
   for (const finding of found.toSorted((a, b) => a.first - b.first)) {
     const known = byCause.get(finding.cause);

@@ -5,7 +5,7 @@ import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { requireFirstScenario, type TrialOutput, type TrialRunner } from '../trials/runner.ts';
 import { obeysRules } from './storm/budget.ts';
-import { failoverActions, type MeasuredRun, readPace } from './storm/pace.ts';
+import { failoverActions, type PacedRun, readPace } from './storm/pace.ts';
 import {
   isUsersPlugin,
   type ObservedRuns,
@@ -47,7 +47,7 @@ async function runFailover(
   subject: ScenarioUnderTest,
   role: TargetRole,
   runner: TrialRunner,
-): Promise<MeasuredRun | undefined> {
+): Promise<PacedRun | undefined> {
   const losses = subject.lasting.filter((loss) => obeysRules({ actions: [loss] }, subject));
   const actions = failoverActions(role, losses);
   if (actions.length === 0) return undefined;

@@ -19,7 +19,7 @@ export const RESTART_POLICY =
   'how daemons are restarted, as `systemd:` in the cluster file that `quorate init --conf` writes';
 
 /** What the runs showed for one service. */
-export interface Finding {
+export interface ServiceFinding {
   /** Whether the service needs this role. */
   dependsOn(role: string): boolean;
   /** The roles that the failure or the plan hits. */
@@ -40,7 +40,7 @@ export interface Finding {
 }
 
 /** The finding that a cluster does not work although nothing has failed. */
-export const BROKEN_WITHOUT_FAULT: Finding = {
+export const BROKEN_WITHOUT_FAULT: ServiceFinding = {
   dependsOn: () => true,
   hit: [],
   fails: 'nothing',
@@ -54,12 +54,15 @@ export const BROKEN_WITHOUT_FAULT: Finding = {
 /** Returns the first assumption that can turn the finding into its opposite. */
 export function openAssumption(
   assumed: readonly Assumption[],
-  finding: Finding,
+  finding: ServiceFinding,
 ): Assumption | undefined {
   return openAssumptions(assumed, finding)[0];
 }
 
-export function openAssumptions(assumed: readonly Assumption[], finding: Finding): Assumption[] {
+export function openAssumptions(
+  assumed: readonly Assumption[],
+  finding: ServiceFinding,
+): Assumption[] {
   return assumed.filter(({ affects }) => affects === undefined || isAffected(affects, finding));
 }
 
@@ -81,7 +84,7 @@ export function combineAlternatives(choices: readonly (readonly Alternative[])[]
   }));
 }
 
-function isAffected(affects: AffectedVerdicts, finding: Finding): boolean {
+function isAffected(affects: AffectedVerdicts, finding: ServiceFinding): boolean {
   const { holds, hit, fails, isSilent, followsFromSource, dependsOn } = finding;
   const isHit = (roles: readonly string[]) =>
     roles.some((role) => hit.includes(role) && dependsOn(role));

@@ -5,7 +5,7 @@ import { type Assumption, stated } from '../../core/plugin/declarations/assumpti
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { singleQuoted } from '../../core/plugin/values/shell-words.ts';
-import type { Host } from './hosts.ts';
+import type { DiscoveredHost } from './hosts.ts';
 import type { ConfLayers } from './layers.ts';
 
 /** The real container may get a value for this, from a Secret or from a script. */
@@ -19,7 +19,7 @@ interface Options {
 }
 
 export function addContainerOptions(
-  hosts: readonly Host[],
+  hosts: readonly DiscoveredHost[],
   plugins: readonly PluginDefinition[],
   layers: ConfLayers,
 ): Assumption[] {
@@ -52,7 +52,7 @@ export function addContainerOptions(
 }
 
 /** Sorted, so that the order of the variables in the source makes no difference. */
-function optionsOf({ machine }: Host, plugins: readonly PluginDefinition[]): Options[] {
+function optionsOf({ machine }: DiscoveredHost, plugins: readonly PluginDefinition[]): Options[] {
   const containers = machine?.start?.containers.filter(({ isInit }) => !isInit) ?? [];
   const withDaemons = containers.filter(({ roles }) => roles.length > 0);
   const found: Options[] = [];

@@ -5,7 +5,7 @@ import type { HostPlan, NamedHost } from '../../core/plugin/declarations/define.
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
-import type { Host } from './hosts.ts';
+import type { DiscoveredHost } from './hosts.ts';
 import { CLUSTER_FILE, type ImportProblems } from './imported.ts';
 import type { ImportInput } from './input.ts';
 import type { ConfLayers } from './layers.ts';
@@ -15,8 +15,8 @@ import type { PluginChoice } from './plugins.ts';
 const OTHER_HOST = 'any-other-host';
 
 /** The configuration files known so far for each host. */
-export interface HostFiles {
-  of(host: Host): HostPlan;
+export interface DraftHostFiles {
+  of(host: DiscoveredHost): HostPlan;
   /** The shared files, for hosts without host-specific ones. */
   readonly anywhere: HostPlan;
   readonly named: readonly NamedHost[];
@@ -46,7 +46,7 @@ export class DraftLoader {
   ) {}
 
   /** Loads only the hosts with host-specific files, plus a dummy for the shared files. @throws ImportAborted */
-  async files(): Promise<HostFiles> {
+  async files(): Promise<DraftHostFiles> {
     const { layers } = this;
     const hosts = [OTHER_HOST, ...layers.hostsWithOwn].map((name) => ({
       name,

@@ -2,11 +2,11 @@
 
 import type { MissingConf, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Guess } from './imported.ts';
-import type { Placement } from './placement.ts';
+import type { RolePlacer } from './placement.ts';
 
 export function collectGuesses(
   plugins: readonly PluginDefinition[],
-  placement: Placement,
+  placement: RolePlacer,
   assumed: readonly MissingConf[],
   scripts: () => readonly string[],
 ): Guess[] {
@@ -18,7 +18,7 @@ export function collectGuesses(
   ];
 }
 
-function guessedGroupSizes(placement: Placement): Guess[] {
+function guessedGroupSizes(placement: RolePlacer): Guess[] {
   const supplies = new Set(placement.hosts.flatMap(({ machine }) => machine?.countFrom ?? []));
   return [...supplies].map((supply) => {
     const hosts = placement.hosts.filter(({ machine }) => machine?.countFrom === supply);
@@ -31,7 +31,7 @@ function guessedGroupSizes(placement: Placement): Guess[] {
 /** Lists the daemons whose placement is a guess. Skips one-host clusters, and containers named after their daemon. */
 function guessedPlaces(
   plugins: readonly PluginDefinition[],
-  placement: Placement,
+  placement: RolePlacer,
   scripts: () => readonly string[],
 ): Guess[] {
   if (placement.hosts.length === 1) return [];
@@ -47,7 +47,7 @@ function guessedPlaces(
   });
 }
 
-function guessedKeys(placement: Placement, assumed: readonly MissingConf[]): Guess[] {
+function guessedKeys(placement: RolePlacer, assumed: readonly MissingConf[]): Guess[] {
   return assumed.flatMap(({ guess, conf }): Guess[] => {
     if (!guess) return [];
     const hosts = placement.hosts

@@ -12,7 +12,7 @@ export const DEFAULT_GROUP_SIZE = 4;
 const MAX_REPLICAS = SIZE_LIMITS.hostRange.most;
 export const LOCALHOST = 'localhost';
 
-export interface Host {
+export interface DiscoveredHost {
   readonly name: string;
   readonly aliases: Set<string>;
   address?: string | undefined;
@@ -69,11 +69,11 @@ export function hostsOfGroup(group: string, size = '1', roles: readonly string[]
 }
 
 export class HostRegistry {
-  readonly all: Host[] = [];
+  readonly all: DiscoveredHost[] = [];
   /** The host that `localhost` in the files refers to. */
-  local: Host | undefined;
+  local: DiscoveredHost | undefined;
   /** Hosts by short name and by IP address. */
-  readonly #index = new Map<string, Set<Host>>();
+  readonly #index = new Map<string, Set<DiscoveredHost>>();
   /** The entries of the user's `/etc/hosts`, keyed by each name and address in them. */
   readonly #lines = new Map<string, readonly string[]>();
 
@@ -86,11 +86,11 @@ export class HostRegistry {
   }
 
   /** Finds a host by any of its names. `m1` matches `m1.example.com`, but `m1.a.com` does not match `m1.b.com`. */
-  find(name: string): Host | undefined {
+  find(name: string): DiscoveredHost | undefined {
     if (name === LOCALHOST) return this.local;
     const wanted = `${name.toLowerCase().replace(/\.$/, '')}.`;
     const candidates = [...(this.#index.get(shortName(name)) ?? [])];
-    const namesOf = (host: Host) =>
+    const namesOf = (host: DiscoveredHost) =>
       [host.name, host.address ?? '', ...host.aliases].map((alias) => `${alias.toLowerCase()}.`);
     return (
       candidates.find((host) => namesOf(host).includes(wanted)) ??
@@ -118,7 +118,7 @@ export class HostRegistry {
   }
 
   /** Finds or creates the host with this name. */
-  add(name: string): Host {
+  add(name: string): DiscoveredHost {
     const [address = name, ...names] = this.#lines.get(name.toLowerCase()) ?? [];
     const known = [name, ...names, address].map((alias) => this.find(alias)).find((host) => host);
     const host = known ?? this.#create(isIPv4(name) ? (names[0] ?? name) : name);
@@ -144,7 +144,7 @@ export class HostRegistry {
   }
 
   /** Adds an alias or an address to a host. */
-  addAlias(host: Host, written: string): void {
+  addAlias(host: DiscoveredHost, written: string): void {
     const name = written.replace(/\.$/, '');
     if (isIPv4(name)) {
       if (isRoutable(name) && !this.find(name)) host.address ??= name;
@@ -157,7 +157,7 @@ export class HostRegistry {
   }
 
   /** @throws TooManyHosts */
-  #create(name: string): Host {
+  #create(name: string): DiscoveredHost {
     const limit = SIZE_LIMITS.hosts.most;
     // The import adds one more host, for clients.
     if (this.all.length + 1 >= limit)

@@ -31,7 +31,7 @@ import {
   versionsByProduct,
 } from './find-releases.ts';
 import { collectGuesses } from './guesses.ts';
-import { type Host, HostRegistry } from './hosts.ts';
+import { type DiscoveredHost, HostRegistry } from './hosts.ts';
 import { CLUSTER_FILE, type ImportedCluster, type ImportProblems } from './imported.ts';
 import { ImportInput } from './input.ts';
 import { ConfLayers } from './layers.ts';
@@ -41,7 +41,7 @@ import { NamedFiles } from './named-files.ts';
 import { addNamedHosts, fullyQualifiedName, unmatchedAddresses } from './named-hosts.ts';
 import { buildSourcePatch } from './patch.ts';
 import { fillInPlaceholders } from './placeholders.ts';
-import { Placement } from './placement.ts';
+import { RolePlacer } from './placement.ts';
 import { choosePlugins } from './plugins.ts';
 import { type Pod, withLostFolders } from './pods.ts';
 import { importRacks } from './racks.ts';
@@ -156,7 +156,7 @@ async function clusterOf(
     affects?.verdicts === 'machine' ? affects.hosts : [],
   );
   tell('places the daemons of');
-  const placement = new Placement(loaded, hosts, source, written, files, standIns);
+  const placement = new RolePlacer(loaded, hosts, source, written, files, standIns);
   checkNodeNames(hosts, files.named, placement);
   const [first, second] = placement.hosts;
   if (!first) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });
@@ -230,7 +230,7 @@ async function clusterOf(
   const named = new Set(names.map((name) => hosts.find(name)));
   const clusterLines = cluster.files.get(CLUSTER_FILE)!.split('\n');
   const confirmed = placedHosts(corrections);
-  const isGuessed = (host: Host) =>
+  const isGuessed = (host: DiscoveredHost) =>
     !confirmed.has(host.name) &&
     (host.machine ? host.machine.isGuessed === true : !named.has(host) && !isInTexts(host, source));
   const used = {
@@ -289,7 +289,7 @@ async function clusterOf(
 }
 
 function podsOf(
-  { hosts }: Placement,
+  { hosts }: RolePlacer,
   plans: readonly HostPlan[],
   systems: PluginCatalog,
 ): Map<string, Pod> {
@@ -352,11 +352,11 @@ function hostsOf(
 function checkNodeNames(
   hosts: HostRegistry,
   named: readonly NamedHost[],
-  placement: Placement,
+  placement: RolePlacer,
 ): void {
   const unknown = named.filter(({ name, role }) => {
     const host = hosts.find(name);
-    const runsRole = (other: Host) =>
+    const runsRole = (other: DiscoveredHost) =>
       other.machine?.hasNodeName && placement.rolesOf(other).has(role ?? '');
     return host && !host.machine && hosts.all.some(runsRole);
   });
@@ -367,7 +367,7 @@ function checkNodeNames(
 
 /** Whether any file mentions the host, as a rack table does for workers. */
 function isInTexts(
-  { name, address = name }: Pick<Host, 'name' | 'address'>,
+  { name, address = name }: Pick<DiscoveredHost, 'name' | 'address'>,
   { texts }: ImportSource,
 ): boolean {
   return [...texts.values()].some((text) => text.includes(name) || text.includes(address));

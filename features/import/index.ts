@@ -8,10 +8,10 @@ export {
   combinations,
   describeAssumption,
   describeOpenAssumption,
-  type Finding,
   GUESS_FACTOR,
   openAssumption,
   openAssumptions,
+  type ServiceFinding,
 } from './assumptions.ts';
 export { formatProjectFile } from './cluster-file.ts';
 export { NO_CORRECTIONS } from './corrections.ts';

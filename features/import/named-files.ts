@@ -8,8 +8,8 @@ import {
 } from '../../core/plugin/declarations/assumption.ts';
 import type { ImportSource, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { DraftLoader, HostFiles } from './draft.ts';
-import type { Host, HostRegistry } from './hosts.ts';
+import type { DraftHostFiles, DraftLoader } from './draft.ts';
+import type { DiscoveredHost, HostRegistry } from './hosts.ts';
 import type { ImportInput } from './input.ts';
 import type { ConfFile, Mount, SourceContents, StartedContainer } from './reading.ts';
 import { servicesOf } from './stand-ins.ts';
@@ -33,7 +33,7 @@ export class NamedFiles {
   ) {}
 
   /** Adds the named files to the draft, then those that they name in turn. @throws ImportAborted */
-  async addTo(draft: DraftLoader, source: ImportSource): Promise<HostFiles> {
+  async addTo(draft: DraftLoader, source: ImportSource): Promise<DraftHostFiles> {
     const files = await draft.files();
     const own = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
     const before = this.#placed.size;
@@ -89,7 +89,8 @@ export class NamedFiles {
   #place(path: string, { layers }: DraftLoader): boolean {
     const name = posix.basename(path);
     const candidates = this.input.paths.filter((other) => basename(other) === name);
-    const ownedBy = (host?: Host) => candidates.filter((other) => this.#ownerOf(other) === host);
+    const ownedBy = (host?: DiscoveredHost) =>
+      candidates.filter((other) => this.#ownerOf(other) === host);
     const own = this.hosts.all.flatMap((host) => {
       const found = mountedAt(path, host) ?? this.#bestFor(path, ownedBy(host));
       return found ? { ...found, host: host.name } : [];
@@ -106,7 +107,7 @@ export class NamedFiles {
   }
 
   /** The host in whose folder a file lies. */
-  #ownerOf(file: string): Host | undefined {
+  #ownerOf(file: string): DiscoveredHost | undefined {
     const folders = this.input.nameOf(file).split('/').slice(0, -1);
     return folders.map((name) => this.hosts.find(name)).find(Boolean);
   }
@@ -133,7 +134,7 @@ export class NamedFiles {
 }
 
 /** The file that a container of the host has mounted at this path, whatever its name is outside. */
-function mountedAt(path: string, { machine }: Host): Found | undefined {
+function mountedAt(path: string, { machine }: DiscoveredHost): Found | undefined {
   const text = (machine?.start?.containers ?? [])
     .flatMap(({ mounts }) => mounts)
     .filter((mount) => covers(mount, path))

@@ -4,7 +4,13 @@ import { isIPv4 } from 'node:net';
 import { groupBy } from '../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
 import type { NamedHost, RackedHost } from '../../core/plugin/declarations/define.ts';
-import { type Host, type HostRegistry, LOCALHOST, shortName, validHostName } from './hosts.ts';
+import {
+  type DiscoveredHost,
+  type HostRegistry,
+  LOCALHOST,
+  shortName,
+  validHostName,
+} from './hosts.ts';
 
 /** The host name to use if the files mention no host but `localhost`. */
 const SINGLE_HOST = 'm1';
@@ -90,7 +96,7 @@ export function fullyQualifiedName(name: string, names: readonly string[]): stri
 }
 
 /** Gives fixed addresses to hosts with racks, so that a rack table does not depend on the order of the hosts. */
-export function assignAddresses(hosts: readonly Host[]): void {
+export function assignAddresses(hosts: readonly DiscoveredHost[]): void {
   const taken = new Set(hosts.map(({ address }) => address));
   let next = 0;
   for (const host of hosts.filter(({ rack, address }) => rack && !address)) {

@@ -13,17 +13,17 @@ import type {
   PluginDefinition,
 } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { HostFiles } from './draft.ts';
-import type { Host, HostRegistry } from './hosts.ts';
+import type { DraftHostFiles } from './draft.ts';
+import type { DiscoveredHost, HostRegistry } from './hosts.ts';
 import { servicesOf } from './stand-ins.ts';
 
 /** Shared by all guesses about where daemons run, so that a run names them together. */
 export const PLACEMENT_SUMMARY = 'daemon placement';
 
-export class Placement {
+export class RolePlacer {
   readonly assumptions: Assumption[] = [];
   /** The roles of each host. A role maps to true if its placement there is a guess. */
-  readonly #roles = new Map<Host, Map<string, boolean>>();
+  readonly #roles = new Map<DiscoveredHost, Map<string, boolean>>();
 
   /**
    * `written` are the user's files, and `completed` are the same files plus the keys that plugins assume.
@@ -33,8 +33,8 @@ export class Placement {
     private readonly plugins: readonly PluginDefinition[],
     private readonly known: HostRegistry,
     private readonly source: ImportSource,
-    written: HostFiles,
-    private readonly completed: HostFiles,
+    written: DraftHostFiles,
+    private readonly completed: DraftHostFiles,
     standIns: readonly string[],
   ) {
     for (const host of known.all) this.#roles.set(host, new Map());
@@ -58,12 +58,12 @@ export class Placement {
   }
 
   /** The hosts that have a daemon. */
-  get hosts(): Host[] {
+  get hosts(): DiscoveredHost[] {
     return this.known.all.filter((host) => this.rolesOf(host).size > 0);
   }
 
   /** Returns the host's roles. A role maps to true if its placement there is a guess. */
-  rolesOf(host: Host): ReadonlyMap<string, boolean> {
+  rolesOf(host: DiscoveredHost): ReadonlyMap<string, boolean> {
     return this.#roles.get(host) ?? new Map();
   }
 
@@ -89,7 +89,7 @@ export class Placement {
   }
 
   /** The hosts to which the files assign a role. A rule that would match every host is ignored. */
-  #implied(role: string, files: HostFiles): Host[] {
+  #implied(role: string, files: DraftHostFiles): DiscoveredHost[] {
     const { runsOn } = this.plugins.flatMap(({ roles = {} }) => roles[role] ?? [])[0]!;
     const decided = runsOn?.(files.anywhere)
       ? []
@@ -127,12 +127,12 @@ export class Placement {
   #describeUnusualHosts(): void {
     const describe = (
       assume: (names: Text, hosts: string[]) => Assumption,
-      matches: (host: Host) => boolean,
+      matches: (host: DiscoveredHost) => boolean,
     ) => {
       const names = this.known.all.filter(matches).map(({ name }) => name);
       if (names.length > 0) this.assumptions.push(assume(formatList(names), names));
     };
-    const isIdle = (host: Host) => this.rolesOf(host).size === 0;
+    const isIdle = (host: DiscoveredHost) => this.rolesOf(host).size === 0;
     const unlisted = 'The files name hosts that the source does not have.';
     describe(
       (names) => outside(`These hosts run nothing that is simulated, and are left out: ${names}.`),

@@ -22,7 +22,7 @@ import type {
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
 import { correctHosts } from './corrections.ts';
-import type { Host, HostRegistry } from './hosts.ts';
+import type { DiscoveredHost, HostRegistry } from './hosts.ts';
 import type { ImportInput } from './input.ts';
 import { assignAddresses } from './named-hosts.ts';
 import {
@@ -86,7 +86,7 @@ export interface RackSource {
   /** True if running daemons know racks, of which they may publish only some. */
   readonly isPublished: boolean;
   readonly corrections: Corrections;
-  filesOf(host: Host): HostPlan;
+  filesOf(host: DiscoveredHost): HostPlan;
 }
 
 export interface ImportedRacks {
@@ -98,7 +98,7 @@ export interface ImportedRacks {
 
 /** Gives the hosts their racks, and addresses to those with a rack. */
 export async function importRacks(
-  hosts: readonly Host[],
+  hosts: readonly DiscoveredHost[],
   source: RackSource,
 ): Promise<ImportedRacks> {
   const { input, plugins, known, racked, isPublished } = source;
@@ -148,7 +148,7 @@ export async function importRacks(
   };
 }
 
-function racksOf(hosts: readonly Host[]): Map<string, string> {
+function racksOf(hosts: readonly DiscoveredHost[]): Map<string, string> {
   return new Map(hosts.flatMap(({ name, rack }) => (rack ? [[name, rack]] : [])));
 }
 
@@ -160,7 +160,7 @@ function isDefaultRack(rack: string): boolean {
 function isTableUseless(
   table: string,
   { conf }: HostPlan,
-  hosts: readonly Host[],
+  hosts: readonly DiscoveredHost[],
   { racked, known }: RackSource,
 ): boolean {
   if (!Object.values(conf).some(({ path }) => path === table)) return true;

@@ -6,13 +6,13 @@ import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import { qualifiedName, unqualifiedName } from '../../core/plugin/loading/registry.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
 import type { HostEntry } from './cluster-file.ts';
-import type { DraftLoader, HostFiles, LoadedDraft } from './draft.ts';
-import type { Host } from './hosts.ts';
-import type { Placement } from './placement.ts';
+import type { DraftHostFiles, DraftLoader, LoadedDraft } from './draft.ts';
+import type { DiscoveredHost } from './hosts.ts';
+import type { RolePlacer } from './placement.ts';
 import type { PluginChoice } from './plugins.ts';
 
 export interface PlacedCluster {
-  readonly placement: Placement;
+  readonly placement: RolePlacer;
   readonly client: string;
   /** Assumptions of the import that are not tied to a configuration file. */
   readonly remarks: readonly string[];
@@ -38,13 +38,13 @@ export function loadWithExplicitDaemons(
 export async function loadWithImpliedRoles(
   draft: DraftLoader,
   placed: PlacedCluster,
-  files: HostFiles,
+  files: DraftHostFiles,
   { loaded, listed }: PluginChoice,
 ): Promise<LoadedDraft | undefined> {
   const { hosts } = placed.placement;
-  const isImplied = (role: string, host: Host) =>
+  const isImplied = (role: string, host: DiscoveredHost) =>
     loaded.some(({ roles }) => roles?.[role]?.runsOn?.(files.of(host)));
-  const claims = new Map<Host | undefined, string[]>();
+  const claims = new Map<DiscoveredHost | undefined, string[]>();
   for (const host of hosts) {
     const own = rolesOf(placed, host).filter((role) => !isImplied(role, host));
     if (own.length > 0) claims.set(host, own);
@@ -62,7 +62,7 @@ export async function loadWithImpliedRoles(
   return 'plan' in result && result.plan.hosts.every(isRight) ? result : undefined;
 }
 
-function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[] {
+function rolesOf({ placement }: PlacedCluster, host: DiscoveredHost | undefined): string[] {
   return host ? [...placement.rolesOf(host).keys()] : [];
 }
 
@@ -70,7 +70,7 @@ function rolesOf({ placement }: PlacedCluster, host: Host | undefined): string[]
 function entriesOf(
   { layers, choice }: DraftLoader,
   { placement, client, remarks, ...sections }: PlacedCluster,
-  wordsOf: (host?: Host) => HostEntry['words'],
+  wordsOf: (host?: DiscoveredHost) => HostEntry['words'],
 ) {
   const hosts = placement.hosts.map((host): HostEntry => {
     const guessed = [...placement.rolesOf(host)].flatMap(([role, isGuessed]) =>

@@ -9,13 +9,13 @@ import type { BaseOverrides } from './shell/base.ts';
 import { loadBaseScenario } from './shell/load-base.ts';
 
 /** A file name, and the text if it should not be read from that file. */
-export interface NamedFile {
+export interface ServedFile {
   readonly name: string;
   readonly text?: string | undefined;
 }
 
 export interface LoadServedOptions extends BaseOverrides {
-  readonly timeline: NamedFile | undefined;
+  readonly timeline: ServedFile | undefined;
   readonly params: Readonly<Record<string, string>>;
   readonly cwd: string;
 }
@@ -31,7 +31,7 @@ export interface ServedScenario extends Pick<LoadedFiles, 'sources' | 'warnings'
  * @throws QuorateError shell/one-scenario, serve/no-timeline, serve/other-cluster, command-line/together
  */
 export async function loadServedScenario(
-  file: NamedFile,
+  file: ServedFile,
   options: LoadServedOptions,
 ): Promise<ServedScenario | LoadedFiles> {
   const { timeline, start, seed, params, cwd } = options;

@@ -1,15 +1,20 @@
 /** The result of `quorate rehearse`, as plain data. `--reporter json` writes it as `quorate-rehearsal/1`. */
 
 import type { Status } from '../../core/report/document/document.ts';
-import type { Account, Change, Changes, Difference } from '../changes/account.ts';
+import type {
+  ChangedSetting,
+  Changes,
+  ConfigDifference,
+  DifferenceAccount,
+} from '../changes/account.ts';
 import type { Harm } from '../trials/harm.ts';
 import type { SessionResult } from '../trials/sessions.ts';
 import type { OtherHarm } from '../trials/verdict.ts';
 import type { BrokenService } from '../trials/working-services.ts';
 import type { Plain } from '../trials/yaml-text.ts';
-import type { Daemon, NotReadBack, TypedCommand } from './plan/plan.ts';
+import type { NotReadBack, OperatorLine, TrialDaemon } from './plan/plan.ts';
 
-export type { Account, Change, Changes, Difference };
+export type { ChangedSetting, Changes, ConfigDifference, DifferenceAccount };
 
 export interface Rehearsal {
   readonly status: Status;
@@ -32,9 +37,9 @@ export interface Rehearsal {
   /** The scenario file that reproduces a run without injected faults. A failed run is preferred. */
   readonly scenario: string | undefined;
   /** The reasons why the plan is unsafe, earliest first. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RehearsalProblem[];
   /** The changed setting that causes the first problem. */
-  readonly culprit: Change | undefined;
+  readonly culprit: ChangedSetting | undefined;
   /** The simulated rollback from the step that fails or, if none does, from the last step. */
   readonly wayBack: RollbackResult | undefined;
   /** Undefined for a user's plan, and for a rolling restart, which leaves nothing to undo. */
@@ -55,7 +60,7 @@ export interface Rehearsal {
   readonly assumptions: readonly string[];
 }
 
-export interface Outage {
+export interface ServiceOutage {
   readonly service: string;
   readonly ms: number;
   /** True if a client was still waiting when the run ended. */
@@ -70,16 +75,16 @@ export interface StepReport {
   /** The step's commands, as scenario steps. */
   readonly commands: readonly Plain[];
   /** The same commands as the runbook prints them. Undefined in a user's plan. */
-  readonly typed: readonly TypedCommand[] | undefined;
+  readonly typed: readonly OperatorLine[] | undefined;
   /** The work that the step destroys, such as running containers. */
   readonly losses: readonly string[];
   /** Undefined if no run reached this step. */
   readonly durationMs: number | undefined;
   /** For each service, the longest outage that began in this step, over all seeds. */
-  readonly outages: readonly Outage[];
+  readonly outages: readonly ServiceOutage[];
 }
 
-export interface Problem {
+export interface RehearsalProblem {
   /** The step in which the problem appears. Undefined if it appears only after the last step. */
   readonly step: number | undefined;
   readonly kind:
@@ -105,9 +110,9 @@ export interface Problem {
 export interface RollbackResult {
   readonly steps: readonly StepReport[];
   /** The longest outage of each service, from the start of the plan to the end of the rollback. With `waysBack`, of all ways that work. */
-  readonly outages: readonly Outage[];
+  readonly outages: readonly ServiceOutage[];
   /** Empty if the rollback succeeds. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RehearsalProblem[];
   readonly scenario: string;
 }
 
@@ -133,19 +138,19 @@ export interface WayBack {
 export interface FaultResult {
   readonly step: number;
   /** The daemon that the step had stopped when the fault hit. Undefined if the fault hit after the step. */
-  readonly down: Daemon | undefined;
-  readonly lost: Daemon;
+  readonly down: TrialDaemon | undefined;
+  readonly lost: TrialDaemon;
   /** False if only the daemon was killed, because the old cluster does not survive the loss of its host either. */
   readonly isWholeHost: boolean;
   /** True if the fault cost the role its quorum. */
   readonly endsQuorum: boolean;
-  readonly outages: readonly Outage[];
+  readonly outages: readonly ServiceOutage[];
   /** The services whose outage exceeded the limit. */
   readonly stopped: readonly string[];
   /** True if the services recovered once the host and the daemons were back. */
   readonly recovers: boolean;
   /** Lost data, or a broken invariant. */
-  readonly harm: Problem | undefined;
+  readonly harm: RehearsalProblem | undefined;
   readonly scenario: string;
 }
 
@@ -153,8 +158,8 @@ export interface FaultResult {
 export interface FailoverResult {
   readonly role: string;
   readonly hosts: readonly string[];
-  readonly outages: readonly Outage[];
-  readonly problem: Problem | undefined;
+  readonly outages: readonly ServiceOutage[];
+  readonly problem: RehearsalProblem | undefined;
   /** True if the old cluster has each problem too, and no smaller. The plan is then not blamed. */
   readonly failsBefore: boolean;
   readonly scenario: string;

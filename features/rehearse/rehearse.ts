@@ -11,12 +11,12 @@ import { throwUnsupported } from '../changes/subject.ts';
 import { describeOpenAssumption } from '../import/index.ts';
 import { worstSessions } from '../trials/sessions.ts';
 import { Interrupted } from '../trials/variant.ts';
-import type { Claim } from '../trials/verdict.ts';
+import type { ReportClaim } from '../trials/verdict.ts';
 import type { BrokenService } from '../trials/working-services.ts';
 import { findWorkingServices, standInOfAll } from '../trials/working-services.ts';
 import { type GeneratedPlan, makePlan } from './plan/make-plan.ts';
 import { listDaemons, type Plan } from './plan/plan.ts';
-import type { Changes, FaultResult, Problem, Rehearsal } from './rehearsal.ts';
+import type { Changes, FaultResult, Rehearsal, RehearsalProblem } from './rehearsal.ts';
 import {
   describeAssumedPart,
   listRehearsalAssumptions,
@@ -131,7 +131,7 @@ export async function rehearse(
     assumptions: listRehearsalAssumptions(context, plan),
   };
   progress.onPlan(plan.steps.length);
-  const claims: Claim[] = [];
+  const claims: ReportClaim[] = [];
   try {
     for await (const { claim, ...found } of findings(context, plan, rehearsal, options, progress)) {
       rehearsal = { ...rehearsal, ...found };
@@ -148,7 +148,7 @@ export async function rehearse(
 }
 
 /** The claim that the plan has no problem. `ifAny` is its value if there are some. */
-function claimOf(problems: readonly Problem[], ifAny: Truth): Claim {
+function claimOf(problems: readonly RehearsalProblem[], ifAny: Truth): ReportClaim {
   return {
     holds: problems.length === 0 || ifAny,
     shows: problems.flatMap(({ harms = [] }) => harms),
@@ -162,7 +162,7 @@ async function* findings(
   { seeds, changes }: Rehearsal,
   options: RehearseOptions,
   progress: RehearseProgress,
-): AsyncGenerator<Partial<Rehearsal> & { readonly claim?: Claim }> {
+): AsyncGenerator<Partial<Rehearsal> & { readonly claim?: ReportClaim }> {
   progress.onPhase('runs the plan', seeds.length);
   const { context, trials, ways } = await runPlanWithSeeds(given, plan, seeds);
   const { subject, limitMs } = context;
@@ -314,7 +314,7 @@ async function brokenServices(context: RehearsalContext): Promise<readonly Broke
   return broken;
 }
 
-function harmsOf(faults: readonly FaultResult[]): Problem[] {
+function harmsOf(faults: readonly FaultResult[]): RehearsalProblem[] {
   return faults.flatMap(({ harm, lost }) =>
     harm ? { ...harm, reason: `if ${lost.host} fails then, ${harm.reason}` } : [],
   );

@@ -18,7 +18,7 @@ import { guessedDaemons } from '../trials/target.ts';
 import { formatImportantWarnings } from '../trials/user-keys.ts';
 import { listDaemons, type Plan, subtractDaemons } from './plan/plan.ts';
 import { POD_DOWN_MS } from './plan/pods.ts';
-import type { Changes, Problem } from './rehearsal.ts';
+import type { Changes, RehearsalProblem } from './rehearsal.ts';
 import { daemonsRunningAt, processEvents, stepTimes } from './runs/outcome.ts';
 import { listPodDoubts } from './runs/pod-limits.ts';
 import { listReliedKeysWithoutEffect } from './runs/relied-keys.ts';
@@ -150,7 +150,7 @@ export function describeAssumedPart(
 
 interface Evidence {
   readonly trial: RehearsalTrial;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RehearsalProblem[];
   readonly hasNewClients: boolean;
 }
 

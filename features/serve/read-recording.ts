@@ -7,7 +7,7 @@ import { registerInputFile } from '../../core/base/output/inputs.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { buildFingerprint } from '../../core/scenario/version.ts';
-import type { Message } from '../../core/simulator/kernel/message.ts';
+import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import { inputToMessage } from './real-time.ts';
 import { withResolvedPlugins } from './recorded-plugins.ts';
 import {
@@ -18,9 +18,9 @@ import {
 } from './recording.ts';
 import { parseTagged } from './tagged-json.ts';
 
-export interface Recording extends Pick<RecordingHeader, 'scenario' | 'seed' | 'neighbours'> {
+export interface ServedRecording extends Pick<RecordingHeader, 'scenario' | 'seed' | 'neighbours'> {
   /** All inputs. The last one ends the run. */
-  readonly inputs: readonly Message[];
+  readonly inputs: readonly LaneMessage[];
   /** How many of the inputs are steps. */
   readonly stepCount: number;
   /** Whether this build made the recording. If not, the replayed trace may differ. */
@@ -35,7 +35,7 @@ const EXTRA_TIME_MICROS = 10_000_000;
 const STEP_GRACE_MICROS = 120_000_000;
 
 /** @throws QuorateError serve/no-recording, serve/plugin-moved */
-export function readRecording(path: string): Recording {
+export function readRecording(path: string): ServedRecording {
   const [header, ...lines] = readLines(path);
   const { build, scenario, seed, neighbours } = parseHeader(header, path);
   const isInput = inputValidator(scenario.cluster.hosts.length, neighbours.length);

@@ -4,7 +4,7 @@
  */
 
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
-import type { Message } from '../../core/simulator/kernel/message.ts';
+import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import type { ExternalInput } from './recording.ts';
 
 // Saved before the simulation replaces the global clock and timers.
@@ -22,7 +22,7 @@ const MAX_LAG_MICROS = 100_000;
 const MAX_WAIT_MS = 60_000;
 /** Limits how far a host may run ahead before pacing begins, since inputs are timestamped after the furthest host. */
 const MAX_AHEAD_MICROS = 1_000;
-const NO_MESSAGES: readonly Message[] = [];
+const NO_MESSAGES: readonly LaneMessage[] = [];
 
 export class RealTimeClock implements Pacer {
   horizon = Number.POSITIVE_INFINITY;
@@ -56,7 +56,7 @@ export class RealTimeClock implements Pacer {
     return this.origin === undefined ? 0 : Math.floor((now() - this.origin) * 1_000);
   }
 
-  take(executed: number, next: number): readonly Message[] {
+  take(executed: number, next: number): readonly LaneMessage[] {
     if (this.arrived.length === 0) return NO_MESSAGES;
     // Drop any excess lag before timestamping. Otherwise later inputs would get earlier timestamps.
     this.updateHorizon(next);
@@ -120,6 +120,6 @@ export function inputToMessage(
   time: number,
   source: number,
   sequence: number,
-): Message {
+): LaneMessage {
   return { to, time, source, sequence, cause: undefined, body };
 }

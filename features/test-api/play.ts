@@ -14,7 +14,7 @@ import { formatList } from '../../core/plugin/values/problem.ts';
 import { prepareWidths } from '../../core/report/width.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
-import { Deadline } from '../../core/runner/pool/deadline.ts';
+import { RunDeadline } from '../../core/runner/pool/deadline.ts';
 import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts';
 import type { RunReport } from '../../core/runner/run.ts';
 import { runScenario } from '../../core/runner/run.ts';
@@ -259,7 +259,7 @@ async function runWithTimeout(
   const abort = new AbortController();
   // Lift the listener limit, because every host thread adds a listener to the signal.
   setMaxListeners(0, abort.signal);
-  const deadline = new Deadline(timeoutMs, () => abort.abort());
+  const deadline = new RunDeadline(timeoutMs, () => abort.abort());
   try {
     const { result, trace } = await runScenario(scenario, {
       ...options,

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readText } from '../../core/base/input/text.ts';
-import type { NamedFile } from '../interactive/load-served.ts';
+import type { ServedFile } from '../interactive/load-served.ts';
 import { WrongScenario } from './problems.ts';
 
 /** A path, a URL, multi-line YAML text, or the equivalent JavaScript object. */
@@ -17,7 +17,7 @@ export async function readSource(
   source: ScenarioSource,
   cluster: unknown,
   folder: string,
-): Promise<NamedFile> {
+): Promise<ServedFile> {
   if (source instanceof URL) return withCluster({ name: fileURLToPath(source) }, cluster, folder);
   if (typeof source === 'string') {
     const file = source.includes('\n')
@@ -33,7 +33,7 @@ export async function readSource(
 }
 
 /** Appends the `cluster:` key to the end of the scenario text, so that existing line numbers do not change. */
-function withCluster({ name, text }: NamedFile, cluster: unknown, folder: string): NamedFile {
+function withCluster({ name, text }: ServedFile, cluster: unknown, folder: string): ServedFile {
   if (cluster === undefined) return { name, text };
   rejectUnsafeIntegers(cluster, 'cluster');
   const own = (text ?? readText(resolve(folder, name))).replace(/\n*$/, '\n');

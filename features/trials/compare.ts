@@ -10,7 +10,7 @@ import { type Harm, harmId, isCoveredBy } from './harm.ts';
 const NOISE = { share: 0.25, ms: 5_000 };
 
 /** What the runs of one failure showed on one cluster. */
-export interface Measurement {
+export interface FailureMeasurement {
   readonly outages: readonly MeasuredOutage[];
   readonly harms: readonly Harm[];
   /** What else went wrong. Equal names stand for the same problem. */
@@ -34,7 +34,7 @@ export interface MeasuredOutage {
 
 export type Trend = 'worse' | 'unknown' | 'better' | 'same';
 
-export interface Difference {
+export interface TrialDifference {
   readonly kind: 'outage' | 'harm' | 'problem' | 'run';
   /** The service, the id of the harm, or the name of the problem. */
   readonly of: string;
@@ -47,12 +47,15 @@ export interface MeasuredChange {
   /** The worst trend of the differences. */
   readonly trend: Trend;
   readonly isAcceptable: Truth;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly TrialDifference[];
 }
 
-export function compareMeasurements(old: Measurement, now: Measurement): MeasuredChange {
+export function compareMeasurements(
+  old: FailureMeasurement,
+  now: FailureMeasurement,
+): MeasuredChange {
   const services = new Set([...old.outages, ...now.outages].map(({ service }) => service));
-  const differences: Difference[] = [
+  const differences: TrialDifference[] = [
     ...[...services].flatMap((service) => outageDifference(service, old, now)),
     ...findingsBeyond(now, old).map(
       (it) => ({ ...it, trend: 'worse', isAcceptable: false }) as const,
@@ -74,7 +77,10 @@ export function compareMeasurements(old: Measurement, now: Measurement): Measure
 }
 
 /** The harm and the problems of `one` that `other` lacks, or has less of. */
-function findingsBeyond(one: Measurement, other: Measurement): Pick<Difference, 'kind' | 'of'>[] {
+function findingsBeyond(
+  one: FailureMeasurement,
+  other: FailureMeasurement,
+): Pick<TrialDifference, 'kind' | 'of'>[] {
   const harms = one.harms.filter((harm) => !isCoveredBy(harm, other.harms));
   // The problems of an unfinished run only tell how it ended.
   const known = other.isUnfinished ? [] : other.problems;
@@ -85,11 +91,15 @@ function findingsBeyond(one: Measurement, other: Measurement): Pick<Difference, 
   ];
 }
 
-function outageDifference(service: string, old: Measurement, now: Measurement): Difference[] {
+function outageDifference(
+  service: string,
+  old: FailureMeasurement,
+  now: FailureMeasurement,
+): TrialDifference[] {
   const [before, after] = [old, now].map(({ outages }) =>
     outages.find((outage) => outage.service === service),
   );
-  const found = (trend: Difference['trend'], isAcceptable: Truth): Difference[] => [
+  const found = (trend: TrialDifference['trend'], isAcceptable: Truth): TrialDifference[] => [
     { kind: 'outage', of: service, trend, isAcceptable },
   ];
   if (!after) return now.isUnfinished ? found('unknown', 'unknown') : found('worse', false);

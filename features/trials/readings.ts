@@ -4,7 +4,7 @@ import type { RunChart, StateSpan } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { TestedService } from './services.ts';
 
-export interface Daemon {
+export interface TrialDaemon {
   readonly host: string;
   readonly role: string;
 }
@@ -15,7 +15,7 @@ export type Leaders = ReadonlyMap<string, readonly string[]>;
 /** Counts of lost or wrong results by measure, omitting zeros. */
 export type Losses = Readonly<Record<string, number>>;
 
-export type DaemonSpan = Daemon & StateSpan;
+export type DaemonSpan = TrialDaemon & StateSpan;
 
 /** Returns the periods that each daemon spent in each state. */
 export function daemonSpans(chart: RunChart | undefined): DaemonSpan[] {

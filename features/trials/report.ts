@@ -4,7 +4,7 @@ import { compact, groupBy } from '../../core/base/util/lists.ts';
 import { pluginNames } from '../../core/plugin/loading/registry.ts';
 import {
   type Block,
-  type Check,
+  type DocumentCheck,
   list,
   type ReplayFiles,
   type Section,
@@ -89,7 +89,7 @@ export function otherHarmsSection(harms: readonly OtherHarm[] = []): Section[] {
   return section('Harm in other runs', list(texts));
 }
 
-export function otherHarmChecks(harms: readonly OtherHarm[] = []): Check[] {
+export function otherHarmChecks(harms: readonly OtherHarm[] = []): DocumentCheck[] {
   return harms
     .filter(({ fails }) => fails)
     .map((harm) => ({

@@ -15,10 +15,10 @@ import type { ScenarioText } from './scenario.ts';
 import type { StoredRuns } from './stored-runs.ts';
 import { firstValidCluster } from './target.ts';
 import {
-  type Claim,
   decideVerdict,
   describeUnfinishedRuns,
   type RecordedRun,
+  type ReportClaim,
   type RunSubject,
   type TrialVerdict,
 } from './verdict.ts';
@@ -109,10 +109,10 @@ export class ClusterVariant {
   }
 
   /** Judges the runs of all variants, and saves those that the report lists for their harm. */
-  verdict(claims: readonly Claim[]): TrialVerdict & { readonly unfinishedRuns: string[] } {
+  verdict(claims: readonly ReportClaim[]): TrialVerdict & { readonly unfinishedRuns: string[] } {
     const { record } = this.context;
     const unfinishedRuns = describeUnfinishedRuns(record);
-    const doubts = unfinishedRuns.map((): Claim => ({ holds: 'unknown' }));
+    const doubts = unfinishedRuns.map((): ReportClaim => ({ holds: 'unknown' }));
     const { status, otherHarms } = decideVerdict(record, [...claims, ...doubts]);
     const saved = otherHarms.map(({ source: text, ...harm }) =>
       text === undefined ? harm : { ...harm, scenario: this.save({ name: harm.run, text }) },

@@ -26,7 +26,7 @@ export interface RecordedRun {
 }
 
 /** Something that the report states, such as that a failure is survived. */
-export interface Claim {
+export interface ReportClaim {
   readonly holds: Truth;
   /** The harm that the report shows with the claim. If the claim holds, this much of it is excused, and no more. */
   readonly shows?: readonly Harm[] | undefined;
@@ -56,7 +56,7 @@ export interface TrialVerdict {
 /** Passes only if something is claimed, each claim holds, and the judged cluster had no harm beyond the excused. */
 export function decideVerdict(
   record: readonly RecordedRun[],
-  claims: readonly Claim[],
+  claims: readonly ReportClaim[],
 ): TrialVerdict {
   const unshown = record.flatMap((run) =>
     run.harms.flatMap((harm) => (isShown(harm, claims) ? [] : { run, harm })),
@@ -106,7 +106,7 @@ interface Occurrence {
   readonly harm: Harm;
 }
 
-function isShown(harm: Harm, claims: readonly Claim[]): boolean {
+function isShown(harm: Harm, claims: readonly ReportClaim[]): boolean {
   return claims.some(({ holds, shows = [] }) =>
     holds === true ? isCoveredBy(harm, shows) : shows.map(harmId).includes(harmId(harm)),
   );

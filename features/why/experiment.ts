@@ -17,7 +17,7 @@ import { ClusterKeys } from './cluster-keys.ts';
 import { FailedCheck } from './failed-check.ts';
 import { type LimitCandidate, Limits } from './limits.ts';
 import { Quoter, quoteLimit, type Removable } from './quote.ts';
-import { type Attempt, type Outcome, search } from './search.ts';
+import { type ExperimentAttempt, type ExperimentOutcome, search } from './search.ts';
 import {
   type StepCandidate,
   type StepsOfRun,
@@ -93,7 +93,7 @@ class Experiment {
   async findings(): Promise<Findings> {
     const { result, maxRuns = DEFAULT_MAX_RUNS } = this.options;
     const kinds = this.candidatesByKind(await this.control(result.seed));
-    const run = (attempts: readonly Attempt<Candidate>[]) => this.runAll(attempts);
+    const run = (attempts: readonly ExperimentAttempt<Candidate>[]) => this.runAll(attempts);
     const { confirmed, ...found } = await search({
       kinds,
       partsOf,
@@ -141,14 +141,16 @@ class Experiment {
     ];
   }
 
-  private async runAll(attempts: readonly Attempt<Candidate>[]): Promise<Outcome[]> {
+  private async runAll(
+    attempts: readonly ExperimentAttempt<Candidate>[],
+  ): Promise<ExperimentOutcome[]> {
     const scheduler = new OrderedScheduler({
       count: attempts.length,
       jobs: this.options.jobs ?? 1,
       begin: (index) => this.run(attempts[index]!),
       isLast: (outcome) => outcome === undefined,
     });
-    const outcomes: Outcome[] = [];
+    const outcomes: ExperimentOutcome[] = [];
     for (const index of attempts.keys()) {
       const outcome = await scheduler.take(index)?.report;
       if (outcome === undefined) break;
@@ -158,7 +160,10 @@ class Experiment {
   }
 
   /** Undefined if the run was interrupted. */
-  private async run({ changes, seed }: Attempt<Candidate>): Promise<Outcome | undefined> {
+  private async run({
+    changes,
+    seed,
+  }: ExperimentAttempt<Candidate>): Promise<ExperimentOutcome | undefined> {
     const control = await this.control(seed);
     const scenario = changes.length > 0 && (await this.changed(changes, control));
     if (scenario === undefined) return 'no-evidence';

@@ -3,7 +3,7 @@
 import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
 import type { Failure, ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
-import type { Outcome } from './search.ts';
+import type { ExperimentOutcome } from './search.ts';
 
 /** What a run may take beyond twice the time of the failed one. Without some step, a command may hang. */
 const SPARE_TIME_US = 900_000_000;
@@ -37,7 +37,7 @@ export class FailedCheck {
     return step.setup ? { ...part, ...ONLY_SET_UP } : part;
   }
 
-  outcomeIn({ steps, failure, passed }: ScenarioResult): Outcome {
+  outcomeIn({ steps, failure, passed }: ScenarioResult): ExperimentOutcome {
     if (failure && this.isSameCheck(failure, steps))
       return whatItSaw(failure) === whatItSaw(this.failure) ? 'fails' : 'fails-differently';
     // The keys of a cluster decide which steps set it up, so the set-up counts as one check.

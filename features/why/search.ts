@@ -6,9 +6,14 @@ import { halves } from '../../core/base/util/lists.ts';
  * What became of the failed check in another run. `unchanged` means that the whole run was the same, and
  * `no-evidence` that it was invalid or did not reach the check.
  */
-export type Outcome = 'holds' | 'fails' | 'fails-differently' | 'unchanged' | 'no-evidence';
+export type ExperimentOutcome =
+  | 'holds'
+  | 'fails'
+  | 'fails-differently'
+  | 'unchanged'
+  | 'no-evidence';
 
-export interface Attempt<T> {
+export interface ExperimentAttempt<T> {
   readonly changes: readonly T[];
   readonly seed: number;
 }
@@ -22,10 +27,10 @@ export interface SearchPlan<T> {
   readonly seed: number;
   readonly maxRuns: number;
   /** Returns the outcomes in order. After an interruption, it returns only those that it has by then. */
-  run(attempts: readonly Attempt<T>[]): Promise<readonly Outcome[]>;
+  run(attempts: readonly ExperimentAttempt<T>[]): Promise<readonly ExperimentOutcome[]>;
 }
 
-export interface SearchResult<T> {
+export interface CauseSearchResult<T> {
   /** The check holds with each of these changes, with other seeds too. */
   readonly confirmed: readonly T[];
   /** It holds with these at the seed of the failure, which may be luck. */
@@ -53,14 +58,14 @@ const IF_ALWAYS_FAILING = { seeds: 2, cured: 2 };
 const IF_SOMETIMES_FAILING = { seeds: 12, cured: 3 };
 
 /** Finds the changes with which the check holds. The result does not depend on the speed of the runs. */
-export function search<T>(plan: SearchPlan<T>): Promise<SearchResult<T>> {
+export function search<T>(plan: SearchPlan<T>): Promise<CauseSearchResult<T>> {
   return new Search(plan).result();
 }
 
 class Search<T> {
   private runs = 0;
-  private end: SearchResult<T>['end'] = 'done';
-  private readonly outcomes = new Map<T, Outcome>();
+  private end: CauseSearchResult<T>['end'] = 'done';
+  private readonly outcomes = new Map<T, ExperimentOutcome>();
   private readonly confirmed = new Set<T>();
   private readonly failingSeeds: number[] = [];
   private readonly passingSeeds: number[] = [];
@@ -68,7 +73,7 @@ class Search<T> {
 
   constructor(private readonly plan: SearchPlan<T>) {}
 
-  async result(): Promise<SearchResult<T>> {
+  async result(): Promise<CauseSearchResult<T>> {
     const { kinds } = this.plan;
     await this.repeatFailure();
     for (const kind of kinds)
@@ -80,7 +85,7 @@ class Search<T> {
     }
     await this.narrow(oneByOne(kinds.flat().flatMap((candidate) => this.openParts(candidate))));
     const holding = kinds.flat().flatMap((candidate) => this.smallestHolding(candidate));
-    const having = (outcome: Outcome | undefined) =>
+    const having = (outcome: ExperimentOutcome | undefined) =>
       kinds.flat().filter((candidate) => this.outcomes.get(candidate) === outcome);
     return {
       confirmed: holding.filter((candidate) => this.confirmed.has(candidate)),
@@ -154,7 +159,7 @@ class Search<T> {
     return smaller;
   }
 
-  private async settle(candidate: T, outcome: Outcome): Promise<void> {
+  private async settle(candidate: T, outcome: ExperimentOutcome): Promise<void> {
     this.outcomes.set(candidate, outcome);
     if (outcome === 'holds' && (await this.helpsWithOtherSeeds(candidate)))
       this.confirmed.add(candidate);
@@ -176,7 +181,9 @@ class Search<T> {
     return outcomes.filter((outcome) => outcome === 'holds').length;
   }
 
-  private async run(wanted: readonly Attempt<T>[]): Promise<readonly Outcome[]> {
+  private async run(
+    wanted: readonly ExperimentAttempt<T>[],
+  ): Promise<readonly ExperimentOutcome[]> {
     if (this.end !== 'done' || wanted.length === 0) return [];
     const allowed = wanted.slice(0, this.plan.maxRuns - this.runs);
     const outcomes = await this.plan.run(allowed);
@@ -187,7 +194,7 @@ class Search<T> {
   }
 }
 
-function isFailure(outcome: Outcome | undefined): boolean {
+function isFailure(outcome: ExperimentOutcome | undefined): boolean {
   return outcome === 'fails' || outcome === 'fails-differently' || outcome === 'unchanged';
 }
 

@@ -14,7 +14,7 @@ import { ProgressBoard } from '../../core/workers/progress-board.ts';
 import { exerciseName } from '../../features/interactive/exercise/answer.ts';
 import { type ExerciseVerdict, gradeSteps } from '../../features/interactive/exercise/grade.ts';
 import { finalWait } from '../../features/interactive/exercise/rules.ts';
-import { type PlainStep, parsePlainYaml } from '../../features/interactive/shell/plain-step.ts';
+import { parsePlainYaml, type TypedStepData } from '../../features/interactive/shell/plain-step.ts';
 import { INLINE } from '../support/ways.ts';
 import { HONEST, TEMPTING, USUAL } from './answers.ts';
 import { ADD_A_ROW, unexplained } from './unexplained.ts';
@@ -25,7 +25,7 @@ const { scenarios: exercises, registries } = await loadScenarios(['clusters/trou
 
 function verdictOf(
   scenario: ScenarioModel,
-  steps: readonly PlainStep[],
+  steps: readonly TypedStepData[],
   logged: string[] = [],
 ): Promise<ExerciseVerdict> {
   const registry = registries.get(scenario.cluster)!;
@@ -46,18 +46,18 @@ function verdictOf(
 }
 
 /** The teacher's commands, without what a learner cannot type beside them. */
-function fixSteps(scenario: ScenarioModel): PlainStep[] {
+function fixSteps(scenario: ScenarioModel): TypedStepData[] {
   const { timeline } = parsePlainYaml(readFileSync(scenario.file, 'utf8')) as {
-    timeline: PlainStep[];
+    timeline: TypedStepData[];
   };
   const from = findFixStep(timeline.map(({ as }) => as));
   return timeline
     .slice(from, finalWait(scenario) ? -1 : undefined)
-    .flatMap((step) => (step.steps as readonly PlainStep[] | undefined) ?? step)
+    .flatMap((step) => (step.steps as readonly TypedStepData[] | undefined) ?? step)
     .map(({ as: _, within: __, ...typed }) => typed);
 }
 
-function stepsOf(lines: readonly string[]): PlainStep[] {
+function stepsOf(lines: readonly string[]): TypedStepData[] {
   return lines.map((line) => {
     const [host, run] = line.split(/: (.*)/s);
     return { host: host!, run: run! };
@@ -69,7 +69,7 @@ type Case = readonly [title: string, play: () => Promise<void>];
 function solves(
   scenario: ScenarioModel,
   title: string,
-  steps: readonly PlainStep[],
+  steps: readonly TypedStepData[],
   checksLogs = false,
 ): Case {
   return [
@@ -84,7 +84,7 @@ function solves(
   ];
 }
 
-function fails(scenario: ScenarioModel, title: string, steps: readonly PlainStep[]): Case {
+function fails(scenario: ScenarioModel, title: string, steps: readonly TypedStepData[]): Case {
   return [
     `${exerciseName(scenario.file)} is not solved by ${title}`,
     async () => {

@@ -3,11 +3,11 @@
  * exactly these differences, and docs/evidence/proof.md lists them. Remove an entry when its cause is mended.
  */
 
-import type { Difference } from '../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
 
 interface KnownDifference {
   /** `STEP WHAT` for each difference that `quorate compare --json` lists. */
-  readonly at: readonly `${string} ${Difference['what']}`[];
+  readonly at: readonly `${string} ${OutcomeDifference['what']}`[];
   readonly why: string;
 }
 

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { compareRuns } from '../../features/real/compare/compare.ts';
-import type { Difference } from '../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';
 import {
   findSavedOutcome,
@@ -36,7 +36,7 @@ export async function differencesFrom(
   { outcome, slackMs }: SavedOutcome,
   scenario: ScenarioModel,
   result: ScenarioResult,
-): Promise<readonly Difference[]> {
+): Promise<readonly OutcomeDifference[]> {
   const { differences } = await compareRuns(scenario, {
     ...{ simulated: outcomeOf(result), real: outcome, slackMs },
     rerun: async (seed) => outcomeOf((await play(scenario, seed)).result),
@@ -44,7 +44,7 @@ export async function differencesFrom(
   return differences;
 }
 
-export function expectKnown(name: string, differences: readonly Difference[]): void {
+export function expectKnown(name: string, differences: readonly OutcomeDifference[]): void {
   const found = differences.map(({ step, what }) => `${step} ${what}`);
   const told = `test/real/known-differences.ts lists other differences from the real software than
 ${JSON.stringify(differences, undefined, 1)}\n`;

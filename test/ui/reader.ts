@@ -7,8 +7,8 @@ import type {
   Lab,
   LabEvent,
   LabRequest,
+  LessonLine,
   SectionState,
-  ShellLine,
 } from '../../ui/engine/protocol.ts';
 
 export class LabClient {
@@ -35,7 +35,7 @@ export class LabClient {
   }
 
   /** Types a line of a lesson. In an editor, writes what the lesson says. */
-  async follow({ host = 'm1', text, edit }: ShellLine): Promise<void> {
+  async follow({ host = 'm1', text, edit }: LessonLine): Promise<void> {
     const opened = new Promise<EditedFile>((resolve) => {
       this.open = resolve;
     });

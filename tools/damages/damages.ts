@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
-import type { Comparison } from '../../cli/commands/compare/comparison.ts';
+import type { ScenarioComparison } from '../../cli/commands/compare/comparison.ts';
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
@@ -205,7 +205,7 @@ async function printScore(): Promise<void> {
   for (const scenario of (await loadScenarios([folder])).scenarios) {
     if (!existsSync(savedOutcomePath(scenario))) compare(scenario.file, '--save');
     const [{ simulated, real, why }] = JSON.parse(compare(scenario.file, '--saved', '--json')) as [
-      Comparison,
+      ScenarioComparison,
     ];
     const scores = simulated && real ? scoresOf(scenario, simulated, real.outcome) : [];
     if (why) process.stdout.write(`${scenario.name}: ${why}\n`);

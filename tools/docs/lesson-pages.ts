@@ -3,7 +3,7 @@
 import { lessonSections } from '../../core/scenario/lesson.ts';
 import {
   createStepLineContext,
-  type ShellLine,
+  type LessonLine,
   stepToLines,
 } from '../../features/interactive/lesson/lines.ts';
 import { filledIn } from './markdown.ts';
@@ -43,7 +43,7 @@ function blocksOf(lab: string, isChinese: boolean): Record<string, string> {
 /** Longer files are in the cluster file, to which the tutorials link. */
 const MAX_EDIT_LINES = 5;
 
-function shown({ host, text, edit }: ShellLine): string {
+function shown({ host, text, edit }: LessonLine): string {
   const written = edit?.text.trimEnd().split('\n') ?? [];
   const body = written.length > MAX_EDIT_LINES ? [] : written.map((line) => `    ${line}`);
   return [host === undefined ? text : `${host}# ${text}`, ...body].join('\n');

@@ -101,7 +101,7 @@ const NETWORK: readonly string[] = [
   'Connection',
   'Listener',
   'ListenOptions',
-  'ConnectOptions',
+  'SocketConnectOptions',
   'SocketAddress',
 ];
 const HISTORY: readonly string[] = [
@@ -220,6 +220,6 @@ function members({ about, members }: DescribedInterface): string {
 function line({ name, optional, type, about }: Described): string {
   const said = about === '' ? '.' : `: ${asSentence(about)}`;
   // A mapped type, or that of a record of the protocol, is unreadable, so show only its description.
-  const shown = / in keyof |^ValueOf</.test(type) ? '' : ` ${code(type)}`;
+  const shown = / in keyof |^DecodedValue</.test(type) ? '' : ` ${code(type)}`;
   return `- **\`${name}${optional ? '?' : ''}\`**${shown}${said}`;
 }

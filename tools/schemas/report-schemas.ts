@@ -41,7 +41,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
     optional: {
       Rehearsal: ['preparations'],
       Changes: ['others'],
-      Change: ['account'],
+      ChangedSetting: ['account'],
       StepReport: ['losses'],
     },
     complete: withHeader('quorate-rehearsal/1'),
@@ -55,7 +55,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   comparison: {
     title: 'The JSON report of `quorate compare`',
     file: 'cli/commands/compare/comparison.ts',
-    type: 'Comparison',
+    type: 'ScenarioComparison',
     complete: ({ definitions, ...items }) => ({ type: 'array', items, definitions }),
   },
   'saved-outcomes': {

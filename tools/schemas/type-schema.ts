@@ -2,6 +2,7 @@
 
 import ts from 'typescript';
 import type { JsonSchema } from '../../core/plugin/values/json-schema.ts';
+import { RELEASED_NAMES } from './released-names.ts';
 
 export interface TypeSchemaOptions {
   /** The writer puts `null` where a value is undefined, instead of leaving the field out. */
@@ -104,8 +105,9 @@ class SchemaWriter {
       return this.unnamed(type);
     let name = this.names.get(type);
     if (name === undefined) {
-      name = symbol.name;
-      for (let count = 2; name in this.definitions; count++) name = `${symbol.name}${count}`;
+      const released = RELEASED_NAMES[symbol.name] ?? symbol.name;
+      name = released;
+      for (let count = 2; name in this.definitions; count++) name = `${released}${count}`;
       this.names.set(type, name);
       this.definitions[name] = {};
       this.definitions[name] = this.inline(type, symbol.name);

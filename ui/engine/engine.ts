@@ -5,7 +5,7 @@ import type { Explainer } from '../../core/diagnosis/explainer.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import { gradeSteps } from '../../features/interactive/exercise/grade.ts';
-import type { PlainStep } from '../../features/interactive/shell/plain-step.ts';
+import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
 import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';
 import { prepareLab } from './lab/setup.ts';
@@ -146,6 +146,6 @@ class LocalEngine implements Engine {
     const own = ++this.gradingCount;
     const base = await prepareLab(this.chosen(request), request);
     const run = createGradingRunner(base, () => own !== this.gradingCount);
-    return this.enqueue(() => gradeSteps(base, (request.earlier ?? []) as PlainStep[], run));
+    return this.enqueue(() => gradeSteps(base, (request.earlier ?? []) as TypedStepData[], run));
   }
 }

@@ -12,13 +12,13 @@ import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type { Solutions } from '../../features/interactive/exercise/solutions.ts';
 import type { Language } from '../../features/interactive/exercise/texts.ts';
-import type { ShellLine } from '../../features/interactive/lesson/lines.ts';
+import type { LessonLine } from '../../features/interactive/lesson/lines.ts';
 import type { ShellLocation } from '../../features/interactive/shell/location.ts';
 
 export type { ChainLink, ChartEvent, EventQuery } from '../../core/scenario/chart.ts';
 export type { Solutions } from '../../features/interactive/exercise/solutions.ts';
 export type { Language } from '../../features/interactive/exercise/texts.ts';
-export type { ShellLine } from '../../features/interactive/lesson/lines.ts';
+export type { LessonLine } from '../../features/interactive/lesson/lines.ts';
 
 export interface Engine {
   /**
@@ -153,7 +153,7 @@ export interface TerminalsState {
 }
 
 export interface SectionState extends Readonly<Record<Language, SectionText>> {
-  readonly lines: readonly (ShellLine & { readonly isDone: boolean })[];
+  readonly lines: readonly (LessonLine & { readonly isDone: boolean })[];
   readonly isDone: boolean;
   /** The checks that complete the section. Set only in the first section that is not done. */
   readonly tasks: readonly Task[];

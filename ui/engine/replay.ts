@@ -13,7 +13,7 @@ import type {
 } from '../../core/runner/modes/interactive-client.ts';
 import type { CommandResult } from '../../core/scenario/result.ts';
 import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
-import type { PlainStep } from '../../features/interactive/shell/plain-step.ts';
+import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
 import { parseTypedStep } from '../../features/interactive/shell/typed-step.ts';
 import { browse } from './browse.ts';
 import { inspect } from './lab/inspect.ts';
@@ -84,7 +84,7 @@ class PausedRun implements InteractiveClient {
   readonly arrived: Promise<void>;
   place!: PauseState;
   seen: PlainValue = null;
-  private readonly earlier: PlainStep[];
+  private readonly earlier: TypedStepData[];
   private readonly ended: Promise<never>;
   /** The pause that the user requested. The timeline can reach later pauses while a web page loads. */
   private first: PauseState | undefined;
@@ -102,7 +102,7 @@ class PausedRun implements InteractiveClient {
     const replays = waitLonger(longerMs);
     if (timeMs !== undefined)
       replays.push({ until: { timeUs: Math.round(timeMs * 1_000) }, next: 'pause' });
-    this.earlier = [...(earlier as readonly PlainStep[])];
+    this.earlier = [...(earlier as readonly TypedStepData[])];
     this.ended = runInline(base.scenario, {
       seed: base.seed,
       replays,
@@ -162,7 +162,7 @@ class PausedRun implements InteractiveClient {
     await this.ended.catch(() => {});
   }
 
-  private step(plain: PlainStep, place: PauseState): InteractiveRequest {
+  private step(plain: TypedStepData, place: PauseState): InteractiveRequest {
     const { scenario, registry } = this.base;
     return { kind: 'step', step: parseTypedStep(plain, place, scenario.cluster, registry) };
   }

@@ -10,7 +10,7 @@ import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { AssessOptions } from '../../../features/assess/assess.ts';
 import { ASSESSMENT_SCHEMA, type Assessment } from '../../../features/assess/assessment.ts';
-import type { Comparison } from '../../../features/assess/comparison/against.ts';
+import type { AssessmentComparison } from '../../../features/assess/comparison/against.ts';
 import { waitBeyond } from '../../../features/assess/comparison/policy.ts';
 import { limitOf } from '../../../features/trials/limits.ts';
 
@@ -18,7 +18,7 @@ export interface OldReport extends Assessment {
   /** The version that wrote it. */
   readonly quorate: string;
   /** Set by `--against`. */
-  readonly against?: Comparison;
+  readonly against?: AssessmentComparison;
 }
 
 /** Returns undefined if the path is no report of Quorate, such as a blueprint. @throws QuorateError assess/bad-old-report */

@@ -16,7 +16,12 @@ import { CommandOutput } from '../../output/command-output.ts';
 import { selectRuns } from '../../selection/selection.ts';
 import { readTargets } from '../../selection/targets.ts';
 import { SignalHandler } from '../../signal-handler.ts';
-import { agrees, type Comparison, type ComparisonPlan, compareScenario } from './comparison.ts';
+import {
+  agrees,
+  type ComparisonPlan,
+  compareScenario,
+  type ScenarioComparison,
+} from './comparison.ts';
 import { formatComparison, formatComparisonTotals } from './format.ts';
 import { isPlan, planComparison } from './plan.ts';
 import { describeEstimates } from './progress.ts';
@@ -56,7 +61,7 @@ export async function compareCommand(
   const mask = maskOfFiles(loaded);
   const options = realOptionsFromFlags(flags);
   const onProgress = (line: string) => options.onProgress(mask.inData(line));
-  const comparisons: Comparison[] = [];
+  const comparisons: ScenarioComparison[] = [];
   try {
     const ahead = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
     const interruption = new SignalHandler(() => pool.stopAll());
@@ -88,7 +93,7 @@ async function planRealRuns(
   options: PrepareOptions,
 ) {
   if (scenarios.length > 1) options.onProgress(`simulating ${scenarios.length} scenarios`);
-  const planned: (ComparisonPlan | Comparison)[] = [];
+  const planned: (ComparisonPlan | ScenarioComparison)[] = [];
   for (const scenario of scenarios) planned.push(await planComparison(scenario, 'real', pool));
   const plans = planned.filter(isPlan);
   if (plans.length === 0) return { planned, real: undefined };
@@ -98,7 +103,7 @@ async function planRealRuns(
 }
 
 /** Returns 3 if a run crashed or hit a limit, 1 if outcomes differ, 2 if nothing could be compared, or else 0. */
-function exitCodeOf(comparisons: readonly Comparison[]): number {
+function exitCodeOf(comparisons: readonly ScenarioComparison[]): number {
   if (comparisons.some(({ isBroken }) => isBroken)) return 3;
   if (comparisons.some(({ verdict }) => verdict === 'differs')) return 1;
   return comparisons.some(agrees) ? 0 : 2;

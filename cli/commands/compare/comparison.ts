@@ -10,10 +10,10 @@ import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
 import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
 import { compareRuns, isExplainedBySlowMachine } from '../../../features/real/compare/compare.ts';
 import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
-import type { Difference, MeasureRange } from '../../../features/real/compare/outcome.ts';
+import type { OutcomeDifference, SimulatedRange } from '../../../features/real/compare/outcome.ts';
 import {
+  type ComparedOutcome,
   haveSameResult,
-  type Outcome,
   outcomeOf,
   STAGE_PATH,
 } from '../../../features/real/compare/outcome.ts';
@@ -36,7 +36,7 @@ import { withSlack } from '../../../features/real/slack.ts';
 import { RealProgress } from './progress.ts';
 
 /** The result of comparing one scenario. `--json` prints an array of these. */
-export interface Comparison {
+export interface ScenarioComparison {
   readonly name: string;
   readonly file: string;
   /** `partly same`: nothing differs, but the checks in `leftOut` or `unconfirmed` were not compared. */
@@ -51,15 +51,15 @@ export interface Comparison {
   readonly isBroken?: boolean;
   /** The simulation passes only when given the extra time that real runs are allowed. */
   readonly needsSlack?: boolean;
-  readonly differences?: readonly Difference[];
+  readonly differences?: readonly OutcomeDifference[];
   /** The kinds of `differences`, the most serious first. */
   readonly differsIn?: readonly Aspect[];
   /** For each duration that was compared, its value in every seed that was simulated. */
-  readonly ranges?: readonly MeasureRange[];
+  readonly ranges?: readonly SimulatedRange[];
   /** Set if the first seed had another result than the real software. */
   readonly resultSeeds?: ResultSeeds;
   readonly otherUptimes?: OtherUptimes;
-  readonly simulated?: Outcome;
+  readonly simulated?: ComparedOutcome;
   readonly real?: RealPart;
   /** The file that `--save` wrote. */
   readonly savedAs?: string;
@@ -96,22 +96,25 @@ const BUSY_LOAD_PER_CORE = 4;
 /** Matches the error that a real host's launcher prints for an unsupported command. */
 const UNSUPPORTED = /quorate: (real hosts have no .*)/;
 
-export function agrees({ verdict }: Comparison): boolean {
+export function agrees({ verdict }: ScenarioComparison): boolean {
   return verdict === 'same' || verdict === 'partly same';
 }
 
-export function inconclusive({ name, file }: ScenarioModel, why: string): Comparison {
+export function inconclusive({ name, file }: ScenarioModel, why: string): ScenarioComparison {
   return { name, file, verdict: 'cannot be played', why };
 }
 
-export function brokenComparison(scenario: ScenarioModel, { failure }: ScenarioResult): Comparison {
+export function brokenComparison(
+  scenario: ScenarioModel,
+  { failure }: ScenarioResult,
+): ScenarioComparison {
   return { ...inconclusive(scenario, failure?.message ?? 'it was stopped'), isBroken: true };
 }
 
 export async function compareScenario(
   plan: ComparisonPlan,
   context: CompareContext,
-): Promise<Comparison> {
+): Promise<ScenarioComparison> {
   const { scenario, part, uptimeMs, first, saved } = plan;
   if (saved) return compareWith(saved, plan, context);
   const second = await runOnRealHosts(plan, context);
@@ -157,7 +160,7 @@ async function compareWith(
   real: RealPart,
   { scenario, part, played, first, saved }: ComparisonPlan,
   context: CompareContext,
-): Promise<Comparison> {
+): Promise<ScenarioComparison> {
   const atRealUptime = await compareOutcomes(played, first, real, context.pool);
   const hasStarted = !STAGES_BEFORE_RUNNING.includes(scenario.start) && !failsToStart(real.outcome);
   const found =
@@ -188,18 +191,18 @@ async function compareWith(
 }
 
 function verdictOf(
-  differences: readonly Difference[],
+  differences: readonly OutcomeDifference[],
   notCompared: readonly UnconfirmedCheck[],
-): Comparison['verdict'] {
+): ScenarioComparison['verdict'] {
   if (differences.length > 0) return 'differs';
   return notCompared.length > 0 ? 'partly same' : 'same';
 }
 
-export function leftOutOf({ leftOut }: PlayablePart): Pick<Comparison, 'leftOut'> {
+export function leftOutOf({ leftOut }: PlayablePart): Pick<ScenarioComparison, 'leftOut'> {
   return leftOut.length > 0 ? { leftOut } : {};
 }
 
-function failsToStart({ passed, failure }: Outcome): boolean {
+function failsToStart({ passed, failure }: ComparedOutcome): boolean {
   return !passed && failure?.step === STAGE_PATH;
 }
 
@@ -210,7 +213,7 @@ function overloadNow(): SavedOutcome['overload'] {
 }
 
 function lateOnBusyMachine(
-  differences: readonly Difference[],
+  differences: readonly OutcomeDifference[],
   { overload }: RealPart,
 ): string | undefined {
   const [first] = differences;

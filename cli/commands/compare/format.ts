@@ -7,15 +7,15 @@ import { truncate } from '../../../core/report/width.ts';
 import { ASPECTS, type Aspect } from '../../../features/real/compare/aspects.ts';
 import { errorsByConcern } from '../../../features/real/compare/errors.ts';
 import { describeRange } from '../../../features/real/compare/measures.ts';
-import type { Difference } from '../../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../../features/real/compare/outcome.ts';
 import {
-  type Outcome,
+  type ComparedOutcome,
+  type ComparedStep,
   STILL_RUNNING,
-  type StepOutcome,
   statesAfter,
 } from '../../../features/real/compare/outcome.ts';
 import type { ResultSeeds } from '../../../features/real/compare/seeds.ts';
-import { agrees, type Comparison } from './comparison.ts';
+import { agrees, type ScenarioComparison } from './comparison.ts';
 
 const TITLE_WIDTH = 64;
 const SIDE_WIDTH = 20;
@@ -25,7 +25,7 @@ const MEASURES = /\.(acknowledged|lost|longest-\w+)$/;
 
 /** @param steps whether to show the steps; `all` adds the output of their commands */
 export function formatComparison(
-  comparison: Comparison,
+  comparison: ScenarioComparison,
   steps: boolean | 'all',
   style: Style,
 ): string[] {
@@ -87,7 +87,7 @@ function describeAspects(aspects: readonly Aspect[]): string {
   return aspects[0] === 'output' ? 'only in output' : `in ${aspects.join(', ')}`;
 }
 
-function formatUnconfirmed(checks: NonNullable<Comparison['unconfirmed']>): string[] {
+function formatUnconfirmed(checks: NonNullable<ScenarioComparison['unconfirmed']>): string[] {
   if (checks.length === 0) return [];
   return [
     ...checks.map(({ check, line }) => `not confirmed, line ${line}: ${check}`),
@@ -101,7 +101,7 @@ function describeResultSeeds({ tried, agreeing }: ResultSeeds): string {
   return `${share}, and not of seed ${tried[0]}; the rest is compared with seed ${agreeing[0]}`;
 }
 
-function describeUptimes({ otherUptimes, real }: Comparison): string | undefined {
+function describeUptimes({ otherUptimes, real }: ScenarioComparison): string | undefined {
   if (!otherUptimes) return undefined;
   const { triedMs, agreeingMs } = otherUptimes;
   if (agreeingMs === undefined)
@@ -114,7 +114,12 @@ function formatUptime(ms: number): string {
   return formatDuration(Math.round(ms * 1_000));
 }
 
-function formatErrors(simulated: Outcome, real: Outcome, isAll: boolean, style: Style): string[] {
+function formatErrors(
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
+  isAll: boolean,
+  style: Style,
+): string[] {
   const daemons = errorsByConcern(simulated, real);
   if (daemons.length === 0) return [];
   const shown = isAll ? daemons : daemons.slice(0, MAX_DAEMONS);
@@ -131,11 +136,11 @@ function formatErrors(simulated: Outcome, real: Outcome, isAll: boolean, style: 
   return [style.bold('   the last errors of the real daemons'), ...lines, ...rest, ''];
 }
 
-export function formatComparisonTotals(all: readonly Comparison[]): string[] {
+export function formatComparisonTotals(all: readonly ScenarioComparison[]): string[] {
   if (all.length === 1) return [];
-  const times = (verdict: Comparison['verdict']) =>
+  const times = (verdict: ScenarioComparison['verdict']) =>
     all.filter((comparison) => comparison.verdict === verdict).length;
-  const total = (ms: (real: NonNullable<Comparison['real']>) => number) =>
+  const total = (ms: (real: NonNullable<ScenarioComparison['real']>) => number) =>
     all.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
   const faster =
     total(({ outcome }) => outcome.wallTimeMs) / total(({ simulationMs }) => simulationMs);
@@ -146,7 +151,7 @@ export function formatComparisonTotals(all: readonly Comparison[]): string[] {
 }
 
 /** ` (1 in result, 2 only in output)`. Each scenario counts once, under its most serious aspect. */
-function formatAspectCounts(all: readonly Comparison[]): string {
+function formatAspectCounts(all: readonly ScenarioComparison[]): string {
   const differing = all.filter(({ verdict }) => verdict === 'differs');
   const counts = [...ASPECTS, undefined].flatMap((aspect) => {
     const { length } = differing.filter(({ differsIn }) => differsIn?.[0] === aspect);
@@ -157,9 +162,9 @@ function formatAspectCounts(all: readonly Comparison[]): string {
 }
 
 function formatSteps(
-  { differences = [] }: Comparison,
-  simulated: Outcome,
-  real: Outcome,
+  { differences = [] }: ScenarioComparison,
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
   withOutput: boolean,
   style: Style,
 ): string[] {
@@ -173,7 +178,7 @@ function formatSteps(
     const stepDifferences = differences.filter(({ step, measure }) => step === path && !measure);
     const mark =
       stepDifferences.length > 0 ? style.red('≠') : left && right ? style.green('=') : ' ';
-    const notes = (side: Outcome, step: StepOutcome | undefined) =>
+    const notes = (side: ComparedOutcome, step: ComparedStep | undefined) =>
       step ? [...(withOutput ? outputOf(step) : []), ...changesIn(side, step)] : [];
     return [
       row(mark, title, formatResult(left), formatResult(right)),
@@ -191,7 +196,7 @@ function formatSteps(
 }
 
 /** Formats a step's result as `exit 0   2.1 s`. */
-function formatResult(step: StepOutcome | undefined): string {
+function formatResult(step: ComparedStep | undefined): string {
   if (!step) return 'not reached';
   const exits = [...new Set(step.commands?.map(({ exit }) => exit))];
   const ended = exits.every((exit) => exit === STILL_RUNNING)
@@ -201,12 +206,12 @@ function formatResult(step: StepOutcome | undefined): string {
   return `${result.padEnd(9)}${((step.endMs - step.startMs) / 1_000).toFixed(1).padStart(5)} s`;
 }
 
-function outputOf({ commands = [] }: StepOutcome): string[] {
+function outputOf({ commands = [] }: ComparedStep): string[] {
   return commands.flatMap(({ stdout = [], stderr = [] }) => [...stdout, ...stderr]);
 }
 
 /** Lists the state changes of a step: `m1 NameNode gone, m2 NameNode active`. None for the start stage. */
-function changesIn(side: Outcome, step: StepOutcome): string[] {
+function changesIn(side: ComparedOutcome, step: ComparedStep): string[] {
   const at = side.steps.indexOf(step);
   if (!step.states || at === 0) return [];
   const before = statesAfter(side, at);
@@ -218,7 +223,7 @@ function changesIn(side: Outcome, step: StepOutcome): string[] {
   return all.length > 0 ? [all.join(', ')] : [];
 }
 
-function formatDifference({ what, simulated, real }: Difference, style: Style): string[] {
+function formatDifference({ what, simulated, real }: OutcomeDifference, style: Style): string[] {
   const shown = (lines: readonly string[]) => (lines.length > 0 ? lines : ['(nothing more)']);
   const sides = bothSides(shown(simulated), shown(real), MAX_LINES);
   return [style.red(`     different ${what}:`), ...sides];

@@ -11,15 +11,15 @@ import { findPlayablePart } from '../../../features/real/prepare.ts';
 import type { UnsupportedFeature } from '../../../features/real/unsupported.ts';
 import {
   brokenComparison,
-  type Comparison,
   type ComparisonPlan,
   inconclusive,
   isBrokenRun,
   leftOutOf,
+  type ScenarioComparison,
   SIMULATION,
 } from './comparison.ts';
 
-export function isPlan(planned: ComparisonPlan | Comparison): planned is ComparisonPlan {
+export function isPlan(planned: ComparisonPlan | ScenarioComparison): planned is ComparisonPlan {
   return !('verdict' in planned);
 }
 
@@ -28,7 +28,7 @@ export async function planComparison(
   scenario: ScenarioModel,
   against: 'real' | 'saved',
   pool: RunPool,
-): Promise<ComparisonPlan | Comparison> {
+): Promise<ComparisonPlan | ScenarioComparison> {
   const { name, file, skip, seed } = scenario;
   if (skip !== undefined) return inconclusive(scenario, `it is skipped: ${skip}`);
   const playable = await findPlayablePart(scenario);
@@ -53,7 +53,7 @@ export async function planComparison(
   return { scenario, part, played, uptimeMs, first, estimateMs, saved };
 }
 
-function unsupported(scenario: ScenarioModel, features: readonly string[]): Comparison {
+function unsupported(scenario: ScenarioModel, features: readonly string[]): ScenarioComparison {
   return inconclusive(scenario, `real hosts do not support ${features.join(', ')}`);
 }
 

@@ -4,13 +4,13 @@ import type { Command, Option } from 'commander';
 import { REPORTER_NAMES } from '../../../core/report/registry.ts';
 import { readRunExecutor } from '../../flags/values.ts';
 import { completeFiles } from './files.ts';
-import { type Candidate, NameCompleter } from './names.ts';
+import { type CompletionCandidate, NameCompleter } from './names.ts';
 
 /** Returns the completions of the last of `words`, which may be empty. `words` are the arguments after `quorate`. */
 export async function completionCandidates(
   program: Command,
   words: readonly string[],
-): Promise<Candidate[]> {
+): Promise<CompletionCandidate[]> {
   const typed = words.slice(0, -1);
   const current = words.at(-1) ?? '';
   const command = program.commands.find((candidate) => candidate.name() === typed[0]);
@@ -30,16 +30,16 @@ export async function completionCandidates(
   return withPrefix(current, await argumentsOf(command, line.values.length, current, sources));
 }
 
-function withPrefix(current: string, all: readonly Candidate[]): Candidate[] {
+function withPrefix(current: string, all: readonly CompletionCandidate[]): CompletionCandidate[] {
   return all.filter(({ value }) => value.startsWith(current));
 }
 
 /** Turns each value into `name=value`. */
-function assigned(name: string, values: readonly Candidate[]): Candidate[] {
+function assigned(name: string, values: readonly CompletionCandidate[]): CompletionCandidate[] {
   return values.map(({ value, about }) => ({ value: `${name}=${value}`, about }));
 }
 
-function subcommands(program: Command): Candidate[] {
+function subcommands(program: Command): CompletionCandidate[] {
   const shown = program.commands.filter((command) => !isHidden(command));
   return shown.map((command) => ({ value: command.name(), about: command.description() }));
 }
@@ -50,7 +50,7 @@ export function isHidden(command: Command): boolean {
 }
 
 /** Returns the flags to offer: those not typed yet, plus repeatable ones. */
-function flagsOf({ options }: Command, typed: readonly string[] = []): Candidate[] {
+function flagsOf({ options }: Command, typed: readonly string[] = []): CompletionCandidate[] {
   const available = options.filter(({ long, short, hidden, parseArg }) => {
     // A parser with a second parameter collects values, so the flag is repeatable.
     const isRepeatable = (parseArg?.length ?? 0) > 1;
@@ -91,7 +91,7 @@ async function valuesOf(
   option: Option,
   current: string,
   names: NameCompleter,
-): Promise<Candidate[]> {
+): Promise<CompletionCandidate[]> {
   if (option.argChoices) return option.argChoices.map(plain);
   switch (option.attributeName()) {
     case 'name':
@@ -115,7 +115,7 @@ async function valuesOf(
   return placeholder === 'file' ? completeFiles(current, /./) : [];
 }
 
-function reporters(current: string): Candidate[] {
+function reporters(current: string): CompletionCandidate[] {
   const [, name, file = ''] = /^([\w-]+)=(.*)$/s.exec(current) ?? [];
   return name === undefined ? REPORTER_NAMES.map(plain) : assigned(name, completeFiles(file, /./));
 }
@@ -125,7 +125,7 @@ async function argumentsOf(
   count: number,
   current: string,
   names: NameCompleter,
-): Promise<Candidate[]> {
+): Promise<CompletionCandidate[]> {
   const last = registeredArguments.at(-1);
   const argument = registeredArguments[count] ?? (last?.variadic ? last : undefined);
   if (!argument) return [];
@@ -137,6 +137,6 @@ async function argumentsOf(
   return argument.name().includes('names') ? [...(await names.plugins()), ...files] : files;
 }
 
-function plain(value: string): Candidate {
+function plain(value: string): CompletionCandidate {
   return { value, about: '' };
 }

@@ -4,13 +4,13 @@ import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { listFolder } from '../../settings/find.ts';
-import type { Candidate } from './names.ts';
+import type { CompletionCandidate } from './names.ts';
 
 /** `pattern` filters file names. Folders are always included. */
-export function completeFiles(word: string, pattern: RegExp): Candidate[] {
+export function completeFiles(word: string, pattern: RegExp): CompletionCandidate[] {
   const cut = word.lastIndexOf('/') + 1;
   const [folder, prefix] = [word.slice(0, cut), word.slice(cut)];
-  const found: Candidate[] = [];
+  const found: CompletionCandidate[] = [];
   for (const name of listFolder(folder.replace(/^~(?=\/)/, homedir()) || '.').sort()) {
     if (!name.startsWith(prefix) || name === 'node_modules') continue;
     if (name.startsWith('.') && !prefix.startsWith('.')) continue;

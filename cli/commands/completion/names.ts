@@ -5,7 +5,7 @@ import { pluralize } from '../../../core/report/units.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { allSteps } from '../../../core/scenario/model.ts';
 
-export interface Candidate {
+export interface CompletionCandidate {
   /** The whole word. A word that ends in `=`, `:` or `/` is incomplete. */
   readonly value: string;
   readonly about: string;
@@ -20,12 +20,12 @@ export class NameCompleter {
     this.paths = paths.map((path) => path.replace(/(\.ya?ml):\d+$/i, '$1'));
   }
 
-  async scenarios(): Promise<Candidate[]> {
+  async scenarios(): Promise<CompletionCandidate[]> {
     const { scenarios } = await this.loaded();
     return distinct(scenarios.map(({ name, file }) => ({ value: name, about: file })));
   }
 
-  async tags(excluded: boolean): Promise<Candidate[]> {
+  async tags(excluded: boolean): Promise<CompletionCandidate[]> {
     const { scenarios } = await this.loaded();
     const tags = scenarios.flatMap((scenario) => scenario.tags);
     const mark = excluded ? '!' : '';
@@ -36,7 +36,7 @@ export class NameCompleter {
   }
 
   /** Completes a parameter: offers `name=`, or the parameter's known values once `name=` is typed. */
-  async params(current: string): Promise<Candidate[]> {
+  async params(current: string): Promise<CompletionCandidate[]> {
     const { params } = await this.loaded();
     const [, name] = /^([\w-]+)=/.exec(current) ?? [];
     if (name === undefined) {
@@ -50,7 +50,7 @@ export class NameCompleter {
     return distinct(values.map((value) => ({ value: `${name}=${value}`, about: '' })));
   }
 
-  async hosts(): Promise<Candidate[]> {
+  async hosts(): Promise<CompletionCandidate[]> {
     const { scenarios, clusters } = await this.loaded();
     const all = [...clusters, ...scenarios.map(({ cluster }) => cluster)];
     return distinct(
@@ -60,7 +60,7 @@ export class NameCompleter {
     );
   }
 
-  async plugins(): Promise<Candidate[]> {
+  async plugins(): Promise<CompletionCandidate[]> {
     const { registries } = await this.loaded();
     const { importPlugin } = await import('../../../core/plugin/loading/loader.ts');
     const { BUILT_IN_PLUGINS } = await import('../../../core/plugin/loading/registry.ts');
@@ -70,7 +70,7 @@ export class NameCompleter {
   }
 
   /** Returns a `file.yaml:42` candidate for each step, with the step as its description. */
-  async lines(file: string): Promise<Candidate[]> {
+  async lines(file: string): Promise<CompletionCandidate[]> {
     const { loadProject } = await import('../../../features/import/load-project.ts');
     const { scenarios } = await loadProject([file]);
     const steps = scenarios[0]?.timeline ?? [];
@@ -89,6 +89,6 @@ export class NameCompleter {
   }
 }
 
-function distinct(all: readonly Candidate[]): Candidate[] {
+function distinct(all: readonly CompletionCandidate[]): CompletionCandidate[] {
   return uniqueBy(all, ({ value }) => value);
 }

@@ -12,7 +12,7 @@ import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
-import type { Finding } from '../../../features/explore/exploration.ts';
+import type { StormFinding } from '../../../features/explore/exploration.ts';
 import type { ExploreResult } from '../../../features/explore/explore.ts';
 import { explore, MAX_STORMS_IN_FLIGHT } from '../../../features/explore/explore.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
@@ -74,7 +74,7 @@ export async function exploreCommand(
     jobs,
     isGuided: !flags.unguided,
     vary: flags.vary ?? false,
-    isEnough: ({ accepted }: Finding) => flags.bail === true && accepted === undefined,
+    isEnough: ({ accepted }: StormFinding) => flags.bail === true && accepted === undefined,
     verifiesDeterminism: flags.verifyDeterminism ?? false,
     isOver: () =>
       interruption.signal !== undefined ||

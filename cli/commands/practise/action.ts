@@ -14,7 +14,7 @@ import { type Language, languageForLocale } from '../../../features/interactive/
 import { Tutor } from '../../../features/interactive/exercise/tutor.ts';
 import { createStepLineContext } from '../../../features/interactive/lesson/lines.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
-import type { PlainStep } from '../../../features/interactive/shell/plain-step.ts';
+import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
@@ -116,7 +116,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
 
 /** Grades the student's steps in the background, and calls `onSolved` once they solve the exercise. */
 class SolvedWatch {
-  private pending: readonly PlainStep[] | undefined;
+  private pending: readonly TypedStepData[] | undefined;
   private isBusy = false;
   private isStopped = false;
   private wasSolved = false;
@@ -126,7 +126,7 @@ class SolvedWatch {
     private readonly onSolved: () => void,
   ) {}
 
-  follow(steps: readonly PlainStep[]): void {
+  follow(steps: readonly TypedStepData[]): void {
     this.pending = steps;
     if (!this.isBusy) void this.work();
   }

@@ -3,7 +3,7 @@
 const IP_ADDRESS = /^[\d.]+$/;
 const NAME_IN_TEXT = /\w[\w-]*(?:\.\w[\w-]*)+/g;
 
-export interface HostNames {
+export interface ShortHostNames {
   /** What the names leave out, such as `prod.example.com`. Empty if they are shown in full. */
   readonly domain: string;
   /** The display name of a host. Any other name is returned as it is. */
@@ -13,7 +13,7 @@ export interface HostNames {
 }
 
 /** `hosts` are all hosts of a cluster. A name without a domain, or an address, stays as it is. */
-export function hostNames(hosts: readonly string[]): HostNames {
+export function hostNames(hosts: readonly string[]): ShortHostNames {
   const full = hosts.filter((host) => host.includes('.') && !IP_ADDRESS.test(host));
   const shorten = (host: string, domain: string) => host.slice(0, -domain.length - 1);
   const fits = (domain: string) =>

@@ -11,12 +11,12 @@ export interface PointsRequest {
   readonly windows: readonly { readonly step: string; readonly until: string }[];
 }
 
-export interface Daemon {
+export interface PointDaemon {
   readonly host: string;
   readonly role: string;
 }
 
-export interface Point extends Daemon {
+export interface Point extends PointDaemon {
   readonly kind: HostCall['kind'] | 'event' | 'state';
   /** The method, system call, kind of event, or new state. */
   readonly name: string;
@@ -33,7 +33,7 @@ export interface Point extends Daemon {
   /** The name of the daemon's previous point, which tells the uses of one call apart. */
   readonly previous: string;
   /** The daemon that a remote call goes to. For other points: the leader of the role, if that is another daemon. */
-  readonly peer: Daemon | undefined;
+  readonly peer: PointDaemon | undefined;
   readonly step: string;
   /** The time since the start of `step`, and since that of the run. */
   readonly delayMs: number;

@@ -10,7 +10,7 @@ import type { HostCall, HostCallsRecord } from '../../simulator/host/host-calls.
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { STARTING_STATE } from './coverage.ts';
-import type { Daemon, Point, PointsRequest } from './point.ts';
+import type { Point, PointDaemon, PointsRequest } from './point.ts';
 
 export interface PointSources {
   readonly registry: Registry;
@@ -22,7 +22,7 @@ export interface PointSources {
   readonly lookaheadUs: number;
 }
 
-interface Running extends Daemon {
+interface Running extends PointDaemon {
   readonly startedUs: number;
   state: string;
   isPaused: boolean;
@@ -108,7 +108,7 @@ class PointReader {
       this.onHappening({ ...place, kind: 'event', name: kind });
   }
 
-  private isOwnEvent(kind: string, { role }: Daemon): boolean {
+  private isOwnEvent(kind: string, { role }: PointDaemon): boolean {
     const { events, roles } = this.sources.registry;
     const plugin = events.get(kind)?.plugin;
     return plugin !== undefined && rootPluginOf(plugin) === rootPluginOf(roles.get(role)!.plugin);
@@ -174,7 +174,7 @@ class PointReader {
       .join();
   }
 
-  private peerOf({ to }: Happening, daemon: Running): Daemon | undefined {
+  private peerOf({ to }: Happening, daemon: Running): PointDaemon | undefined {
     const { hosts, registry } = this.sources;
     if (to) {
       const [host, port] = to;

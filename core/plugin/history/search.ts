@@ -15,7 +15,7 @@ export interface OrderedOperation<Input = unknown, Output = unknown> {
   readonly state: unknown;
 }
 
-export type SearchResult = { readonly steps: number } & (
+export type LinearizationResult = { readonly steps: number } & (
   | { readonly linearizable: true | undefined }
   | {
       readonly linearizable: false;
@@ -79,7 +79,7 @@ export class Search {
     this.groups = groupsOf(timedOut, model);
   }
 
-  run(budget: number): SearchResult {
+  run(budget: number): LinearizationResult {
     const state = this.model.init();
     if (state === undefined) throw new TypeError('`init` of the model returns no state');
     this.hasCompoundState = typeof state === 'object' && state !== null;

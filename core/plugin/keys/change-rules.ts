@@ -5,14 +5,14 @@ import type { ChangeRule, KeyUpdate } from './key-facts.ts';
 export type Condition = (change: KeyUpdate) => boolean;
 
 /** What could go wrong, and how to find out. Both are clauses in lower case. */
-export interface Risk {
+export interface ChangeRisk {
   readonly why: string;
   readonly check: string;
 }
 
 export const TRY_UNDER_LOAD = 'try it on one host under real load, and watch the log';
 
-export const ON_LOSS_OF_HOST: Risk = {
+export const ON_LOSS_OF_HOST: ChangeRisk = {
   why: 'it can cost data or a failover when a host or a disk fails, which the runs may not show',
   check: 'decide whether you can bear that loss, which may take several failures at once',
 };
@@ -34,11 +34,11 @@ export function losesItem(separator = /[,\n]/): Condition {
   return ({ before, after }) => itemsOf(before).some((item) => !itemsOf(after).includes(item));
 }
 
-export function unknownIf(applies: Condition, risk: Risk): ChangeRule {
+export function unknownIf(applies: Condition, risk: ChangeRisk): ChangeRule {
   return (change) => (applies(change) ? { is: 'unknown', ...risk } : undefined);
 }
 
-export function alwaysUnknown(risk: Risk): ChangeRule {
+export function alwaysUnknown(risk: ChangeRisk): ChangeRule {
   return unknownIf(() => true, risk);
 }
 

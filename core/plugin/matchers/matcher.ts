@@ -11,7 +11,7 @@ import {
   reportWrongShape,
   substringSpan,
 } from '../values/problem.ts';
-import { type Comparison, comparisonBounds, splitComparison } from '../values/quantity.ts';
+import { comparisonBounds, type QuantityComparison, splitComparison } from '../values/quantity.ts';
 import type { MapEntry, ScalarNode, SourceNode, Span } from '../values/source.ts';
 import type { ReadContext, Type } from '../values/type.ts';
 import { findWildcards, unknownWildcards, WILDCARDS } from './pattern.ts';
@@ -39,7 +39,7 @@ export type Matcher =
   /** A comparison whose operands are placeholders, expanded when the step begins: `more than ${{ token }}`. */
   | {
       readonly kind: 'comparison';
-      readonly comparison: Comparison;
+      readonly comparison: QuantityComparison;
       /** The type of the numbers. */
       readonly unit: string;
       readonly text: string;

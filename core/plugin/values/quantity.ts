@@ -84,7 +84,7 @@ export function parsePercent(text: string): Parsed<number> {
     : { wrong: msg`[more-than] is more than 100%`, hint: msg`[use-most] use at most \`100%\`` };
 }
 
-export interface Comparison {
+export interface QuantityComparison {
   /** How a value is compared with the operands. */
   readonly word: 'exactly' | 'at least' | 'at most' | 'more than' | 'less than' | 'range';
   /** The number, or both ends of a range, as written. */
@@ -92,7 +92,7 @@ export interface Comparison {
 }
 
 /** Splits a quantity such as `at least 2` into its comparison and operands. The operands are left unparsed. */
-export function splitComparison(text: string): Comparison | { wrong: Text; hint: Text } {
+export function splitComparison(text: string): QuantityComparison | { wrong: Text; hint: Text } {
   const trimmed = text.trim();
   const symbol = /^(>=|<=|>|<|==?|!=)\s*(.*)$/.exec(trimmed);
   if (symbol) {
@@ -111,7 +111,7 @@ export function splitComparison(text: string): Comparison | { wrong: Text; hint:
   }
   const worded = /^(at least|at most|more than|less than|exactly)\s+(.+)$/.exec(trimmed);
   if (worded) {
-    const word = worded[1] as Comparison['word'];
+    const word = worded[1] as QuantityComparison['word'];
     return { word, operands: [worded[2] ?? ''] };
   }
   const ends = trimmed.split('..');
@@ -130,7 +130,7 @@ const MAX_BOUND = Number.MAX_SAFE_INTEGER;
 
 /** Returns the inclusive bounds of a comparison. An unbounded side uses the largest safe integer. */
 export function comparisonBounds(
-  word: Comparison['word'],
+  word: QuantityComparison['word'],
   first: number,
   second: number,
 ): { min: number; max: number } {

@@ -23,7 +23,7 @@ export interface ReportDocument {
   /** What the terminal shows: `details`, then a one-screen `summary`. `-v` replaces `details` with `sections`. */
   readonly brief: Readonly<Record<'details' | 'summary', readonly Section[]>>;
   /** The test cases for a CI server. */
-  readonly checks: readonly Check[];
+  readonly checks: readonly DocumentCheck[];
   /** With `keepsUndefined`, undefined fields are written as `null` instead of omitted. */
   readonly json: { readonly schema: string; readonly data: object; readonly keepsUndefined?: true };
   /** Returns the files for replaying runs, or undefined if there are none. Only the HTML renderer calls it. */
@@ -128,7 +128,7 @@ export function isAlarming({ tone }: Field): boolean {
   return tone === 'bad' || tone === 'severe' || tone === 'unknown';
 }
 
-export interface Check {
+export interface DocumentCheck {
   readonly name: string;
   readonly failure?: { readonly message: string; readonly blocks: readonly Block[] } | undefined;
   /** Why the check is reported as skipped: it did not run, or its failure does not count. */

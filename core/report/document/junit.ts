@@ -1,7 +1,7 @@
 /** Renders a document as JUnit XML: a test case for each check, and the whole text as output. */
 
 import { element, type XmlElement, xmlDocument } from '../xml.ts';
-import type { Check, ReportDocument } from './document.ts';
+import type { DocumentCheck, ReportDocument } from './document.ts';
 import { renderPlainText } from './terminal.ts';
 
 export function renderJunit(document: ReportDocument): string {
@@ -16,7 +16,7 @@ export function renderJunit(document: ReportDocument): string {
   return xmlDocument(element('testsuites', { name: `quorate ${command}`, ...sums }, suite));
 }
 
-function testCase({ name, failure, skipped }: Check, command: string): XmlElement {
+function testCase({ name, failure, skipped }: DocumentCheck, command: string): XmlElement {
   const children: XmlElement[] = [];
   if (failure) {
     const attributes = { message: failure.message, type: command };

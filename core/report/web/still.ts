@@ -9,7 +9,7 @@ import { drawChart } from '../chart-svg.ts';
 import { drawHistorySvg } from '../history-svg.ts';
 import { matrixTables } from '../matrix.ts';
 import { formatMatrixTable } from '../matrix-table.ts';
-import { type Outcome, outcomeOf, testCaseName } from '../outcome.ts';
+import { outcomeOf, type RunStatus, testCaseName } from '../outcome.ts';
 import { prettyReporter } from '../pretty.ts';
 import { formatProblems } from '../problems.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
@@ -65,7 +65,7 @@ export function headline(summary: RunSummary, mode: RunInfo['mode']): Text {
     return mode === 'validate' && exitCode === 0
       ? 'The files have no problems'
       : 'No scenario was run';
-  const count = (...outcomes: Outcome[]) =>
+  const count = (...outcomes: RunStatus[]) =>
     scenarios.filter((report) => outcomes.includes(outcomeOf(report))).length;
   const [all, failed, skipped] = [scenarios.length, count('failed', 'broken'), count('skipped')];
   const missing = summary.notRun.length + count('interrupted');

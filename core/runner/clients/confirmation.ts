@@ -4,7 +4,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
 import { noteKey } from '../../scenario/strict.ts';
-import type { Claim, ClientChange } from '../../timeline/assertions/client-evidence.ts';
+import type { ClientChange, ServingClaim } from '../../timeline/assertions/client-evidence.ts';
 import { spread, timeOfChange } from '../../timeline/temporal/client-moments.ts';
 import type { ClientOutcome } from './client-probe.ts';
 
@@ -25,7 +25,7 @@ export class Confirmation {
   constructor(private readonly tryClients: (atUs: number) => Promise<ClientOutcome>) {}
 
   /** Returns false if a client contradicts the run, which must then be repeated with one more change. */
-  async confirms(claims: readonly Claim[], maxMoments: number): Promise<boolean> {
+  async confirms(claims: readonly ServingClaim[], maxMoments: number): Promise<boolean> {
     // Up to the last change, the run is the same as the one before.
     const { atUs: settledUs = -1, failure } = this.changes.at(-1) ?? {};
     const outcomes = new Map<string, Promise<ClientOutcome>>();
@@ -57,7 +57,7 @@ export class Confirmation {
   }
 
   /** Every check keeps at least its last moment. The rounds of a loop count as one check. */
-  private affordable(claims: readonly Claim[], count: number): readonly Claim[] {
+  private affordable(claims: readonly ServingClaim[], count: number): readonly ServingClaim[] {
     const lastByCheck = new Map(claims.map((claim) => [noteKey(claim.check), claim]));
     const chosen = new Set([...spread(claims, count), ...lastByCheck.values()]);
     const why = msg`[clients-sampled] clients tried only ${chosen.size} of ${claims.length} moments; \`--strict-level 2\` tries all`;

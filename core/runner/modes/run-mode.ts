@@ -3,7 +3,7 @@
 import type { TraceReader, TraceReaderSources } from '../../diagnosis/trace/trace-reader.ts';
 import type { Coordinator, Pacer } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
-import type { Message } from '../../simulator/kernel/message.ts';
+import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import type { NeighbourPlan, RunSpecification } from '../specification.ts';
@@ -18,7 +18,7 @@ export interface RunMode extends TimelineMode {
   /** Ties virtual time to a clock. Without it, the run goes as fast as possible. */
   readonly pace?: Pacer | undefined;
   /** Messages from outside the cluster that are known in advance. */
-  readonly inputs?: readonly Message[];
+  readonly inputs?: readonly LaneMessage[];
   /** The external servers. If set, even to an empty list, the run also gets a lane for external clients. */
   readonly neighbours?: readonly NeighbourPlan[];
   /** Returns the executor of all lanes, given that of the cluster's hosts. */

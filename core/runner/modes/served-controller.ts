@@ -10,7 +10,7 @@ import type { StepResult } from '../../scenario/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { OutsideGateway } from '../../simulator/host/outside.ts';
 import type { Pacer } from '../../simulator/kernel/coordinator.ts';
-import type { Message } from '../../simulator/kernel/message.ts';
+import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import {
   isStepError,
@@ -28,7 +28,7 @@ import type { RunInspector } from './run-inspector.ts';
 /** The external programs that take part in a run, either live or replayed from a recording. */
 export interface ExternalPeers {
   /** When replaying a recording, all the inputs that it contains. */
-  readonly inputs: readonly Message[];
+  readonly inputs: readonly LaneMessage[];
   readonly neighbours: readonly NeighbourPlan[];
   readonly live?: LiveConnection;
 }

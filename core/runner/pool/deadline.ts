@@ -12,7 +12,7 @@ const GRACE_MS = 1_000;
 /** The longest delay that `setTimeout` supports, about 24 days. Node fires longer timers immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 
-export class Deadline {
+export class RunDeadline {
   /** Set when the timeout has expired. */
   error: QuorateError | undefined;
   private readonly timers: NodeJS.Timeout[] = [];

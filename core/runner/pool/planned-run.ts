@@ -4,7 +4,7 @@ import type { ScenarioRef } from '../../report/reporter.ts';
 import { suitsExperiment } from '../../scenario/experiment-result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { Failure } from '../../scenario/result.ts';
-import type { Message } from '../../simulator/kernel/message.ts';
+import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { NeighbourPlan } from '../specification.ts';
 
 /** The line at which `file.yaml:42` truncates a timeline, and the number of steps cut off. */
@@ -31,7 +31,7 @@ export interface PlannedRun {
 
 export interface ReplayInput {
   readonly file: string;
-  readonly inputs: readonly Message[];
+  readonly inputs: readonly LaneMessage[];
   readonly neighbours: readonly NeighbourPlan[];
   readonly traceHash: string | undefined;
 }

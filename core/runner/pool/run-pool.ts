@@ -14,7 +14,7 @@ import { compiledModule } from '../../workers/compiled.ts';
 import { abortedResult, threadDiedError } from '../aborted-run.ts';
 import type { InteractiveClient } from '../modes/interactive-client.ts';
 import { type Replay, replayOptions } from '../replay/replay.ts';
-import { Deadline } from './deadline.ts';
+import { RunDeadline } from './deadline.ts';
 import type {
   PlainRunOptions,
   RunMessage,
@@ -129,7 +129,7 @@ export class RunPool {
     );
     const { board, abort } = watchdog;
     const flag = this.createStopFlag(request);
-    const deadline = new Deadline(
+    const deadline = new RunDeadline(
       request.timeoutMs,
       () => abort.abort(),
       () => Atomics.store(flag, 0, 1),

@@ -8,7 +8,7 @@ import { uniqueBy } from '../../base/util/lists.ts';
 import type { JsonSchema } from '../../plugin/values/json-schema.ts';
 
 /** A value that its schema does not allow. */
-export interface Mismatch {
+export interface SchemaMismatch {
   /** The keys and indexes that lead to the value. */
   readonly path: readonly string[];
   /** What is wrong, as the rest of a sentence about the value: "must be a number". */
@@ -17,7 +17,7 @@ export interface Mismatch {
   readonly advice?: string | undefined;
 }
 
-export type SchemaCheck = (value: unknown) => readonly Mismatch[];
+export type SchemaCheck = (value: unknown) => readonly SchemaMismatch[];
 
 const MAX_NAMED_FIELDS = 5;
 const load = createRequire(import.meta.url);
@@ -84,7 +84,7 @@ function pathOf({ params, instancePath }: ErrorObject): string {
 }
 
 /** Each branch of an `anyOf` fails in its own way. The errors deepest in the value are from the branch that was meant. */
-function mismatchesOf(errors: readonly ErrorObject[]): readonly Mismatch[] {
+function mismatchesOf(errors: readonly ErrorObject[]): readonly SchemaMismatch[] {
   const all = errors
     .map(
       (error): ErrorObject => ({ ...(error.params.inner ?? error), instancePath: pathOf(error) }),
@@ -99,7 +99,7 @@ function mismatchesOf(errors: readonly ErrorObject[]): readonly Mismatch[] {
   return found.length > 0 ? found : [{ path: [], why: 'is not allowed' }];
 }
 
-function toMismatch(error: ErrorObject): Mismatch {
+function toMismatch(error: ErrorObject): SchemaMismatch {
   const { instancePath, keyword, params, message = 'is not allowed', parentSchema } = error;
   const path = instancePath
     .split('/')

@@ -24,7 +24,7 @@ import { SURPRISES } from './surprises.ts';
 import { readWorkloads } from './workloads.ts';
 import { listWrittenKeys } from './written-keys.ts';
 
-export interface ScenarioSource {
+export interface ScenarioDocument {
   readonly file: string;
   readonly root: MapNode;
   readonly timelineEnd: number;
@@ -43,7 +43,7 @@ export interface ScenarioSource {
 }
 
 /** Returns the model and adds all problems to `problems`. A model with problems must not run. */
-export function readScenario(source: ScenarioSource, problems: Problem[]): ScenarioModel {
+export function readScenario(source: ScenarioDocument, problems: Problem[]): ScenarioModel {
   const { file, root, cell, axes, use, written } = source;
   const { model: cluster, registry, stages, tooLarge } = source.cluster;
   const notes: CheckWarning[] = [];
@@ -115,7 +115,7 @@ export function readScenario(source: ScenarioSource, problems: Problem[]): Scena
 const DEFAULT_SEED = 1;
 
 /** Validates parameters of type `selector`. Unlike other parameters, they need the cluster's hosts. */
-function checkSelectors({ params, values }: ScenarioSource, scope: Scope): void {
+function checkSelectors({ params, values }: ScenarioDocument, scope: Scope): void {
   for (const { name, type } of params) {
     const value = entryOf(values, name)?.value;
     if (type === 'selector' && value) readSelector(value, scope);
@@ -135,7 +135,7 @@ function readStart(root: MapNode, stages: Stages, scope: Scope) {
 
 /** In order of precedence: `--uptime`, the scenario, the cluster, the configuration file. */
 function readUptime(
-  { root, cluster, uptime: setting }: ScenarioSource,
+  { root, cluster, uptime: setting }: ScenarioDocument,
   start: string,
   scope: Scope,
 ): ScenarioModel['uptime'] {

@@ -13,21 +13,21 @@ import type { FileOrigins } from './origins.ts';
 export const WHOLE_FILE = '';
 
 /** One key of a file, or the text of a file without keys. */
-export interface Setting {
+export interface WiredSetting {
   readonly file: string;
   readonly key: string;
   readonly value: string;
 }
 
-export interface WrittenSetting extends Setting {
+export interface WrittenSetting extends WiredSetting {
   readonly at: Span;
 }
 
 /** The files of all hosts that have the same `conf`. */
-export class HostFiles {
-  readonly computed: readonly Setting[];
+export class WiredHostFiles {
+  readonly computed: readonly WiredSetting[];
   /** What other hosts say of their daemons. It does not count for `hasOverrides`. */
-  readonly shared: readonly Setting[];
+  readonly shared: readonly WiredSetting[];
   /** What the user has written in the computed files, and in those that all their readers load too. */
   readonly written: readonly WrittenSetting[];
 
@@ -51,7 +51,7 @@ export class HostFiles {
     return origin?.kind === 'written' ? origin.at : undefined;
   }
 
-  unset(): Setting[] {
+  unset(): WiredSetting[] {
     const byName = [...this.computed, ...this.shared].map(
       (one) => [`${one.file} ${one.key}`, one] as const,
     );
@@ -69,7 +69,7 @@ export class HostFiles {
   }
 
   /** Returns the host as it would be if the user had not written this setting. */
-  without(own: Setting, host: HostPlan): HostPlan {
+  without(own: WiredSetting, host: HostPlan): HostPlan {
     const value = this.#computedValue(own);
     const file = host.conf[own.file]!;
     const { [own.key]: _, ...others } = file.keys;
@@ -79,7 +79,7 @@ export class HostFiles {
   }
 
   /** Turns settings into layers. A key gets the name that it has in the host's release. */
-  layersOf(settings: readonly Setting[], at: Span): LayeredFiles {
+  layersOf(settings: readonly WiredSetting[], at: Span): LayeredFiles {
     const formerNames = this.host.release?.formerNames ?? {};
     const files = new Map<string, { layers: Layer[]; at: Span }>();
     for (const name of new Set(settings.map(({ file }) => file))) {
@@ -101,12 +101,12 @@ export class HostFiles {
     });
   }
 
-  #computedValue(own: Setting): string | undefined {
+  #computedValue(own: WiredSetting): string | undefined {
     return this.computed.find((one) => this.#replaces(own, one))?.value;
   }
 
   /** Whether all the daemons that would get the computed setting see the user's one in its place. */
-  #replaces(own: Setting, { file, key }: Setting): boolean {
+  #replaces(own: WiredSetting, { file, key }: WiredSetting): boolean {
     if (own.key !== key) return false;
     if (own.file === file) return true;
     const conf = { [own.file]: this.host.conf[own.file]! };
@@ -120,7 +120,7 @@ export class HostFiles {
   }
 }
 
-function settingsOf(files: WiredFiles): Setting[] {
+function settingsOf(files: WiredFiles): WiredSetting[] {
   return Object.entries(files).flatMap(([file, content]) =>
     typeof content === 'string'
       ? { file, key: WHOLE_FILE, value: content }

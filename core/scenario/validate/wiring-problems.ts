@@ -7,7 +7,7 @@ import { formatList, report, warning } from '../../plugin/values/problem.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import type { HostSource } from './hosts.ts';
-import type { HostFiles, Setting, WrittenSetting } from './wired-files.ts';
+import type { WiredHostFiles, WiredSetting, WrittenSetting } from './wired-files.ts';
 
 /** A setting of the user that starts a daemon which `roles:` lacks, or keeps one off that it has. */
 export interface Misplacement {
@@ -36,7 +36,7 @@ export class WiringProblems {
     this.hasErrors ||= !isOptional;
   }
 
-  conflict({ key, role }: KeyConflict, files: readonly HostFiles[]): void {
+  conflict({ key, role }: KeyConflict, files: readonly WiredHostFiles[]): void {
     const own = files.flatMap(({ written }) => written).find((setting) => setting.key === key);
     const having = this.hosts.filter(({ claims }) => claims.some((claim) => claim.role === role));
     const facts = { key, role, hosts: formatList(having.map(({ name }) => name)) };
@@ -65,7 +65,7 @@ export class WiringProblems {
   }
 
   /** Warns of each whole file that gets keys, since the cluster then differs from one with that file alone. */
-  completed(files: HostFiles, added: readonly Setting[]): void {
+  completed(files: WiredHostFiles, added: readonly WiredSetting[]): void {
     for (const settings of groupBy(added, ({ file }) => file)) {
       const name = settings[0]!.file;
       const at = files.wholeFileAt(name);

@@ -8,7 +8,7 @@ import type { HostSource } from './hosts.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import type { ConfOrigins } from './origins.ts';
 import { sortByDependencies } from './start-roles.ts';
-import { HostFiles, type Setting } from './wired-files.ts';
+import { WiredHostFiles, type WiredSetting } from './wired-files.ts';
 import { type UserConfiguration, WIRING_MODES, wiringModeOf } from './wiring-modes.ts';
 import { type Misplacement, WiringProblems } from './wiring-problems.ts';
 
@@ -134,7 +134,7 @@ class ClusterWiring {
     wiring: Wiring,
     roles: readonly string[],
     hosts: readonly HostPlan[],
-    files: readonly HostFiles[],
+    files: readonly WiredHostFiles[],
   ): UserConfiguration {
     const placedIn = wiring.placedIn ?? (this.#placesListed(roles) ? computedFiles(files) : []);
     const namesMasters = placedIn.length > 0;
@@ -149,12 +149,12 @@ class ClusterWiring {
   }
 
   /** Hosts with the same `conf` share one object, so that their files are built once. */
-  #filesOf(wiring: Wiring, hosts: readonly HostPlan[]): HostFiles[] {
-    const known = new Map<object, HostFiles>();
+  #filesOf(wiring: Wiring, hosts: readonly HostPlan[]): WiredHostFiles[] {
+    const known = new Map<object, WiredHostFiles>();
     const { registry } = this.context;
     return hosts.map((host) => {
       const origins = this.#given.origins.get(host.name)!;
-      const files = known.get(origins) ?? new HostFiles(wiring, host, origins, registry);
+      const files = known.get(origins) ?? new WiredHostFiles(wiring, host, origins, registry);
       known.set(origins, files);
       return files;
     });
@@ -162,11 +162,11 @@ class ClusterWiring {
 
   /** Returns the settings that it has added. */
   #addLayers(
-    ofHosts: readonly HostFiles[],
-    isWanted: (setting: Setting, files: HostFiles) => boolean,
-  ): Setting[] {
-    const all: Setting[] = [];
-    const layers = new Map<HostFiles, LayeredFiles>();
+    ofHosts: readonly WiredHostFiles[],
+    isWanted: (setting: WiredSetting, files: WiredHostFiles) => boolean,
+  ): WiredSetting[] {
+    const all: WiredSetting[] = [];
+    const layers = new Map<WiredHostFiles, LayeredFiles>();
     for (const files of new Set(ofHosts)) {
       const added = files.unset().filter((setting) => isWanted(setting, files));
       this.#problems.completed(files, added);
@@ -179,7 +179,7 @@ class ClusterWiring {
   }
 
   /** Finds each setting of the user without which a daemon would run as `roles:` says. */
-  #checkPlacement(roles: readonly string[], ofHosts: readonly HostFiles[]): void {
+  #checkPlacement(roles: readonly string[], ofHosts: readonly WiredHostFiles[]): void {
     const found: Misplacement[] = [];
     for (const [at, host] of this.#meantHosts().entries()) {
       if (this.hosts[at]!.isExact) continue;
@@ -243,6 +243,6 @@ class ClusterWiring {
   }
 }
 
-function computedFiles(files: readonly HostFiles[]): string[] {
+function computedFiles(files: readonly WiredHostFiles[]): string[] {
   return files.flatMap(({ computed }) => computed.map(({ file }) => file));
 }

@@ -5,7 +5,7 @@ import { msg } from '../../base/errors/message.ts';
 import type { Selector } from '../../plugin/matchers/selector.ts';
 import { t } from '../../plugin/values/types.ts';
 import { continuousChecks } from '../grammar/value-types.ts';
-import type { Watches } from '../monitors.ts';
+import type { MonitoredChecks } from '../monitors.ts';
 import { WHENEVER_EXAMPLE, wheneverType } from '../validate/whenever.ts';
 import { defineVerb } from './define-verb.ts';
 
@@ -15,7 +15,7 @@ import { defineVerb } from './define-verb.ts';
  */
 export type GroupNameScope = 'open' | 'closed' | readonly string[];
 
-interface Group extends Watches {
+interface Group extends MonitoredChecks {
   readonly names: GroupNameScope;
   /** How many of the steps to pick at random and run. Default: all. */
   readonly choose?: number | undefined;

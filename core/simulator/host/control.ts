@@ -27,7 +27,7 @@ export type HostCommand =
       readonly id: number;
       readonly input: TerminalInput;
     }
-  | ShellCommand
+  | ShellControl
   | {
       readonly verb: 'edit';
       readonly id: number;
@@ -95,7 +95,7 @@ export type HostCommand =
   | { readonly verb: 'disarm'; readonly id: string };
 
 /** Copies the state of shells, for parallel branches. A host loses its snapshots with its power. */
-export type ShellCommand =
+export type ShellControl =
   /** Saves nothing if the terminal has no shell. */
   | { readonly verb: 'save-shell'; readonly terminal: string; readonly snapshot: number }
   /** The new terminal starts from the snapshot or, if there is none, with a login shell. */

@@ -2,12 +2,12 @@
 
 import type { File } from './disk/file.ts';
 
-export type FileContent = { readonly content: Uint8Array; readonly synced: Uint8Array };
+export type AnsweredFile = { readonly content: Uint8Array; readonly synced: Uint8Array };
 
 /** `syncedPrefix` is the size on disk, or null if the content on disk is as before. */
 export type FileGrowth = { readonly appended: Uint8Array; readonly syncedPrefix: number | null };
 
-export function contentOf(file: File, writtenBack = 0): FileContent {
+export function contentOf(file: File, writtenBack = 0): AnsweredFile {
   return { content: file.read(), synced: file.readSynced(writtenBack) };
 }
 
@@ -35,9 +35,9 @@ export class FileMark {
  * `origin` differ only at their ends.
  */
 export function withGrowth(
-  before: FileContent & { readonly origin?: Uint8Array },
+  before: AnsweredFile & { readonly origin?: Uint8Array },
   { appended, syncedPrefix }: FileGrowth,
-): FileContent & { readonly origin: Uint8Array } {
+): AnsweredFile & { readonly origin: Uint8Array } {
   const size = before.content.length + appended.length;
   // Only an answer that was joined here has a buffer of its own, with room at the end.
   const hasRoom = before.origin !== undefined && size <= before.content.buffer.byteLength;

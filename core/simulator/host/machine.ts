@@ -7,7 +7,7 @@ import { QuorateError } from '../../base/errors/quorate-error.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
 import type { PlainValue } from '../kernel/codec.ts';
 import { Lane, type ProgressListener } from '../kernel/lane.ts';
-import type { Message } from '../kernel/message.ts';
+import type { LaneMessage } from '../kernel/message.ts';
 import { RandomStream } from '../kernel/random.ts';
 import { HostAudit } from './audit.ts';
 import { HostClock } from './clock.ts';
@@ -188,7 +188,7 @@ export class Machine implements Host {
 
   // --- messages and limits -----------------------------------------------------------------
 
-  private receive(message: Message): void {
+  private receive(message: LaneMessage): void {
     const [tag, body] = message.body as PlainValue[];
     if (tag === 'packet') this.net.receive(body as unknown as Packet);
     else if (tag === 'datagram') this.net.datagrams.receive(body as unknown as Datagram);

@@ -5,7 +5,7 @@
 
 import type { PlainValue } from '../kernel/codec.ts';
 import { Lane } from '../kernel/lane.ts';
-import type { Message } from '../kernel/message.ts';
+import type { LaneMessage } from '../kernel/message.ts';
 import type { Packet } from './network/packet.ts';
 import type { NetworkOptions, PeerHost } from './network/peers.ts';
 import type { Socket } from './network/socket.ts';
@@ -114,7 +114,7 @@ export class OutsideHost {
     this.net.onSyn = (syn) => this.dial(syn, options.ports);
   }
 
-  private receive(message: Message): void {
+  private receive(message: LaneMessage): void {
     const [tag, body] = message.body as PlainValue[];
     if (tag === 'packet') this.net.receive(body as unknown as Packet);
     else if (tag === 'moved') this.net.move(...(body as [string, string]));

@@ -230,7 +230,7 @@ export interface Network {
    * Starts to connect and returns immediately. `host` is a name in `/etc/hosts` or an address. An
    * unknown name fails with ENOTFOUND through `onError`.
    */
-  connect(host: string, port: number, options?: ConnectOptions): Connection;
+  connect(host: string, port: number, options?: SocketConnectOptions): Connection;
   /** Looks up a host name in `/etc/hosts`. A JVM caches the result. @throws SystemError ENOTFOUND */
   resolve(host: string): string;
   /** The TCP sockets of this host, by local port: listening ones first, then connections. */
@@ -258,7 +258,7 @@ export interface ListenOptions {
   readonly backlog?: number;
 }
 
-export interface ConnectOptions {
+export interface SocketConnectOptions {
   /** Time until the connection fails with ETIMEDOUT. Default: about 127 s, as on Linux. */
   readonly timeoutMs?: number;
   /** The configuration key that sets `timeoutMs`, for the trace. */

@@ -10,7 +10,7 @@ import type { PlainValue } from './codec.ts';
 import type { Executor, WindowRequest, WindowResult } from './executor.ts';
 import type { Lane } from './lane.ts';
 import { LaneHeap } from './lane-heap.ts';
-import type { Message } from './message.ts';
+import type { LaneMessage } from './message.ts';
 import { canDrainNow, drainNow, outsideMicrotasks } from './microtasks.ts';
 import type { Annotation, TraceRecord } from './trace.ts';
 import { TraceLog } from './trace-log.ts';
@@ -35,7 +35,7 @@ export interface Pacer {
   /** The latest virtual time at which events may run now. Read it after calling `due`. */
   readonly horizon: number;
   /** Returns new messages in time order. No lane has run beyond `executed`; `next` is the time of the next event. */
-  take(executed: number, next: number): readonly Message[];
+  take(executed: number, next: number): readonly LaneMessage[];
   /** Resolves when an event at `next` may be due or a message arrives. Returns undefined if it is due now. */
   due(next: number): Promise<void> | undefined;
 }
@@ -48,7 +48,7 @@ export interface CoordinatorOptions {
   readonly keepTrace: number;
   /** Ties virtual time to a clock. If unset, the run goes as fast as possible. */
   readonly pace?: Pacer | undefined;
-  readonly inputs?: readonly Message[] | undefined;
+  readonly inputs?: readonly LaneMessage[] | undefined;
   /** Called between windows with the start time of the next one. Returning true ends the run there. */
   readonly interrupted: (time: number) => boolean;
   /** Called between windows, so that the thread can still receive messages when it also runs the hosts. */
@@ -79,7 +79,7 @@ const noKinds = (): boolean => false;
 export class Coordinator {
   private readonly log: TraceLog;
   private readonly agenda: LaneHeap;
-  private readonly inboxes: Message[][];
+  private readonly inboxes: LaneMessage[][];
   private windowCount = 0;
   private executed = 0;
   private readonly details = new Map<number, string>();
@@ -203,7 +203,7 @@ export class Coordinator {
     return { reach, othersEnd: Math.min(start + lookahead, due) };
   }
 
-  private takeInbox(lane: number): Message[] {
+  private takeInbox(lane: number): LaneMessage[] {
     const inbox = this.inboxes[lane]!;
     if (inbox.length > 0) this.inboxes[lane] = [];
     return inbox;
@@ -234,7 +234,7 @@ export class Coordinator {
     for (const message of lane.takeOutbox()) this.route(message);
   }
 
-  private route(message: Message): void {
+  private route(message: LaneMessage): void {
     assert(message.time >= this.log.sealedUntil, 'no message arrives in a window that has ended');
     this.inboxes[message.to]!.push(message);
     this.scheduleNoLaterThan(message.to, message.time);

@@ -1,19 +1,19 @@
 /** Runs the lanes of the hosts. The trace is the same however the lanes are distributed over threads. */
 
 import type { PlainValue } from './codec.ts';
-import type { Message } from './message.ts';
+import type { LaneMessage } from './message.ts';
 
 export interface WindowRequest {
   readonly lane: number;
   readonly end: number;
-  readonly inbox: readonly Message[];
+  readonly inbox: readonly LaneMessage[];
 }
 
 export interface WindowResult {
   readonly lane: number;
   /** Time of the next event, or Infinity. */
   readonly next: number;
-  readonly outbox: readonly Message[];
+  readonly outbox: readonly LaneMessage[];
   readonly trace: Uint8Array;
   /** The stack trace if code of this lane failed, otherwise empty. */
   readonly detail: string;
@@ -26,7 +26,7 @@ export interface Executor {
     requests: readonly WindowRequest[],
   ): readonly WindowResult[] | Promise<readonly WindowResult[]>;
   /** Fires one event of a lane. Only executors that run in the caller's thread implement this. */
-  step?(lane: number, inbox: readonly Message[]): WindowResult | Promise<WindowResult>;
+  step?(lane: number, inbox: readonly LaneMessage[]): WindowResult | Promise<WindowResult>;
   /** Reads the state of a host between windows. The trace does not change. */
   inspect?(lane: number, question: PlainValue): PlainValue | Promise<PlainValue>;
   /** The events that all lanes have fired so far. Only known if they run in the caller's thread. */

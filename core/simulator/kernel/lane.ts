@@ -9,10 +9,10 @@ import type { ErrorCode } from '../../base/errors/table.ts';
 import { assert, lastViolation } from './assert.ts';
 import type { PlainValue } from './codec.ts';
 import { FAILED_EVENT } from './failure.ts';
-import type { Message } from './message.ts';
+import type { LaneMessage } from './message.ts';
 import { canDrainNow, drainMicrotasks, drainNow } from './microtasks.ts';
 import { formatSeconds } from './time.ts';
-import { type Cause, type EventData, type EventRef, TraceWriter } from './trace.ts';
+import { type Cause, type EventRef, type RecordData, TraceWriter } from './trace.ts';
 
 export interface LaneEvent {
   time: number;
@@ -20,7 +20,7 @@ export interface LaneEvent {
   readonly sequence: number;
   readonly cause: Cause | undefined;
   /** What happens: a function is called, or a message is received. */
-  action: (() => void) | Message;
+  action: (() => void) | LaneMessage;
   /** Due time on the host's monotonic clock, for {@link Lane.retime}. */
   readonly deadline: number | undefined;
   cancelled: boolean;
@@ -69,7 +69,7 @@ export class Lane {
   cause: Cause | undefined;
   /** The process that is executing now. Only this process may make system calls. */
   current: RunningProcess | undefined;
-  receive: (message: Message) => void = () => {};
+  receive: (message: LaneMessage) => void = () => {};
   /** Called when an event throws. The host's `Machine` replaces it to attribute the error to a process. */
   onThrow: (error: unknown) => void = (error) => {
     throw error;
@@ -86,7 +86,7 @@ export class Lane {
   private queue = new TinyQueue<LaneEvent>([], byOrder);
   annotationCount = 0;
   private readonly topics = new Set<string>();
-  private outbox: Message[] = [];
+  private outbox: LaneMessage[] = [];
   private sequence = 0;
   private cancelled = 0;
   fired = 0;
@@ -173,7 +173,7 @@ export class Lane {
     this.limitWindow();
   }
 
-  deliver(message: Message): void {
+  deliver(message: LaneMessage): void {
     assert(message.to === this.index, 'a message is delivered to its recipient');
     assert(message.time >= this.now, 'no lane runs past the arrival of a message');
     this.queue.push({
@@ -188,7 +188,7 @@ export class Lane {
   }
 
   /** Adds an event to the trace, and makes it the cause of everything else that the current lane event does. */
-  emit(kind: string, data: EventData, pid = 0, awaits?: readonly string[]): EventRef {
+  emit(kind: string, data: RecordData, pid = 0, awaits?: readonly string[]): EventRef {
     const ref = this.trace.write(this.now, pid, kind, data, this.cause, awaits);
     this.cause = ref;
     this.limitWindow();
@@ -260,7 +260,7 @@ export class Lane {
     return this.resolved ? this.runAsync() : this.finish();
   }
 
-  takeOutbox(): Message[] {
+  takeOutbox(): LaneMessage[] {
     const taken = this.outbox;
     if (taken.length > 0) this.outbox = [];
     return taken;

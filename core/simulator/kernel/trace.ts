@@ -25,7 +25,7 @@ export function withReason(
   return { lane, sequence, reason: { lane: reason.lane, sequence: reason.sequence } };
 }
 
-export type EventData = Readonly<Record<string, PlainValue>>;
+export type RecordData = Readonly<Record<string, PlainValue>>;
 
 export interface TraceRecord {
   /** Virtual time in microseconds. */
@@ -35,7 +35,7 @@ export interface TraceRecord {
   /** The process that emitted the record, or 0 for the host itself or the timeline. */
   readonly pid: number;
   readonly kind: string;
-  readonly data: EventData;
+  readonly data: RecordData;
   readonly cause: Cause | undefined;
   /** The processes or peers that the event was waiting for. */
   readonly awaits: readonly string[];
@@ -65,7 +65,7 @@ export class TraceWriter {
     time: number,
     pid: number,
     kind: string,
-    data: EventData,
+    data: RecordData,
     cause: Cause | undefined,
     awaits: readonly string[] = [],
   ): EventRef {

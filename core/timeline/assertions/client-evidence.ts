@@ -14,7 +14,7 @@ export interface ClientChange {
   readonly failure: Text | undefined;
 }
 
-export interface Claim extends Moment {
+export interface ServingClaim extends Moment {
   readonly check: Leaf;
 }
 
@@ -41,7 +41,7 @@ export class ClientEvidence {
   }
 
   /** The moments that need a client, in order. Read it when the run has ended. */
-  get claims(): Claim[] {
+  get claims(): ServingClaim[] {
     const { endedAt, now, roundTripUs } = this.timeline;
     const unfinished = [...this.open.values()].map((open) => ({
       ...open,

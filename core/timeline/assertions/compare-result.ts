@@ -18,7 +18,7 @@ import type { BoundNames, StepHandle } from '../view/names.ts';
 import type { Attempts } from './attempts.ts';
 import { describeMiss, type Miss } from './missed-window.ts';
 
-export interface Mismatch {
+export interface ResultMismatch {
   /** The location of the expectation; default: the step. */
   readonly at?: Span | undefined;
   readonly message: Text;
@@ -34,7 +34,7 @@ export function compareResult(
   result: ExpectedResult,
   names: BoundNames,
   exit: ExitMatcher = [0],
-): Mismatch | undefined {
+): ResultMismatch | undefined {
   const wrong = compareExit(command, result, exit) ?? silenceMismatch(command, result);
   if (wrong) return wrong;
   const took = command.endedAt - command.startedAt;
@@ -71,7 +71,11 @@ function describeDuration(tookUs: number, matcher: Matcher): Text {
     : msg`[took-otherwise] the command took ${took}; expected ${matcherToMessage(matcher)}`;
 }
 
-function nearestLine(matcher: Matcher, text: string, names: BoundNames): Pick<Mismatch, 'nearest'> {
+function nearestLine(
+  matcher: Matcher,
+  text: string,
+  names: BoundNames,
+): Pick<ResultMismatch, 'nearest'> {
   const lines = trimmedLines(text);
   const missing = requiredParts(matcher).find(
     (part) => !matchValue({ kind: 'contains', parts: [part] }, text, names.text),
@@ -87,14 +91,17 @@ function nearestLine(matcher: Matcher, text: string, names: BoundNames): Pick<Mi
 }
 
 /** A host without power gives no answer, so it satisfies neither `exit: nonzero` nor a matcher of its output. */
-function silenceMismatch(command: TypedCommand, result: ExpectedResult): Mismatch | undefined {
+function silenceMismatch(
+  command: TypedCommand,
+  result: ExpectedResult,
+): ResultMismatch | undefined {
   if (!command.lostPower) return undefined;
   const readsOutput = result.stdout ?? result.stderr ?? result.output;
   const isSilent = readsOutput !== undefined && visibleOutput(command) === '';
   return result.exit === 'nonzero' || isSilent ? noPowerMismatch(command) : undefined;
 }
 
-export function noPowerMismatch(command: TypedCommand): Mismatch {
+export function noPowerMismatch(command: TypedCommand): ResultMismatch {
   return {
     message: msg`[no-power-no-result] ${command.host} has no power, so nobody can tell what the command would do`,
     expected: msg`[answer-of-host] an answer of ${command.host}`,
@@ -109,7 +116,7 @@ function failedOnlyAsUnmodelled(command: TypedCommand, result: ExpectedResult): 
   return expectsFailure && command.refused.size > 0 && !expectsRefusalIn(result);
 }
 
-function refusalMismatch(command: TypedCommand): Mismatch {
+function refusalMismatch(command: TypedCommand): ResultMismatch {
   return {
     message: msg`[not-modelled-so] ${[...command.refused].join(', ')} is not modelled, so the exit code proves nothing`,
     expected: msg`[failure-real-software] a failure that the real software has too`,
@@ -122,7 +129,7 @@ function compareExit(
   command: TypedCommand,
   result: ExpectedResult,
   otherwise: ExitMatcher,
-): Mismatch | undefined {
+): ResultMismatch | undefined {
   const exit = result.exit ?? otherwise;
   // The shell stops at the first line that fails, so that is the last one typed.
   const typed = command.text.includes('\n')
@@ -154,7 +161,7 @@ function exitHolds(exit: ExitMatcher, code: number): boolean {
 export function mismatchFailure(
   command: TypedCommand,
   attempts: number,
-  { message, at, ...texts }: Mismatch,
+  { message, at, ...texts }: ResultMismatch,
   looks?: Attempts,
 ): StepFailure {
   return new StepFailure(message, {

@@ -15,7 +15,7 @@ import type { BoundNames } from '../view/names.ts';
 import { checksOf, namesUsedBy } from './check-needs.ts';
 import { CheckRun } from './check-run.ts';
 import type { Severity } from './notes.ts';
-import { Recording } from './recording.ts';
+import { SignalRecording } from './recording.ts';
 import { isAction, StepOrder } from './step-order.ts';
 
 const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];
@@ -28,7 +28,7 @@ const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-list
 type Owner = object;
 
 interface Earlier {
-  readonly recording: Recording;
+  readonly recording: SignalRecording;
   readonly openedAt: number;
   /** The values of the names in the checks. */
   readonly names: string;
@@ -204,7 +204,10 @@ export class EmptyChecks {
   }
 
   /** Returns undefined if a selector finds nothing yet. The step itself reports that, if it is still so then. */
-  private record(watched: Watched, isOver: (holds: boolean) => boolean): Recording | undefined {
+  private record(
+    watched: Watched,
+    isOver: (holds: boolean) => boolean,
+  ): SignalRecording | undefined {
     const { context } = this;
     const { checks, names, isFromNow, follows = false } = watched;
     const world = context.world({ names: names.branch() }, 'earlier', context.startedAt);
@@ -213,7 +216,7 @@ export class EmptyChecks {
     try {
       const onQuietAnswer = () => recording.sample();
       const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });
-      const recording: Recording = new Recording(context.timeline, run, {
+      const recording: SignalRecording = new SignalRecording(context.timeline, run, {
         onSample: ({ holds }) => isOver(holds === true) && recording.close(),
       });
       recording.sample();

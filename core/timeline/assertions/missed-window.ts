@@ -2,9 +2,9 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { formatPlainSeconds, formatSeconds } from '../../simulator/kernel/time.ts';
-import type { Decision, Window } from '../temporal/within.ts';
+import type { Window, WindowDecision } from '../temporal/within.ts';
 
-export type Miss = Exclude<Decision, { kind: 'held' }>;
+export type Miss = Exclude<WindowDecision, { kind: 'held' }>;
 
 export function describeMiss(miss: Miss, { start, earliest, deadline }: Window): Text {
   const after = (time: number) => formatSeconds(time - start);

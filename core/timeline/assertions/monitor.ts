@@ -3,16 +3,16 @@
 import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
-import { WATCH_WORDS, type Watches, type WatchWord } from '../../scenario/monitors.ts';
+import { type MonitoredChecks, WATCH_WORDS, type WatchWord } from '../../scenario/monitors.ts';
 import type { Sighting } from '../../scenario/result.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
-import type { Signal } from '../temporal/signal.ts';
+import type { TruthSignal } from '../temporal/signal.ts';
 import { always, never, sometimes, type Throughout } from '../temporal/throughout.ts';
 import type { BoundNames } from '../view/names.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
-import { Recording } from './recording.ts';
+import { SignalRecording } from './recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
 import { type WatchContext, WheneverWatch } from './whenever.ts';
 
@@ -24,7 +24,7 @@ const JUDGES = { always, never };
 interface Watch {
   readonly word: Word;
   readonly check: Check;
-  readonly recording: Recording;
+  readonly recording: SignalRecording;
   /** Describes the check's subject for as long as it has never existed. Undefined once it has been found. */
   absent: string | undefined;
   saw: Text;
@@ -41,7 +41,7 @@ export class Monitor {
   /** Resolves the selectors, and takes the first samples. `group` is the path of the group. @throws SelectionError */
   constructor(
     private readonly context: WatchContext,
-    watched: Watches,
+    watched: MonitoredChecks,
     names: BoundNames,
     private readonly group?: string,
   ) {
@@ -100,7 +100,7 @@ export class Monitor {
     const world = context.world({ names }, 'monitor', context.timeline.now);
     if (word !== 'sometimes') world.measuring = 'so far';
     const run = new CheckRun(context, [check], world, { isWatched: true });
-    const recording = new Recording(context.timeline, run, {
+    const recording = new SignalRecording(context.timeline, run, {
       onSample: (verdict, record) => this.onSample(watch, verdict, record),
       onError: (error) => context.failed(error, check.at, undefined),
     });
@@ -168,7 +168,7 @@ export class Monitor {
 }
 
 /** If the first step cuts the power of a host, its first answer is already out of date when it arrives. */
-function signalOf({ recording, powered }: Watch): Signal {
+function signalOf({ recording, powered }: Watch): TruthSignal {
   const { signal, run } = recording;
   const [first] = signal.samples;
   if (first?.truth !== 'unknown' || !run.readsOnlyDisks) return signal;

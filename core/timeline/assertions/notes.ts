@@ -11,7 +11,7 @@ import { type Check, leaves } from '../../scenario/step-parts.ts';
 import { moreSevere, noteKey, toNote } from '../../scenario/strict.ts';
 import type { StrictRule } from '../../scenario/strict-levels.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
-import type { Signal } from '../temporal/signal.ts';
+import type { TruthSignal } from '../temporal/signal.ts';
 import { isBrieflyUnknown, unknownTime } from '../temporal/throughout.ts';
 
 /** How a note departs from the strict level of its code. */
@@ -33,7 +33,7 @@ export interface Noted {
 }
 
 interface Recorded {
-  readonly signal: Signal;
+  readonly signal: TruthSignal;
   readonly run: { readonly readsOnlyDisks: boolean };
 }
 

@@ -4,8 +4,8 @@ import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import { failingLevel } from '../../scenario/strict-levels.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
-import type { Sample, Signal } from '../temporal/signal.ts';
-import { type Decision, type Window, within } from '../temporal/within.ts';
+import type { Sample, TruthSignal } from '../temporal/signal.ts';
+import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { CheckRun } from './check-run.ts';
 import type { DoubtfulCheck } from './notes.ts';
@@ -27,7 +27,7 @@ export interface RecordingOptions {
   readonly onError?: (error: unknown) => void;
 }
 
-export class Recording {
+export class SignalRecording {
   /** Only the samples that differ from the one before. */
   readonly samples: RecordedSample[] = [];
   private error: unknown;
@@ -49,7 +49,7 @@ export class Recording {
     });
   }
 
-  get signal(): Signal {
+  get signal(): TruthSignal {
     return { samples: this.samples, until: this.timeline.now };
   }
 
@@ -102,7 +102,7 @@ export class Recording {
   }
 
   /** Waits until the signal decides the window. Call it after `begun`. @throws what the check threw */
-  async decide(window: Window): Promise<Decision> {
+  async decide(window: Window): Promise<WindowDecision> {
     for (;;) {
       if (this.error) throw this.error;
       const decision = within(this.signal, window);

@@ -1,9 +1,9 @@
 /** Notes a harmful command of the timeline that was refused, whatever became of its exit code. */
 
 import {
+  type CommandHarm,
   faultsInstead,
   HARMFUL_COMMANDS,
-  type Harm,
   possibleHarmOf,
 } from '../../plugin/harmful-commands.ts';
 import { acceptsRefusal, HARM_REFUSED } from '../../scenario/harmful-steps.ts';
@@ -29,7 +29,7 @@ export class RefusedHarm {
   /** By lane and pid. */
   private readonly origins = new Map<string, Origin>();
   /** By lane and pid. */
-  private readonly possibleHarms = new Map<string, Harm>();
+  private readonly possibleHarms = new Map<string, CommandHarm>();
   /** The steps of the timeline that have typed something, oldest first. */
   private readonly typed: { readonly step: Step; readonly text: string; isRunning: boolean }[] = [];
   /** By lane. */

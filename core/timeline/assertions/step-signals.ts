@@ -12,20 +12,20 @@ import { SECOND } from '../../simulator/kernel/time.ts';
 import { PATIENCE_US } from '../actions/commands.ts';
 import { isStepError, type StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
-import { type Decision, type Window, windowFrom } from '../temporal/within.ts';
+import { type Window, type WindowDecision, windowFrom } from '../temporal/within.ts';
 import type { BoundNames } from '../view/names.ts';
 import { Attempts } from './attempts.ts';
 import { checksOf, namesUsedBy } from './check-needs.ts';
 import { CheckRun } from './check-run.ts';
-import { Recording } from './recording.ts';
+import { SignalRecording } from './recording.ts';
 
 type CheckingStep = Step<'expect' | 'wait'>;
 
 export interface StepSignal {
-  readonly recording: Recording;
+  readonly recording: SignalRecording;
   readonly attempts: Attempts;
   /** Resolves once the signal decides the step. Rejects if a check throws. */
-  readonly decided: Promise<{ readonly window: Window; readonly decision: Decision }>;
+  readonly decided: Promise<{ readonly window: Window; readonly decision: WindowDecision }>;
 }
 
 export class StepSignals {
@@ -106,7 +106,7 @@ export class StepSignals {
     // The effect of the step that `since` names becomes visible after one round trip.
     const isFromStart = since !== undefined && timeline.now <= since + timeline.roundTripUs;
     const sawOf = memoize((verdict: Verdict<Truth>) => verdict.saw);
-    const recording = new Recording(timeline, run, {
+    const recording = new SignalRecording(timeline, run, {
       from: isFromStart ? since : undefined,
       onSample: (verdict) => step.within && attempts.record(timeline.now, () => sawOf(verdict)),
     });
@@ -162,7 +162,7 @@ export function longestWait({ timeline, scenario, mode, uptimeUs }: RunContext) 
   return { min: 0, max: Math.max(PATIENCE_US, Math.floor(leftUs / SECOND - 1) * SECOND) };
 }
 
-async function judge(recording: Recording, window: Window): StepSignal['decided'] {
+async function judge(recording: SignalRecording, window: Window): StepSignal['decided'] {
   const decision = await recording.decide(window);
   if (decision.kind !== 'held' || window.lasts === 0 || !recording.run.readsMeasure)
     return { window, decision };

@@ -13,14 +13,14 @@ import type { StepWorld } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import type { EmptyChecks } from './empty-checks.ts';
 import { describeMiss } from './missed-window.ts';
-import { Recording } from './recording.ts';
+import { SignalRecording } from './recording.ts';
 
 export type WatchContext = RunContext & { readonly emptyChecks: EmptyChecks };
 
 const FOLLOWING = { isWatched: true, follows: true };
 
 export class WheneverWatch {
-  readonly condition: Recording;
+  readonly condition: SignalRecording;
   private readonly world: StepWorld;
   private readonly answers: Promise<void>[] = [];
   /** Undefined while the condition does not hold. */
@@ -38,7 +38,7 @@ export class WheneverWatch {
     this.world = context.world({ names }, 'whenever', timeline.now);
     this.world.measuring = 'so far';
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
-    this.condition = new Recording(timeline, run, {
+    this.condition = new SignalRecording(timeline, run, {
       onSample: (verdict, record) => this.onCondition(verdict, record),
       // What a host did before it became the leader is not what the leader did.
       onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
@@ -88,7 +88,7 @@ export class WheneverWatch {
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);
     const run = new CheckRun(context, rule.answer, world, FOLLOWING);
-    const recording = new Recording(timeline, run, { from: time });
+    const recording = new SignalRecording(timeline, run, { from: time });
     await recording.begun();
     const window = windowFrom(time, rule.within);
     const decision = await recording.decide(window);

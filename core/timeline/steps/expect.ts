@@ -5,14 +5,14 @@ import { failingLevel } from '../../scenario/strict-levels.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
-import type { Recording } from '../assertions/recording.ts';
+import type { SignalRecording } from '../assertions/recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
-import { type Decision, type Window, within } from '../temporal/within.ts';
+import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, sinceTime } from './within.ts';
 
-type Held = Extract<Decision, { kind: 'held' }>;
+type Held = Extract<WindowDecision, { kind: 'held' }>;
 
 export async function runExpect(running: RunningStep<'expect'>): Promise<StepOutcome> {
   const { context, step, scope } = running;
@@ -36,7 +36,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
 
 function addNotes(
   running: RunningStep<'expect'>,
-  recording: Recording,
+  recording: SignalRecording,
   held: Held,
   window: Window,
 ): void {
@@ -57,7 +57,7 @@ function addNotes(
 
 function noteIfVacuous(
   { context, step, scope }: RunningStep<'expect'>,
-  recording: Recording,
+  recording: SignalRecording,
   { at }: Held,
   { start, lasts }: Window,
 ): void {

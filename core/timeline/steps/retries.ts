@@ -4,11 +4,11 @@ import { english } from '../../base/errors/message.ts';
 import type { TypedCommand } from '../actions/commands.ts';
 import { Attempts } from '../assertions/attempts.ts';
 import {
-  type Mismatch,
   mismatchFailure,
   missedWindowFailure,
+  type ResultMismatch,
 } from '../assertions/compare-result.ts';
-import { type Attempt, nextAttemptAt, signalOf } from '../temporal/attempts.ts';
+import { type CommandAttempt, nextAttemptAt, signalOf } from '../temporal/attempts.ts';
 import { type Window, within } from '../temporal/within.ts';
 import type { TimelineHost } from '../timeline.ts';
 
@@ -19,7 +19,7 @@ export class Retries {
   /** When to type the command next. */
   dueAt: number;
   private regularAt: number;
-  private readonly attempts: Attempt[] = [];
+  private readonly attempts: CommandAttempt[] = [];
   private readonly looks = new Attempts('typed');
 
   /** Without a window, the command is typed once. */
@@ -41,7 +41,7 @@ export class Retries {
    * Judges an attempt that has ended. Returns false if the command must be typed again, at `dueAt`.
    * `hosts` is the number of hosts that still need an attempt, one after another. @throws StepFailure
    */
-  isDone(command: TypedCommand, mismatch: Mismatch | undefined, hosts = 1): boolean {
+  isDone(command: TypedCommand, mismatch: ResultMismatch | undefined, hosts = 1): boolean {
     const { window, attempts } = this;
     const { startedAt, endedAt } = command;
     attempts.push({ startedAt, endedAt, matched: !mismatch });

@@ -8,9 +8,9 @@ import type { NamedTerminal } from '../actions/terminals.ts';
 import {
   commandHandle,
   compareResult,
-  type Mismatch,
   mismatchFailure,
   missedWindowFailure,
+  type ResultMismatch,
 } from '../assertions/compare-result.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { samplesWhileRunning } from '../temporal/attempts.ts';
@@ -84,7 +84,7 @@ export async function runExpectScreen(running: RunningStep<'expect'>): Promise<S
   return finish(running, terminal, command, commandResult(command, 0), time);
 }
 
-type Compare = (command: TypedCommand, names: BoundNames) => Mismatch | undefined;
+type Compare = (command: TypedCommand, names: BoundNames) => ResultMismatch | undefined;
 
 async function typeAndCompare(
   running: RunningStep<'run' | 'type'>,
@@ -145,7 +145,7 @@ async function untilPrinted(
 ): Promise<number> {
   const window = limit ?? windowFrom(timeline.now);
   const samples = [...earlier];
-  let mismatch: Mismatch | undefined;
+  let mismatch: ResultMismatch | undefined;
   const decide = () => {
     mismatch = compare(command, scope.names);
     if (samples.at(-1)?.truth !== !mismatch) samples.push({ time: timeline.now, truth: !mismatch });

@@ -6,7 +6,7 @@ import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { describeMiss } from '../assertions/missed-window.ts';
 import { longestWait } from '../assertions/step-signals.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
-import { type Decision, type Window, windowFrom, within } from '../temporal/within.ts';
+import { type Window, type WindowDecision, windowFrom, within } from '../temporal/within.ts';
 import { untilEffectVisible } from './fault.ts';
 import type { RunningStep } from './step-context.ts';
 import { heldAt, sinceTime } from './within.ts';
@@ -45,7 +45,7 @@ async function waitForEnd(running: RunningStep<'wait'>, name: string): Promise<S
   const endedAt = await timeline.until(() => scope.names.handle(name)?.endedAt, window.deadline);
   const ended = endedAt === undefined ? [] : [{ time: endedAt, truth: true }];
   const signal = { samples: [{ time: 0, truth: false }, ...ended], until: timeline.now };
-  const decision = within(signal, window) as Decision;
+  const decision = within(signal, window) as WindowDecision;
   if (decision.kind !== 'held')
     return missed(msg`[has-not-ended] \`${name}\` has not ended`, step, decision, window);
   await untilEffectVisible(context);
@@ -55,7 +55,7 @@ async function waitForEnd(running: RunningStep<'wait'>, name: string): Promise<S
 function missed(
   what: Text,
   { orSkip }: Step<'wait'>,
-  miss: Exclude<Decision, { kind: 'held' }>,
+  miss: Exclude<WindowDecision, { kind: 'held' }>,
   window: Window,
 ): StepOutcome {
   if (miss.kind === 'early') {

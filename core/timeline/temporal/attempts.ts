@@ -1,16 +1,16 @@
 /** A command is a sampled signal: each attempt tells whether the result was as expected when the attempt ended. */
 
 import type { Micros } from '../../scenario/cluster-model.ts';
-import type { Sample, Signal } from './signal.ts';
+import type { Sample, TruthSignal } from './signal.ts';
 import type { Window } from './within.ts';
 
-export interface Attempt {
+export interface CommandAttempt {
   readonly startedAt: Micros;
   readonly endedAt: Micros;
   readonly matched: boolean;
 }
 
-export function signalOf(attempts: readonly Attempt[], window: Window): Signal {
+export function signalOf(attempts: readonly CommandAttempt[], window: Window): TruthSignal {
   const running = attempts
     .slice(0, 1)
     .flatMap(({ startedAt }) => samplesWhileRunning(startedAt, window));

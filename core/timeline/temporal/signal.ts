@@ -11,7 +11,7 @@ export interface Sample {
   readonly truth: Truth;
 }
 
-export interface Signal {
+export interface TruthSignal {
   /** In order of time. Each value lasts until the next sample. Nothing was observed before the first one. */
   readonly samples: readonly Sample[];
   /** The last value is known to last until this time. */
@@ -28,7 +28,7 @@ export interface Stretch {
 }
 
 /** Splits the part of the signal from `start` on into stretches. Neighbouring stretches have different values. */
-export function stretches({ samples, until }: Signal, start: Micros): Stretch[] {
+export function stretches({ samples, until }: TruthSignal, start: Micros): Stretch[] {
   const changes = samples.filter(({ truth }, at) => truth !== samples[at - 1]?.truth);
   return changes.flatMap(({ time, truth }, at) => {
     const next = changes[at + 1];
@@ -38,6 +38,6 @@ export function stretches({ samples, until }: Signal, start: Micros): Stretch[] 
   });
 }
 
-export function negated({ samples, until }: Signal): Signal {
+export function negated({ samples, until }: TruthSignal): TruthSignal {
   return { samples: samples.map(({ time, truth }) => ({ time, truth: not(truth) })), until };
 }

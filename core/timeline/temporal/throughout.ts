@@ -1,7 +1,7 @@
 /** `always`, `never` and `sometimes`. Their window is the whole signal. */
 
 import type { Micros } from '../../scenario/cluster-model.ts';
-import { negated, type Signal, stretches } from './signal.ts';
+import { negated, stretches, type TruthSignal } from './signal.ts';
 
 export type Throughout =
   /** `unknownUs`: for so long in all, nobody could tell. */
@@ -11,7 +11,7 @@ export type Throughout =
   | { readonly kind: 'unobserved'; readonly since: Micros };
 
 /** What must always hold must be seen to hold at the end, since an outage that lasts would hide its loss. */
-export function always(signal: Signal): Throughout {
+export function always(signal: TruthSignal): Throughout {
   const all = stretches(signal, 0);
   const broken = all.find(({ truth }) => truth === false);
   if (broken) return { kind: 'broken', at: broken.from };
@@ -21,7 +21,7 @@ export function always(signal: Signal): Throughout {
 }
 
 /** Unlike `always`, it may end unknown, as when the host of a forbidden log line loses power. */
-export function never(signal: Signal): Throughout {
+export function never(signal: TruthSignal): Throughout {
   const opposite = always(negated(signal));
   const wasSeen = signal.samples.some(({ truth }) => truth === false);
   if (opposite.kind !== 'unobserved' || !wasSeen) return opposite;
@@ -29,11 +29,11 @@ export function never(signal: Signal): Throughout {
 }
 
 /** Returns when the signal was first true. */
-export function sometimes({ samples }: Signal): Micros | undefined {
+export function sometimes({ samples }: TruthSignal): Micros | undefined {
   return samples.find(({ truth }) => truth === true)?.time;
 }
 
-export function unknownTime(signal: Signal): Micros {
+export function unknownTime(signal: TruthSignal): Micros {
   const unknown = stretches(signal, 0).filter(({ truth }) => truth === 'unknown');
   return unknown.reduce((sum, { from, to }) => sum + to - from, 0);
 }
@@ -42,7 +42,7 @@ export function unknownTime(signal: Signal): Micros {
 const BRIEF_US = 30_000_000;
 
 /** Whether the signal was known for most of its time, or is known again after a brief time. */
-export function isBrieflyUnknown(signal: Signal): boolean {
+export function isBrieflyUnknown(signal: TruthSignal): boolean {
   const { samples, until } = signal;
   const unknownUs = unknownTime(signal);
   const isKnownAgain = samples.at(-1)?.truth !== 'unknown';
@@ -52,7 +52,7 @@ export function isBrieflyUnknown(signal: Signal): boolean {
 }
 
 /** Whether the signal was true from its first sample until after `time`. */
-export function isTrueUntil({ samples }: Signal, time: Micros): boolean {
+export function isTrueUntil({ samples }: TruthSignal, time: Micros): boolean {
   const end = samples.find(({ truth }) => truth !== true);
   return samples[0]?.truth === true && (end === undefined || end.time > time);
 }

@@ -1,7 +1,7 @@
 /** `within`, `since` and `for`. A plain `expect`, `eventually`, `wait` and the answer of `whenever` are special cases. */
 
 import type { Micros } from '../../scenario/cluster-model.ts';
-import { type Signal, type Stretch, stretches } from './signal.ts';
+import { type Stretch, stretches, type TruthSignal } from './signal.ts';
 
 /** A check must become true between `earliest` and `deadline`, both inclusive, and then stay true for `lasts`. */
 export interface Window {
@@ -23,7 +23,7 @@ export function windowFrom(
   return { start, earliest: start + min, deadline: start + max, lasts };
 }
 
-export type Decision =
+export type WindowDecision =
   /** `unknownUs`: for so long before `at`, nobody could tell whether it was already true, which `earliest` forbids. */
   | { readonly kind: 'held'; readonly at: Micros; readonly unknownUs: Micros }
   | { readonly kind: 'early'; readonly at: Micros }
@@ -40,7 +40,7 @@ export interface Undecided {
   readonly next: Micros;
 }
 
-export function within(signal: Signal, window: Window): Decision | Undecided {
+export function within(signal: TruthSignal, window: Window): WindowDecision | Undecided {
   const { start, earliest, deadline, lasts } = window;
   const all = withoutEarlierTruth(stretches(signal, start), window);
   const inTime = all.filter(({ truth, from }) => truth === true && from <= deadline);
@@ -69,7 +69,7 @@ function withoutEarlierTruth(all: Stretch[], { start, earliest, stepBegan }: Win
 }
 
 /** Compares the start of the stretch that satisfies the check with the earliest time. */
-function decideStart(stable: Stretch, all: readonly Stretch[], window: Window): Decision {
+function decideStart(stable: Stretch, all: readonly Stretch[], window: Window): WindowDecision {
   const { start, earliest } = window;
   const at = stable.from;
   if (at < earliest) return { kind: 'early', at };

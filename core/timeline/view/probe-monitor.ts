@@ -3,7 +3,7 @@
 import type { Probe } from '../../plugin/declarations/define.ts';
 import type { HostProbe } from '../../simulator/host/control.ts';
 import {
-  type FileContent,
+  type AnsweredFile,
   type FileGrowth,
   withGrowth,
 } from '../../simulator/host/file-answers.ts';
@@ -67,7 +67,7 @@ export class ProbeWatcher {
     if (question.firstAnswer === undefined) question.firstAnswer = answer;
     question.answered = true;
     question.answer = isGrowth(question.probe, answer)
-      ? withGrowth(question.answer as FileContent, answer)
+      ? withGrowth(question.answer as AnsweredFile, answer)
       : (withSplice(question.answer, answer) as TraceValue);
     question.onChange?.();
     // A real host sends quiet answers as events too.

@@ -5,7 +5,7 @@ import { encodeFrame } from '../protocol/frame.ts';
 import { JuteReader, JuteWriter } from '../protocol/jute.ts';
 import { MultiRequest } from '../protocol/multi.ts';
 import { Op } from '../protocol/opcodes.ts';
-import type { Request } from './packets.ts';
+import type { ClientRequest } from './packets.ts';
 import { withChroot } from './paths.ts';
 
 const FRAME_LENGTH_BYTES = 4;
@@ -39,7 +39,7 @@ const METHODS: ReadonlyMap<number, string> = new Map([
 export const ZOOKEEPER_METHODS: readonly string[] = [...new Set(METHODS.values())];
 
 export function describeCall(
-  request: Request,
+  request: ClientRequest,
   chroot: string,
   origin: CallOrigin | undefined,
 ): RemoteCall | undefined {
@@ -49,7 +49,7 @@ export function describeCall(
 }
 
 /** The paths as the server sees them. */
-function pathsOf({ type, path, write }: Request, chroot: string): string[] {
+function pathsOf({ type, path, write }: ClientRequest, chroot: string): string[] {
   if ((type !== Op.multi && type !== Op.multiRead) || !write)
     return path === undefined ? [] : [withChroot(chroot, path)];
   const input = new JuteReader(encodeFrame(new JuteWriter(), write), FRAME_LENGTH_BYTES);

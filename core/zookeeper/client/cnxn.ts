@@ -22,11 +22,11 @@ import { Liveness } from './liveness.ts';
 import { type ClientOptions, DEFAULT_TIMEOUT_MS } from './options.ts';
 import {
   authPacket,
+  type ClientPacket,
+  type ClientRequest,
   type Identity,
-  type Packet,
-  type Reply,
-  type Request,
   replyForLostRequest,
+  type ServerReply,
   setWatchesPackets,
 } from './packets.ts';
 import { type ConnectString, withoutChroot } from './paths.ts';
@@ -62,8 +62,8 @@ export class ClientCnxn {
   #closing = false;
   #closed: (() => void) | undefined;
   /** Packets that are not sent yet, and packets that wait for their reply. */
-  readonly #outgoing: Packet[] = [];
-  readonly #pending: Packet[] = [];
+  readonly #outgoing: ClientPacket[] = [];
+  readonly #pending: ClientPacket[] = [];
   #nextXid = 1;
   readonly #sasl: SaslExchange;
 
@@ -108,9 +108,9 @@ export class ClientCnxn {
   }
 
   /** Queues a request. Its `done` callback is called exactly once, and never synchronously. */
-  request(request: Request): void {
+  request(request: ClientRequest): void {
     const call = describeCall(request, this.chroot, this.#sys.callOrigin());
-    const packet: Packet = { ...request, xid: 0, call };
+    const packet: ClientPacket = { ...request, xid: 0, call };
     if (!this.isAlive || this.#closing) return this.#fail(packet);
     if (request.type === Op.closeSession) this.#closing = true;
     this.#startRequestTimer(packet);
@@ -223,7 +223,7 @@ export class ClientCnxn {
     return xid;
   }
 
-  #send(packet: Pick<Packet, 'xid' | 'type' | 'write'>): void {
+  #send(packet: Pick<ClientPacket, 'xid' | 'type' | 'write'>): void {
     this.#link?.sendPacket(packet);
     this.#liveness.sent();
   }
@@ -274,7 +274,7 @@ export class ClientCnxn {
   }
 
   /** Updates the watches, then completes the request. */
-  #finish(packet: Packet, reply: Reply): void {
+  #finish(packet: ClientPacket, reply: ServerReply): void {
     packet.limit?.cancel();
     if (packet.watch) this.#watches.register(packet.watch, reply.err);
     const err = packet.unwatch ? this.#events.unwatch(packet.unwatch, reply.err) : reply.err;
@@ -345,7 +345,7 @@ export class ClientCnxn {
   }
 
   /** Limits the wait for a reply to `zookeeper.request.timeout`. A time-out closes the connection. */
-  #startRequestTimer(packet: Packet): void {
+  #startRequestTimer(packet: ClientPacket): void {
     const { requestTimeoutMs } = this.#connector;
     if (requestTimeoutMs <= 0) return;
     const origin = { label: 'no reply from the server', key: 'zookeeper.request.timeout' };
@@ -362,7 +362,7 @@ export class ClientCnxn {
       this.#fail(packet);
   }
 
-  #fail(packet: Packet): void {
+  #fail(packet: ClientPacket): void {
     this.#finish(packet, replyForLostRequest(packet, this.#state));
   }
 }

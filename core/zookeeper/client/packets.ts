@@ -11,13 +11,13 @@ import {
   WATCH_TABLES,
   type Watch,
   type Watches,
-  type WatchTable,
+  type WatchTableName,
 } from './watches.ts';
 
 /** A setWatches packet is full once its paths have this many characters. */
 const SET_WATCHES_MAX_LENGTH = 128 * 1024;
 
-export interface Reply {
+export interface ServerReply {
   /** One of `Code`. */
   readonly err: number;
   readonly zxid: bigint;
@@ -25,14 +25,14 @@ export interface Reply {
   readonly body: JuteReader;
 }
 
-export interface Request {
+export interface ClientRequest {
   /** One of `Op`. */
   readonly type: number;
   /** The path as the caller gave it. */
   readonly path?: string | undefined;
   write?(output: JuteWriter): void;
   /** @throws JuteError if the reply cannot be parsed, which closes the connection */
-  done(reply: Reply): void;
+  done(reply: ServerReply): void;
   /** A watch to register when the reply confirms it. */
   readonly watch?: Watch;
   /** The watches to remove once the reply arrives or is lost. */
@@ -40,7 +40,7 @@ export interface Request {
 }
 
 /** A queued request. The xid is assigned when it is sent. */
-export interface Packet extends Request {
+export interface ClientPacket extends ClientRequest {
   xid: number;
   /** Undefined for the packets that the client sends on its own. */
   readonly call?: RemoteCall | undefined;
@@ -51,7 +51,7 @@ export interface Packet extends Request {
 }
 
 /** The error reply for a request that will get no reply from the server. */
-export function replyForLostRequest({ late }: Packet, state: ClientState): Reply {
+export function replyForLostRequest({ late }: ClientPacket, state: ClientState): ServerReply {
   const lost = state === 'CLOSED' ? Code.sessionExpired : Code.connectionLoss;
   const unknown = late ? Code.requestTimeout : lost;
   const err = state === 'AUTH_FAILED' ? Code.authFailed : unknown;
@@ -63,7 +63,7 @@ export interface Identity {
   readonly auth: Uint8Array;
 }
 
-export function authPacket({ scheme, auth }: Identity): Packet {
+export function authPacket({ scheme, auth }: Identity): ClientPacket {
   return {
     type: Op.auth,
     xid: Xid.auth,
@@ -80,13 +80,13 @@ export function setWatchesPackets(
   watches: Watches,
   chroot: string,
   relativeZxid: bigint,
-): Packet[] {
+): ClientPacket[] {
   const all = WATCH_TABLES.flatMap((table) =>
     watches.paths(table).map((path) => ({ table, path: withChroot(chroot, path) })),
   );
-  const packets: Packet[] = [];
+  const packets: ClientPacket[] = [];
   for (let at = 0; at < all.length; ) {
-    const lists: Record<WatchTable, string[]> = {
+    const lists: Record<WatchTableName, string[]> = {
       data: [],
       exists: [],
       children: [],
@@ -103,7 +103,10 @@ export function setWatchesPackets(
   return packets;
 }
 
-function setWatchesPacket(relativeZxid: bigint, lists: Record<WatchTable, string[]>): Packet {
+function setWatchesPacket(
+  relativeZxid: bigint,
+  lists: Record<WatchTableName, string[]>,
+): ClientPacket {
   const record: SetWatches2 = {
     relativeZxid,
     dataWatches: lists.data,

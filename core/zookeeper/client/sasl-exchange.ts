@@ -12,10 +12,10 @@ import { JaasError } from '../sasl/jaas.ts';
 import { LoginError } from '../sasl/login.ts';
 import type { EventThread } from './event-thread.ts';
 import { sessionEvent } from './events.ts';
-import type { Packet } from './packets.ts';
+import type { ClientPacket } from './packets.ts';
 
 interface Handlers {
-  send(packet: Pick<Packet, 'type' | 'write'>): void;
+  send(packet: Pick<ClientPacket, 'type' | 'write'>): void;
   /** The login succeeded, so queued requests can be sent. */
   accepted(): void;
   /** The server refuses the login. */

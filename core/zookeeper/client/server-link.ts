@@ -5,7 +5,7 @@ import { encodeFrame, FrameAssembler } from '../protocol/frame.ts';
 import { JuteWriter } from '../protocol/jute.ts';
 import type { Connector } from './connector.ts';
 import type { ServerAddress } from './host-list.ts';
-import type { Packet } from './packets.ts';
+import type { ClientPacket } from './packets.ts';
 
 export interface LinkHandlers {
   open(link: ServerLink): void;
@@ -44,7 +44,7 @@ export class ServerLink {
     this.connection.write(encodeFrame(this.#output, write));
   }
 
-  sendPacket({ xid, type, write }: Pick<Packet, 'xid' | 'type' | 'write'>): void {
+  sendPacket({ xid, type, write }: Pick<ClientPacket, 'xid' | 'type' | 'write'>): void {
     this.send((output) => {
       output.int(xid);
       output.int(type);

@@ -8,12 +8,12 @@ import type { WatchedEvent, Watcher } from './events.ts';
 
 /** The watch tables, in the order in which they are sent to a new server. */
 export const WATCH_TABLES = ['data', 'exists', 'children', 'persistent', 'recursive'] as const;
-export type WatchTable = (typeof WATCH_TABLES)[number];
-const PERSISTENT_TABLES: readonly WatchTable[] = ['persistent', 'recursive'];
+export type WatchTableName = (typeof WATCH_TABLES)[number];
+const PERSISTENT_TABLES: readonly WatchTableName[] = ['persistent', 'recursive'];
 
 /** A requested watch. An `exists` watch moves to the `data` table if the reply shows that the node exists. */
 export interface Watch {
-  readonly table: WatchTable;
+  readonly table: WatchTableName;
   readonly path: string;
   readonly watcher: Watcher;
 }
@@ -38,25 +38,25 @@ export interface RemoveResult {
   readonly toNotify: ReadonlyMap<number, ReadonlySet<Watcher>>;
 }
 
-const TABLES_TO_CHECK: Readonly<Record<WatchKind, readonly WatchTable[]>> = {
+const TABLES_TO_CHECK: Readonly<Record<WatchKind, readonly WatchTableName[]>> = {
   children: ['children', ...PERSISTENT_TABLES],
   data: ['data', 'exists', ...PERSISTENT_TABLES],
   any: WATCH_TABLES,
 };
 /** The tables that each kind of removal clears. Only `any` clears persistent watches, though all kinds find them. */
-const TABLES_TO_CLEAR: Readonly<Record<WatchKind, readonly WatchTable[]>> = {
+const TABLES_TO_CLEAR: Readonly<Record<WatchKind, readonly WatchTableName[]>> = {
   children: ['children'],
   data: ['data', 'exists'],
   any: WATCH_TABLES,
 };
 /** The tables of one-time watches that each type of event triggers. */
-const TRIGGERED_TABLES: Readonly<Record<number, readonly WatchTable[]>> = {
+const TRIGGERED_TABLES: Readonly<Record<number, readonly WatchTableName[]>> = {
   [EventType.nodeCreated]: ['data', 'exists'],
   [EventType.nodeDataChanged]: ['data', 'exists'],
   [EventType.nodeChildrenChanged]: ['children'],
   [EventType.nodeDeleted]: ['data', 'exists', 'children'],
 };
-const REMOVED_EVENT: Readonly<Record<WatchTable, number>> = {
+const REMOVED_EVENT: Readonly<Record<WatchTableName, number>> = {
   data: EventType.dataWatchRemoved,
   exists: EventType.dataWatchRemoved,
   children: EventType.childWatchRemoved,
@@ -65,7 +65,7 @@ const REMOVED_EVENT: Readonly<Record<WatchTable, number>> = {
 };
 
 export class Watches {
-  readonly #tables: Readonly<Record<WatchTable, Map<string, Set<Watcher>>>> = {
+  readonly #tables: Readonly<Record<WatchTableName, Map<string, Set<Watcher>>>> = {
     data: new Map(),
     exists: new Map(),
     children: new Map(),
@@ -81,7 +81,7 @@ export class Watches {
       this.#add(table, path, watcher);
   }
 
-  #add(table: WatchTable, path: string, watcher: Watcher): void {
+  #add(table: WatchTableName, path: string, watcher: Watcher): void {
     const watchers = this.#tables[table].get(path) ?? new Set();
     this.#tables[table].set(path, watchers.add(watcher));
   }
@@ -102,12 +102,12 @@ export class Watches {
     return { err: toNotify.size > 0 ? Code.ok : Code.noWatcher, toNotify };
   }
 
-  #has(table: WatchTable, path: string, watcher: Watcher | undefined): boolean {
+  #has(table: WatchTableName, path: string, watcher: Watcher | undefined): boolean {
     const watchers = this.#tables[table].get(path);
     return watchers !== undefined && (watcher === undefined || watchers.has(watcher));
   }
 
-  #take(table: WatchTable, path: string, watcher: Watcher | undefined): readonly Watcher[] {
+  #take(table: WatchTableName, path: string, watcher: Watcher | undefined): readonly Watcher[] {
     const watchers = this.#tables[table].get(path);
     if (!watchers || (watcher && !watchers.has(watcher))) return [];
     const taken = watcher ? [watcher] : [...watchers];
@@ -116,7 +116,7 @@ export class Watches {
     return taken;
   }
 
-  paths(table: WatchTable): string[] {
+  paths(table: WatchTableName): string[] {
     return [...this.#tables[table].keys()];
   }
 

@@ -57,7 +57,7 @@ import {
   OPTIONS_OF,
 } from './option-checks.ts';
 import type { ClientOptions, RemoveOptions } from './options.ts';
-import type { Request } from './packets.ts';
+import type { ClientRequest } from './packets.ts';
 import { parseConnectString, validatePath, withChroot, withoutChroot } from './paths.ts';
 import type { WatchKind } from './watches.ts';
 
@@ -384,7 +384,7 @@ export class ZooKeeper {
     path: string | undefined,
     write: (output: JuteWriter) => void,
     read: (body: JuteReader) => T,
-    watches: Pick<Request, 'watch' | 'unwatch'> = {},
+    watches: Pick<ClientRequest, 'watch' | 'unwatch'> = {},
   ): Promise<T> {
     this.#renew();
     return this.sys.promise((resolve, reject) => {

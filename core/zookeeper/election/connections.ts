@@ -16,7 +16,7 @@ import {
   type Timer,
 } from '../../simulator/host/system.ts';
 import { Exit } from '../exit-codes.ts';
-import type { Membership } from '../quorum/membership.ts';
+import type { QuorumMembership } from '../quorum/membership.ts';
 import { NEGATIVE_TIMEOUT } from '../quorum/negative-limits.ts';
 import type { PeerNetwork } from '../quorum/peer-network.ts';
 import { bindError, javaAddress, javaError, Logger } from '../server/logger.ts';
@@ -49,7 +49,7 @@ export class ElectionConnections {
   constructor(
     private readonly sys: System,
     private readonly config: QuorumConfig,
-    private readonly members: Membership,
+    private readonly members: QuorumMembership,
     private readonly net: PeerNetwork,
     private readonly receive: (sid: number, payload: Uint8Array) => void,
   ) {

@@ -10,12 +10,12 @@
 import { msg } from '../../base/errors/message.ts';
 import type { System, Timer } from '../../simulator/host/system.ts';
 import { assert } from '../../simulator/kernel/assert.ts';
-import type { Membership } from '../quorum/membership.ts';
+import type { QuorumMembership } from '../quorum/membership.ts';
 import type { PeerNetwork } from '../quorum/peer-network.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { ElectionConnections } from './connections.ts';
 import { decodeNotification, encodeNotification } from './messages.ts';
-import { type Candidate, NO_LEADER, NO_ZXID, type PeerState, type Vote } from './vote.ts';
+import { type Candidate, type ElectionVote, NO_LEADER, NO_ZXID, type PeerState } from './vote.ts';
 import { type ReceivedVote, VoteTally } from './vote-tally.ts';
 
 const SETTLE_MS = 200;
@@ -32,13 +32,13 @@ export interface LocalPeer {
   onPeerMembership?(text: string): boolean;
 }
 
-export class Election {
+export class LeaderElection {
   /** The result of the last election, or the leader designated by a reconfiguration. */
-  currentVote: Vote;
+  currentVote: ElectionVote;
   private readonly connections: ElectionConnections;
   /** The tally of the latest election, which is in progress while `found` is set. */
   private search: VoteTally | undefined;
-  private found: ((vote: Vote) => void) | undefined;
+  private found: ((vote: ElectionVote) => void) | undefined;
   private resendDelayMs = 0;
   private timer: Timer | undefined;
   /** Votes that arrived before this server began its election. */
@@ -48,9 +48,9 @@ export class Election {
   constructor(
     private readonly sys: System,
     private readonly config: QuorumConfig,
-    private readonly members: Membership,
+    private readonly members: QuorumMembership,
     private readonly self: LocalPeer,
-    current?: Vote,
+    current?: ElectionVote,
   ) {
     this.currentVote = current ?? {
       leader: self.sid,
@@ -79,7 +79,7 @@ export class Election {
    * Starts a new round. The server must stay LOOKING until `found` is called. The vote passed to `found`
    * contains the server's new state.
    */
-  lookForLeader(found: (vote: Vote) => void): void {
+  lookForLeader(found: (vote: ElectionVote) => void): void {
     const search = new VoteTally(this.members, this.ownCandidate(), this.round + 1n);
     this.search = search;
     this.found = found;
@@ -121,7 +121,7 @@ export class Election {
       : { leader: NO_LEADER, zxid: NO_ZXID, peerEpoch: NO_ZXID };
   }
 
-  private sendVote(sids: readonly number[], vote: Vote): void {
+  private sendVote(sids: readonly number[], vote: ElectionVote): void {
     const payload = encodeNotification(vote, this.members.current.text);
     for (const sid of sids) this.connections.send(sid, payload);
   }
@@ -151,7 +151,7 @@ export class Election {
     });
   }
 
-  private answerTo(received: ReceivedVote, state: PeerState): Vote | undefined {
+  private answerTo(received: ReceivedVote, state: PeerState): ElectionVote | undefined {
     if (!this.members.isVoter(received.sid))
       return { ...this.currentVote, electionEpoch: this.round };
     if (received.state !== 'LOOKING') return undefined;

@@ -5,7 +5,7 @@
 import { concatBytes } from '../../simulator/host/streams.ts';
 import { decodeUtf8, encode } from '../protocol/jute.ts';
 import { buffer, int, long, record, text } from '../protocol/record.ts';
-import type { PeerState, Vote } from './vote.ts';
+import type { ElectionVote, PeerState } from './vote.ts';
 
 /** The versions of the handshake. V2 can have several addresses, separated by `|`. */
 const PROTOCOL_V1 = -65536n;
@@ -65,13 +65,13 @@ export function decodeHandshake(
 }
 
 /** A received notification. `version` is 0 if the sender did not specify one. */
-export interface Notification extends Vote {
+export interface Notification extends ElectionVote {
   readonly version: number;
   readonly configText: string | undefined;
 }
 
 /** Encodes the payload of a notification, without the length prefix. */
-export function encodeNotification(vote: Vote, configText: string): Uint8Array {
+export function encodeNotification(vote: ElectionVote, configText: string): Uint8Array {
   const state = STATES.indexOf(vote.state);
   const leader = BigInt(vote.leader);
   return encode(VoteMessage, { ...vote, state, leader, version: MESSAGE_VERSION, configText });

@@ -12,10 +12,10 @@
 
 import { assert } from '../../simulator/kernel/assert.ts';
 import { hasAllQuorums } from '../quorum/ack-set.ts';
-import type { Membership } from '../quorum/membership.ts';
-import { type Candidate, isBetterCandidate, sameVote, type Vote } from './vote.ts';
+import type { QuorumMembership } from '../quorum/membership.ts';
+import { type Candidate, type ElectionVote, isBetterCandidate, sameVote } from './vote.ts';
 
-export interface ReceivedVote extends Vote {
+export interface ReceivedVote extends ElectionVote {
   readonly sid: number;
 }
 
@@ -33,14 +33,14 @@ export class VoteTally {
   private readonly votes: RecordedVote[] = [];
 
   constructor(
-    private readonly members: Membership,
+    private readonly members: QuorumMembership,
     private readonly own: Candidate,
     public round: bigint,
   ) {
     this.best = own;
   }
 
-  get vote(): Vote {
+  get vote(): ElectionVote {
     const { leader, zxid, peerEpoch } = this.best;
     return { leader, zxid, peerEpoch, electionEpoch: this.round, state: 'LOOKING' };
   }
@@ -97,7 +97,7 @@ export class VoteTally {
   private readonly lastSettled: VoteLookup = (sid) =>
     this.votes.findLast((vote) => vote.sid === sid && vote.state !== 'LOOKING');
 
-  private hasQuorumFor(vote: Vote, view: VoteLookup): boolean {
+  private hasQuorumFor(vote: ElectionVote, view: VoteLookup): boolean {
     const backers = this.members.voters.filter((sid) => {
       const theirs = view(sid);
       return theirs !== undefined && sameVote(vote, theirs);
@@ -106,7 +106,7 @@ export class VoteTally {
   }
 
   /** Whether the candidate reports LEADING. If the candidate is this server, whether the vote is from this round. */
-  private leads({ leader, electionEpoch }: Vote, view: VoteLookup): boolean {
+  private leads({ leader, electionEpoch }: ElectionVote, view: VoteLookup): boolean {
     return leader === this.members.sid
       ? electionEpoch === this.round
       : view(leader)?.state === 'LEADING';
@@ -114,4 +114,4 @@ export class VoteTally {
 }
 
 /** Looks up a peer's latest vote, among either the current round's votes or the votes of finished elections. */
-type VoteLookup = (sid: number) => Vote | undefined;
+type VoteLookup = (sid: number) => ElectionVote | undefined;

@@ -4,7 +4,7 @@
 export type PeerState = 'LOOKING' | 'FOLLOWING' | 'LEADING' | 'OBSERVING';
 
 /** A vote for a leader. `state` is the state of the server that cast the vote. */
-export interface Vote {
+export interface ElectionVote {
   /** The sid voted for. */
   readonly leader: number;
   /** The last logged zxid of the server voted for. */
@@ -16,7 +16,7 @@ export interface Vote {
   readonly state: PeerState;
 }
 
-export type Candidate = Pick<Vote, 'leader' | 'zxid' | 'peerEpoch'>;
+export type Candidate = Pick<ElectionVote, 'leader' | 'zxid' | 'peerEpoch'>;
 
 /** `Long.MIN_VALUE`, which an observer puts in its vote so that it cannot win. A double represents it exactly. */
 export const NO_LEADER = -(2 ** 63);
@@ -30,7 +30,7 @@ export function isBetterCandidate(next: Candidate, current: Candidate): boolean 
 }
 
 /** Compares all fields if either server is LOOKING, otherwise only the leader and peer epoch. */
-export function sameVote(a: Vote, b: Vote): boolean {
+export function sameVote(a: ElectionVote, b: ElectionVote): boolean {
   if (a.leader !== b.leader || a.peerEpoch !== b.peerEpoch) return false;
   if (a.state !== 'LOOKING' && b.state !== 'LOOKING') return true;
   return a.zxid === b.zxid && a.electionEpoch === b.electionEpoch;

@@ -9,7 +9,7 @@ import {
   SUMMARY_SETS,
 } from './names.ts';
 import {
-  Counter,
+  CounterMetric,
   type Metric,
   type MetricLine,
   MetricSet,
@@ -19,8 +19,8 @@ import {
 
 type All<Names extends readonly string[], M extends Metric> = { readonly [N in Names[number]]: M };
 
-type Metrics = All<typeof COUNTERS, Counter> &
-  All<typeof COUNTER_SETS, MetricSet<Counter>> &
+type Metrics = All<typeof COUNTERS, CounterMetric> &
+  All<typeof COUNTER_SETS, MetricSet<CounterMetric>> &
   All<typeof SUMMARIES, Summary> &
   All<typeof PERCENTILES, PercentileSummary> &
   All<typeof SUMMARY_SETS, MetricSet<Summary>> &
@@ -36,8 +36,8 @@ export interface ServerMetrics extends Metrics {
 /** Creates the metrics. Called once per server process. */
 export function serverMetrics(): ServerMetrics {
   const metrics: Record<string, Metric> = {};
-  for (const name of COUNTERS) metrics[name] = new Counter(name);
-  for (const name of COUNTER_SETS) metrics[name] = new MetricSet(name, (n) => new Counter(n));
+  for (const name of COUNTERS) metrics[name] = new CounterMetric(name);
+  for (const name of COUNTER_SETS) metrics[name] = new MetricSet(name, (n) => new CounterMetric(n));
   for (const name of SUMMARIES) metrics[name] = new Summary(name);
   for (const name of PERCENTILES) metrics[name] = new PercentileSummary(name);
   for (const name of SUMMARY_SETS) metrics[name] = new MetricSet(name, (n) => new Summary(n));

@@ -19,7 +19,7 @@ export interface Metric {
   reset(): void;
 }
 
-export class Counter implements Metric {
+export class CounterMetric implements Metric {
   readonly kind = 'counter';
   value = 0;
 

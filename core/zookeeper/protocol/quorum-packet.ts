@@ -5,7 +5,7 @@
 
 import { concatBytes } from '../../simulator/host/streams.ts';
 import { encodeUtf8, JuteReader, JuteUnderflow, JuteWriter } from './jute.ts';
-import { buffer, int, long, nullableList, record, type ValueOf } from './record.ts';
+import { buffer, type DecodedValue, int, long, nullableList, record } from './record.ts';
 import { Id } from './records.ts';
 
 export const PacketType = {
@@ -41,7 +41,7 @@ export const QuorumPacket = record({
   data: buffer,
   authInfo: nullableList(Id),
 });
-export type QuorumPacket = ValueOf<typeof QuorumPacket>;
+export type QuorumPacket = DecodedValue<typeof QuorumPacket>;
 
 /** Encodes a packet. The bytes may be shared between several learners. */
 export function encodePacket(

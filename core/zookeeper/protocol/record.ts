@@ -2,20 +2,20 @@
 
 import type { Codec } from './jute.ts';
 
-export type ValueOf<C> = C extends Codec<infer T> ? T : never;
+export type DecodedValue<C> = C extends Codec<infer T> ? T : never;
 
 type Fields = Readonly<Record<string, Codec<unknown>>>;
 
 export function record<const F extends Fields>(
   fields: F,
-): Codec<{ readonly [K in keyof F]: ValueOf<F[K]> }> & { readonly fields: F } {
+): Codec<{ readonly [K in keyof F]: DecodedValue<F[K]> }> & { readonly fields: F } {
   const codecs = Object.entries(fields).map(([name, codec]) => ({ name, codec }));
   return {
     fields,
     read(input) {
       const value: Record<string, unknown> = {};
       for (const { name, codec } of codecs) value[name] = codec.read(input);
-      return value as { readonly [K in keyof F]: ValueOf<F[K]> };
+      return value as { readonly [K in keyof F]: DecodedValue<F[K]> };
     },
     write(output, value) {
       for (const { name, codec } of codecs) codec.write(output, value[name]);

@@ -1,11 +1,11 @@
 /** Records of `org.apache.zookeeper.data` and `.proto`. Zxids and session ids are bigints. */
 
 import type { Codec } from './jute.ts';
-import { int, long, longNumber, nullableList, record, text, type ValueOf } from './record.ts';
+import { type DecodedValue, int, long, longNumber, nullableList, record, text } from './record.ts';
 
 export const Id = record({ scheme: text, id: text });
 /** An identity: `{ scheme, id }`. */
-export type Id = ValueOf<typeof Id>;
+export type Id = DecodedValue<typeof Id>;
 
 /** An entry of an access control list. `perms` are the bits of `Perm`. */
 export interface Acl {
@@ -55,19 +55,19 @@ export const Stat = record({ ...STAT_FIELDS, dataLength: int, numChildren: int, 
  * The bigints `czxid`, `mzxid`, `pzxid` and `ephemeralOwner`, and the numbers `ctime`, `mtime`, `version`, `cversion`,
  * `aversion`, `dataLength` and `numChildren`.
  */
-export type Stat = ValueOf<typeof Stat>;
+export type Stat = DecodedValue<typeof Stat>;
 
 /** The Stat of a znode as stored by servers. Here `cversion` counts only child creations, not deletions. */
 export const StatPersisted = record({ ...STAT_FIELDS, pzxid: long });
 export type StatPersisted = {
-  -readonly [K in keyof ValueOf<typeof StatPersisted>]: ValueOf<typeof StatPersisted>[K];
+  -readonly [K in keyof DecodedValue<typeof StatPersisted>]: DecodedValue<typeof StatPersisted>[K];
 };
 
 export const ReplyHeader = record({ xid: int, zxid: long, err: int });
-export type ReplyHeader = ValueOf<typeof ReplyHeader>;
+export type ReplyHeader = DecodedValue<typeof ReplyHeader>;
 
 export const WatcherEvent = record({ type: int, state: int, path: text });
-export type WatcherEvent = ValueOf<typeof WatcherEvent>;
+export type WatcherEvent = DecodedValue<typeof WatcherEvent>;
 
 const password: Codec<Uint8Array> = {
   read: (input) => input.buffer() ?? new Uint8Array(0),
@@ -89,7 +89,7 @@ export const ConnectRequest = record({
   password,
   readOnly,
 });
-export type ConnectRequest = ValueOf<typeof ConnectRequest>;
+export type ConnectRequest = DecodedValue<typeof ConnectRequest>;
 
 /** The reply to {@link ConnectRequest}. `timeoutMs` 0: the session has expired. */
 export const ConnectResponse = record({
@@ -99,4 +99,4 @@ export const ConnectResponse = record({
   password,
   readOnly,
 });
-export type ConnectResponse = ValueOf<typeof ConnectResponse>;
+export type ConnectResponse = DecodedValue<typeof ConnectResponse>;

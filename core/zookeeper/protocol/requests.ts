@@ -4,6 +4,7 @@ import { type Codec, JuteError, NULL_FIELD } from './jute.ts';
 import {
   bool,
   buffer,
+  type DecodedValue,
   int,
   list,
   long,
@@ -12,42 +13,41 @@ import {
   record,
   text,
   texts,
-  type ValueOf,
 } from './record.ts';
 import { Acl, acls, Id, Stat } from './records.ts';
 
 /** create, create2, createContainer; `flags` is a `CreateMode`. */
 export const CreateRequest = record({ path: presentText, data: buffer, acl: acls, flags: int });
-export type CreateRequest = ValueOf<typeof CreateRequest>;
+export type CreateRequest = DecodedValue<typeof CreateRequest>;
 
 export const CreateTtlRequest = record({ ...CreateRequest.fields, ttlMs: long });
-export type CreateTtlRequest = ValueOf<typeof CreateTtlRequest>;
+export type CreateTtlRequest = DecodedValue<typeof CreateTtlRequest>;
 
 /** The request of delete, and of check inside a multi. Version -1 matches any version. */
 export const PathVersionRequest = record({ path: presentText, version: int });
-export type PathVersionRequest = ValueOf<typeof PathVersionRequest>;
+export type PathVersionRequest = DecodedValue<typeof PathVersionRequest>;
 
 /** exists, getData, getChildren, getChildren2. */
 export const PathWatchRequest = record({ path: presentText, watch: bool });
-export type PathWatchRequest = ValueOf<typeof PathWatchRequest>;
+export type PathWatchRequest = DecodedValue<typeof PathWatchRequest>;
 
 export const SetDataRequest = record({ path: text, data: buffer, version: int });
-export type SetDataRequest = ValueOf<typeof SetDataRequest>;
+export type SetDataRequest = DecodedValue<typeof SetDataRequest>;
 
 /** The request of setACL. `version` is compared with the znode's `aversion`; -1 matches any version. */
 export const SetAclRequest = record({ path: text, acl: acls, version: int });
-export type SetAclRequest = ValueOf<typeof SetAclRequest>;
+export type SetAclRequest = DecodedValue<typeof SetAclRequest>;
 
 /** getACL, sync, getAllChildrenNumber, getEphemerals; also the replies to create and sync. */
 export const PathRecord = record({ path: text });
-export type PathRecord = ValueOf<typeof PathRecord>;
+export type PathRecord = DecodedValue<typeof PathRecord>;
 
 /** addWatch, checkWatches, removeWatches: a path with a mode or a watcher type. */
 export const PathTypeRequest = record({ path: nullableText, type: int });
-export type PathTypeRequest = ValueOf<typeof PathTypeRequest>;
+export type PathTypeRequest = DecodedValue<typeof PathTypeRequest>;
 
 export const AuthPacket = record({ type: int, scheme: text, auth: buffer });
-export type AuthPacket = ValueOf<typeof AuthPacket>;
+export type AuthPacket = DecodedValue<typeof AuthPacket>;
 
 /** Neither the list nor its paths may be null. */
 const presentPaths: Codec<readonly string[]> = {
@@ -65,7 +65,7 @@ export const SetWatches = record({
   existWatches: presentPaths,
   childWatches: presentPaths,
 });
-export type SetWatches = ValueOf<typeof SetWatches>;
+export type SetWatches = DecodedValue<typeof SetWatches>;
 
 /** setWatches2: {@link SetWatches} plus the watches of addWatch. */
 export const SetWatches2 = record({
@@ -73,7 +73,7 @@ export const SetWatches2 = record({
   persistentWatches: texts,
   persistentRecursiveWatches: texts,
 });
-export type SetWatches2 = ValueOf<typeof SetWatches2>;
+export type SetWatches2 = DecodedValue<typeof SetWatches2>;
 
 /**
  * The request of reconfig: comma-separated server lines to add or change and ids to remove, or a full member list.
@@ -85,7 +85,7 @@ export const ReconfigRequest = record({
   newMembers: nullableText,
   curConfigId: long,
 });
-export type ReconfigRequest = ValueOf<typeof ReconfigRequest>;
+export type ReconfigRequest = DecodedValue<typeof ReconfigRequest>;
 
 /** sasl: `GetSASLRequest` and `SetSASLResponse`. */
 export const SaslToken = record({ token: buffer });
@@ -95,20 +95,20 @@ export const SaslToken = record({ token: buffer });
 /** create2, createContainer, createTTL. */
 export const Create2Response = record({ path: text, stat: Stat });
 /** `{ path, stat }` of the new znode. */
-export type Create2Response = ValueOf<typeof Create2Response>;
+export type Create2Response = DecodedValue<typeof Create2Response>;
 
 export const GetDataResponse = record({ data: buffer, stat: Stat });
-export type GetDataResponse = ValueOf<typeof GetDataResponse>;
+export type GetDataResponse = DecodedValue<typeof GetDataResponse>;
 
 export const GetAclResponse = record({ acl: list(Acl), stat: Stat });
 /** `{ acl, stat }` of a znode. */
-export type GetAclResponse = ValueOf<typeof GetAclResponse>;
+export type GetAclResponse = DecodedValue<typeof GetAclResponse>;
 
 export const GetChildrenResponse = record({ children: texts });
 
 export const GetChildren2Response = record({ children: texts, stat: Stat });
 /** `{ children, stat }`: the names of the children, and the Stat of their parent. */
-export type GetChildren2Response = ValueOf<typeof GetChildren2Response>;
+export type GetChildren2Response = DecodedValue<typeof GetChildren2Response>;
 
 /** The reply to whoAmI. Each `id` contains only the user name. */
 export const WhoAmIResponse = record({ clients: list(Id) });

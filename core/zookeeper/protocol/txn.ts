@@ -8,6 +8,7 @@ import { Op } from './opcodes.ts';
 import {
   bool,
   buffer,
+  type DecodedValue,
   int,
   list,
   long,
@@ -16,7 +17,6 @@ import {
   record,
   text,
   texts,
-  type ValueOf,
 } from './record.ts';
 import { acls } from './records.ts';
 
@@ -28,7 +28,7 @@ export const TxnHeader = record({
   time: longNumber,
   type: int,
 });
-export type TxnHeader = ValueOf<typeof TxnHeader>;
+export type TxnHeader = DecodedValue<typeof TxnHeader>;
 
 /** The path of a created or deleted node. Rejects a path without `/`, on which the real server fails. */
 const pathWithParent: Codec<string> = {
@@ -61,7 +61,7 @@ const CloseSession = record({ paths: ephemerals });
 /** A rejected write: uses a zxid and changes nothing. */
 const ErrorTxn = record({ err: int });
 
-type Of<T extends number, C> = { readonly type: T } & ValueOf<C>;
+type Of<T extends number, C> = { readonly type: T } & DecodedValue<C>;
 
 export type CreateTxn = Of<typeof Op.create | typeof Op.create2, typeof Create>;
 export type SetDataTxn = Of<typeof Op.setData | typeof Op.reconfig, typeof SetData>;
@@ -134,7 +134,7 @@ const InnerRecord = record({ type: int, data: buffer });
 const innerRecords = list(InnerRecord);
 
 /** Returns the undecoded transactions of a multi. @throws JuteError */
-export function readInnerRecords(input: JuteReader): readonly ValueOf<typeof InnerRecord>[] {
+export function readInnerRecords(input: JuteReader): readonly DecodedValue<typeof InnerRecord>[] {
   return innerRecords.read(input);
 }
 

@@ -12,7 +12,7 @@ import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
 import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import type { Request } from '../server/request.ts';
 import { SizeStats } from '../server/server-stats.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import { shortDigest } from '../tree/checksum.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { type AckSet, hasAllQuorums, nextLeader } from './ack-set.ts';
@@ -27,7 +27,7 @@ const ACK_SAMPLE_INTERVAL = 1_000n;
 
 interface Proposal extends AckSet {
   readonly request: Request;
-  readonly entry: LogEntry;
+  readonly entry: TxnLogEntry;
   readonly acks: Set<number>;
   /** The learners whose sync requests are answered when this proposal commits. */
   readonly syncs: LearnerHandler[];
@@ -37,7 +37,7 @@ export interface BroadcastLeader {
   readonly epoch: number;
   readonly handlers: ReadonlySet<LearnerHandler>;
   /** Appends to the leader's own log. */
-  append(entry: LogEntry): void;
+  append(entry: TxnLogEntry): void;
   /** Applies a committed request to the leader's own tree. */
   apply(request: Request): void;
   stop(why: string): void;
@@ -50,7 +50,7 @@ export class Broadcast implements Proposer {
   /** False once a reconfiguration designates another leader. That leader commits the remaining proposals. */
   isAllowedToCommit = true;
   /** Log entries that are held back until an earlier proposed membership has been written to disk. */
-  private deferredEntries: LogEntry[] | undefined;
+  private deferredEntries: TxnLogEntry[] | undefined;
   /** Number of proposed memberships that are not on disk yet. Can exceed 1 if the disk is slow. */
   private unwrittenMemberships = 0;
   readonly proposalStats = new SizeStats();
@@ -112,7 +112,7 @@ export class Broadcast implements Proposer {
   }
 
   /** Called when the leader's own log has the transaction on disk. */
-  logged({ zxid, bytes }: LogEntry): void {
+  logged({ zxid, bytes }: TxnLogEntry): void {
     const { metrics, sys, sid } = this.parts;
     addLatency(metrics.proposal_ack_creation_latency, sys, readPreparedTimeMs(bytes));
     this.acked(sid, zxid);
@@ -137,7 +137,7 @@ export class Broadcast implements Proposer {
   }
 
   /** Yields the uncommitted proposals after `zxid`, to send to a learner that is synchronized up to `zxid`. */
-  *outstandingAfter(zxid: bigint): Generator<LogEntry> {
+  *outstandingAfter(zxid: bigint): Generator<TxnLogEntry> {
     for (const { entry } of this.outstanding.values()) if (entry.zxid > zxid) yield entry;
   }
 
@@ -234,7 +234,7 @@ export class Broadcast implements Proposer {
     }
   }
 
-  private observe(kind: string, entry: LogEntry): void {
+  private observe(kind: string, entry: TxnLogEntry): void {
     const digest = shortDigest(entry.bytes);
     this.parts.sys.observe(kind, { epoch: this.host.epoch, zxid: entry.zxid, digest });
   }

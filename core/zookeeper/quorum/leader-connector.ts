@@ -6,7 +6,7 @@
 
 import type {
   Connection,
-  ConnectOptions,
+  SocketConnectOptions,
   SystemError,
   Timer,
 } from '../../simulator/host/system.ts';
@@ -28,7 +28,7 @@ export class LeaderConnector {
   private tries = 0;
   private startedMs = 0;
   /** The leader's address. Resolved once, before the first attempt, and reused for all retries. */
-  private resolved: ConnectOptions['resolved'];
+  private resolved: SocketConnectOptions['resolved'];
   private tcp: Connection | undefined;
   private retry: Timer | undefined;
 

@@ -3,12 +3,12 @@
 import type { Timer } from '../../simulator/host/system.ts';
 import { hasAllQuorums } from './ack-set.ts';
 import type { LearnerHandler } from './learner-handler.ts';
-import type { PeerContext, TimeLimit } from './role.ts';
+import type { PeerContext, QuorumTimeLimit } from './role.ts';
 
 export interface LeaderTicksOptions {
   readonly handlers: ReadonlySet<LearnerHandler>;
   /** How long the leader waits for a quorum to respond before it steps down. */
-  readonly syncLimit: TimeLimit;
+  readonly syncLimit: QuorumTimeLimit;
   readonly lastProposed: () => bigint;
   readonly stop: (why: string) => void;
 }

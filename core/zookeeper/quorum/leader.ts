@@ -12,7 +12,7 @@ import type { QuorumVerifier } from '../quorum-verifier.ts';
 import { LogWriter } from '../server/log-writer.ts';
 import { bindError, javaAddress } from '../server/logger.ts';
 import type { Request } from '../server/request.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { hasAllQuorums, nextLeader } from './ack-set.ts';
 import { Broadcast, type BroadcastLeader } from './broadcast.ts';
@@ -26,13 +26,13 @@ import {
   type StateSummary,
 } from './learner-master.ts';
 import { traceMembership } from './membership.ts';
-import { type PeerContext, Role, type TimeLimit } from './role.ts';
+import { type PeerContext, type QuorumTimeLimit, Role } from './role.ts';
 import { planLearnerSync } from './sync-plan.ts';
 import { initialCounter } from './zxid-counter.ts';
 
-export class Leader extends Role implements BroadcastLeader, LearnerMaster<LearnerHandler> {
+export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster<LearnerHandler> {
   readonly isForObserversOnly = false;
-  readonly syncReadLimit: TimeLimit;
+  readonly syncReadLimit: QuorumTimeLimit;
   private readonly summary: StateSummary;
   readonly handlers = new Set<LearnerHandler>();
   private listener: Listener | undefined;
@@ -239,7 +239,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     sys.observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });
     const designated = config.reconfigEnabled ? this.commitMembership() : sid;
     if (this.epochZxid > db.lastZxid) db.tree.lastProcessedZxid = this.epochZxid;
-    const logged = (entry: LogEntry) => this.logged(entry);
+    const logged = (entry: TxnLogEntry) => this.logged(entry);
     const onWriteError = () => this.stopOnDiskError('Unexpected internal error');
     this.log = new LogWriter(sys, db, config, logger, logged, onWriteError);
     this.broadcast = new Broadcast(this.parts, this, start);
@@ -257,7 +257,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
 
   // Broadcast.
 
-  append(entry: LogEntry): void {
+  append(entry: TxnLogEntry): void {
     this.log?.append(entry);
   }
 
@@ -269,7 +269,7 @@ export class Leader extends Role implements BroadcastLeader, LearnerMaster<Learn
     if (!this.stopped) this.broadcast?.acked(handler.sid, zxid);
   }
 
-  private logged(entry: LogEntry): void {
+  private logged(entry: TxnLogEntry): void {
     if (!this.stopped) this.broadcast?.logged(entry);
   }
 

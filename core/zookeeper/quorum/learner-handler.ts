@@ -25,10 +25,10 @@ import {
 import { int } from '../protocol/record.ts';
 import { Request } from '../server/request.ts';
 import { writeSnapshotBody } from '../storage/snapshot.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { LearnerMaster } from './learner-master.ts';
 import { ReadTimeout } from './read-timeout.ts';
-import type { PeerContext, TimeLimit } from './role.ts';
+import type { PeerContext, QuorumTimeLimit } from './role.ts';
 import type { SyncPlan } from './sync-plan.ts';
 
 type Phase = 'info' | 'epoch' | 'ack-epoch' | 'ack-new-leader' | 'broadcast';
@@ -63,7 +63,7 @@ export class LearnerHandler {
     private readonly master: LearnerMaster<LearnerHandler>,
     private readonly parts: PeerContext,
     private readonly tcp: Connection,
-    limit: TimeLimit,
+    limit: QuorumTimeLimit,
     public aliveUntilTick: number,
   ) {
     const { sys } = parts;
@@ -139,7 +139,7 @@ export class LearnerHandler {
   }
 
   /** Sends the DIFF, TRUNC or SNAP that `plan` describes, then the uncommitted proposals, then NEWLEADER. */
-  synchronise(plan: SyncPlan, outstanding: Iterable<LogEntry>, epochZxid: bigint): void {
+  synchronise(plan: SyncPlan, outstanding: Iterable<TxnLogEntry>, epochZxid: bigint): void {
     const { metrics, syncsInFlight, membership } = this.parts;
     const kind = plan.method === 'SNAP' ? 'snap' : 'diff';
     this.syncKind = kind;

@@ -1,7 +1,7 @@
 /** The server to which a learner is connected: the leader, or a follower that serves observers. */
 
 import type { Request } from '../server/request.ts';
-import type { TimeLimit } from './role.ts';
+import type { QuorumTimeLimit } from './role.ts';
 
 /** A server's history, as compared when a new epoch begins (`StateSummary`). */
 export interface StateSummary {
@@ -23,7 +23,7 @@ export function countsTowardEpochQuorum({ currentEpoch, lastZxid }: StateSummary
 export interface LearnerMaster<Handler> {
   /** True if this server is a follower acting as observer master, which rejects connections from followers. */
   readonly isForObserversOnly: boolean;
-  readonly syncReadLimit: TimeLimit;
+  readonly syncReadLimit: QuorumTimeLimit;
   /** A learner that responds now counts as alive until this tick. */
   readonly nextAckDeadline: number;
   handlerClosed(handler: Handler): void;

@@ -5,7 +5,7 @@ import { Op } from '../protocol/opcodes.ts';
 import type { QuorumPacket } from '../protocol/quorum-packet.ts';
 import { readEntryType, readTxnEntry } from '../protocol/txn.ts';
 import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { BlockingDiskStep, PeerContext } from './role.ts';
 
 export class LearnerMembership {
@@ -32,14 +32,14 @@ export class LearnerMembership {
   }
 
   /** Writes a proposed membership to disk before the proposal is logged. @throws ConfigError */
-  storeProposed(entry: LogEntry, next: () => void): void {
+  storeProposed(entry: TxnLogEntry, next: () => void): void {
     const { config } = this.parts;
     if (!config.reconfigEnabled || readEntryType(entry.bytes) !== Op.reconfig) return next();
     this.persist(this.membershipIn(entry), next);
   }
 
   /** Commits a reconfiguration. @returns whether the server must leave its current role */
-  activate(entry: LogEntry | undefined, { zxid, data }: QuorumPacket): boolean {
+  activate(entry: TxnLogEntry | undefined, { zxid, data }: QuorumPacket): boolean {
     if (entry === undefined || data === null) return false;
     const sid = Number(new JuteReader(data).long());
     return this.parts.reconfigured(this.membershipIn(entry), { sid, zxid });
@@ -49,7 +49,7 @@ export class LearnerMembership {
     this.blocking((done) => this.parts.membership.setLastSeen(verifier, () => done()), next);
   }
 
-  private membershipIn(entry: LogEntry): QuorumVerifier {
+  private membershipIn(entry: TxnLogEntry): QuorumVerifier {
     const { txn } = readTxnEntry(entry.bytes);
     const data = txn.type === Op.reconfig ? txn.data : null;
     return verifierFromText(decodeUtf8(data ?? NO_BYTES), this.parts.config.standaloneEnabled);

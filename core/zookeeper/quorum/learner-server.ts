@@ -14,7 +14,7 @@ import { isWrite } from '../server/prep.ts';
 import { Request } from '../server/request.ts';
 import { type LearnerReports, ZooKeeperServer } from '../server/server.ts';
 import { sessionUpgradeFor } from '../server/session-upgrade.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { ObserverMaster } from './observer-master.ts';
 import type { PeerContext } from './role.ts';
 
@@ -45,12 +45,12 @@ export class LearnerServer extends ZooKeeperServer {
   }
 
   /** Queues a proposal of the leader until its COMMIT. */
-  proposed(entry: LogEntry): void {
+  proposed(entry: TxnLogEntry): void {
     this.proposals.push(Request.fromEntry(entry));
   }
 
   /** The proposal that the next COMMIT must match. */
-  get nextProposal(): LogEntry | undefined {
+  get nextProposal(): TxnLogEntry | undefined {
     return this.proposals[0]?.entry;
   }
 
@@ -79,7 +79,7 @@ export class LearnerServer extends ZooKeeperServer {
   }
 
   /** Handles INFORM, which gives an observer the proposal and the commit in one packet. */
-  informed(entry: LogEntry): void {
+  informed(entry: TxnLogEntry): void {
     const request = Request.fromEntry(entry);
     this.measureCommit(request);
     this.queue.commit(request);

@@ -19,7 +19,7 @@ import {
 import { int } from '../protocol/record.ts';
 import { readEntryZxid, readTxnEntry } from '../protocol/txn.ts';
 import { javaError } from '../server/logger.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { HistorySync } from './history-sync.ts';
 import { type LeaderAddress, LeaderConnector } from './leader-connector.ts';
@@ -344,12 +344,12 @@ export class Learner extends Role {
 }
 
 /** Reads only the zxid. The caller must validate the rest before logging it. @throws JuteError */
-function toLogEntry(bytes: Uint8Array | null | undefined): LogEntry {
+function toLogEntry(bytes: Uint8Array | null | undefined): TxnLogEntry {
   return { zxid: readEntryZxid(bytes ?? NO_BYTES), bytes: bytes ?? NO_BYTES };
 }
 
 /** Like {@link toLogEntry}, but checks that the whole transaction can be decoded. @throws JuteError */
-function toValidatedLogEntry(bytes: Uint8Array | null | undefined): LogEntry {
+function toValidatedLogEntry(bytes: Uint8Array | null | undefined): TxnLogEntry {
   readTxnEntry(bytes ?? NO_BYTES);
   return toLogEntry(bytes);
 }

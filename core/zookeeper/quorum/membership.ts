@@ -19,7 +19,7 @@ export function traceMembership(sys: System, server: number, verifier: QuorumVer
   sys.observe('zookeeper/membership', { version, server, members: text });
 }
 
-export class Membership {
+export class QuorumMembership {
   /** The committed membership. */
   current: QuorumVerifier;
   /** The last proposed membership; equal to `current` outside a reconfiguration. */

@@ -8,10 +8,10 @@ import { JuteWriter } from '../protocol/jute.ts';
 import { encodePacket, PacketType } from '../protocol/quorum-packet.ts';
 import type { Request } from '../server/request.ts';
 import type { LearnerReports } from '../server/server.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import { LearnerHandler } from './learner-handler.ts';
 import type { LearnerMaster, StateSummary } from './learner-master.ts';
-import type { PeerContext, TimeLimit } from './role.ts';
+import type { PeerContext, QuorumTimeLimit } from './role.ts';
 import { planLearnerSync } from './sync-plan.ts';
 
 /** Estimated size of a packet without its data, as in the real server. */
@@ -47,11 +47,11 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   constructor(
     private readonly parts: PeerContext,
     private readonly server: ObserversServer,
-    readonly syncReadLimit: TimeLimit,
+    readonly syncReadLimit: QuorumTimeLimit,
   ) {}
 
   /** @param limit read time-out for an observer until it is synchronized. @throws SystemError */
-  start(limit: TimeLimit): void {
+  start(limit: QuorumTimeLimit): void {
     const { net, config, membership } = this.parts;
     const address = config.quorumListenOnAllIPs ? undefined : membership.self?.host;
     const accept = (tcp: Connection) => {
@@ -82,13 +82,13 @@ export class ObserverMaster implements LearnerMaster<LearnerHandler>, LearnerRep
   // Packets from the leader.
 
   /** Relays a committed transaction to the observers as INFORM. */
-  committed({ zxid, bytes }: LogEntry): void {
+  committed({ zxid, bytes }: TxnLogEntry): void {
     this.parts.metrics.om_commit_process_time_ms.add(0);
     this.relay(zxid, bytes, encodePacket(PacketType.inform, zxid, bytes));
   }
 
   /** Relays a committed reconfiguration. `designated` is the encoded sid of the next leader. */
-  activated({ zxid, bytes }: LogEntry, designated: Uint8Array): void {
+  activated({ zxid, bytes }: TxnLogEntry, designated: Uint8Array): void {
     const data = new JuteWriter(designated.length + bytes.length);
     data.raw(designated);
     data.raw(bytes);

@@ -7,16 +7,16 @@ import { assert } from '../../simulator/kernel/assert.ts';
 import { addLatency, readPreparedTimeMs } from '../metrics/latency.ts';
 import { mutant } from '../mutants.ts';
 import { LogWriter } from '../server/log-writer.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { LearnerServer } from './learner-server.ts';
 import type { PeerContext } from './role.ts';
 
 export class ProposalLogger {
   /** Proposals and commits received before UPTODATE. */
-  private readonly pending: LogEntry[] = [];
+  private readonly pending: TxnLogEntry[] = [];
   private readonly commits: bigint[] = [];
   /** The pending proposals that were not passed to the log yet. */
-  private readonly unwritten: LogEntry[] = [];
+  private readonly unwritten: TxnLogEntry[] = [];
   private heldAcks: bigint[] | undefined = [];
   private log: LogWriter | undefined;
   private unlogged = 0;
@@ -34,18 +34,18 @@ export class ProposalLogger {
   /** Opens the transaction log. @returns its writer, which the caller must stop when the role ends */
   open(onWriteError: () => void): LogWriter {
     const { sys, db, config, logger } = this.parts;
-    const logged = (entry: LogEntry) => this.logged(entry);
+    const logged = (entry: TxnLogEntry) => this.logged(entry);
     this.log = new LogWriter(sys, db, config, logger, logged, onWriteError);
     return this.log;
   }
 
-  proposed(entry: LogEntry): void {
+  proposed(entry: TxnLogEntry): void {
     this.pending.push(entry);
     this.unwritten.push(entry);
   }
 
   /** The proposal with this zxid, received before UPTODATE. */
-  proposal(zxid: bigint): LogEntry | undefined {
+  proposal(zxid: bigint): TxnLogEntry | undefined {
     return this.pending.find((entry) => entry.zxid === zxid);
   }
 
@@ -77,7 +77,7 @@ export class ProposalLogger {
     for (const zxid of this.commits.splice(0)) server.committed(zxid);
   }
 
-  write(entry: LogEntry): void {
+  write(entry: TxnLogEntry): void {
     if (!this.isLogging) return;
     this.unlogged++;
     this.log?.append(entry);
@@ -95,7 +95,7 @@ export class ProposalLogger {
     for (const entry of this.unwritten.splice(0)) if (!skip) this.write(entry);
   }
 
-  private logged(entry: LogEntry): void {
+  private logged(entry: TxnLogEntry): void {
     assert(this.unlogged > 0, 'only appended proposals are acknowledged');
     this.unlogged--;
     const { metrics, sys } = this.parts;

@@ -2,8 +2,8 @@
 
 import { type System, SystemError } from '../../simulator/host/system.ts';
 import { startMemberWebServers } from '../admin/start.ts';
-import { Election } from '../election/election.ts';
-import type { PeerState, Vote } from '../election/vote.ts';
+import { LeaderElection } from '../election/election.ts';
+import type { ElectionVote, PeerState } from '../election/vote.ts';
 import { Exit } from '../exit-codes.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { serverMetrics } from '../metrics/server-metrics.ts';
@@ -19,9 +19,9 @@ import { StorageError } from '../storage/files.ts';
 import { schedulePurges } from '../storage/purge-task.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { ConfigFiles } from './config-files.ts';
-import { Leader } from './leader.ts';
+import { QuorumLeader } from './leader.ts';
 import { Learner } from './learner.ts';
-import { Membership, traceMembership } from './membership.ts';
+import { QuorumMembership, traceMembership } from './membership.ts';
 import { negativeLimitError } from './negative-limits.ts';
 import { createMasterPicker, quorumAddressOf } from './observer-sources.ts';
 import { peerNetwork } from './peer-network.ts';
@@ -41,11 +41,11 @@ export class QuorumPeer {
   private readonly clients: ConnectedClients;
   private readonly clientPort: ClientPort;
   private readonly files: ConfigFiles | undefined;
-  private readonly membership: Membership;
+  private readonly membership: QuorumMembership;
   private readonly parts: PeerContext;
-  private election: Election | undefined;
+  private election: LeaderElection | undefined;
   private state: PeerState = 'LOOKING';
-  private leader: Leader | undefined;
+  private leader: QuorumLeader | undefined;
   private leaderId: number | undefined;
   private readonly readOnly: ReadOnlyPhase;
   private readonly nextSource: ReturnType<typeof createMasterPicker>;
@@ -68,7 +68,7 @@ export class QuorumPeer {
       reconfigEnabled && configPath !== undefined
         ? new ConfigFiles(sys, configPath, this.logger)
         : undefined;
-    this.membership = new Membership(config, sid, this.files);
+    this.membership = new QuorumMembership(config, sid, this.files);
     this.clients.peer = { sid, membership: this.membership, leaderId: () => this.leaderId };
     this.nextSource = createMasterPicker(sys, config);
     this.parts = this.makeParts();
@@ -155,7 +155,7 @@ export class QuorumPeer {
 
       onPeerMembership: (text: string) => this.onPeerMembership(text),
     };
-    const election = new Election(this.sys, this.config, this.membership, self, current);
+    const election = new LeaderElection(this.sys, this.config, this.membership, self, current);
     this.election = election;
     this.exitOnDiskError(() => election.start());
   }
@@ -173,7 +173,7 @@ export class QuorumPeer {
     this.election?.lookForLeader((vote) => this.elected(vote));
   }
 
-  private elected({ leader, electionEpoch }: Vote): void {
+  private elected({ leader, electionEpoch }: ElectionVote): void {
     this.leaderId = leader;
     this.readOnly.end();
     this.sys.observe('zookeeper/elected', { leader, round: Number(electionEpoch) });
@@ -194,7 +194,7 @@ export class QuorumPeer {
     this.times.leaderFound(isObserver && leader !== this.sid);
     if (leader === this.sid) {
       this.state = 'LEADING';
-      this.leader = new Leader(this.parts);
+      this.leader = new QuorumLeader(this.parts);
       return this.leader.start();
     }
     this.state = isObserver ? 'OBSERVING' : 'FOLLOWING';

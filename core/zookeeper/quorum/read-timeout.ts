@@ -4,7 +4,7 @@
  */
 
 import type { Connection, System, Timer, TimerOrigin } from '../../simulator/host/system.ts';
-import type { TimeLimit } from './role.ts';
+import type { QuorumTimeLimit } from './role.ts';
 
 export class ReadTimeout {
   private limitMs = 0;
@@ -19,7 +19,7 @@ export class ReadTimeout {
   ) {}
 
   /** Sets the time limit and restarts the wait for data on `connection`. */
-  set({ ms, origin }: TimeLimit, connection: Connection): void {
+  set({ ms, origin }: QuorumTimeLimit, connection: Connection): void {
     this.limitMs = ms;
     this.origin = { ...origin, awaits: connection, limitMs: ms };
     this.lastReadMs = this.sys.clock.monotonic();

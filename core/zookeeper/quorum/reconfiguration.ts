@@ -9,7 +9,7 @@
  */
 
 import { SystemError } from '../../simulator/host/system.ts';
-import type { Election } from '../election/election.ts';
+import type { LeaderElection } from '../election/election.ts';
 import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-verifier.ts';
 import type { ClientPort } from '../server/client-port.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
@@ -29,7 +29,7 @@ export class Reconfiguration {
   constructor(
     private readonly parts: PeerContext,
     private readonly clientPort: ClientPort,
-    private readonly election: () => Election | undefined,
+    private readonly election: () => LeaderElection | undefined,
     /** Reopens the election port and its connections, keeping the current vote. */
     private readonly restartElection: () => void,
   ) {
@@ -45,7 +45,7 @@ export class Reconfiguration {
     const { current: before, isObserver: wasObserver } = membership;
     if (!this.adopt(next, this.restartElection)) return false;
     const hasNewRole = membership.isObserver !== wasObserver;
-    const election = this.election() as Election;
+    const election = this.election() as LeaderElection;
     const { leader } = election.currentVote;
     const isReplaced = designated
       ? designated.sid !== leader

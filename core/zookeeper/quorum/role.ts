@@ -11,7 +11,7 @@ import type { LogWriter } from '../server/log-writer.ts';
 import type { ServerContext } from '../server/server-context.ts';
 import type { Epochs } from '../storage/epochs.ts';
 import { ticksToMs } from '../zoo-cfg/quorum-config.ts';
-import type { Membership } from './membership.ts';
+import type { QuorumMembership } from './membership.ts';
 import type { PeerNetwork } from './peer-network.ts';
 import type { RoleMetrics } from './role-metrics.ts';
 
@@ -19,7 +19,7 @@ export interface PeerContext extends ServerContext {
   readonly clients: ConnectedClients;
   readonly sid: number;
   readonly epochs: Epochs;
-  readonly membership: Membership;
+  readonly membership: QuorumMembership;
   readonly times: RoleMetrics;
   /** The number of learners being synchronized, by method. TRUNC counts as `diff`. */
   readonly syncsInFlight: { snap: number; diff: number };
@@ -53,7 +53,7 @@ export type DiskStep = (done: (error?: SystemError) => void) => void;
 export type BlockingDiskStep = (start: DiskStep, next: () => void) => void;
 
 /** A time limit, and the configuration keys that set it. */
-export interface TimeLimit {
+export interface QuorumTimeLimit {
   readonly ms: number;
   readonly origin: TimerOrigin;
 }
@@ -69,7 +69,7 @@ export abstract class Role {
 
   protected abstract release(): void;
 
-  protected initLimit(label: string): TimeLimit {
+  protected initLimit(label: string): QuorumTimeLimit {
     const { config } = this.parts;
     return {
       ms: ticksToMs(config, config.initLimit),
@@ -77,7 +77,7 @@ export abstract class Role {
     };
   }
 
-  protected syncLimit(label: string): TimeLimit {
+  protected syncLimit(label: string): QuorumTimeLimit {
     const { config } = this.parts;
     return {
       ms: ticksToMs(config, config.syncLimit),

@@ -10,13 +10,13 @@
 import { assert } from '../../simulator/kernel/assert.ts';
 import { hexId } from '../../stdlib/java/index.ts';
 import type { ServerContext } from '../server/server-context.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 
 export interface SyncPlan {
   readonly method: 'DIFF' | 'TRUNC' | 'SNAP';
   /** The zxid of the DIFF, TRUNC or SNAP packet. */
   readonly zxid: bigint;
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly TxnLogEntry[];
   /** The learner's last zxid once the plan is applied. Later proposals are forwarded to the learner. */
   readonly upTo: bigint;
 }
@@ -24,9 +24,9 @@ export interface SyncPlan {
 export interface LeaderHistory {
   readonly lastProcessed: bigint;
   /** The last committed transactions, at most `commitLogCount`. */
-  readonly committed: readonly LogEntry[];
+  readonly committed: readonly TxnLogEntry[];
   /** Reads older transactions from disk, starting at or before `zxid`. Empty if there are none or too many. */
-  fromLog(zxid: bigint): readonly LogEntry[];
+  fromLog(zxid: bigint): readonly TxnLogEntry[];
 }
 
 /** Whether `zxid` is the first of its epoch (counter 0), meaning that the leader has not written anything yet. */
@@ -68,7 +68,7 @@ export function planSync(history: LeaderHistory, peer: bigint): SyncPlan {
 }
 
 /** The committed log, extended from disk back to `zxid` if needed. Undefined if there is a gap. */
-function historySince(history: LeaderHistory, zxid: bigint): readonly LogEntry[] | undefined {
+function historySince(history: LeaderHistory, zxid: bigint): readonly TxnLogEntry[] | undefined {
   const { committed, lastProcessed } = history;
   const firstInMemory = committed[0]?.zxid ?? lastProcessed;
   if (zxid >= firstInMemory) return committed;
@@ -78,7 +78,11 @@ function historySince(history: LeaderHistory, zxid: bigint): readonly LogEntry[]
 }
 
 /** The last zxid that the learner, which is at `peer`, has in common with the leader, which is at `end`. */
-function lastSharedZxid(known: readonly LogEntry[], peer: bigint, end: bigint): bigint | undefined {
+function lastSharedZxid(
+  known: readonly TxnLogEntry[],
+  peer: bigint,
+  end: bigint,
+): bigint | undefined {
   // Don't truncate a learner at the start of an epoch: no transaction has that zxid.
   if (isEpochStart(peer)) return peer <= end ? peer : undefined;
   if (peer > end) return end;

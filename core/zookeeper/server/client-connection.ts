@@ -9,7 +9,7 @@ import { Code } from '../protocol/codes.ts';
 import { beginFrame, encodeFrame, endFrame } from '../protocol/frame.ts';
 import { JuteError, JuteReader, type JuteWriter, NULL_FIELD } from '../protocol/jute.ts';
 import { KeeperState, Op, Perm, Xid } from '../protocol/opcodes.ts';
-import type { ValueOf } from '../protocol/record.ts';
+import type { DecodedValue } from '../protocol/record.ts';
 import { type Acl, ConnectRequest, ConnectResponse, type Id } from '../protocol/records.ts';
 import { AuthPacket, SaslToken } from '../protocol/requests.ts';
 import {
@@ -251,7 +251,7 @@ export class ClientConnection implements ConnectedClient {
   }
 
   /** @throws JuteError */
-  private saslPacket(xid: number, { token }: ValueOf<typeof SaslToken>): void {
+  private saslPacket(xid: number, { token }: DecodedValue<typeof SaslToken>): void {
     if (token === null) throw new JuteError(NULL_FIELD);
     const answer = this.login.answer(token, this.session);
     if (typeof answer === 'number') return this.refuse(xid, answer, noToken);

@@ -3,10 +3,10 @@
 import type { Connection, SocketAddress } from '../../simulator/host/system.ts';
 import type { JuteWriter } from '../protocol/jute.ts';
 import type { Id } from '../protocol/records.ts';
-import type { Watcher } from '../tree/watches.ts';
+import type { ServerWatcher } from '../tree/watches.ts';
 import type { ConnectionStats } from './server-stats.ts';
 
-export interface ConnectedClient extends Watcher {
+export interface ConnectedClient extends ServerWatcher {
   /** The session id, or 0n until the session is established. */
   session: bigint;
   readonly timeoutMs: number;

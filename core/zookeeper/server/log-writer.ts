@@ -9,7 +9,7 @@ import { Exit } from '../exit-codes.ts';
 import { KNOWN_BUGS } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import type { Database } from '../storage/database.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { javaError, type Logger } from './logger.ts';
 
@@ -21,13 +21,13 @@ const RECORD_OVERHEAD = 13;
 
 /** The transactions of one fsync. Times are in ms of the monotonic clock. */
 interface Batch {
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly TxnLogEntry[];
   readonly queuedMs: readonly number[];
   readonly flushedMs: number;
 }
 
 export class LogWriter {
-  private queue: LogEntry[] = [];
+  private queue: TxnLogEntry[] = [];
   /** When each entry of the queue was added, in ms of the monotonic clock. */
   private queuedMs: number[] = [];
   private busy = false;
@@ -47,7 +47,7 @@ export class LogWriter {
     private readonly config: QuorumConfig,
     private readonly logger: Logger,
     /** Called for each transaction, in order, once it is durable. */
-    private readonly logged: (entry: LogEntry) => void,
+    private readonly logged: (entry: TxnLogEntry) => void,
     /** Called after a write error on an ensemble member. If undefined, a write error exits the process. */
     private readonly onWriteError?: () => void,
   ) {
@@ -61,7 +61,7 @@ export class LogWriter {
     return this.hasFailed || (!this.busy && this.queue.length === 0);
   }
 
-  append(entry: LogEntry): void {
+  append(entry: TxnLogEntry): void {
     if (this.hasFailed) return;
     this.queue.push(entry);
     this.queuedMs.push(this.sys.clock.monotonic());

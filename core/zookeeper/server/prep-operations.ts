@@ -20,13 +20,13 @@ import { nextVersion, type PrepContext } from './prep-context.ts';
 import { prepareCreate } from './prep-create.ts';
 import { KeeperError } from './request.ts';
 
-export type Operation =
+export type WriteOperation =
   | MultiOperation
   | { readonly type: typeof Op.setACL; readonly request: SetAclRequest }
   | { readonly type: typeof Op.deleteContainer; readonly path: string };
 
 /** Decodes the body of a write, except multi. @throws JuteError */
-export function readOperation(type: number, body: Uint8Array): Operation {
+export function readOperation(type: number, body: Uint8Array): WriteOperation {
   if (type === Op.deleteContainer) return { type, path: decodeUtf8(body) };
   const input = new JuteReader(body);
   if (type === Op.setACL) return { type, request: SetAclRequest.read(input) };
@@ -34,7 +34,7 @@ export function readOperation(type: number, body: Uint8Array): Operation {
 }
 
 /** @throws KeeperError with the error for the client */
-export function prepareOperation(context: PrepContext, operation: Operation): SingleTxn {
+export function prepareOperation(context: PrepContext, operation: WriteOperation): SingleTxn {
   switch (operation.type) {
     case Op.create:
     case Op.create2:

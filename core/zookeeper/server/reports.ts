@@ -3,7 +3,7 @@
 import { hexId, javaDate } from '../../stdlib/java/index.ts';
 import type { Database } from '../storage/database.ts';
 import { versionDirectory } from '../storage/files.ts';
-import type { Watcher } from '../tree/watches.ts';
+import type { ServerWatcher } from '../tree/watches.ts';
 import type { ConnectedClient } from './connected-client.ts';
 import type { ConnectedClients } from './connected-clients.ts';
 import type { ExpiryQueue } from './expiry-queue.ts';
@@ -142,7 +142,7 @@ export function watchesByConnection(server: ZooKeeperServer): Map<ConnectedClien
 }
 
 export function watchesByPath({ db }: ZooKeeperServer): [path: string, sessions: bigint[]][] {
-  const sessionOf = (watcher: Watcher) => (watcher as ConnectedClient).session;
+  const sessionOf = (watcher: ServerWatcher) => (watcher as ConnectedClient).session;
   return [...db.tree.dataWatches.entries()].map(([path, watchers]) => [
     path,
     [...watchers.keys()].map(sessionOf),

@@ -6,7 +6,7 @@ import { Op } from '../protocol/opcodes.ts';
 import { int } from '../protocol/record.ts';
 import type { Id } from '../protocol/records.ts';
 import { readTxnEntry, type Txn, type TxnDigest, type TxnHeader } from '../protocol/txn.ts';
-import type { LogEntry } from '../storage/txn-log.ts';
+import type { TxnLogEntry } from '../storage/txn-log.ts';
 import type { ConnectedClient } from './connected-client.ts';
 
 /** The owner of a session at the leader: the server itself, or a learner's handler. */
@@ -26,7 +26,7 @@ export class Request {
   /** Digest of the tree after this transaction, for detecting inconsistent replicas. */
   digest: TxnDigest | undefined;
   /** Header, transaction and digest, as logged and proposed. */
-  entry: LogEntry | undefined;
+  entry: TxnLogEntry | undefined;
   /** The error `Code` if the request failed before or during preparation, otherwise 0. */
   error = 0;
   /** True if the request creates or closes a local session, which needs no transaction. */
@@ -52,7 +52,7 @@ export class Request {
     return new Request(session, 0, Op.createSession, body, connection?.ids, connection);
   }
 
-  static fromEntry(entry: LogEntry): Request {
+  static fromEntry(entry: TxnLogEntry): Request {
     const { header, txn, digest } = readTxnEntry(entry.bytes);
     const request = new Request(header.clientId, header.cxid, header.type);
     request.header = header;

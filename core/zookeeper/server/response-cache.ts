@@ -3,7 +3,7 @@
  * actually cached, because encoding them costs no virtual time.
  */
 
-import type { Counter } from '../metrics/summary.ts';
+import type { CounterMetric } from '../metrics/summary.ts';
 import type { Stat } from '../protocol/records.ts';
 import { isQuotaStatsPath } from '../tree/quota.ts';
 
@@ -14,8 +14,8 @@ export class ResponseCache {
   private readonly known = new Map<string, Stat>();
 
   constructor(
-    private readonly hits: Counter,
-    private readonly misses: Counter,
+    private readonly hits: CounterMetric,
+    private readonly misses: CounterMetric,
   ) {}
 
   answered(path: string, stat: Stat): void {

@@ -6,7 +6,7 @@ import { EventType, WatcherType } from '../protocol/opcodes.ts';
 import type { StatPersisted } from '../protocol/records.ts';
 import type { PathTypeRequest, SetWatches, SetWatches2 } from '../protocol/requests.ts';
 import type { DataTree } from '../tree/data-tree.ts';
-import type { Watcher, WatchMode, WatchTable } from '../tree/watches.ts';
+import type { ServerWatcher, WatchMode, WatchTable } from '../tree/watches.ts';
 import { KeeperError } from './request.ts';
 
 /** Placeholder for a null path, which addWatch accepts but removeWatches rejects. */
@@ -16,7 +16,7 @@ const NO_PATH = '\0';
  * Restores the watches of a client that has reconnected. A watch whose node has changed since the
  * client's last zxid fires at once instead of being set.
  */
-export function setWatches(tree: DataTree, watcher: Watcher, request: SetWatches): void {
+export function setWatches(tree: DataTree, watcher: ServerWatcher, request: SetWatches): void {
   for (const { list, table, missedEvent } of RESTORED_WATCHES) {
     for (const path of request[list]) {
       const event = missedEvent(tree.get(path)?.stat, request.relativeZxid);
@@ -47,7 +47,7 @@ const RESTORED_WATCHES = [
 ] as const;
 
 /** Like {@link setWatches}, but also restores persistent watches, which get no events for missed changes. */
-export function setWatches2(tree: DataTree, watcher: Watcher, request: SetWatches2): void {
+export function setWatches2(tree: DataTree, watcher: ServerWatcher, request: SetWatches2): void {
   setWatches(tree, watcher, request);
   for (const path of request.persistentWatches) addWatch(tree, watcher, path, 'persistent');
   for (const path of request.persistentRecursiveWatches) addWatch(tree, watcher, path, 'recursive');
@@ -56,7 +56,7 @@ export function setWatches2(tree: DataTree, watcher: Watcher, request: SetWatche
 /** Adds a persistent watch without validating the path or checking the ACL. */
 export function addWatch(
   tree: DataTree,
-  watcher: Watcher,
+  watcher: ServerWatcher,
   path: string | null,
   mode: WatchMode,
 ): void {
@@ -82,7 +82,11 @@ function isWatched(table: WatchTable, path: string): boolean {
   return table.isWatched(path);
 }
 
-export function removeWatches(tree: DataTree, watcher: Watcher, request: PathTypeRequest): void {
+export function removeWatches(
+  tree: DataTree,
+  watcher: ServerWatcher,
+  request: PathTypeRequest,
+): void {
   const path = request.path ?? NO_PATH;
   const { children, data } = tablesOf(request.type);
   const fromChildren = children && tree.childWatches.remove(path, watcher);

@@ -30,7 +30,7 @@ import {
   NO_ROOT_MESSAGE,
   type Snapshot,
 } from './snapshot.ts';
-import { type LogEntry, TxnLog } from './txn-log.ts';
+import { TxnLog, type TxnLogEntry } from './txn-log.ts';
 
 /** The maximum number of snapshots to try when loading, newest first. */
 const MAX_SNAPSHOTS_TRIED = 100;
@@ -66,7 +66,7 @@ export class Database {
   readonly treeMetrics: TreeMetrics;
   private readonly digests: DigestCheck;
   /** The last committed transactions. Trimmed in bulk, because `shift` is slow on large arrays. */
-  private recent: LogEntry[] = [];
+  private recent: TxnLogEntry[] = [];
   private snapshotsWritten = 0;
 
   constructor(
@@ -93,7 +93,7 @@ export class Database {
   }
 
   /** Returns a copy of the last `commitLogCount` committed transactions, for synchronizing learners. */
-  committedLog(): LogEntry[] {
+  committedLog(): TxnLogEntry[] {
     return this.recent.slice(Math.max(0, this.recent.length - this.options.commitLogCount));
   }
 
@@ -230,12 +230,12 @@ export class Database {
   }
 
   /** Reads the logged transactions from `zxid` on. Returns none if there is a gap or they exceed the size limit. */
-  proposalsFromLog(zxid: bigint): LogEntry[] {
+  proposalsFromLog(zxid: bigint): TxnLogEntry[] {
     const newest = this.snapshots().at(-1);
     const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;
     const first = this.log.firstZxid();
     if (first === undefined || first > zxid) return [];
-    const entries: LogEntry[] = [];
+    const entries: TxnLogEntry[] = [];
     let size = 0;
     for (const entry of this.log.from(zxid)) {
       size += entry.bytes.length;

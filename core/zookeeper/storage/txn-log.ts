@@ -20,12 +20,12 @@ import {
   writeRecord,
 } from './log-records.ts';
 
-export interface LogEntry {
+export interface TxnLogEntry {
   readonly zxid: bigint;
   readonly bytes: Uint8Array;
 }
 
-interface DecodedLogEntry extends LogEntry {
+interface DecodedLogEntry extends TxnLogEntry {
   readonly content: TxnEntry;
   /** Offset of the record's end in its file. */
   readonly end: number;
@@ -52,7 +52,7 @@ export class TxnLog {
    * Appends to the page cache in one write.
    * @throws SystemError ENOSPC or EIO. The file's content is then unknown, so the process must exit.
    */
-  append(entries: readonly LogEntry[]): void {
+  append(entries: readonly TxnLogEntry[]): void {
     const first = entries[0];
     if (first === undefined) return;
     const output = this.output;

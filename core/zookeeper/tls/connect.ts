@@ -1,7 +1,7 @@
 /** Opens TLS connections as a client. */
 
 import { concatBytes } from '../../simulator/host/streams.ts';
-import type { ConnectOptions, System } from '../../simulator/host/system.ts';
+import type { SocketConnectOptions, System } from '../../simulator/host/system.ts';
 import type { Certificate } from './certificate.ts';
 import { decodeChain, encodeMessage, readMessage } from './messages.ts';
 import { SecureConnection } from './secure-connection.ts';
@@ -11,7 +11,7 @@ export function connectSecurely(
   sys: System,
   settings: TlsSettings,
   { host, port }: { readonly host: string; readonly port: number },
-  options: ConnectOptions = {},
+  options: SocketConnectOptions = {},
 ): SecureConnection {
   const role = { context: () => settings.get(), nowMs: () => sys.clock.wall(), host };
   return new SecureConnection(sys.net.connect(host, port, options), role);

@@ -68,7 +68,7 @@ export function isSameCertificate(first: Certificate, second: Certificate): bool
   return a.length === b.length && a.every((byte, at) => byte === b[at]);
 }
 
-export interface Peer {
+export interface TlsPeer {
   readonly host: string;
   readonly address: string;
 }
@@ -76,7 +76,7 @@ export interface Peer {
 /** @returns undefined if the certificate is valid for this host name or address */
 export function verifyHostName(
   certificate: Certificate,
-  { host, address }: Peer,
+  { host, address }: TlsPeer,
 ): CertificateRejection | undefined {
   if (isFor(certificate, 'ip', address) || isFor(certificate, 'dns', host)) return undefined;
   const message = 'Failed to verify both host address and host name';

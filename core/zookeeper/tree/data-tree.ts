@@ -16,7 +16,7 @@ import { newStat, ZNode } from './node.ts';
 import { NodeStorage } from './node-storage.ts';
 import { nodeKey, nodeName, parentOf } from './path.ts';
 import { Quotas } from './quota.ts';
-import { type Watcher, WatchTable } from './watches.ts';
+import { type ServerWatcher, WatchTable } from './watches.ts';
 
 const READ_ACL: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 
@@ -125,7 +125,7 @@ export class DataTree {
     this.childWatches.metrics = metrics;
   }
 
-  removeWatcher(watcher: Watcher): void {
+  removeWatcher(watcher: ServerWatcher): void {
     this.dataWatches.removeAll(watcher);
     this.childWatches.removeAll(watcher);
   }

@@ -3,7 +3,7 @@
  * snapshot, comparing starts at the zxid of the snapshot's digest.
  */
 
-import type { Counter } from '../metrics/summary.ts';
+import type { CounterMetric } from '../metrics/summary.ts';
 import type { TxnDigest } from '../protocol/txn.ts';
 import type { DataTree } from './data-tree.ts';
 import { DIGEST_VERSION } from './digest.ts';
@@ -16,7 +16,7 @@ export interface SnapshotDigest extends TxnDigest {
 export class DigestCheck {
   private snapshotDigest: SnapshotDigest | undefined;
 
-  constructor(private readonly mismatches: Counter) {}
+  constructor(private readonly mismatches: CounterMetric) {}
 
   /** Called after a snapshot is loaded. `tree.lastProcessedZxid` is the zxid at which the snapshot was started. */
   loaded(tree: DataTree, digest: SnapshotDigest | undefined): void {

@@ -8,7 +8,7 @@ import { EventType } from '../protocol/opcodes.ts';
 import type { Acl } from '../protocol/records.ts';
 
 /** A receiver of watch events, compared by identity. In a server, each client connection is a watcher. */
-export interface Watcher {
+export interface ServerWatcher {
   /** True if the watcher can no longer receive events. */
   readonly closed: boolean;
   /** Delivers an event. If `acl` is given, the event is dropped unless the watcher has read permission. */
@@ -18,8 +18,8 @@ export interface Watcher {
 export type WatchMode = 'standard' | 'persistent' | 'recursive';
 
 export class WatchTable {
-  private readonly byPath = new Map<string, Map<Watcher, WatchMode>>();
-  private readonly byWatcher = new Map<Watcher, Set<string>>();
+  private readonly byPath = new Map<string, Map<ServerWatcher, WatchMode>>();
+  private readonly byWatcher = new Map<ServerWatcher, Set<string>>();
   private recursive = 0;
   /** Counts fired watches. Undefined while a tree is being built. */
   metrics: TreeMetrics | undefined;
@@ -37,9 +37,9 @@ export class WatchTable {
   }
 
   /** Adds a watch. As in ZooKeeper 3.8, a watcher has one watch per path, so a new mode replaces the old mode. */
-  add(path: string, watcher: Watcher, mode: WatchMode = 'standard'): void {
+  add(path: string, watcher: ServerWatcher, mode: WatchMode = 'standard'): void {
     if (watcher.closed) return;
-    const watchers = this.byPath.get(path) ?? new Map<Watcher, WatchMode>();
+    const watchers = this.byPath.get(path) ?? new Map<ServerWatcher, WatchMode>();
     if (watchers.get(watcher) === 'recursive') this.recursive--;
     if (mode === 'recursive') this.recursive++;
     this.byPath.set(path, watchers.set(watcher, mode));
@@ -51,7 +51,7 @@ export class WatchTable {
   }
 
   /** @returns whether the watch existed */
-  remove(path: string, watcher: Watcher): boolean {
+  remove(path: string, watcher: ServerWatcher): boolean {
     const watchers = this.byPath.get(path);
     const mode = watchers?.get(watcher);
     if (watchers === undefined || mode === undefined) return false;
@@ -64,7 +64,7 @@ export class WatchTable {
     return true;
   }
 
-  removeAll(watcher: Watcher): void {
+  removeAll(watcher: ServerWatcher): void {
     for (const path of this.byWatcher.get(watcher) ?? []) this.remove(path, watcher);
   }
 
@@ -77,10 +77,10 @@ export class WatchTable {
     path: string,
     type: number,
     acl: readonly Acl[],
-    notified?: ReadonlySet<Watcher>,
-  ): ReadonlySet<Watcher> | undefined {
+    notified?: ReadonlySet<ServerWatcher>,
+  ): ReadonlySet<ServerWatcher> | undefined {
     if (this.byPath.size === 0) return undefined;
-    const targets = new Set<Watcher>();
+    const targets = new Set<ServerWatcher>();
     const isChildEvent = type === EventType.nodeChildrenChanged;
     for (const [watcher, mode] of this.byPath.get(path) ?? []) {
       // Recursive watchers get no events for changed children.
@@ -97,11 +97,11 @@ export class WatchTable {
   }
 
   /** Paths and their watchers, for `wchs`, `wchp` and `wchc`. */
-  entries(): IterableIterator<[string, ReadonlyMap<Watcher, WatchMode>]> {
+  entries(): IterableIterator<[string, ReadonlyMap<ServerWatcher, WatchMode>]> {
     return this.byPath.entries();
   }
 
-  private collectRecursive(path: string, targets: Set<Watcher>): void {
+  private collectRecursive(path: string, targets: Set<ServerWatcher>): void {
     for (let at = path; at !== '/'; ) {
       at = at.slice(0, at.lastIndexOf('/')) || '/';
       for (const [watcher, mode] of this.byPath.get(at) ?? []) {

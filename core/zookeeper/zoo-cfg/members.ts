@@ -7,7 +7,7 @@ import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT, withPosition } from './co
 import type { QuorumConfig, ServerSpec } from './quorum-config.ts';
 import { parseServerLine } from './server-line.ts';
 
-export type Membership = Pick<QuorumConfig, 'servers' | 'groups' | 'weights' | 'version'>;
+export type ConfiguredMembership = Pick<QuorumConfig, 'servers' | 'groups' | 'weights' | 'version'>;
 
 interface Options {
   /** True for a dynamic file, which may contain only membership lines. */
@@ -19,7 +19,10 @@ interface Options {
 }
 
 /** @throws ConfigError with the message of the real server */
-export function readMembership(table: ReadonlyMap<string, Property>, options: Options): Membership {
+export function readMembership(
+  table: ReadonlyMap<string, Property>,
+  options: Options,
+): ConfiguredMembership {
   const servers = new Map<number, ServerSpec>();
   const groups = new Map<number, readonly number[]>();
   const weights = new Map<number, number>();
@@ -54,13 +57,13 @@ export function parseMembership(
   text: string,
   standaloneEnabled: boolean,
   allowsSeveral = false,
-): Membership {
+): ConfiguredMembership {
   const table = lastOfEach(readProperties(text));
   return readMembership(table, { strict: true, standaloneEnabled, allowsSeveral, log: [] });
 }
 
 /** Whether the servers form an ensemble, as opposed to a standalone server. */
-export function isDistributed(members: Membership, standaloneEnabled: boolean): boolean {
+export function isDistributed(members: ConfiguredMembership, standaloneEnabled: boolean): boolean {
   return !standaloneEnabled || voters(members.servers).length > 1;
 }
 

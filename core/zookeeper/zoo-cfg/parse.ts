@@ -10,7 +10,12 @@ import { type BasicConfig, type ConfigLogLine, readBasicConfig } from './basics.
 import { ConfigError, ILLEGAL_ARGUMENT, NUMBER_FORMAT } from './config-error.ts';
 import { ConfigKeys } from './key-reader.ts';
 import { ZOO_KEY_FAMILIES, ZOO_KEYS, type ZooKeyName } from './keys.ts';
-import { isDistributed, type Membership, parseMembership, readMembership } from './members.ts';
+import {
+  type ConfiguredMembership,
+  isDistributed,
+  parseMembership,
+  readMembership,
+} from './members.ts';
 import { PROMETHEUS, type QuorumConfig, type ServerSpec } from './quorum-config.ts';
 import { allowsSeveralAddresses, learnerType } from './server-line.ts';
 import { readSystemProperties } from './tunables.ts';
@@ -106,7 +111,7 @@ function readMyid(dataDir: string, options: ZooCfgOptions): number | undefined {
 function assemble(
   keys: ConfigKeys,
   basics: BasicConfig,
-  members: Membership,
+  members: ConfiguredMembership,
   options: ZooCfgOptions,
   log: ConfigLogLine[],
 ): QuorumConfig {

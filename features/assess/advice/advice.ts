@@ -5,7 +5,14 @@ import type { KeyChange } from '../../../core/plugin/declarations/failure-mode.t
 import { keysIn } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { Assessment, Change, ChangedKey, Decision, Outcome, Row } from '../assessment.ts';
+import type {
+  AdviceDecision,
+  AdvisedChange,
+  Assessment,
+  ChangedKey,
+  Row,
+  RowOutcome,
+} from '../assessment.ts';
 import { type Baseline, baselineWithCheckedEdits } from '../rows/baseline.ts';
 import { summarizeFailureMode } from '../rows/explain.ts';
 import { hasLoss, outageLengthMs } from '../rows/outcome.ts';
@@ -33,7 +40,7 @@ export interface AdviceOptions {
   onPhase(name: string, expectedRuns?: number): void;
 }
 
-export interface Advice
+export interface AssessmentAdvice
   extends Pick<Assessment, 'rows' | 'changes' | 'decisions' | 'bestLimitMs' | 'proposedLimitsMs'> {
   /** The changed clusters, and the scenarios for them. */
   readonly files: ReadonlyMap<string, string>;
@@ -56,7 +63,7 @@ export async function proposeChanges(
   trials: readonly RowTrial[],
   baseline: Baseline,
   options: AdviceOptions,
-): Promise<Advice> {
+): Promise<AssessmentAdvice> {
   const isSafe = ({ saferFix }: ResolvedFailureMode) =>
     options.allowsUnsafe || saferFix === undefined;
   const proposal = await search(trials, baseline, isSafe, 'changed/', options);
@@ -165,13 +172,13 @@ function withAfter(row: Row, solution: Solution, modes: readonly ResolvedFailure
   return { ...row, after: { ...outcomeOf(trial), changes } };
 }
 
-function outcomeOf({ row }: RowTrial): Outcome {
+function outcomeOf({ row }: RowTrial): RowOutcome {
   const { name: _, alike: __, singlePoints: ___, ...outcome } = row;
   return outcome;
 }
 
 /** Returns a decision for each unsafe change, bundled with the safe changes that its rows also need. */
-function decisionsOf(solution: Solution, baseline: Baseline): Decision[] {
+function decisionsOf(solution: Solution, baseline: Baseline): AdviceDecision[] {
   const { plan, after } = solution;
   const modes = [...new Set(plan.map(({ mode }) => mode))];
   return modes.flatMap((mode) => {
@@ -191,7 +198,7 @@ function changeOf(
   modes: readonly ResolvedFailureMode[],
   proposal: Proposal,
   baseline: Baseline,
-): Change {
+): AdvisedChange {
   const set = modes.flatMap((mode) =>
     keysOf(mode, proposal.plan).map((key) => changedKey(key, mode, baseline)),
   );
@@ -202,7 +209,7 @@ function changeOf(
 }
 
 /** The longest wait for a key of the mode. If it has none, as with fencing, the longest outage that matched it. */
-function longestWait(mode: ResolvedFailureMode, { rows }: Proposal): Change['shortens'] {
+function longestWait(mode: ResolvedFailureMode, { rows }: Proposal): AdvisedChange['shortens'] {
   const cells = rows.flatMap(({ matches }) =>
     matches.flatMap((match) => (match.mode === mode ? match.cell : [])),
   );
@@ -249,7 +256,7 @@ function changedKey(
 
 /** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */
 function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
-  const measured = new Map<string, Promise<NonNullable<Change['pauses']>>>();
+  const measured = new Map<string, Promise<NonNullable<AdvisedChange['pauses']>>>();
   const measure = async (role: string) => {
     const timeouts = plan
       .flatMap((edit) => edit.keys)
@@ -262,7 +269,7 @@ function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
     ]);
     return before && after ? [{ role, before, after }] : [];
   };
-  return async (mode: ResolvedFailureMode): Promise<Pick<Change, 'pauses'>> => {
+  return async (mode: ResolvedFailureMode): Promise<Pick<AdvisedChange, 'pauses'>> => {
     const roles = [...new Set(keysOf(mode, plan).flatMap(({ floor }) => floor?.pauses ?? []))];
     for (const role of roles) if (!measured.has(role)) measured.set(role, measure(role));
     const pauses = (await Promise.all(roles.map((role) => measured.get(role)!))).flat();

@@ -3,11 +3,11 @@
 import { groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { Cell, Outcome } from '../assessment.ts';
+import type { Cell, RowOutcome } from '../assessment.ts';
 import { hasLoss, outageLengthMs } from '../rows/outcome.ts';
 import type { RowTrial } from '../rows/row-trial.ts';
 import type { AttemptResult } from '../rows/sample.ts';
-import type { Attempt, TrialConfig } from '../rows/scenarios.ts';
+import type { RowAttempt, TrialConfig } from '../rows/scenarios.ts';
 
 /** Batch jobs seldom meet the limit of interactive clients, and harsh values would fail healthy ones. */
 const BATCH_AIM_MS = 300_000;
@@ -27,7 +27,7 @@ export interface Match {
 
 export class FailingRow {
   /** The worst run of each cell that misses its aim. The search repeats only these. */
-  readonly attempts: readonly Attempt[];
+  readonly attempts: readonly RowAttempt[];
   /** The cells that a key change may fix: those not caused by a single point of failure or a guessed value. */
   readonly fixable: readonly number[];
   /** Those of all runs so far, with and without changes. */
@@ -79,7 +79,7 @@ export class FailingRow {
     );
   }
 
-  isBetterIn({ cells }: Pick<Outcome, 'cells'>, at: number): boolean {
+  isBetterIn({ cells }: Pick<RowOutcome, 'cells'>, at: number): boolean {
     const cell = cells[at]!;
     return !this.misses(cell, at) || isClearlyBetter(cell, this.trial.row.cells[at]!);
   }

@@ -7,17 +7,17 @@ import { capitalized } from '../../../core/report/document/wording.ts';
 import { messageSignature } from '../../../core/timeline/workloads/error-messages.ts';
 import { labelsOf, reasonFor } from '../../changes/account.ts';
 import type { Objection, Untouched } from '../../changes/gate.ts';
-import { compareMeasurements, type Measurement } from '../../trials/compare.ts';
+import { compareMeasurements, type FailureMeasurement } from '../../trials/compare.ts';
 import { describeHarm, isCoveredBy } from '../../trials/harm.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import { missingFailures } from '../account.ts';
 import type { Assessment, Cell, Row } from '../assessment.ts';
 import { truthOfOutcome } from '../rows/outcome.ts';
-import { type Problem, problemsOf } from '../rows/problems.ts';
+import { problemsOf, type RowProblem } from '../rows/problems.ts';
 import { matchRows, withoutPlaces } from './match-rows.ts';
 import { isWithinStatedLength, neverRecovers } from './policy.ts';
 
-export interface Comparison {
+export interface AssessmentComparison {
   /** The path of the old files or report. */
   readonly old: string;
   readonly status: Status;
@@ -71,7 +71,7 @@ export function compareAssessments(
   old: Assessment,
   now: Assessment,
   context: ComparisonContext,
-): Comparison {
+): AssessmentComparison {
   const { path, notes, objections = [], accepted = {}, isClearOfAssumptions } = context;
   const [oldRows, newRows] = [old, now].map(({ rows, withoutFault }) =>
     [rows, withoutFault ?? []].flat(),
@@ -307,18 +307,22 @@ function hasProblemFacts({ problems, problemFacts = {} }: Row): boolean {
   return problems.every((text) => Object.hasOwn(problemFacts, text));
 }
 
-function nameByFacts({ phase, kind, of }: Problem, assessment: Assessment): string {
+function nameByFacts({ phase, kind, of }: RowProblem, assessment: Assessment): string {
   return `${phase} ${kind} ${withoutPlaces(of, assessment).rest}`;
 }
 
 /** For reports of earlier versions. What follows the colon, and each host and number, differs between runs. */
-function nameByText({ text }: Problem, assessment: Assessment): string {
+function nameByText({ text }: RowProblem, assessment: Assessment): string {
   return messageSignature(
     withoutPlaces(text.replace(PHASE, '$1, ').split(': ')[0]!, assessment).rest,
   );
 }
 
-function measurementOf(row: Row, assessment: Assessment, nameOf: typeof nameByFacts): Measurement {
+function measurementOf(
+  row: Row,
+  assessment: Assessment,
+  nameOf: typeof nameByFacts,
+): FailureMeasurement {
   const { cells, harms = [], singlePoints, isUnfinished = false } = row;
   const names = [
     ...problemsOf(row).map((problem) => nameOf(problem, assessment)),

@@ -1,9 +1,9 @@
 /** What an assessment states, as the input of its verdict. */
 
 import type { Harm } from '../../trials/harm.ts';
-import type { Claim } from '../../trials/verdict.ts';
+import type { ReportClaim } from '../../trials/verdict.ts';
 import { missingFailures } from '../account.ts';
-import type { Assessment, Outcome, Row } from '../assessment.ts';
+import type { Assessment, Row, RowOutcome } from '../assessment.ts';
 import { truthOfOutcome } from '../rows/outcome.ts';
 
 export function claimsOf({
@@ -16,14 +16,14 @@ export function claimsOf({
 }: Pick<
   Assessment,
   'account' | 'broken' | 'withoutFault' | 'rows' | 'interrupted' | 'unknownWithoutFault'
->): Claim[] {
-  const claimOf = (row: Row): Claim => ({
+>): ReportClaim[] {
+  const claimOf = (row: Row): ReportClaim => ({
     holds: row.accepted !== undefined || truthOfOutcome(row),
     shows: shownBy(row),
   });
-  const atRest: Claim[] = [
+  const atRest: ReportClaim[] = [
     ...broken.map(
-      ({ harms, isNotSimulated }): Claim => ({
+      ({ harms, isNotSimulated }): ReportClaim => ({
         holds: isNotSimulated ? 'unknown' : false,
         shows: harms,
       }),
@@ -32,13 +32,15 @@ export function claimsOf({
   ];
   return [
     ...(interrupted ? [{ holds: 'unknown' } as const] : []),
-    ...atRest.map((claim): Claim => (unknownWithoutFault ? { ...claim, holds: 'unknown' } : claim)),
+    ...atRest.map(
+      (claim): ReportClaim => (unknownWithoutFault ? { ...claim, holds: 'unknown' } : claim),
+    ),
     ...rows.map(claimOf),
-    ...missingFailures(account).map((): Claim => ({ holds: 'unknown' })),
+    ...missingFailures(account).map((): ReportClaim => ({ holds: 'unknown' })),
   ];
 }
 
-function shownBy({ harms = [], down = [] }: Outcome): Harm[] {
+function shownBy({ harms = [], down = [] }: RowOutcome): Harm[] {
   return [
     ...harms,
     ...down.map(({ role }): Harm => ({ kind: 'abort', of: role, amount: 1, text: '' })),

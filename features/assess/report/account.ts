@@ -11,7 +11,7 @@ import { capitalized, joinNames } from '../../../core/report/document/wording.ts
 import { pluralize } from '../../../core/report/units.ts';
 import type { SourceFile } from '../../import/index.ts';
 import type { DetectedCluster } from '../../trials/target.ts';
-import type { Account, Assessment, UntriedFailure } from '../assessment.ts';
+import type { Assessment, PriorAccount, UntriedFailure } from '../assessment.ts';
 
 const MAX_NAMED_HOSTS = 3;
 const MAX_NAMED_FILES = 12;
@@ -35,7 +35,7 @@ export function accountSection(cluster: DetectedCluster & Pick<Assessment, 'acco
 }
 
 /** Names each file, if they are too many for {@link accountSection}. */
-export function allFilesSection(account: Account | undefined): Section[] {
+export function allFilesSection(account: PriorAccount | undefined): Section[] {
   const { files = [] } = account ?? {};
   if (files.length <= MAX_NAMED_FILES) return [];
   const lines = files.map(

@@ -2,7 +2,7 @@
 
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import {
-  type Check,
+  type DocumentCheck,
   type Field,
   list,
   type ReportDocument,
@@ -15,7 +15,7 @@ import { describeHarm } from '../../trials/harm.ts';
 import { otherHarmsSection } from '../../trials/report.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import type { Assessment, Row } from '../assessment.ts';
-import type { Comparison, KeyDifference, RowDifference } from '../comparison/against.ts';
+import type { AssessmentComparison, KeyDifference, RowDifference } from '../comparison/against.ts';
 import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
 import { describeAcceptance, describeAcceptedRows } from './acceptance.ts';
 import { describeLosses, prefixTextsWithRowNames } from './explanations.ts';
@@ -35,7 +35,7 @@ const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
 
 /** `whole` is the usual report of the new files. Its JSON stays, so that it can be the OLD of a later comparison. */
 export function comparisonDocument(
-  comparison: Comparison,
+  comparison: AssessmentComparison,
   now: Assessment,
   whole: ReportDocument,
 ): ReportDocument {
@@ -86,7 +86,7 @@ export function comparisonDocument(
       failure: doubts.length > 0 ? failure(`${capitalized(doubts.join('; '))}.`) : undefined,
     },
     ...problems.map((text) => ({ name: 'no new problem', failure: failure(text) })),
-    ...allRows(now).map((row): Check => {
+    ...allRows(now).map((row): DocumentCheck => {
       const { name } = row;
       if (undecided.includes(name)) return { name, failure: failure(doubtsOf(row).join(' ')) };
       const worse = rows.find((it) => it.after === row && it.isAcceptable !== true);
@@ -109,7 +109,7 @@ export function comparisonDocument(
 }
 
 function verdictOf(
-  { keys, rows, undecided, problems, doubts = [], notes }: Comparison,
+  { keys, rows, undecided, problems, doubts = [], notes }: AssessmentComparison,
   now: Assessment,
 ): string {
   const counts = groupBy(rows, ({ change }) => change).map(

@@ -20,7 +20,7 @@ import {
 import { UNDER_LOAD } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
 import { durationOf } from '../../trials/scenario.ts';
-import type { Assessment, Change, Row, Tolerance } from '../assessment.ts';
+import type { AdvisedChange, Assessment, Row, Tolerance } from '../assessment.ts';
 import { describeAcceptance } from './acceptance.ts';
 import {
   beforeAndAfterTable,
@@ -87,7 +87,7 @@ export function briefAdvice(assessment: Assessment): Record<'details' | 'summary
   };
 }
 
-function describeGain({ why, shortens }: Change): string {
+function describeGain({ why, shortens }: AdvisedChange): string {
   if (!shortens) return why ?? '';
   const { service, fault, ms, isWholeOutage } = shortens;
   const what = isWholeOutage ? 'a part of an outage' : 'a wait';
@@ -95,7 +95,7 @@ function describeGain({ why, shortens }: Change): string {
   return compact([why, gain]).join(' ');
 }
 
-function lowersLimits({ set }: Change): boolean {
+function lowersLimits({ set }: AdvisedChange): boolean {
   return set.some(({ floor }) => floor);
 }
 
@@ -169,7 +169,7 @@ function describeProposedLimits(assessment: Assessment): string | undefined {
   return `No ${changes.length > 0 ? 'proposed' : 'known'} change meets the limit of ${joinNames(missed)}. Consider \`${flags.join(' ')}\`${changes.length > 0 ? ', or assess the changed files, since one change can uncover the next' : ''}.`;
 }
 
-function changePanel(heading: string, change: Change, helped: readonly string[]): Panel {
+function changePanel(heading: string, change: AdvisedChange, helped: readonly string[]): Panel {
   const { set, price } = change;
   const floors = set.flatMap(({ key, floor }) => {
     if (!floor) return [];
@@ -202,20 +202,20 @@ function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Sectio
   return section('Your decision: changes that weaken safety', panels);
 }
 
-function readersOf({ set }: Change): string {
+function readersOf({ set }: AdvisedChange): string {
   const all = new Set(set.flatMap(({ readers }) => readers ?? []));
   const [only] = all;
   return only ? READERS[all.size > 1 ? 'both' : only] : '';
 }
 
-function restartsOf(changes: readonly Change[]): string {
+function restartsOf(changes: readonly AdvisedChange[]): string {
   const keys = changes.flatMap(({ set }) => set);
   const roles = new Set(keys.flatMap(({ restart = [] }) => restart));
   const hasClients = keys.some(({ readers }) => readers === 'clients' || readers === 'both');
   return joinNames([...roles, ...(hasClients ? ['all running clients'] : [])], Infinity);
 }
 
-function pausesOf(changes: readonly Change[]): string {
+function pausesOf(changes: readonly AdvisedChange[]): string {
   const texts = changes.flatMap(({ pauses = [] }) =>
     pauses.map(({ role, before, after }) => {
       const [from, to] = [toleranceText(before), toleranceText(after)];

@@ -3,7 +3,7 @@
 import { compact } from '../../../core/base/util/lists.ts';
 import {
   type Block,
-  type Check,
+  type DocumentCheck,
   list,
   type Panel,
   type ReportDocument,
@@ -176,9 +176,9 @@ function briefOf(assessment: Assessment, options: ExplainOptions): ReportDocumen
   };
 }
 
-function checksOf(assessment: Assessment, options: ExplainOptions): Check[] {
+function checksOf(assessment: Assessment, options: ExplainOptions): DocumentCheck[] {
   const { broken, withoutFault, rows, interrupted } = assessment;
-  const ofRow = (row: Row): Check => {
+  const ofRow = (row: Row): DocumentCheck => {
     if (row.holds) return { name: row.name };
     if (row.accepted !== undefined) return { name: row.name, skipped: describeAcceptance(row) };
     const panels = groupByCause([row]).map((group) => explainCells(group, options));

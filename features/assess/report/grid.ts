@@ -11,7 +11,7 @@ import {
 } from '../../../core/report/document/document.ts';
 import { joinNames } from '../../../core/report/document/wording.ts';
 import { statusOf } from '../../trials/verdict.ts';
-import type { Cell, FailureTable, Outcome, Row } from '../assessment.ts';
+import type { Cell, FailureTable, Row, RowOutcome } from '../assessment.ts';
 import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
 import { describeAcceptance } from './acceptance.ts';
 import { newerReleaseNote } from './releases.ts';
@@ -23,7 +23,7 @@ const MIN_SPREAD = 0.1;
 /** Durations up to this are printed in seconds, longer ones in minutes. */
 const MAX_SECONDS = 600;
 
-export function outcomeStatus(outcome: Outcome): Status {
+export function outcomeStatus(outcome: RowOutcome): Status {
   return statusOf(truthOfOutcome(outcome));
 }
 
@@ -75,13 +75,13 @@ function toneOf(cell: Cell, limitMs: number): Tone {
 }
 
 /** Returns the worst cell. Ranks lost data first, then other failures, then unknown results, then by outage. */
-export function worstCell({ cells }: Pick<Outcome, 'cells'>): Cell {
+export function worstCell({ cells }: Pick<RowOutcome, 'cells'>): Cell {
   const rank = (cell: Cell) => (cell.holds ? 0 : cell.unknown ? 1 : hasLoss(cell) ? 3 : 2);
   return cells.toSorted((a, b) => rank(b) - rank(a) || (b.outageMs ?? 0) - (a.outageMs ?? 0))[0]!;
 }
 
 /** Formats the worst cell of an outcome as a table field. */
-export function worstField(outcome: Outcome, limitMs: number): Field {
+export function worstField(outcome: RowOutcome, limitMs: number): Field {
   const cell = worstCell(outcome);
   const scenario = cell?.scenario ?? outcome.scenarios[0];
   if (!cell || (cell.holds && !outcome.holds)) return { text: 'fails', tone: 'bad', scenario };
@@ -100,7 +100,11 @@ export function outageField(cell: Cell, limitMs: number): Field {
 }
 
 /** `HDFS ✓ 75 s, YARN ✗ 204 s`: each service that fails with or without the changes. */
-export function describeWithChanges(before: Outcome, after: Outcome, limitMs: number): string {
+export function describeWithChanges(
+  before: RowOutcome,
+  after: RowOutcome,
+  limitMs: number,
+): string {
   const figures = after.cells.flatMap((cell, at) =>
     cell.holds && before.cells[at]!.holds
       ? []
@@ -191,7 +195,7 @@ function titleField(row: Row): Field {
 }
 
 /** Returns the reason of a failure that no figure in the row shows. */
-function reasonBeyondCells({ problems: [first, ...others] }: Outcome): string | undefined {
+function reasonBeyondCells({ problems: [first, ...others] }: RowOutcome): string | undefined {
   return first && `${first}${others.length > 0 ? ` (and ${others.length} more)` : ''}`;
 }
 
@@ -221,6 +225,6 @@ function operatorField(row: Row): Field {
     : { text: 'no', tone: 'quiet' };
 }
 
-export function downDaemonNames({ down = [] }: Outcome): string[] {
+export function downDaemonNames({ down = [] }: RowOutcome): string[] {
   return down.map(({ host, role }) => `${role} on ${host}`);
 }

@@ -14,7 +14,7 @@ import { brokenClauses, brokenState, describeOtherHarm } from '../../trials/repo
 import { decideVerdict } from '../../trials/verdict.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
-import type { Assessment, Cell, Outcome, Row } from '../assessment.ts';
+import type { Assessment, Cell, Row, RowOutcome } from '../assessment.ts';
 import { claimsOf } from '../comparison/claims.ts';
 import { hasLoss } from '../rows/outcome.ts';
 import { describeAcceptedRows } from './acceptance.ts';
@@ -117,7 +117,7 @@ function changesText(assessment: Assessment): string {
 function worstByService({ rows, services, changes, limitMs }: Assessment) {
   const open = unaccepted(rows);
   return services.flatMap((service, at) => {
-    const worstOf = (outcomes: readonly Outcome[]) =>
+    const worstOf = (outcomes: readonly RowOutcome[]) =>
       worstCell({ cells: outcomes.map(({ cells }) => cells[at]!) });
     const [before, after] = [worstOf(open), worstOf(open.map((row) => row.after ?? row))];
     if (open.length === 0 || (before.holds && after.holds)) return [];

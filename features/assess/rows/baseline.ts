@@ -11,7 +11,7 @@ import { faultFreeScenario } from '../../trials/scenario.ts';
 import { listServices } from '../../trials/services.ts';
 import { ClusterVariant, type VariantContext } from '../../trials/variant.ts';
 import { findWorkingServices, type ServiceCheck } from '../../trials/working-services.ts';
-import type { Outcome } from '../assessment.ts';
+import type { RowOutcome } from '../assessment.ts';
 import { outcomeFromResult } from './outcome.ts';
 import { startupScenario, type TrialConfig } from './scenarios.ts';
 
@@ -19,7 +19,7 @@ import { startupScenario, type TrialConfig } from './scenarios.ts';
 export interface Baseline {
   readonly variant: ClusterVariant;
   readonly setting: TrialConfig;
-  readonly outcome: Outcome;
+  readonly outcome: RowOutcome;
   readonly modes: readonly ResolvedFailureMode[];
   /** Starts the cluster with this seed, and returns the hosts that become leaders. @throws Interrupted */
   leaders(seed: number): Promise<Leaders>;

@@ -2,7 +2,7 @@
 
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import { describeOpenAssumption } from '../../import/index.ts';
-import type { Cell, Outcome } from '../assessment.ts';
+import type { Cell, RowOutcome } from '../assessment.ts';
 import { hasAlternatives } from './alternatives.ts';
 import type { Injection } from './failures.ts';
 import type { TrialConfig } from './scenarios.ts';
@@ -10,7 +10,7 @@ import type { TrialConfig } from './scenarios.ts';
 export interface OtherOutcome {
   readonly condition: string;
   /** Undefined if that cluster could not be run. */
-  readonly outcome: Outcome | undefined;
+  readonly outcome: RowOutcome | undefined;
   readonly hasSameDaemons?: boolean;
 }
 
@@ -54,7 +54,7 @@ export function describeDisagreement(
   return describeOpenAssumption({ ...doubts[0], why });
 }
 
-function verdictOf(service: string, outcome: Outcome | undefined): boolean | undefined {
+function verdictOf(service: string, outcome: RowOutcome | undefined): boolean | undefined {
   const cell = outcome?.cells.find((other) => other.service === service);
   if (!outcome || outcome.isUnfinished || cell?.outageMs === undefined || cell.unknown)
     return undefined;

@@ -17,7 +17,7 @@ import {
 } from '../../import/index.ts';
 import type { Evidence, ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { Cell, Outcome, Row } from '../assessment.ts';
+import type { Cell, Row, RowOutcome } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { describeDisagreement, doubtsKey, lastingDoubt, type OtherOutcomes } from './doubts.ts';
 import type { Injection, SingleFailure } from './failures.ts';
@@ -27,7 +27,7 @@ import { dependsOn, type TrialConfig } from './scenarios.ts';
 
 export function explainRow(
   failure: SingleFailure,
-  outcome: Outcome,
+  outcome: RowOutcome,
   evidence: readonly Evidence[],
   { setting, modes }: Baseline,
   others: OtherOutcomes = new Map(),
@@ -97,7 +97,7 @@ export function explainRow(
 export function doubtsOf(
   at: number,
   injection: Injection,
-  outcome: Outcome,
+  outcome: RowOutcome,
   setting: TrialConfig,
 ): Assumption[] {
   const cell = outcome.cells[at]!;
@@ -130,7 +130,7 @@ function withDoubt(mode: ResolvedFailureMode, evidence: Evidence): ResolvedFailu
 function findingOf(
   cell: Cell,
   { hosts, role, fault, isOfRack = false }: Injection,
-  { down = [] }: Outcome,
+  { down = [] }: RowOutcome,
   setting: TrialConfig,
 ) {
   return {

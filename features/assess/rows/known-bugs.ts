@@ -2,7 +2,7 @@
 
 import type { KnownRisk } from '../../../core/plugin/declarations/service.ts';
 import { faultFacts } from '../../trials/facts.ts';
-import type { Risk } from '../assessment.ts';
+import type { BugRisk } from '../assessment.ts';
 import type { SingleFailure } from './failures.ts';
 import type { TrialConfig } from './scenarios.ts';
 
@@ -11,7 +11,7 @@ type Setting = Pick<TrialConfig, 'cluster' | 'services'>;
 export function bugsOfFailure(
   { injections }: Pick<SingleFailure, 'injections'>,
   { cluster, services }: Setting,
-): (KnownRisk & Pick<Risk, 'bug' | 'service'>)[] {
+): (KnownRisk & Pick<BugRisk, 'bug' | 'service'>)[] {
   const fixed = cluster.hosts[0]?.release?.fixedBugs ?? [];
   return services.flatMap(({ name: service, plugin }) =>
     Object.entries(plugin.service?.knownBugs ?? {}).flatMap(([bug, risk]) => {
@@ -27,8 +27,8 @@ export function bugsOfFailure(
   );
 }
 
-export function listRisks(failures: readonly SingleFailure[], setting: Setting): Risk[] {
-  const risks = new Map<string, Risk>();
+export function listRisks(failures: readonly SingleFailure[], setting: Setting): BugRisk[] {
+  const risks = new Map<string, BugRisk>();
   for (const failure of failures) {
     for (const { bug, service, what, failsRow } of bugsOfFailure(failure, setting)) {
       const rows = [...(risks.get(bug)?.rows ?? []), failure.name];

@@ -8,7 +8,7 @@ import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/mistakes.ts';
 import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { Daemon } from '../../trials/readings.ts';
+import type { TrialDaemon } from '../../trials/readings.ts';
 import { countLosses, measuresOf, processesAt } from '../../trials/readings.ts';
 import type { TrialOutput } from '../../trials/runner.ts';
 import type { TestedService } from '../../trials/services.ts';
@@ -18,8 +18,8 @@ import {
   readSessions,
   worstSessions,
 } from '../../trials/sessions.ts';
-import type { Cell, Outcome } from '../assessment.ts';
-import { type Problem, problemFields, problemOfHarm, problemsOf } from './problems.ts';
+import type { Cell, RowOutcome } from '../assessment.ts';
+import { problemFields, problemOfHarm, problemsOf, type RowProblem } from './problems.ts';
 import type { TrialConfig } from './scenarios.ts';
 
 /** Converts a run's result to an outcome. `file` is the scenario's path, if the scenario was saved. */
@@ -27,7 +27,7 @@ export function outcomeFromResult(
   { result, harms }: Pick<TrialOutput, 'result' | 'harms'>,
   setting: TrialConfig,
   file = '',
-): Outcome {
+): RowOutcome {
   const cells = setting.services.map((service) => cellOf(service, result, setting, file));
   const { failure, passed, steps, caveats = [], vacuous = [] } = result;
   const isShownByCells =
@@ -35,7 +35,7 @@ export function outcomeFromResult(
   const step = steps.find(({ path }) => path === failure?.step);
   // All missed checks have the same message, so only the step tells them apart.
   const missed = step?.name ?? (failure?.kind === 'expectation' ? step?.title : undefined);
-  const whatFailed: Problem = {
+  const whatFailed: RowProblem = {
     kind: 'failure',
     of: `${failure?.kind} ${missed ?? failure?.by}`,
     text: `${missed ? `${missed}: ` : ''}${failure?.message}`,
@@ -55,7 +55,7 @@ export function outcomeFromResult(
     ...sessions
       .filter(({ expired }) => expired === true)
       .map(
-        (session): Problem => ({
+        (session): RowProblem => ({
           kind: 'session',
           of: `${session.requestedMs} ms`,
           text: describeExpiry(session),
@@ -63,7 +63,7 @@ export function outcomeFromResult(
       ),
     ...(failure && !isShownByCells && !isExpiry && !isUndecided(failure) ? [whatFailed] : []),
     ...severe.flatMap((harm) => (isShown(harm) ? [] : problemOfHarm(harm))),
-    ...bugs.map(({ name, text }): Problem => ({ kind: 'known-bug', of: name, text })),
+    ...bugs.map(({ name, text }): RowProblem => ({ kind: 'known-bug', of: name, text })),
   ];
   const noted = caveats
     .filter((caveat) => !bugs.includes(caveat) && !isDeclared(caveat))
@@ -99,7 +99,7 @@ export function isInCells(
 }
 
 /** An outcome is unknown if only cells that depend on a missing fact keep it from holding. */
-export function truthOfOutcome({ holds, cells, problems, isUnplayed }: Outcome): Truth {
+export function truthOfOutcome({ holds, cells, problems, isUnplayed }: RowOutcome): Truth {
   if (holds) return true;
   if (isUnplayed) return 'unknown';
   const isOnlyUnknown = cells.every((cell) => cell.holds || cell.unknown);
@@ -157,7 +157,7 @@ export function compareOutages(a: Cell, b: Cell): number {
 }
 
 /** Merges the outcomes of several runs, keeping the worst cell for each service. */
-export function mergeWorstOutcomes(outcomes: readonly Outcome[]): Outcome {
+export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome {
   const cells = outcomes[0]!.cells.map((_, at) => {
     const all = outcomes.map((outcome) => outcome.cells[at]!);
     const [longest] = all.toSorted((a, b) => compareOutages(b, a));
@@ -189,7 +189,7 @@ export function mergeWorstOutcomes(outcomes: readonly Outcome[]): Outcome {
 }
 
 /** Positive if `a` is worse. Ranks by lost data, then need for an operator, problems, and outage length. */
-export function compareOutcomes(a: Outcome, b: Outcome): number {
+export function compareOutcomes(a: RowOutcome, b: RowOutcome): number {
   const [first, second] = [a, b].map(({ holds, cells, problems }) => [
     Number(!holds),
     cells.filter(hasLoss).length,
@@ -213,7 +213,7 @@ export function daemonsDownAt(
   timeMs: number,
   { result, chart }: RunOutput,
   setting: TrialConfig,
-): Daemon[] {
+): TrialDaemon[] {
   const before = processesAt(chart, (faultTimeMs(result) ?? timeMs) - 1);
   const after = processesAt(chart, timeMs - 1);
   const planned = [...setting.registry.roles.keys()].flatMap((role) =>
@@ -221,7 +221,7 @@ export function daemonsDownAt(
       roles.includes(role) ? { host: name, role } : [],
     ),
   );
-  const among = (all: readonly Daemon[], { host, role }: Daemon) =>
+  const among = (all: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
     all.some((daemon) => daemon.host === host && daemon.role === role);
   return planned.filter((daemon) => among(before, daemon) && !among(after, daemon));
 }

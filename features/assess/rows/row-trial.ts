@@ -4,7 +4,7 @@ import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import { isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
 import { countLosses } from '../../trials/readings.ts';
-import type { Cell, Outcome, Row } from '../assessment.ts';
+import type { Cell, Row, RowOutcome } from '../assessment.ts';
 import { type OtherCluster, otherClusters } from './alternatives.ts';
 import type { Baseline } from './baseline.ts';
 import { doubtsKey, lastingDoubt, type OtherOutcome } from './doubts.ts';
@@ -21,7 +21,7 @@ import {
 } from './outcome.ts';
 import { inPhase, problemFields, problemOfHarm, problemsOf } from './problems.ts';
 import { type AttemptResult, runUntilRecovery, runUntilVerdict, shortWaitMs } from './sample.ts';
-import { type Attempt, faultScenario, repairScenario, worstMoments } from './scenarios.ts';
+import { faultScenario, type RowAttempt, repairScenario, worstMoments } from './scenarios.ts';
 
 /** The minimum number of runs per row, even if its outages are short. */
 export const MIN_RUNS = 2;
@@ -45,7 +45,7 @@ export function createTrials(failures: readonly SingleFailure[], baseline: Basel
 export class RowTrial {
   private samples: AttemptResult[] = [];
   /** Attempts to run before any new ones. */
-  private readonly queued: Attempt[] = [];
+  private readonly queued: RowAttempt[] = [];
   /** The original truncated runs, saved before {@link waitForRecovery} replaces some with full-length runs. */
   private shortSamples: readonly AttemptResult[] | undefined;
   private deciding: Promise<this> | undefined;
@@ -98,7 +98,7 @@ export class RowTrial {
   }
 
   /** Runs the attempts side by side. @throws Interrupted */
-  private async run(...attempts: readonly Attempt[]): Promise<void> {
+  private async run(...attempts: readonly RowAttempt[]): Promise<void> {
     // The first long outage is followed to its end at once, instead of being cut short and run again.
     const samples = attempts.map((attempt) =>
       attempt.momentOf !== undefined || this.longCauses.size === 0
@@ -141,7 +141,7 @@ export class RowTrial {
   }
 
   /** For each cell that rests on assumptions, runs the failure with what else may be true. */
-  private async runAlternatives(outcome: Outcome): Promise<void> {
+  private async runAlternatives(outcome: RowOutcome): Promise<void> {
     const { failure, baseline } = this;
     const injection = failure.injections[0]!;
     const runOn = async ({ condition, hasSameDaemons, baseline: other }: OtherCluster) => {
@@ -173,7 +173,7 @@ export class RowTrial {
     return this.sampling;
   }
 
-  private toRow(outcome: Outcome): Row {
+  private toRow(outcome: RowOutcome): Row {
     const evidence = outcome.cells.map((_, at) => this.worstSample(at).evidence[at]!);
     const row = explainRow(this.failure, outcome, evidence, this.baseline, this.others);
     return withMissedLeaders(row, this.missedRoles, this.baseline.setting);
@@ -214,7 +214,7 @@ export class RowTrial {
   }
 
   /** One at a time while the row passes, since it needs fewer runs once it fails. Then all at once. */
-  private newAttempts(): Attempt[] {
+  private newAttempts(): RowAttempt[] {
     const all = this.samples.map(({ attempt }) => attempt);
     for (let next = this.attemptAfter(all); next; next = this.attemptAfter(all)) {
       all.push(next);
@@ -223,7 +223,7 @@ export class RowTrial {
     return all.slice(this.samples.length);
   }
 
-  private attemptAfter(earlier: readonly Attempt[]): Attempt | undefined {
+  private attemptAfter(earlier: readonly RowAttempt[]): RowAttempt | undefined {
     const { injections } = this.failure;
     const countOf = (one: Injection) => earlier.filter(({ injection }) => injection === one).length;
     const injection =
@@ -287,8 +287,8 @@ export class RowTrial {
   }
 
   /** Picks the worst run of `similar` that has an untried injection, may worsen a cell, or is needed for MIN_RUNS. */
-  private nextAttemptLike(similar: RowTrial): Attempt | undefined {
-    const injectionFor = ({ injection }: Attempt) =>
+  private nextAttemptLike(similar: RowTrial): RowAttempt | undefined {
+    const injectionFor = ({ injection }: RowAttempt) =>
       this.failure.injections[similar.failure.injections.indexOf(injection)]!;
     const next = sortWorstFirst(similar.shortSamples ?? similar.samples).find(
       ({ attempt, outcome }) =>
@@ -346,7 +346,7 @@ export class RowTrial {
   }
 
   /** Repeats the run with a repair if the clients never recovered, so that they can verify their data. */
-  private async withDataChecked(sample: AttemptResult): Promise<Outcome> {
+  private async withDataChecked(sample: AttemptResult): Promise<RowOutcome> {
     const { variant, setting } = this.baseline;
     const { played, leaders, outcome, downAtRepair, isWaiting } = sample;
     if (outcome.cells.every(({ lost }) => lost)) return outcome;
@@ -413,7 +413,7 @@ function withoutOpenOutages(sample: AttemptResult): AttemptResult {
 }
 
 /** Fills in missing data-loss results from `checked`, since the repair run is done only once per injection. */
-function withLossesOf(checked: Outcome, outcome: Outcome): Outcome {
+function withLossesOf(checked: RowOutcome, outcome: RowOutcome): RowOutcome {
   const cells = outcome.cells.map((cell, at) => ({
     ...cell,
     lost: cell.lost ?? checked.cells[at]!.lost,

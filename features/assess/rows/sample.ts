@@ -5,9 +5,9 @@ import { violationsOfKind } from '../../trials/facts.ts';
 import type { Evidence } from '../../trials/failure-modes.ts';
 import { isSevere } from '../../trials/harm.ts';
 import { highestLimitOf, limitOf } from '../../trials/limits.ts';
-import type { Daemon, Leaders } from '../../trials/readings.ts';
+import type { Leaders, TrialDaemon } from '../../trials/readings.ts';
 import { leadersAt } from '../../trials/readings.ts';
-import type { Cell, Outcome } from '../assessment.ts';
+import type { Cell, RowOutcome } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { collectFailureEvidence } from './evidence.ts';
 import type { Injection } from './failures.ts';
@@ -15,21 +15,21 @@ import { missedRoles, nextTarget } from './missed-leaders.ts';
 import { compareOutcomes, daemonsDownAt, faultTimeMs, outcomeFromResult } from './outcome.ts';
 import { inPhase, problemFields, problemsOf } from './problems.ts';
 import {
-  type Attempt,
   attemptSeed,
   configForAttempt,
   faultScenario,
   isArranged,
   isTemporaryFault,
   REPAIR_AFTER_MS,
+  type RowAttempt,
   type TrialConfig,
 } from './scenarios.ts';
 import { findTakeover } from './takeover.ts';
 
 export interface AttemptResult {
-  readonly attempt: Attempt;
+  readonly attempt: RowAttempt;
   /** What the scenario was built from. It differs from `attempt` if the first run missed a leader. */
-  readonly played: Attempt;
+  readonly played: RowAttempt;
   /** The roles whose leader the fault should have hit, but did not. */
   readonly missed: readonly string[];
   readonly leadersAtFault: Leaders;
@@ -38,7 +38,7 @@ export interface AttemptResult {
   /** The leaders that the scenario was built for. Undefined if the worst-case timing could not be set up. */
   readonly leaders: Leaders | undefined;
   /** The run's outcome. Its scenario paths are empty, since the scenario is not saved yet. */
-  readonly outcome: Outcome;
+  readonly outcome: RowOutcome;
   /** For each cell, the facts that failure modes are matched against. */
   readonly evidence: readonly Evidence[];
   /** One per cell. False if the run left out that service's clients because the fault cannot affect it. */
@@ -48,7 +48,7 @@ export interface AttemptResult {
   /** One per cell. True if its clients had not recovered when the run ended. */
   readonly isWaiting: readonly boolean[];
   /** The daemons that an operator would find down. */
-  readonly downAtRepair: readonly Daemon[];
+  readonly downAtRepair: readonly TrialDaemon[];
 }
 
 /** How far a short run extends past the outage limit. Covers the recovery check's 45 s delay and client think time. */
@@ -58,7 +58,7 @@ const MAX_SKIPPED_SEEDS = 2;
 
 /** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
 export async function runUntilVerdict(
-  attempt: Attempt,
+  attempt: RowAttempt,
   baseline: Baseline,
 ): Promise<AttemptResult> {
   const short = await runSample(attempt, baseline, shortWaitMs(baseline.setting));
@@ -72,13 +72,13 @@ export function shortWaitMs(setting: TrialConfig): number {
   return Math.min(setting.waitMs, highestLimitOf(setting, setting.services) + VERDICT_SLACK_MS);
 }
 
-export function runUntilRecovery(attempt: Attempt, baseline: Baseline): Promise<AttemptResult> {
+export function runUntilRecovery(attempt: RowAttempt, baseline: Baseline): Promise<AttemptResult> {
   return runSample(attempt, baseline, baseline.setting.waitMs);
 }
 
 /** Runs the attempt. If its fault misses a leader, tries again on an equivalent host or at any moment. */
 async function runSample(
-  attempt: Attempt,
+  attempt: RowAttempt,
   baseline: Baseline,
   waitMs: number,
 ): Promise<AttemptResult> {
@@ -97,7 +97,7 @@ async function runSample(
 }
 
 async function runArranged(
-  attempt: Attempt,
+  attempt: RowAttempt,
   baseline: Baseline,
   waitMs: number,
 ): Promise<AttemptResult> {
@@ -184,7 +184,7 @@ function hasWaitingClients(handle: string, { failure }: ScenarioResult): boolean
 }
 
 /** Whether the fault killed the daemon directly. An exit caused by a pause, partition or full disk does not count. */
-function isEndedByFault({ host, role }: Daemon, injection: Injection): boolean {
+function isEndedByFault({ host, role }: TrialDaemon, injection: Injection): boolean {
   // Do not report exits on a follower's host, since the row is named after a different host.
   const exitsByItself = isTemporaryFault(injection) && !injection.isFollower;
   if (exitsByItself || injection.fault.fault === 'disk') return false;

@@ -12,7 +12,7 @@ import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
 import { startCommand } from '../../../core/scenario/validate/start-roles.ts';
 import type { Guess } from '../../import/index.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { Daemon, Leaders } from '../../trials/readings.ts';
+import type { Leaders, TrialDaemon } from '../../trials/readings.ts';
 import {
   durationOf,
   type ScenarioText,
@@ -41,7 +41,7 @@ export interface TrialConfig extends TrialClients {
 }
 
 /** One run of a failure. Its number determines the seed, the uptime and the time of the fault. */
-export interface Attempt {
+export interface RowAttempt {
   readonly injection: Injection;
   readonly number: number;
   /** The number of seeds skipped because the worst-case timing never occurred with them. */
@@ -69,7 +69,7 @@ const FIRST_MOMENT_MS = 10_000;
 /** Shifts the fault time between runs. Not a multiple of common heartbeat intervals, so the phase varies too. */
 const MOMENT_STRIDE_MS = 3_700;
 
-type SeedOfAttempt = Pick<Attempt, 'number'> & Partial<Attempt>;
+type SeedOfAttempt = Pick<RowAttempt, 'number'> & Partial<RowAttempt>;
 
 export function attemptSeed(
   { number, skipped = 0, injection }: SeedOfAttempt,
@@ -95,7 +95,7 @@ export function startupScenario(seed: number, setting: TrialConfig): ScenarioTex
 
 /** Returns a scenario that injects the fault and waits for recovery. Moves leaders first only if given `leaders`. */
 export function faultScenario(
-  attempt: Attempt,
+  attempt: RowAttempt,
   rowSetting: TrialConfig,
   leaders: Leaders | undefined,
 ): ScenarioText {
@@ -119,10 +119,10 @@ export function faultScenario(
 
 /** Returns a scenario with the fault and then an operator's repair, so that the clients can verify their data. */
 export function repairScenario(
-  attempt: Attempt,
+  attempt: RowAttempt,
   rowSetting: TrialConfig,
   leaders: Leaders | undefined,
-  ended: readonly Daemon[],
+  ended: readonly TrialDaemon[],
 ): ScenarioText {
   const setting = configForAttempt(attempt, rowSetting);
   const { injection } = attempt;
@@ -168,7 +168,7 @@ export function disturbanceScenario(
 }
 
 /** Narrows the trial configuration to the services and workloads that this attempt runs. */
-export function configForAttempt(attempt: Attempt, setting: TrialConfig): TrialConfig {
+export function configForAttempt(attempt: RowAttempt, setting: TrialConfig): TrialConfig {
   const { injection, number, isWorstCase, momentOf } = attempt;
   // The first run of a row has all clients, so that each cell is measured.
   if (injection.role !== undefined)
@@ -235,12 +235,12 @@ export function worstMoments(
 }
 
 /** Whether the scenario arranges leaders or a moment, which can fail although the cluster works. */
-export function isArranged(attempt: Attempt, setting: TrialConfig, leaders: Leaders): boolean {
+export function isArranged(attempt: RowAttempt, setting: TrialConfig, leaders: Leaders): boolean {
   const { stage = [], moment } = untilFault(attempt, configForAttempt(attempt, setting), leaders);
   return stage.length + moment.length > 0;
 }
 
-function untilFault(attempt: Attempt, setting: TrialConfig, leaders: Leaders | undefined) {
+function untilFault(attempt: RowAttempt, setting: TrialConfig, leaders: Leaders | undefined) {
   const { injection, number, momentOf = '' } = attempt;
   const { services, cluster } = setting;
   const host = cluster.hosts.find(({ name }) => name === injection.hosts[0]!.name)!;

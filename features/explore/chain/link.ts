@@ -1,6 +1,6 @@
 /** Builds the steps that add one fault at a point to the steps that lead there. */
 
-import type { Daemon, Point } from '../../../core/diagnosis/trace/point.ts';
+import type { Point, PointDaemon } from '../../../core/diagnosis/trace/point.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
@@ -51,7 +51,7 @@ export class Link {
     return this.random.pick(items);
   }
 
-  ofProcess(kind: string, { host, role }: Daemon): StormAction {
+  ofProcess(kind: string, { host, role }: PointDaemon): StormAction {
     const { roles } = this.subject.cluster.hosts.find(({ name }) => name === host)!;
     const process = roles.filter((name) => name === role).length > 1 ? `each ${role}` : role;
     return faultAction(kind, { process, host }, [host], role);

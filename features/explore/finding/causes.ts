@@ -14,13 +14,13 @@ import {
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 
-export interface Diagnosis {
+export interface StormDiagnosis {
   readonly trial: Trial;
   readonly cause: ResolvedFailureMode | undefined;
 }
 
 /** Returns one diagnosis per cause of the storm's failure. There can be several, as one fix may reveal the next. */
-export async function diagnose(trial: Trial, trials: StormRunner): Promise<Diagnosis[]> {
+export async function diagnose(trial: Trial, trials: StormRunner): Promise<StormDiagnosis[]> {
   const { storm, symptom, result } = trial;
   if (!symptom) return [];
   const measures = Object.entries(result.measures).map(([name, { text }]) => `${name} is ${text}`);

@@ -7,7 +7,7 @@ import { syntheticSpan, toSourceNode } from '../../../core/scenario/load/plain.t
 import { formatListItem } from '../../../core/scenario/load/write-yaml.ts';
 import { FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
-import type { Finding } from '../exploration.ts';
+import type { StormFinding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';
 import { describeLink, type Plain } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
@@ -15,7 +15,7 @@ import { buildStormCluster, type Trial } from '../trial.ts';
 
 const WIDTH = 100;
 
-export type FindingHeader = Pick<Finding, 'title' | 'first' | 'isMinimal' | 'why' | 'cure'> & {
+export type FindingHeader = Pick<StormFinding, 'title' | 'first' | 'isMinimal' | 'why' | 'cure'> & {
   /** The configuration changes that fix the failure, in the format of a cluster's `conf:` section. */
   readonly keys: Plain | undefined;
 };

@@ -7,8 +7,8 @@ import { violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { isSameSymptom, slugify } from '../../trials/symptom.ts';
-import type { Claim } from '../../trials/verdict.ts';
-import type { Finding } from '../exploration.ts';
+import type { ReportClaim } from '../../trials/verdict.ts';
+import type { StormFinding } from '../exploration.ts';
 import {
   describeFaultVariant,
   describeLink,
@@ -17,14 +17,14 @@ import {
   stormFaults,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
-import { applyFixToStorm, type Diagnosis, fixAsConfLayer } from './causes.ts';
+import { applyFixToStorm, fixAsConfLayer, type StormDiagnosis } from './causes.ts';
 import { formatFindingFile } from './file.ts';
 import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
 
 /** The failed storms that have the same cause. */
-export interface FindingGroup extends Diagnosis {
-  finding: Finding;
+export interface FindingGroup extends StormDiagnosis {
+  finding: StormFinding;
 }
 
 export interface FindingsListener {
@@ -45,12 +45,12 @@ export class FindingCollector {
     private readonly listener: FindingsListener,
   ) {}
 
-  get all(): Finding[] {
+  get all(): StormFinding[] {
     return this.groups.map(({ finding }) => finding);
   }
 
   /** An accepted finding excuses any amount of the harm that it lists. */
-  get claims(): Claim[] {
+  get claims(): ReportClaim[] {
     return this.all.map(({ accepted, harms = [] }) => ({
       holds: accepted !== undefined,
       shows: harms.map((harm) => ({ ...harm, amount: Infinity })),
@@ -58,7 +58,7 @@ export class FindingCollector {
   }
 
   /** Adds a failed storm to its group. Returns the group only if it is new. */
-  async add(diagnosis: Diagnosis, number: number): Promise<FindingGroup | undefined> {
+  async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
     const known = this.groupOf(diagnosis);
     if (known) return void countStorm(known, diagnosis);
     const { cause } = diagnosis;
@@ -90,7 +90,7 @@ export class FindingCollector {
     return toPosixPath(join(this.trials.runner.folder, `${name.replaceAll('/', '-')}.yaml`));
   }
 
-  private groupOf({ trial, cause }: Diagnosis): FindingGroup | undefined {
+  private groupOf({ trial, cause }: StormDiagnosis): FindingGroup | undefined {
     if (cause) return this.groups.find((group) => group.cause?.id === cause.id);
     const { symptom, storm } = trial;
     const alike = this.groups.filter(
@@ -104,7 +104,11 @@ export class FindingCollector {
     return alike.find(explains) ?? (open.length >= MAX_PER_SYMPTOM ? open[0] : undefined);
   }
 
-  private findingOf({ trial, cause }: Diagnosis, first: number, isMinimal = false): Finding {
+  private findingOf(
+    { trial, cause }: StormDiagnosis,
+    first: number,
+    isMinimal = false,
+  ): StormFinding {
     const { storm, result } = trial;
     const { name: symptom, title, isExact, detail } = trial.symptom!;
     const subject = this.trials.subjects[storm.subject]!;
@@ -144,10 +148,10 @@ export class FindingCollector {
 
   /** Makes the explanation cite the lines of the saved file and of users' code, mostly by running that file. Also tests the fix. */
   private async withReplay(
-    finding: Finding,
+    finding: StormFinding,
     { storm, result, isDetailed }: Trial,
     cause: ResolvedFailureMode | undefined,
-  ): Promise<Finding> {
+  ): Promise<StormFinding> {
     const { scenario } = finding;
     if (!scenario) return finding;
     const { runner } = this.trials;
@@ -181,7 +185,7 @@ export function faultSteps(storm: Storm): string[] {
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */
-function harmsOf({ trial: { harms, result }, cause }: Diagnosis): Harm[] {
+function harmsOf({ trial: { harms, result }, cause }: StormDiagnosis): Harm[] {
   const failed = violationsOfKind(result.failure?.violations ?? [], 'measure').map(
     ({ measure }) => measure,
   );
@@ -190,11 +194,11 @@ function harmsOf({ trial: { harms, result }, cause }: Diagnosis): Harm[] {
   );
 }
 
-function withHarmsOf(finding: Finding, diagnosis: Diagnosis): Finding {
+function withHarmsOf(finding: StormFinding, diagnosis: StormDiagnosis): StormFinding {
   const harms = largestHarms([...(finding.harms ?? []), ...harmsOf(diagnosis)]);
   return harms.length > 0 ? { ...finding, harms } : finding;
 }
 
-function countStorm(group: FindingGroup, diagnosis: Diagnosis): void {
+function countStorm(group: FindingGroup, diagnosis: StormDiagnosis): void {
   group.finding = { ...withHarmsOf(group.finding, diagnosis), storms: group.finding.storms + 1 };
 }

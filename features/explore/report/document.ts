@@ -7,7 +7,7 @@ import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { reduceForPage } from '../../../core/redaction/sources.ts';
 import {
   type Block,
-  type Check,
+  type DocumentCheck,
   type Field,
   list,
   type Panel,
@@ -28,7 +28,7 @@ import {
   type Coverage,
   EXPLORATION_SCHEMA,
   type Exploration,
-  type Finding,
+  type StormFinding,
 } from '../exploration.ts';
 
 const MAX_RISKS = 3;
@@ -108,7 +108,7 @@ export function explorationDocument(
   };
 }
 
-function withMaskedScenario(finding: Finding, mask: SecretMask): Finding {
+function withMaskedScenario(finding: StormFinding, mask: SecretMask): StormFinding {
   const { scenario } = finding;
   if (!scenario) return finding;
   const text = mask.inReplayedFile(scenario.text);
@@ -117,7 +117,7 @@ function withMaskedScenario(finding: Finding, mask: SecretMask): Finding {
     : { ...finding, scenario: { ...scenario, text, isMasked: true } };
 }
 
-function checkOf(finding: Finding): Check {
+function checkOf(finding: StormFinding): DocumentCheck {
   const { cause: name, title, scenario, accepted = '' } = finding;
   return scenario
     ? { name, failure: { message: title, blocks: [findingPanel(finding)] } }
@@ -126,7 +126,7 @@ function checkOf(finding: Finding): Check {
 
 /** Loads the files to replay the findings. Undefined if the cluster's files are missing, as in `merge-reports`. */
 async function replaysOf(
-  findings: readonly Finding[],
+  findings: readonly StormFinding[],
   mask: SecretMask,
 ): Promise<ReplayFiles | undefined> {
   const texts = new Map(
@@ -176,7 +176,7 @@ function progressOf({ coverage, wallTimeMs }: Exploration): string[] {
 }
 
 /** Returns panels for the findings that occurred in the most storms. */
-function risks(open: readonly Finding[]): Panel[] {
+function risks(open: readonly StormFinding[]): Panel[] {
   const frequent = open.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
   return frequent.map(({ cause, title, why, cure, storms, first, scenario }) => ({
     heading: cause,
@@ -189,7 +189,7 @@ function risks(open: readonly Finding[]): Panel[] {
   }));
 }
 
-function tableOf(findings: readonly Finding[]): Table {
+function tableOf(findings: readonly StormFinding[]): Table {
   const rows = findings.map(
     ({ cause, title, storms, first, accepted, scenario, isCured }): Field[] => [
       scenario
@@ -209,7 +209,7 @@ function fixField(isCured: boolean | undefined): Field {
   return isCured ? { text: '✓ passes', tone: 'fixed' } : { text: 'not enough', tone: 'near' };
 }
 
-function findingPanel(finding: Finding): Panel {
+function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
   const tried = isCured
     ? ' The scenario passes with it.'
@@ -229,7 +229,7 @@ function findingPanel(finding: Finding): Panel {
   };
 }
 
-function stepsText({ faults, isMinimal = true }: Finding): string {
+function stepsText({ faults, isMinimal = true }: StormFinding): string {
   if (faults.length === 0) return 'It needs no fault.';
   if (!isMinimal) return 'Shrinking was cut short, so it may need fewer steps than these:';
   return faults.length === 1

@@ -61,7 +61,7 @@ export function failoverActions(
     : [loss, createWaitAction(MAX_OUTAGE_MS)];
 }
 
-export interface MeasuredRun {
+export interface PacedRun {
   readonly result: ScenarioResult;
   readonly coverage?: RunCoverage | undefined;
   /** The path of the step that injected the fault. */
@@ -72,7 +72,7 @@ export interface MeasuredRun {
 export function readPace(
   { role, leads }: TargetRole,
   calm: ScenarioResult,
-  failover: MeasuredRun | undefined,
+  failover: PacedRun | undefined,
 ): Pace {
   const moments = failover?.coverage?.moments.filter(({ step }) => step === failover.step) ?? [];
   const elected = moments.find((one) => one.role === role && one.state && one.state === leads);

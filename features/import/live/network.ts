@@ -26,7 +26,7 @@ import { znodeAnswer, znodeRequests } from './znodes.ts';
 const TIME_LIMIT_MS = 15_000;
 const MAX_REDIRECTS = 3;
 
-export interface NetworkOptions {
+export interface LiveNetworkOptions {
   readonly given: readonly GivenAddress[];
   readonly connectTo: readonly ConnectTo[];
   /** For one question, from the look-up of the name to the last byte. */
@@ -42,7 +42,7 @@ class Unanswered extends Error {
   }
 }
 
-export function askOverNetwork(options: NetworkOptions): Ask {
+export function askOverNetwork(options: LiveNetworkOptions): Ask {
   return async (address, question) => {
     if (!isContactable(address) || !isContactable(destinationOf(address, options.connectTo)))
       return { failure: 'forbidden' };
@@ -96,7 +96,7 @@ const checkedLookup: LookupFunction = (name, options, done) =>
 async function readPage(
   address: DaemonAddress,
   { text, isJson }: Question,
-  { given, connectTo }: NetworkOptions,
+  { given, connectTo }: LiveNetworkOptions,
   signal: AbortSignal,
 ): Promise<string> {
   const { login, userName } = credentialsFor(address, given) ?? {};
@@ -160,7 +160,7 @@ async function readBody(response: IncomingMessage): Promise<string> {
 async function askZooKeeper(
   address: DaemonAddress,
   question: Question,
-  { connectTo }: NetworkOptions,
+  { connectTo }: LiveNetworkOptions,
   signal: AbortSignal,
 ): Promise<string | NoAnswer> {
   const socket = connect({ ...destinationOf(address, connectTo), lookup: checkedLookup, signal });

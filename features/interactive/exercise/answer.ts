@@ -4,9 +4,9 @@ import { msg, type Text } from '../../../core/base/errors/message.ts';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import {
   type PlainMap,
-  type PlainStep,
   type PlainYaml,
   parsePlainYaml,
+  type TypedStepData,
 } from '../shell/plain-step.ts';
 import { formatStep } from '../shell/step-text.ts';
 
@@ -18,7 +18,7 @@ export interface Answer {
   readonly exercise: string;
   /** The run's seed. It is saved because commands may contain process ids and ports, which depend on it. */
   readonly seed: number;
-  readonly steps: readonly PlainStep[];
+  readonly steps: readonly TypedStepData[];
 }
 
 export function exerciseName(file: string): string {

@@ -21,7 +21,7 @@ import type {
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import type { InteractiveRunner } from '../shell/live-options.ts';
-import type { PlainStep } from '../shell/plain-step.ts';
+import type { TypedStepData } from '../shell/plain-step.ts';
 import { parseTypedStep } from '../shell/typed-step.ts';
 import { assertStepAllowed, exerciseBreakpoints, finalWait } from './rules.ts';
 
@@ -41,7 +41,7 @@ export interface ExerciseVerdict extends Translatable {
 
 export async function gradeSteps(
   exercise: ExerciseModel,
-  steps: readonly PlainStep[],
+  steps: readonly TypedStepData[],
   run: InteractiveRunner,
 ): Promise<ExerciseVerdict> {
   const checker = new GoalChecker(exercise, steps);
@@ -60,7 +60,7 @@ export class GoalChecker implements InteractiveClient {
 
   constructor(
     private readonly exercise: ExerciseModel,
-    private readonly steps: readonly PlainStep[],
+    private readonly steps: readonly TypedStepData[],
   ) {
     this.stops = exerciseBreakpoints(exercise.scenario);
     const wait = finalWait(exercise.scenario);

@@ -7,7 +7,7 @@ import type {
 } from '../../../core/runner/modes/interactive-client.ts';
 import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../../core/scenario/exercise.ts';
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import { type PlainStep, TYPED_FILE_NAME } from '../shell/plain-step.ts';
+import { TYPED_FILE_NAME, type TypedStepData } from '../shell/plain-step.ts';
 
 /** The YAML keys that a student's step may use, by verb. Other keys could bind names or copy the teacher's files. */
 const ALLOWED_KEYS: Readonly<Record<string, readonly string[]>> = {
@@ -47,7 +47,7 @@ export function allowsFaults(scenario: ScenarioModel): boolean {
 }
 
 /** Rejects a step that students may not use. Call it before parsing, which can read files. @throws QuorateError */
-export function assertStepAllowed(step: PlainStep, scenario: ScenarioModel): void {
+export function assertStepAllowed(step: TypedStepData, scenario: ScenarioModel): void {
   const keys = Object.keys(step);
   const isFault = keys.includes('fault') || keys.includes('heal');
   if (isFault && allowsFaults(scenario)) return;

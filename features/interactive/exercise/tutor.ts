@@ -8,9 +8,9 @@ import {
 } from '../../../core/scenario/exercise.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { CommandResult, StepResult } from '../../../core/scenario/result.ts';
-import type { ShellLine } from '../lesson/lines.ts';
+import type { LessonLine } from '../lesson/lines.ts';
 import type { InteractiveRunner } from '../shell/live-options.ts';
-import type { PlainStep } from '../shell/plain-step.ts';
+import type { TypedStepData } from '../shell/plain-step.ts';
 import { stripControlChars } from '../shell/shell-io.ts';
 import { exerciseName, formatAnswer } from './answer.ts';
 import { type ExerciseModel, type ExerciseVerdict, gradeSteps } from './grade.ts';
@@ -72,7 +72,7 @@ export class Tutor {
       const indented = body.map((line) => `  ${line}`);
       return body.length === 0 ? [] : ['', this.options.style.bold(title), ...indented];
     };
-    const typed = ({ host, text, edit }: ShellLine) => [
+    const typed = ({ host, text, edit }: LessonLine) => [
       host === undefined ? text : `${host}# ${text}`,
       edit?.text.replace(/^(?=.)/gm, '  '),
     ];
@@ -84,12 +84,12 @@ export class Tutor {
     ];
   }
 
-  answer(steps: readonly PlainStep[]): string {
+  answer(steps: readonly TypedStepData[]): string {
     const { scenario, seed } = this.options;
     return formatAnswer({ exercise: exerciseName(scenario.file), seed, steps });
   }
 
-  verdict(steps: readonly PlainStep[]): Promise<ExerciseVerdict> {
+  verdict(steps: readonly TypedStepData[]): Promise<ExerciseVerdict> {
     const answer = this.answer(steps);
     if (this.cached?.answer !== answer) {
       this.cached = { answer, verdict: gradeSteps(this.options, steps, this.options.run) };
@@ -97,7 +97,7 @@ export class Tutor {
     return this.cached.verdict;
   }
 
-  async check(steps: readonly PlainStep[]): Promise<string[]> {
+  async check(steps: readonly TypedStepData[]): Promise<string[]> {
     const { style, scenario, language } = this.options;
     const { hold, points, problem } = await this.verdict(steps);
     const goals = goalNames(scenario, language).map((name, at) => {

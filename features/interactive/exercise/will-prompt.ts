@@ -5,14 +5,14 @@
 
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { PlainStep } from '../shell/plain-step.ts';
+import type { TypedStepData } from '../shell/plain-step.ts';
 
 /** Matches commands that change the shell's environment. After one, a new terminal may resolve programs differently. */
 const CHANGES_THE_SHELL = /PATH|_HOME=|profile|bashrc|alias|export|unset|source|\(\)|function/;
 
 export function willPrompt(
-  { run, terminal }: PlainStep,
-  earlier: readonly PlainStep[],
+  { run, terminal }: TypedStepData,
+  earlier: readonly TypedStepData[],
   { scenario, registry }: { readonly scenario: ScenarioModel; readonly registry: Registry },
 ): boolean {
   if (terminal !== undefined || typeof run !== 'string') return false;

@@ -8,10 +8,10 @@ import type { ClusterModel, ScenarioModel, Step } from '../../../core/scenario/m
 import type { Binding, NameValues } from '../../../core/scenario/step-parts.ts';
 import type { StepSources } from '../../../core/scenario/validate/scope-context.ts';
 import { isUnfinished } from '../shell/continuation.ts';
-import { type PlainMap, type PlainStep, type PlainYaml, toPlain } from '../shell/plain-step.ts';
+import { type PlainMap, type PlainYaml, type TypedStepData, toPlain } from '../shell/plain-step.ts';
 import { toFlowYaml } from '../shell/step-text.ts';
 
-export interface ShellLine {
+export interface LessonLine {
   /** Undefined if the host does not matter. */
   readonly host: string | undefined;
   readonly text: string;
@@ -50,14 +50,14 @@ export function collectBindings(step: Step): readonly Binding[] {
 }
 
 /** Converts a step to shell lines. A `let` or an instant check yields none, but an `expect` with `within` does. */
-export function stepToLines(step: Step, source: StepLineContext): ShellLine[] {
+export function stepToLines(step: Step, source: StepLineContext): LessonLine[] {
   const names = new NameResolver(source);
   const lines = toPlainSteps(step, source, names).map(plainStepToLine);
   return names.isIncomplete ? lines.map((line) => ({ ...line, isIncomplete: true })) : lines;
 }
 
 /** Formats a step as the shell line that produces it. */
-export function plainStepToLine(step: PlainStep): ShellLine {
+export function plainStepToLine(step: TypedStepData): LessonLine {
   const { run, type, write, content, append, fault, heal, wait, expect, within } = step;
   const host = typeof step.host === 'string' ? step.host : undefined;
   if (run !== undefined || type !== undefined) return { host, text: String(run ?? type) };
@@ -79,7 +79,7 @@ export function plainStepToLine(step: PlainStep): ShellLine {
   return colon(`step ${toFlowYaml(step)}`);
 }
 
-function formatFaultOptions({ fault, ...options }: PlainStep): string {
+function formatFaultOptions({ fault, ...options }: TypedStepData): string {
   const entries = Object.entries(options).map(([key, value]) => `${key}: ${toFlowYaml(value)}`);
   return [fault, ...entries].join(', ');
 }
@@ -88,8 +88,8 @@ function toPlainSteps(
   step: Step,
   { cluster, written }: StepLineContext,
   names: NameResolver,
-): PlainStep[] {
-  const onHosts = (selector: Selector, steps: (host: string) => PlainStep[]) =>
+): TypedStepData[] {
+  const onHosts = (selector: Selector, steps: (host: string) => TypedStepData[]) =>
     names.hosts(selector).flatMap((host) => steps(host).map((typed) => ({ host, ...typed })));
   const plain = toPlain(written.get(step)!) as PlainMap;
   // Keep only the upper bound of a `within` range, since a student starts waiting later than the timeline does.
@@ -114,12 +114,12 @@ function toPlainSteps(
           const file = files.find(({ name, path }) => name === target || path === target);
           const { content = file?.text ?? '', append } = step.source;
           const text: PlainMap = append === undefined ? { content } : { append };
-          return names.fillAll({ write: file?.path ?? target, ...text }) as PlainStep;
+          return names.fillAll({ write: file?.path ?? target, ...text }) as TypedStepData;
         }),
       );
     case 'configure': {
       const edit = Object.entries(plain).filter(([key]) => /^(configure|set|unset)$/.test(key));
-      return onHosts(step.host, () => [names.fillAll(Object.fromEntries(edit)) as PlainStep]);
+      return onHosts(step.host, () => [names.fillAll(Object.fromEntries(edit)) as TypedStepData]);
     }
     case 'fault': {
       const keys = ['fault', 'for', 'before', 'after', ...Object.keys(step.options)];
@@ -127,7 +127,7 @@ function toPlainSteps(
       // Keep the fault's handle only if the fault persists, so that `:heal` can refer to it.
       const handle: PlainMap =
         step.as === undefined || step.fault === 'kill' ? {} : { as: step.as };
-      return [{ ...(names.fillAll(Object.fromEntries(options)) as PlainStep), ...handle }];
+      return [{ ...(names.fillAll(Object.fromEntries(options)) as TypedStepData), ...handle }];
     }
     case 'heal':
       return [{ heal: plain.heal! }];

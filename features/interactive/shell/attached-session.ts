@@ -20,7 +20,7 @@ import {
   type ShellLocation,
   unusedName,
 } from './location.ts';
-import { InputError, type PlainStep } from './plain-step.ts';
+import { InputError, type TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
 import { acceptingAnyExit } from './typed-step.ts';
 
@@ -40,7 +40,7 @@ export class AttachedSession {
   private seat: ShellLocation;
   /** This session's terminal name on each host. */
   private readonly terminalByHost = new Map<string, string>();
-  private readonly steps: PlainStep[] = [];
+  private readonly steps: TypedStepData[] = [];
   private readonly usedTerminals = new Set<string>();
   /** The stack of locations that `ssh` was typed at. `exit` returns to the last one. */
   private readonly origins: ShellLocation[] = [];
@@ -125,7 +125,7 @@ export class AttachedSession {
     }
   }
 
-  private async runStep(plain: PlainStep): Promise<void> {
+  private async runStep(plain: TypedStepData): Promise<void> {
     const { io, style, control } = this.options;
     this.steps.push(plain);
     const pending = control.step(acceptingAnyExit(plain));

@@ -10,20 +10,20 @@ import type {
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
 import { syntheticSpan } from '../../../core/scenario/load/plain.ts';
-import type { PlainStep } from './plain-step.ts';
+import type { TypedStepData } from './plain-step.ts';
 import { InputError, TYPED_FILE_NAME } from './plain-step.ts';
 
 export interface ColonContext {
   readonly hosts: readonly string[];
   readonly place: PauseState;
   readonly words: PluginNames;
-  readonly steps: readonly PlainStep[];
+  readonly steps: readonly TypedStepData[];
   readonly inFile: boolean;
   readonly isExercise?: boolean;
 }
 
 export type ShellAction =
-  | { readonly kind: 'step'; readonly step: PlainStep }
+  | { readonly kind: 'step'; readonly step: TypedStepData }
   | {
       readonly kind: 'request';
       readonly request: Exclude<InteractiveRequest, { kind: 'step' | 'leave' }>;

@@ -13,7 +13,7 @@ import {
   unknownWordError,
 } from './colon-command.ts';
 import { unusedName } from './location.ts';
-import { type PlainStep, parseHostList, readPlainMap, takeModifiers } from './plain-step.ts';
+import { parseHostList, readPlainMap, type TypedStepData, takeModifiers } from './plain-step.ts';
 
 /** The default handle of a fault, by fault type. Types that are not listed use the type itself. */
 const HANDLES: Readonly<Record<string, string>> = { partition: 'cut', 'power-off': 'off' };
@@ -116,7 +116,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
 ];
 
 /** Builds a fault step. A fault that persists gets a handle, by which `:heal` can refer to it. */
-function fault(step: PlainStep, { words, place, hosts }: ColonContext): ShellAction {
+function fault(step: TypedStepData, { words, place, hosts }: ColonContext): ShellAction {
   const name = String(step.fault);
   const lasts = Object.hasOwn(words.faults, name) && words.faults[name]!.lasts;
   if (!lasts || step.as !== undefined) return { kind: 'step', step };

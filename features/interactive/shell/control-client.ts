@@ -12,7 +12,7 @@ import type {
 import type { StepAnswer } from '../../../core/runner/modes/served-controller.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import type { ShellState } from '../../serve/control/routes.ts';
-import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';
+import { InputError, TYPED_FILE_NAME, type TypedStepData } from './plain-step.ts';
 
 interface ErrorResponse {
   readonly error: { readonly message: string; readonly cure: string };
@@ -60,7 +60,7 @@ export class ControlClient {
   }
 
   /** Runs a step; resolves when it has ended. @throws InputError */
-  step(step: PlainStep): Promise<StepAnswer> {
+  step(step: TypedStepData): Promise<StepAnswer> {
     return this.#call('/step', JSON.stringify(step));
   }
 

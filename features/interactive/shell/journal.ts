@@ -1,7 +1,7 @@
 /** The user's requests to a run, in order. Undo replays all but the last. */
 
 import type { InteractiveRequest } from '../../../core/runner/modes/interactive-client.ts';
-import type { PlainStep, TypedStep } from './plain-step.ts';
+import type { TypedStep, TypedStepData } from './plain-step.ts';
 
 interface Entry {
   readonly request: InteractiveRequest;
@@ -38,11 +38,11 @@ export class Journal {
   }
 
   /** The step of the most recent request. Undefined if that request was not a typed step. */
-  get last(): PlainStep | undefined {
+  get last(): TypedStepData | undefined {
     return this.entries.at(-1)?.typed?.step;
   }
 
-  amend(step: PlainStep): void {
+  amend(step: TypedStepData): void {
     const entry = this.entries.at(-1)!;
     entry.typed = { step, before: entry.typed?.before };
   }

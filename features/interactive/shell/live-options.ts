@@ -9,7 +9,7 @@ import type {
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { LocalCommandOptions } from './local-commands.ts';
-import type { PlainStep } from './plain-step.ts';
+import type { TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
 
 export interface LiveOptions extends LocalCommandOptions {
@@ -19,9 +19,9 @@ export interface LiveOptions extends LocalCommandOptions {
   readonly stops: Breakpoints;
   readonly greeting: (place: PauseState) => readonly string[];
   /** Steps of an earlier session, which run and are shown before the first prompt. */
-  readonly restoredSteps?: readonly PlainStep[] | undefined;
+  readonly restoredSteps?: readonly TypedStepData[] | undefined;
   /** Called before each prompt, with all steps so far. */
-  readonly onSteps?: (steps: readonly PlainStep[]) => void;
+  readonly onSteps?: (steps: readonly TypedStepData[]) => void;
   /** If true, only `:quit` ends the session, and `exit` does not. */
   readonly ignoresExit?: boolean;
   /** Asks before each step of the file whether to run it. */

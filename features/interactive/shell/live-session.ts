@@ -32,7 +32,7 @@ import {
 } from './location.ts';
 import { LoginStack } from './login-stack.ts';
 import { promptAtPause } from './pause.ts';
-import { InputError, type PlainStep, type TypedStep } from './plain-step.ts';
+import { InputError, type TypedStep, type TypedStepData } from './plain-step.ts';
 import { ProbeQueue } from './probes.ts';
 import type { ShellInput, ShellIO } from './shell-io.ts';
 import { hasExpectedOutcome, parseTypedStep } from './typed-step.ts';
@@ -61,7 +61,7 @@ export class LiveSession implements InteractiveClient {
   /** The error output of the last command, if it failed. */
   private errors: string | undefined;
   private savedSteps = 0;
-  private readonly earlier: PlainStep[];
+  private readonly earlier: TypedStepData[];
   /** The rejected input lines, each with the reason. */
   readonly rejectedLines: {
     readonly line: string | undefined;
@@ -84,7 +84,7 @@ export class LiveSession implements InteractiveClient {
     return this.journal.steps;
   }
 
-  get plainSteps(): readonly PlainStep[] {
+  get plainSteps(): readonly TypedStepData[] {
     return this.steps.map(({ step }) => step);
   }
 
@@ -287,7 +287,7 @@ export class LiveSession implements InteractiveClient {
   }
 
   /** Validates a typed step like a step of a file and adds it to the journal. @throws InputError */
-  private submitStep(plain: PlainStep, place: PauseState): InteractiveRequest {
+  private submitStep(plain: TypedStepData, place: PauseState): InteractiveRequest {
     const { scenario, registry, exercise } = this.options;
     if (exercise) assertStepAllowed(plain, scenario);
     const step = parseTypedStep(plain, place, scenario.cluster, registry);
@@ -366,7 +366,7 @@ export class LiveSession implements InteractiveClient {
     return true;
   }
 
-  private submitInOwnTerminal(plain: PlainStep, place: PauseState): InteractiveRequest {
+  private submitInOwnTerminal(plain: TypedStepData, place: PauseState): InteractiveRequest {
     const step = moveToOwnTerminal(plain, place);
     const request = this.submitStep(step, place);
     this.position.seat = {

@@ -8,14 +8,14 @@ import type { ShellAction } from './colon-command.ts';
 import { commandUnavailableError } from './colon-command.ts';
 import { FAULT_COMMANDS } from './colon-faults.ts';
 import { formatHelp } from './format.ts';
-import type { PlainStep, TypedStep } from './plain-step.ts';
+import type { TypedStep, TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
 import type { TroubleHints } from './trouble-hints.ts';
 
 export interface ExerciseHooks {
   task(): readonly string[];
   hint(): readonly string[];
-  check(steps: readonly PlainStep[]): Promise<readonly string[]>;
+  check(steps: readonly TypedStepData[]): Promise<readonly string[]>;
 }
 
 export interface LocalCommandOptions {

@@ -3,7 +3,7 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { SELECTOR_KEYWORDS } from '../../../core/plugin/matchers/selector.ts';
 import type { PauseState, TerminalState } from '../../../core/runner/modes/interactive-client.ts';
-import type { PlainStep } from './plain-step.ts';
+import type { TypedStepData } from './plain-step.ts';
 
 export interface ShellLocation {
   readonly host: string;
@@ -52,7 +52,7 @@ export function currentPrompt(seat: ShellLocation, place: PauseState): string {
 }
 
 /** Converts a line typed at this location to a step. @throws QuorateError shell/no-power */
-export function lineToStep(line: string, seat: ShellLocation, place: PauseState): PlainStep {
+export function lineToStep(line: string, seat: ShellLocation, place: PauseState): TypedStepData {
   const { host, terminal } = seat;
   if (place.dark.includes(host)) throw new QuorateError('shell/no-power', { host });
   if (terminal === undefined) return { host, run: line };
@@ -62,7 +62,7 @@ export function lineToStep(line: string, seat: ShellLocation, place: PauseState)
 }
 
 /** Moves a command that waits for keyboard input to a separate terminal. */
-export function moveToOwnTerminal(step: PlainStep, place: PauseState): PlainStep {
+export function moveToOwnTerminal(step: TypedStepData, place: PauseState): TypedStepData {
   const { host, run, ...more } = step;
   const [program = 'program'] = String(run).split(/\s+/);
   const base = program

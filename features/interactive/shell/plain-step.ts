@@ -10,10 +10,10 @@ export interface PlainMap {
 }
 
 /** A step's verb and modifiers. All scalars are strings, as in a scenario file. */
-export type PlainStep = PlainMap;
+export type TypedStepData = PlainMap;
 
 export interface TypedStep {
-  readonly step: PlainStep;
+  readonly step: TypedStepData;
   /** The line number of the scenario file's step that this typed step precedes, if any. */
   readonly before: number | undefined;
 }

@@ -8,7 +8,7 @@ import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';
 import { colonCandidates } from './completion.ts';
 import type { ShellLocation } from './location.ts';
-import type { PlainStep } from './plain-step.ts';
+import type { TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';
 import { absoluteHostPath, completeCommandLine } from './typed-completion.ts';
 
@@ -53,7 +53,7 @@ export class ProbeQueue {
     seat: ShellLocation,
     context: ColonContext,
     io: ShellIO,
-  ): Promise<PlainStep | undefined> {
+  ): Promise<TypedStepData | undefined> {
     const { host } = seat;
     const path = absoluteHostPath(typedPath, seat, context);
     const file = (await this.probe(host, { kind: 'file', path })) as {

@@ -1,13 +1,13 @@
 /** Formats steps as YAML: short ones on one line, long ones with one key per line. */
 
 import { stringify } from 'yaml';
-import type { PlainStep, PlainYaml } from './plain-step.ts';
+import type { PlainYaml, TypedStepData } from './plain-step.ts';
 
 const MAX_LINE_LENGTH = 96;
 const INDENT = '  ';
 
 /** Formats a step as a timeline item, including the dash and the newline. */
-export function formatStep(step: PlainStep, indent = INDENT): string {
+export function formatStep(step: TypedStepData, indent = INDENT): string {
   const line = `${indent}- ${toFlowYaml(step)}\n`;
   const hasBlock = Object.values(step).some(
     (item) => typeof item === 'string' && item.includes('\n'),

@@ -5,11 +5,11 @@ import type { PauseState } from '../../../core/runner/modes/interactive-client.t
 import { syntheticSpan, toSourceNode } from '../../../core/scenario/load/plain.ts';
 import type { ClusterModel, Step } from '../../../core/scenario/model.ts';
 import { readStandaloneStep } from '../../../core/scenario/validate/standalone-step.ts';
-import { InputError, type PlainStep, TYPED_FILE_NAME } from './plain-step.ts';
+import { InputError, TYPED_FILE_NAME, type TypedStepData } from './plain-step.ts';
 
 /** @throws InputError */
 export function parseTypedStep(
-  plain: PlainStep,
+  plain: TypedStepData,
   place: PauseState,
   cluster: ClusterModel,
   registry: Registry,
@@ -21,11 +21,11 @@ export function parseTypedStep(
 }
 
 /** Lets a command entered at the prompt exit with any code, unless the step specifies an expected outcome. */
-export function acceptingAnyExit(plain: PlainStep): PlainStep {
+export function acceptingAnyExit(plain: TypedStepData): TypedStepData {
   return hasExpectedOutcome(plain) ? plain : { ...plain, exit: 'any' };
 }
 
 /** True if the step is not a command, or is a command with an `exit` or `expect` key. */
-export function hasExpectedOutcome(plain: PlainStep): boolean {
+export function hasExpectedOutcome(plain: TypedStepData): boolean {
   return plain.run === undefined || plain.exit !== undefined || plain.expect !== undefined;
 }

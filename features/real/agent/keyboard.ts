@@ -17,7 +17,7 @@ const READ_CALLS: Readonly<Record<string, number>> = {
 };
 const READ_CALL = READ_CALLS[process.arch] ?? 3;
 
-export class Keyboard {
+export class FifoKeyboard {
   private pipe: number | undefined;
 
   constructor(readonly path: string) {

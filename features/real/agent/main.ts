@@ -10,22 +10,22 @@ import { originalTerminal } from '../../../core/simulator/host/control.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { changeHostsFile, installFiles } from './files.ts';
 import { LogFile } from './log-file.ts';
-import { Probes } from './probes.ts';
+import { AgentProbes } from './probes.ts';
 import { DaemonWatcher } from './processes.ts';
 import { type AgentRequest, SANDBOX_PATHS, type SendReport } from './protocol.ts';
 import { Shell, type ShellSnapshot } from './shell.ts';
-import { Workloads } from './workloads.ts';
+import { AgentWorkloads } from './workloads.ts';
 
 const POLL_INTERVAL_MS = 100;
 
 const sendReport: SendReport = (report) => process.stdout.write(`${JSON.stringify(report)}\n`);
 const processes = new DaemonWatcher(sendReport);
-const probes = new Probes(sendReport, (program) => processes.find(program));
+const probes = new AgentProbes(sendReport, (program) => processes.find(program));
 const shells = new Map<string, Shell>();
 const snapshots = new Map<number, ShellSnapshot | undefined>();
 let shellsOpened = 0;
 let keyboards: readonly string[] = [];
-const workloads = new Workloads(sendReport);
+const workloads = new AgentWorkloads(sendReport);
 /** `tell` in `lib.sh` appends to it. */
 const launcherEvents = new LogFile(`${SANDBOX_PATHS.run}/events`);
 

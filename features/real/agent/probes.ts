@@ -24,7 +24,7 @@ interface Watch {
   last?: string;
 }
 
-export class Probes {
+export class AgentProbes {
   private readonly watched = new Map<number, Watch>();
   private orders = 0;
 

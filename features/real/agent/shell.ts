@@ -4,7 +4,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { TerminalInput } from '../../../core/simulator/host/control.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
-import { Keyboard } from './keyboard.ts';
+import { FifoKeyboard } from './keyboard.ts';
 import type { AgentRequest, SendReport } from './protocol.ts';
 import { Screen, STREAMS, type Stream } from './screen.ts';
 import { changesScript, restoreCommand, saveCommand } from './shell-state.ts';
@@ -48,7 +48,7 @@ export class Shell {
   private bash: ChildProcessWithoutNullStreams | undefined;
   /** Queued command lines. The first is running. */
   private readonly lines: Line[] = [];
-  private readonly keyboard: Keyboard | undefined;
+  private readonly keyboard: FifoKeyboard | undefined;
   private readonly screen = new Screen((stream, text) => this.reportOutput(stream, text));
   /** The id of the latest input, whether to the shell or to a program. Output belongs to it. */
   private lastTyped = 0;
@@ -66,7 +66,7 @@ export class Shell {
   private onSaved = () => {};
 
   constructor(private readonly options: ShellOptions) {
-    if (options.hasKeyboard) this.keyboard = new Keyboard(`${options.files}.keyboard`);
+    if (options.hasKeyboard) this.keyboard = new FifoKeyboard(`${options.files}.keyboard`);
   }
 
   type(line: Line): void {

@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { SendReport } from './protocol.ts';
 
-export class Workloads {
+export class AgentWorkloads {
   private readonly running = new Map<number, ChildProcess>();
 
   constructor(private readonly sendReport: SendReport) {}

@@ -1,6 +1,6 @@
 /** Classifies differences, so that a reworded message does not look like a lost cluster. */
 
-import type { Difference } from './outcome.ts';
+import type { OutcomeDifference } from './outcome.ts';
 
 /** The most serious comes first. */
 export const ASPECTS = ['result', 'daemons', 'timing', 'output'] as const;
@@ -8,12 +8,12 @@ export const ASPECTS = ['result', 'daemons', 'timing', 'output'] as const;
 export type Aspect = (typeof ASPECTS)[number];
 
 /** Returns the aspects in which the runs differ, the most serious first. */
-export function aspectsOf(differences: readonly Difference[]): Aspect[] {
+export function aspectsOf(differences: readonly OutcomeDifference[]): Aspect[] {
   const found = differences.map(aspectOf);
   return ASPECTS.filter((aspect) => found.includes(aspect));
 }
 
-function aspectOf({ what, isLate, isUnending }: Difference): Aspect {
+function aspectOf({ what, isLate, isUnending }: OutcomeDifference): Aspect {
   switch (what) {
     case 'result':
     case 'exit code':

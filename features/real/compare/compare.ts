@@ -11,21 +11,21 @@ import { createOutputMask } from './mask.ts';
 import { compareMeasures } from './measures.ts';
 import {
   type CommandOutcome,
-  type Difference,
+  type ComparedOutcome,
+  type ComparedStep,
   type Findings,
   haveSameResult,
-  type Outcome,
-  type StepOutcome,
+  type OutcomeDifference,
   statesAfter,
 } from './outcome.ts';
 import { SeedSampler, toleranceMs } from './seeds.ts';
 
 export interface ComparedRuns {
-  readonly simulated: Outcome;
-  readonly real: Outcome;
+  readonly simulated: ComparedOutcome;
+  readonly real: ComparedOutcome;
   readonly slackMs: number;
   /** Runs the simulation with another seed, to find out whether a difference in timing is due to chance. */
-  rerun?(seed: number): Promise<Outcome>;
+  rerun?(seed: number): Promise<ComparedOutcome>;
 }
 
 /** The fraction of `slackMs` by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
@@ -54,12 +54,16 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
 }
 
 /** Whether a slow machine explains a difference: the real side took longer, or missed a time limit. */
-export function isExplainedBySlowMachine({ what, real, isLate = false }: Difference): boolean {
+export function isExplainedBySlowMachine({
+  what,
+  real,
+  isLate = false,
+}: OutcomeDifference): boolean {
   return what === 'result' ? / within [\d.]+ s$|^it came too late$/.test(real[0]!) : isLate;
 }
 
 /** A saved outcome may have lost steps, and would then agree with whatever the simulation does in them. */
-function missingSteps(simulated: Outcome, real: Outcome): Difference[] {
+function missingSteps(simulated: ComparedOutcome, real: ComparedOutcome): OutcomeDifference[] {
   const missing = simulated.steps.find(
     ({ path }) => !real.steps.some((step) => step.path === path),
   );
@@ -69,21 +73,22 @@ function missingSteps(simulated: Outcome, real: Outcome): Difference[] {
   ];
 }
 
-function compareResults(simulated: Outcome, real: Outcome): Difference[] {
+function compareResults(simulated: ComparedOutcome, real: ComparedOutcome): OutcomeDifference[] {
   if (haveSameResult(simulated, real)) return real.failure ? [] : missingSteps(simulated, real);
   const first = simulated.failure && (!real.failure || simulated.steps.length <= real.steps.length);
   const step = (first ? simulated : real).failure?.step ?? real.steps.at(-1)!.path;
-  const messages = ({ failure }: Outcome) => (failure?.step === step ? failure.said : ['passed']);
+  const messages = ({ failure }: ComparedOutcome) =>
+    failure?.step === step ? failure.said : ['passed'];
   return [{ step, what: 'result', simulated: messages(simulated), real: messages(real) }];
 }
 
 function compareCommands(
-  step: StepOutcome,
-  other: StepOutcome,
+  step: ComparedStep,
+  other: ComparedStep,
   mask: (line: string) => string,
-): Difference[] {
-  const exits = ({ commands = [] }: StepOutcome) => commands.map(({ exit }) => `${exit}`);
-  const lines = ({ commands = [] }: StepOutcome) =>
+): OutcomeDifference[] {
+  const exits = ({ commands = [] }: ComparedStep) => commands.map(({ exit }) => `${exit}`);
+  const lines = ({ commands = [] }: ComparedStep) =>
     commands.flatMap((command) => maskedLines(command, mask));
   return (['exit code', 'output'] as const).flatMap((what) => {
     const read = what === 'output' ? lines : exits;
@@ -99,14 +104,14 @@ function maskedLines(command: CommandOutcome, mask: (line: string) => string): s
 
 /** Compares only the final states. Earlier states depend on timing, so the scenario's checks test them. */
 function compareDaemons(
-  simulated: Outcome,
-  real: Outcome,
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
   { cluster }: ScenarioModel,
   registry: Registry,
-): Difference[] {
+): OutcomeDifference[] {
   const planned = new Set(cluster.hosts.flatMap(({ roles }) => roles));
   const unsettled = new Set([simulated, real].flatMap(unsettledRoles));
-  const daemons = (outcome: Outcome) =>
+  const daemons = (outcome: ComparedOutcome) =>
     statesAfter(outcome).flatMap((line) => {
       const [, role = '', state = ''] = line.split(' ');
       const standing = registry.roles.get(role)?.definition.standing?.[state];
@@ -118,7 +123,7 @@ function compareDaemons(
 }
 
 /** Returns the roles whose state changed just before the run ended, and so may not have settled. */
-function unsettledRoles(outcome: Outcome): string[] {
+function unsettledRoles(outcome: ComparedOutcome): string[] {
   const endMs = outcome.steps.at(-1)!.endMs;
   const earlier = outcome.steps.filter((step) => step.endMs < endMs - toleranceMs(0));
   const before = statesAfter(outcome, earlier.length);
@@ -126,7 +131,7 @@ function unsettledRoles(outcome: Outcome): string[] {
 }
 
 /** Keeps the lines that appear in only one of the two runs. Ignores line order, which depends on thread scheduling. */
-function diffLines(whole: Difference): Difference[] {
+function diffLines(whole: OutcomeDifference): OutcomeDifference[] {
   const real = [...whole.real];
   const simulated = whole.simulated.filter((line) => {
     const at = real.indexOf(line);
@@ -140,7 +145,7 @@ function diffLines(whole: Difference): Difference[] {
 async function compareTimes(
   seeds: SeedSampler,
   { real, slackMs }: ComparedRuns,
-): Promise<Difference[]> {
+): Promise<OutcomeDifference[]> {
   let hasStarted = false;
   for (const [step, realMs] of waitsIn(real)) {
     hasStarted ||= startsJvm(real, step);
@@ -164,7 +169,7 @@ async function compareTimes(
 }
 
 /** Whether a new process, such as a YARN container, appeared during a step. */
-function startsJvm(outcome: Outcome, path: string): boolean {
+function startsJvm(outcome: ComparedOutcome, path: string): boolean {
   const at = outcome.steps.findIndex((step) => step.path === path);
   const [before, after] = [at, at + 1].map((count) =>
     statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
@@ -173,7 +178,7 @@ function startsJvm(outcome: Outcome, path: string): boolean {
 }
 
 /** Maps each step's path to the ms from the last fault to its end. Omits steps after a command: JVM start-up varies. */
-function waitsIn({ steps }: Outcome): Map<string, number> {
+function waitsIn({ steps }: ComparedOutcome): Map<string, number> {
   const waits = new Map<string, number>();
   let faultMs: number | undefined;
   for (const { path, verb, passed, startMs, endMs } of steps) {

@@ -1,14 +1,14 @@
 /** Chooses the real daemons whose errors are shown with a difference. */
 
 import type { DaemonErrors } from '../../../core/scenario/result.ts';
-import { type Outcome, statesAfter } from './outcome.ts';
+import { type ComparedOutcome, statesAfter } from './outcome.ts';
 
 /**
  * Returns the daemons that logged a warning or an error, the most concerned first: those that ended on the real side
  * only, then those with errors, and last those with warnings. Within each group, the latest entry comes first.
  */
-export function errorsByConcern(simulated: Outcome, real: Outcome): DaemonErrors[] {
-  const running = (outcome: Outcome, program: string) =>
+export function errorsByConcern(simulated: ComparedOutcome, real: ComparedOutcome): DaemonErrors[] {
+  const running = (outcome: ComparedOutcome, program: string) =>
     statesAfter(outcome).filter((line) => line.split(' ')[1] === program);
   // Hosts are not compared, since the winners of elections vary.
   const hasEndedAlone = ({ host, program }: DaemonErrors) =>

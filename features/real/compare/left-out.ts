@@ -4,7 +4,7 @@ import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { findWildcards } from '../../../core/plugin/matchers/pattern.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import type { Goal, ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import type { Watches } from '../../../core/scenario/monitors.ts';
+import type { MonitoredChecks } from '../../../core/scenario/monitors.ts';
 import { type Check, leaves, type Titled } from '../../../core/scenario/step-parts.ts';
 import { checksOf } from '../../../core/timeline/assertions/check-needs.ts';
 
@@ -57,7 +57,7 @@ class CheckRemover {
     return goesOn ? [{ ...goal, steps }] : [];
   }
 
-  fromWatches({ always, never, whenever, sometimes }: Watches) {
+  fromWatches({ always, never, whenever, sometimes }: MonitoredChecks) {
     const rules = whenever?.filter(({ when, answer }) => {
       const checks = [...when, ...answer];
       const needs = checks.flatMap((check) => this.needsOf(check));

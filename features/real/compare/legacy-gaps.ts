@@ -4,7 +4,7 @@ import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import { watchedChecks } from '../../../core/scenario/monitors.ts';
 import { checksOf } from '../../../core/timeline/assertions/check-needs.ts';
 import { writtenText } from './left-out.ts';
-import type { Outcome } from './outcome.ts';
+import type { ComparedOutcome } from './outcome.ts';
 import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
 
 export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): UnconfirmedCheck[] {
@@ -23,7 +23,10 @@ export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): Unconfi
 }
 
 /** Whether the real run began a step before its `at`, which must then have been added or raised since. */
-export function hasEarlyStep({ timeline }: ScenarioModel, { steps: ran }: Outcome): boolean {
+export function hasEarlyStep(
+  { timeline }: ScenarioModel,
+  { steps: ran }: ComparedOutcome,
+): boolean {
   const isAnyEarly = (steps: readonly Step[], prefix: string): boolean =>
     steps.some((step, index) => {
       const path = `${prefix}${index + 1}`;

@@ -7,12 +7,12 @@ import { collectChecks } from '../../../core/timeline/assertions/check-needs.ts'
 import { findMeasureSpec } from '../slack.ts';
 import { flattenChecks } from '../unsupported.ts';
 import {
-  type Difference,
+  type ComparedOutcome,
   type Duration,
   type Findings,
-  type MeasureRange,
-  type Outcome,
+  type OutcomeDifference,
   parseMeasuredDuration,
+  type SimulatedRange,
 } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
 
@@ -21,14 +21,14 @@ export async function compareMeasures(
   scenario: ScenarioModel,
   registry: Registry,
   seeds: SeedSampler,
-  real: Outcome,
+  real: ComparedOutcome,
 ): Promise<Findings> {
   const checked = collectChecks(scenario)
     .flatMap(flattenChecks)
     .map(({ options }) => options.measure);
   const step = real.steps.at(-1)!.path;
-  const differences: Difference[] = [];
-  const ranges: MeasureRange[] = [];
+  const differences: OutcomeDifference[] = [];
+  const ranges: SimulatedRange[] = [];
   for (const [measure, text] of Object.entries(real.measures)) {
     const spec = findMeasureSpec(measure, scenario, registry);
     const name = measure.slice(measure.indexOf('.') + 1);
@@ -47,12 +47,12 @@ export async function compareMeasures(
   return { differences, ranges };
 }
 
-type MeasureDifference = Pick<Difference, 'simulated' | 'real' | 'isLate' | 'isUnending'>;
+type MeasureDifference = Pick<OutcomeDifference, 'simulated' | 'real' | 'isLate' | 'isUnending'>;
 
 /** Compares counts only as zero or non-zero, because the exact count depends on the speed of the clients. */
 function compareCount(
   measure: string,
-  simulated: Outcome,
+  simulated: ComparedOutcome,
   realText: string,
 ): MeasureDifference | undefined {
   const text = simulated.measures[measure];
@@ -65,10 +65,10 @@ async function compareDuration(
   measure: string,
   seeds: SeedSampler,
   realText: string,
-): Promise<{ range: MeasureRange; difference?: MeasureDifference } | undefined> {
+): Promise<{ range: SimulatedRange; difference?: MeasureDifference } | undefined> {
   const real = parseMeasuredDuration(realText);
   if (!real) return undefined;
-  const read = (outcome: Outcome, seed: number) => {
+  const read = (outcome: ComparedOutcome, seed: number) => {
     const duration = parseMeasuredDuration(outcome.measures[measure] ?? '');
     return duration && { seed, ...duration };
   };
@@ -88,7 +88,7 @@ async function compareDuration(
 }
 
 /** `35 s to 58 s, in 4 seeds` */
-export function describeRange({ values }: MeasureRange): string {
+export function describeRange({ values }: SimulatedRange): string {
   const sorted = values.toSorted((a, b) => a.ms - b.ms).map(describe);
   if (sorted.length === 1) return `${sorted[0]}, in 1 seed`;
   return `${sorted[0]} to ${sorted.at(-1)}, in ${sorted.length} seeds`;

@@ -7,7 +7,7 @@ import type {
   StepResult,
 } from '../../../core/scenario/result.ts';
 
-export interface Difference {
+export interface OutcomeDifference {
   readonly step: string;
   readonly what: 'result' | 'exit code' | 'output' | 'time' | 'daemons' | 'lost writes' | 'measure';
   /** The name of the measure, if `what` is `lost writes` or `measure`. */
@@ -20,12 +20,12 @@ export interface Difference {
   readonly isUnending?: boolean;
 }
 
-export interface Outcome {
+export interface ComparedOutcome {
   readonly passed: boolean;
   /** The step that failed and its messages. Set even if the failure was expected. */
   readonly failure?: { readonly step: string; readonly said: readonly string[] };
   /** The outcome of each step. The first entry summarizes all setup steps before the timeline. */
-  readonly steps: readonly StepOutcome[];
+  readonly steps: readonly ComparedStep[];
   /** Maps each measure's name, such as `writer.lost`, to its value as formatted in reports. */
   readonly measures: Readonly<Record<string, string>>;
   /** Of a real run: the last errors since the timeline began, or since the start if that failed. Times are as in `steps`. */
@@ -33,7 +33,7 @@ export interface Outcome {
   readonly wallTimeMs: number;
 }
 
-export interface StepOutcome {
+export interface ComparedStep {
   /** `start`, a position such as `2.3`, or `end.1` for the first check of `eventually`. */
   readonly path: string;
   readonly title: string;
@@ -61,7 +61,7 @@ export interface Duration {
 }
 
 /** The simulated values that the verdict on a duration rests on. */
-export interface MeasureRange {
+export interface SimulatedRange {
   readonly measure: string;
   /** One for each seed that was run. Seeds are added only until the range is near the real value. */
   readonly values: readonly SeededDuration[];
@@ -73,8 +73,8 @@ interface SeededDuration extends Duration {
 
 /** What a comparison of two outcomes has found. */
 export interface Findings {
-  readonly differences: readonly Difference[];
-  readonly ranges: readonly MeasureRange[];
+  readonly differences: readonly OutcomeDifference[];
+  readonly ranges: readonly SimulatedRange[];
 }
 
 export const STAGE_PATH = 'start';
@@ -94,10 +94,10 @@ const STACK_FRAME = /^\s+(at \S+\(.*\)|\.\.\. \d+ (more|common frames omitted))$
 const CONTINUATION = /^(\s|Caused by: |[\w.$]+(Exception|Error)\b)/;
 
 /** @param result must come from a run with the collector `states` */
-export function outcomeOf(result: ScenarioResult): Outcome {
+export function outcomeOf(result: ScenarioResult): ComparedOutcome {
   const stage = result.steps.filter(({ setup }) => setup);
   const zeroMs = stage.at(-1)?.endMs ?? 0;
-  const start: StepOutcome = {
+  const start: ComparedStep = {
     path: STAGE_PATH,
     title: `start: ${result.start}`,
     verb: STAGE_PATH,
@@ -148,22 +148,22 @@ function errorsSince(all: readonly DaemonErrors[], fromMs: number, zeroMs: numbe
   });
 }
 
-export function haveSameResult(one: Outcome, other: Outcome): boolean {
+export function haveSameResult(one: ComparedOutcome, other: ComparedOutcome): boolean {
   return one.passed === other.passed && one.failure?.step === other.failure?.step;
 }
 
-/** Parses a value of {@link Outcome.measures}, which saved files store as text. */
+/** Parses a value of {@link ComparedOutcome.measures}, which saved files store as text. */
 export function parseMeasuredDuration(text: string): Duration | undefined {
   const [, atLeast, number, unit] = DURATION.exec(text) ?? [];
   if (unit === undefined) return undefined;
   return { ms: Number(number) * UNIT_MS[unit]!, isOpen: atLeast !== undefined };
 }
 
-export function statesAfter({ steps }: Outcome, count = steps.length): readonly string[] {
+export function statesAfter({ steps }: ComparedOutcome, count = steps.length): readonly string[] {
   return steps.slice(0, count).findLast(({ states }) => states)?.states ?? [];
 }
 
-function stepOf(step: StepResult, zeroMs: number): StepOutcome {
+function stepOf(step: StepResult, zeroMs: number): ComparedStep {
   const { path, title, verb, passed, commands } = step;
   const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
   const own = commands.length > 0 && { commands: commands.map(commandOf) };

@@ -8,7 +8,7 @@ import { portable } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
 import type { Whenever } from '../../../core/scenario/step-parts.ts';
 import { isPluginSpan } from '../../../core/scenario/validate/stages.ts';
-import type { Outcome } from './outcome.ts';
+import type { ComparedOutcome } from './outcome.ts';
 import { listUnconfirmed, type UnconfirmedCheck, unskippedSteps } from './unconfirmed.ts';
 
 export interface SavedExpectation {
@@ -27,7 +27,7 @@ export function expectationsOf(scenario: ScenarioModel): SavedExpectation[] {
 export function changedExpectations(
   scenario: ScenarioModel,
   saved: readonly SavedExpectation[],
-  { failure }: Outcome,
+  { failure }: ComparedOutcome,
 ): UnconfirmedCheck[] {
   const changed = partsOf(scenario).filter((part, at) => {
     const [before, now] = [saved[at], expectationOf(part)];

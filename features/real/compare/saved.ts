@@ -15,7 +15,7 @@ import { JAVA_PRODUCT, javaReleaseOf } from '../../../core/stdlib/java/version.t
 import type { LeftOutCheck } from './left-out.ts';
 import { isLegacy, legacyFingerprints } from './legacy-fingerprint.ts';
 import { checksOutsideLegacyFingerprint, hasEarlyStep } from './legacy-gaps.ts';
-import type { Outcome } from './outcome.ts';
+import type { ComparedOutcome } from './outcome.ts';
 import {
   changedExpectations,
   expectationsOf,
@@ -45,7 +45,7 @@ export interface SavedOutcome {
   readonly overload?: { readonly load: number; readonly cores: number };
   /** The checks that the run did not have, because real hosts could not observe them. */
   readonly leftOut?: readonly LeftOutCheck[];
-  readonly outcome: Outcome;
+  readonly outcome: ComparedOutcome;
   /** What each step and `whenever` rule expected of the real run. Older files lack it. */
   readonly expectations?: readonly SavedExpectation[];
 }

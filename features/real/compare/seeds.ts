@@ -1,6 +1,6 @@
 /** Simulates extra seeds, because the timing or the result of one may differ from the real software's by chance. */
 
-import { haveSameResult, type Outcome } from './outcome.ts';
+import { type ComparedOutcome, haveSameResult } from './outcome.ts';
 
 const MAX_SEEDS = 7;
 const SEEDS_FOR_RESULT = 10;
@@ -21,9 +21,9 @@ export interface ResultSeeds {
 
 /** Simulates all seeds, also after one has agreed, since the share tells how likely the real result is. */
 export async function findSeedsWithResult(
-  real: Outcome,
+  real: ComparedOutcome,
   firstSeed: number,
-  simulate: (seed: number) => Promise<Outcome>,
+  simulate: (seed: number) => Promise<ComparedOutcome>,
 ): Promise<ResultSeeds> {
   const tried = Array.from({ length: SEEDS_FOR_RESULT }, (_, at) => firstSeed + at);
   const agreeing: number[] = [];
@@ -33,12 +33,12 @@ export async function findSeedsWithResult(
 }
 
 export class SeedSampler {
-  private readonly outcomes: Outcome[];
+  private readonly outcomes: ComparedOutcome[];
 
   constructor(
-    readonly first: Outcome,
+    readonly first: ComparedOutcome,
     private readonly firstSeed: number,
-    private readonly run?: (seed: number) => Promise<Outcome>,
+    private readonly run?: (seed: number) => Promise<ComparedOutcome>,
   ) {
     this.outcomes = [first];
   }
@@ -48,7 +48,7 @@ export class SeedSampler {
    * first run has no such value.
    */
   async sample<T>(
-    read: (outcome: Outcome, seed: number) => T | undefined,
+    read: (outcome: ComparedOutcome, seed: number) => T | undefined,
     agree: (values: readonly T[]) => boolean,
   ): Promise<{ readonly values: T[]; readonly agrees: boolean } | undefined> {
     if (read(this.first, this.firstSeed) === undefined) return undefined;

@@ -12,7 +12,7 @@ import type { DaemonErrors } from '../../../core/scenario/result.ts';
 import {
   decodeHostCommand,
   type HostCommand,
-  type ShellCommand,
+  type ShellControl,
 } from '../../../core/simulator/host/control.ts';
 import type { FileTree } from '../../../core/simulator/host/image.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
@@ -230,7 +230,7 @@ export class RealHost {
   }
 
   /** Later lines wait for this, because they may start from the snapshot that it saves. */
-  private changeShell(control: ShellCommand): undefined {
+  private changeShell(control: ShellControl): undefined {
     this.typing = this.typing.then(() => this.agent?.execute(control)).catch(() => {});
   }
 

@@ -1,7 +1,7 @@
 /** Paces a run of the real software. Unlike in `quorate serve`, virtual time never lags behind the wall clock. */
 
 import type { Pacer } from '../../../core/simulator/kernel/coordinator.ts';
-import type { Message } from '../../../core/simulator/kernel/message.ts';
+import type { LaneMessage } from '../../../core/simulator/kernel/message.ts';
 
 /** The longest single wait, so that a stop request is noticed promptly. */
 const MAX_WAIT_MS = 200;
@@ -21,7 +21,7 @@ export class WallClock implements Pacer {
     this.resume?.();
   }
 
-  take(executed: number): readonly Message[] {
+  take(executed: number): readonly LaneMessage[] {
     const time = Math.max(this.now(), executed);
     const { source } = this;
     const messages = [...this.woken].map((to) => {

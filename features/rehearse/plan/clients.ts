@@ -6,14 +6,14 @@ import { changesBetween } from '../../changes/settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import { CLIENT_HOSTS } from '../runbook/script.ts';
 import { pasted } from '../runbook/shell-commands.ts';
-import type { Commands, PlanStep } from './plan.ts';
+import type { PlanStep, StepCommands } from './plan.ts';
 import type { RoleCatalog } from './roles.ts';
 
 /** Undefined if clients read none of the changed keys. */
 export function planClientRestart(
   subject: RolloutClusters,
   roles: RoleCatalog,
-): (PlanStep & Commands) | undefined {
+): (PlanStep & StepCommands) | undefined {
   const was = hostNamed(subject.cluster.model.hosts, subject.client)!;
   const is = hostNamed(subject.target.hosts, subject.client) ?? was;
   const { added } = daemonChanges(subject);

@@ -10,9 +10,9 @@ import {
   withEdits,
 } from '../../changes/settings.ts';
 import type { PlannedCommand } from '../runbook/shell-commands.ts';
-import { type Commands, type Daemon, daemonId, subtractDaemons } from './plan.ts';
+import { daemonId, type StepCommands, subtractDaemons, type TrialDaemon } from './plan.ts';
 
-export interface RunningDaemon extends Daemon {
+export interface RunningDaemon extends TrialDaemon {
   /** The configuration that the daemon last loaded. Undefined forces a restart. */
   readonly loaded: HostConfFiles | undefined;
   /** True from its start until its checks pass. Until then, no other daemon's stop waits for it. */
@@ -30,7 +30,7 @@ export interface ClusterState {
 export interface Revision {
   readonly before: ClusterState;
   /** Takes the change back. Undefined if nothing can. */
-  readonly undo: Commands | undefined;
+  readonly undo: StepCommands | undefined;
   /** True if the daemons made the change themselves, so that it needs no restart. */
   readonly isLive: boolean;
 }

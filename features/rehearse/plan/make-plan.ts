@@ -10,7 +10,7 @@ import {
   type RolloutClusters,
   throwUnsupported,
 } from '../../changes/subject.ts';
-import { type Daemon, daemonId, listDaemons, type Plan, subtractDaemons } from './plan.ts';
+import { daemonId, listDaemons, type Plan, subtractDaemons, type TrialDaemon } from './plan.ts';
 import { Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
 import { prepare } from './preparations.ts';
 import type { RoleCatalog } from './roles.ts';
@@ -28,7 +28,7 @@ export interface GeneratedPlan extends Plan, TrackedPlan {
 export function makePlan(
   subject: RolloutClusters,
   roles: RoleCatalog,
-  restarts: readonly Daemon[],
+  restarts: readonly TrialDaemon[],
 ): GeneratedPlan {
   const { target } = subject;
   const { hosts } = subject.cluster.model;
@@ -92,8 +92,8 @@ export function makePlan(
 
 /** Plans the addition of a daemon. If a daemon that is being removed has the same id, plans a move instead. */
 function add(
-  { host, role }: Daemon,
-  surplus: readonly Daemon[],
+  { host, role }: TrialDaemon,
+  surplus: readonly TrialDaemon[],
   planner: Planner,
   roles: RoleCatalog,
 ) {

@@ -1,14 +1,14 @@
 /** A rollout plan: the steps of a runbook, each made of ordinary scenario steps. */
 
 import { daemonId, listDaemons, subtractDaemons } from '../../changes/daemons.ts';
-import type { Daemon } from '../../trials/readings.ts';
+import type { TrialDaemon } from '../../trials/readings.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 
-export type { Daemon };
+export type { TrialDaemon };
 export { daemonId, listDaemons, subtractDaemons };
 
 /** A command as the operator types it. */
-export interface TypedCommand {
+export interface OperatorLine {
   /** Where it is typed. Empty for the machine that has `kubectl` or `docker`. */
   readonly hosts: readonly string[];
   /** Set if `hosts` has those with clients, whose names are not known: the hosts on which it must not be typed. */
@@ -38,9 +38,9 @@ export interface TypedCommand {
 }
 
 /** The same commands for the simulation and for the operator. Without pods, `commands` paste the printed blocks. */
-export interface Commands {
+export interface StepCommands {
   readonly commands: readonly Plain[];
-  readonly typed: readonly TypedCommand[];
+  readonly typed: readonly OperatorLine[];
 }
 
 export interface PlanStep {
@@ -49,11 +49,11 @@ export interface PlanStep {
   readonly why?: string | undefined;
   readonly commands: readonly Plain[];
   /** `commands` as the operator types them. Undefined in a user's plan. */
-  readonly typed?: readonly TypedCommand[];
+  readonly typed?: readonly OperatorLine[];
   /** The work that the step destroys, such as running containers, in sentences. */
   readonly losses?: readonly string[];
   /** The last daemon that this step stops, with the step's commands up to and including that stop. */
-  readonly down?: Daemon & { readonly commands: readonly Plain[] };
+  readonly down?: TrialDaemon & { readonly commands: readonly Plain[] };
   /** The role of the daemons that this step starts or stops. */
   readonly role?: string | undefined;
   /** True if the step reconfigures the clients. Such steps come first, and run before the clients start. */
@@ -85,7 +85,7 @@ export interface NotReadBack {
   readonly names: readonly string[];
 }
 
-export function joinCommands(parts: readonly Commands[]): Commands {
+export function joinCommands(parts: readonly StepCommands[]): StepCommands {
   return {
     commands: parts.flatMap(({ commands }) => commands),
     typed: parts.flatMap(({ typed }) => typed),
@@ -93,9 +93,9 @@ export function joinCommands(parts: readonly Commands[]): Commands {
 }
 
 /** Returns the daemons in `all` that are also in `others`. */
-export function intersectDaemons<T extends Daemon>(
+export function intersectDaemons<T extends TrialDaemon>(
   all: readonly T[],
-  others: readonly Daemon[],
+  others: readonly TrialDaemon[],
 ): T[] {
   return subtractDaemons(all, subtractDaemons(all, others));
 }

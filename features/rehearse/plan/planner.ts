@@ -25,23 +25,23 @@ import {
   type RunningDaemon,
 } from './cluster-state.ts';
 import {
-  type Commands,
-  type Daemon,
   intersectDaemons,
   joinCommands,
   type NotReadBack,
   type PlanStep,
+  type StepCommands,
+  type TrialDaemon,
 } from './plan.ts';
 import { podEditCommands, podReplacementStep } from './pods.ts';
 import { planReadBack } from './read-back.ts';
 import type { RoleCatalog } from './roles.ts';
 
-export interface TrackedStep extends PlanStep, Commands {
-  readonly typed: Commands['typed'];
+export interface TrackedStep extends PlanStep, StepCommands {
+  readonly typed: StepCommands['typed'];
   /** The cluster state after each of `typed` or, if there are pods, of `commands`. */
   readonly states: readonly ClusterState[];
   /** The daemons that the step stops and starts again. */
-  readonly restarts?: readonly Daemon[];
+  readonly restarts?: readonly TrialDaemon[];
   /** True if those daemons were down before the step. */
   readonly isRevival?: boolean;
 }
@@ -103,7 +103,7 @@ export class Planner implements Rollout {
   }
 
   /** Appends a step that restarts daemons which are down or broken, so that nothing is gained by checks before. */
-  revive(daemons: readonly Daemon[]): void {
+  revive(daemons: readonly TrialDaemon[]): void {
     const sorted = this.roles.sorted(daemons);
     const { host, role } = sorted[0]!;
     if (this.subject.pods.has(host)) this.replacePod(host, role, true);
@@ -120,7 +120,7 @@ export class Planner implements Rollout {
   }
 
   /** Appends the step of a rollback that stops a daemon which the plan has added. */
-  retire({ host, role }: Daemon): void {
+  retire({ host, role }: TrialDaemon): void {
     const { settled } = this;
     const handOver = this.roles.procedureOf(role)?.handOver?.(this.host(host), settled) ?? [];
     const hasPeer = ({ hosts }: ClusterPlan) =>
@@ -251,15 +251,15 @@ export class Planner implements Rollout {
   }
 
   /** Updates the daemons role by role: StatefulSet pods by descending ordinal, other hosts in file order. */
-  updateAll(daemons: readonly Daemon[]): void {
-    const rank = ({ host }: Daemon) =>
+  updateAll(daemons: readonly TrialDaemon[]): void {
+    const rank = ({ host }: TrialDaemon) =>
       -(this.subject.pods.get(host)?.statefulSet?.ordinal ?? -this.host(host).index);
     for (const daemon of this.roles.sorted(daemons.toSorted((a, b) => rank(a) - rank(b))))
       this.updateDaemon(daemon);
   }
 
   /** Refreshes or restarts the daemon if its configuration is outdated. */
-  updateDaemon({ host, role }: Daemon): void {
+  updateDaemon({ host, role }: TrialDaemon): void {
     const procedure = this.roles.procedureOf(role);
     if (!procedure || !this.isOutdated(host, role)) return;
     if (procedure.around) this.updateDaemon({ host, role: procedure.around.role });
@@ -276,7 +276,7 @@ export class Planner implements Rollout {
   }
 
   /** Returns the outdated daemon that is down during a restart of this one. */
-  private outerDaemonOf({ host, role: inner }: Daemon): Daemon | undefined {
+  private outerDaemonOf({ host, role: inner }: TrialDaemon): TrialDaemon | undefined {
     const role = this.host(host).roles.find(
       (other) =>
         this.roles.procedureOf(other)?.around?.role === inner && this.isOutdated(host, other),
@@ -284,12 +284,12 @@ export class Planner implements Rollout {
     return role === undefined ? undefined : { host, role };
   }
 
-  private running(daemon: Daemon): RunningDaemon | undefined {
+  private running(daemon: TrialDaemon): RunningDaemon | undefined {
     return intersectDaemons(this.state.daemons, [daemon])[0];
   }
 
   /** Returns the commands that reload the changed settings, or undefined if the daemon needs a restart. */
-  private refreshCommands(daemon: Daemon): ShellCommand[] | undefined {
+  private refreshCommands(daemon: TrialDaemon): ShellCommand[] | undefined {
     const { host, role } = daemon;
     const running = this.running(daemon)!;
     if (!running.loaded || this.subject.pods.has(host)) return undefined;
@@ -315,7 +315,7 @@ export class Planner implements Rollout {
       .map((check) => ({ ...check, isRepeated: true }));
   }
 
-  private checksBeforeStop(daemons: readonly Daemon[]): ShellCommand[] {
+  private checksBeforeStop(daemons: readonly TrialDaemon[]): ShellCommand[] {
     if (daemons.length === 0) return [];
     const { settled } = this;
     const quorums = masterRoleQuorums(this.roles.registry.plugins);
@@ -383,7 +383,7 @@ export class Planner implements Rollout {
       .sorted(siblings.filter((daemon) => daemon.host === host))
       .map(({ role }) => ({ host, role }));
     const each = (
-      daemons: readonly Daemon[],
+      daemons: readonly TrialDaemon[],
       make: (host: string, role: string) => PlannedCommand | PlannedCommand[],
     ) => daemons.flatMap((daemon) => make(daemon.host, daemon.role));
     const isRolledOut = pods.get(host)!.workload.isRolledOut && !isDown;
@@ -411,7 +411,7 @@ export class Planner implements Rollout {
     this.steps.push({ ...step, pod: host, down, role, losses, states, restarts: own });
   }
 
-  private lossesOf(daemons: readonly Daemon[]): string[] {
+  private lossesOf(daemons: readonly TrialDaemon[]): string[] {
     return unique(
       daemons.flatMap(
         ({ host, role }) =>
@@ -442,16 +442,16 @@ export class Planner implements Rollout {
     return this.state;
   }
 
-  private commandsOf(commands: readonly ShellCommand[], worker?: string): Commands {
+  private commandsOf(commands: readonly ShellCommand[], worker?: string): StepCommands {
     return commandsOf(commands, this.subject, this.roles, worker);
   }
 
-  private eachOf({ commands, typed }: Commands, state: ClusterState): ClusterState[] {
+  private eachOf({ commands, typed }: StepCommands, state: ClusterState): ClusterState[] {
     return (this.subject.pods.size > 0 ? commands : typed).map(() => state);
   }
 }
 
-function stoppedBy(commands: readonly ShellCommand[]): Daemon[] {
+function stoppedBy(commands: readonly ShellCommand[]): TrialDaemon[] {
   return commands.flatMap(({ host, effect }) =>
     effect?.is === 'stop' || effect?.is === 'restart' ? { host, role: effect.role } : [],
   );

@@ -9,7 +9,7 @@ import { CHANGED_UNUSED_VALUE, type RolloutClusters } from '../../changes/subjec
 import { type Pod, podReplacementFault, type Workload } from '../../import/index.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { deployCommands, type EditPlace } from '../runbook/deploy-commands.ts';
-import type { Commands, TypedCommand } from './plan.ts';
+import type { OperatorLine, StepCommands } from './plan.ts';
 import { formatMillis } from './roles.ts';
 
 /** The downtime between the termination of the old pod and the start of its replacement. */
@@ -19,11 +19,11 @@ export interface PodReplacement {
   /** Set if a controller replaces the pod. `triggers`: this step starts that. `isLast`: this step ends it. */
   readonly rollout: { readonly triggers: boolean; readonly isLast: boolean } | undefined;
   /** The checks before the stop. */
-  readonly guards: Commands;
+  readonly guards: StepCommands;
   readonly stops: readonly ShellCommand[];
   readonly starts: readonly ShellCommand[];
   /** The checks that an operator types for the pod's roles. */
-  readonly checks: Commands;
+  readonly checks: StepCommands;
   /** Makes the step's fault handles unique. */
   readonly handle: string;
   readonly patienceMs: number;
@@ -88,7 +88,7 @@ function rolloutCommands(
   workload: Workload,
   { triggers, isLast }: NonNullable<PodReplacement['rollout']>,
   seconds: number,
-): TypedCommand[] {
+): OperatorLine[] {
   const rollout = (verb: string) => `${cli(workload)} rollout ${verb} ${objectOf(workload)}`;
   const note = `If this has not ended after ${seconds} s, take the rollback from the pod that is not ready.`;
   return compact([
@@ -97,7 +97,7 @@ function rolloutCommands(
   ]);
 }
 
-function replaceCommands(host: string, workload: Workload, seconds: number): TypedCommand[] {
+function replaceCommands(host: string, workload: Workload, seconds: number): OperatorLine[] {
   if (workload.kind === 'service') {
     const run = `docker compose up -d --no-deps --force-recreate ${quoted(workload.name)}`;
     return [{ hosts: [], run }];
@@ -116,10 +116,10 @@ function replaceCommands(host: string, workload: Workload, seconds: number): Typ
 
 /** Returns what the operator types for a command of a procedure, if its host is a pod. */
 export function typedInPod(
-  typed: TypedCommand,
+  typed: OperatorLine,
   { host, effect }: ShellCommand,
   pod: Pod,
-): TypedCommand {
+): OperatorLine {
   const { workload, statefulSet } = pod;
   const isService = workload.kind === 'service';
   if (effect?.is !== 'start' && effect?.is !== 'stop') {
@@ -146,7 +146,7 @@ export function podEditCommands(
   before: FilesByHost,
   after: FilesByHost,
   edit: EditPlace,
-): Record<'change' | 'undo', Commands> {
+): Record<'change' | 'undo', StepCommands> {
   const { change, undo } = deployCommands(subject, edit);
   return {
     change: { commands: simulatedEdits(subject, before, after), typed: change },

@@ -9,7 +9,7 @@ import type { RolloutClusters } from '../../changes/subject.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { HELPERS_FILE, helperBlock, helperFile, helpersFor } from '../runbook/helpers.ts';
 import { scriptBlocks } from '../runbook/script.ts';
-import type { Commands, Plan } from './plan.ts';
+import type { Plan, StepCommands } from './plan.ts';
 import type { Planner } from './planner.ts';
 import { podPreparation } from './pods.ts';
 import type { RoleCatalog } from './roles.ts';
@@ -22,7 +22,7 @@ export function prepare(
   subject: RolloutClusters,
   roles: RoleCatalog,
   { editor, steps, state }: Planner,
-  waysBack: readonly Commands[],
+  waysBack: readonly StepCommands[],
 ): Pick<Plan, 'setup' | 'preparations' | 'helpers'> {
   const { prerequisites, pods, staged, cluster } = subject;
   const { folders, copied, compared } = editor;

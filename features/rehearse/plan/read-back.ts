@@ -6,7 +6,7 @@ import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
 import { changesBetween, isRedactedValue } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import { commandsOf, hostsLike, inLoop, pasted, typedOf } from '../runbook/shell-commands.ts';
-import { type Commands, listDaemons, type NotReadBack, type TypedCommand } from './plan.ts';
+import { listDaemons, type NotReadBack, type OperatorLine, type StepCommands } from './plan.ts';
 import type { RoleCatalog } from './roles.ts';
 
 /** The daemons have passed their checks by then. */
@@ -18,7 +18,7 @@ export function planReadBack(
   roles: RoleCatalog,
   from: ClusterPlan,
   to: ClusterPlan,
-): { readonly checks: Commands; readonly notReadBack: readonly NotReadBack[] } {
+): { readonly checks: StepCommands; readonly notReadBack: readonly NotReadBack[] } {
   const all = roles.sorted(listDaemons(to.hosts)).flatMap(({ host: name, role }) => {
     const [host, procedure] = [hostNamed(to.hosts, name)!, roles.procedureOf(role)];
     const was = hostNamed(from.hosts, name)?.conf ?? host.conf;
@@ -60,7 +60,7 @@ export function planReadBack(
     return { name, plain, round: inLoop(plain, name, loop) };
   });
   const typed = groupBy(rounds, ({ round }) => `${round.hosts} ${round.note} ${round.run}`).map(
-    (same): TypedCommand => {
+    (same): OperatorLine => {
       const { plain, round } = same[0]!;
       const names = same.map(({ name }) => name);
       const alike = hostsLike(subject, names);

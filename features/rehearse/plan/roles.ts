@@ -19,7 +19,7 @@ import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import { listFailureModes } from '../../trials/failure-modes.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { builtInHelpers, type Helpers } from '../runbook/helpers.ts';
-import type { Daemon } from './plan.ts';
+import type { TrialDaemon } from './plan.ts';
 
 /** A check times out after this long plus the startup time of the slowest daemon. */
 const STEP_TIMEOUT_MS = 600_000;
@@ -84,7 +84,7 @@ export class RoleCatalog {
   }
 
   /** Whether the daemon is one of several workers, whose steps are a loop. */
-  isLooped({ host, role }: Daemon): boolean {
+  isLooped({ host, role }: TrialDaemon): boolean {
     const peers = this.workers.filter(({ roles }) => roles.includes(role));
     return peers.length > 1 && hostNamed(peers, host) !== undefined;
   }
@@ -123,22 +123,22 @@ export class RoleCatalog {
     return dependents.flatMap(({ procedures = {} }) => Object.keys(procedures));
   }
 
-  sorted<T extends Daemon>(daemons: readonly T[]): T[] {
+  sorted<T extends TrialDaemon>(daemons: readonly T[]): T[] {
     return daemons.toSorted((a, b) => this.order.indexOf(a.role) - this.order.indexOf(b.role));
   }
 
-  startLine(daemon: Daemon): string {
+  startLine(daemon: TrialDaemon): string {
     const { definition } = this.registry.roles.get(daemon.role)!;
     return this.ownCommand('start', daemon) ?? startCommand(daemon.role, definition);
   }
 
   /** Returns a step that starts the daemon, and passes even if it is already running. */
-  startStep(daemon: Daemon): Plain {
+  startStep(daemon: TrialDaemon): Plain {
     return { host: daemon.host, run: this.startLine(daemon), exit: 'any' };
   }
 
   /** Like `startStep`, but never starts a second process, whose abort would count as harm. */
-  startIfDownStep(daemon: Daemon): Plain {
+  startIfDownStep(daemon: TrialDaemon): Plain {
     const { startedWith } = this.registry.roles.get(daemon.role)!.definition;
     // Start scripts and systemd see to that themselves.
     if (startedWith ?? this.ownCommand('start', daemon)) return this.startStep(daemon);
@@ -149,12 +149,12 @@ export class RoleCatalog {
     };
   }
 
-  stopLine(daemon: Daemon): string {
+  stopLine(daemon: TrialDaemon): string {
     return this.ownCommand('stop', daemon) ?? this.procedureOf(daemon.role)!.stoppedWith;
   }
 
   /** Returns checks that these daemons are running in a settled state, such as leader or follower. */
-  readyChecks(daemons: readonly Daemon[]): Plain[] {
+  readyChecks(daemons: readonly TrialDaemon[]): Plain[] {
     return this.order.flatMap((role): Plain[] => {
       const hosts = daemons.flatMap((daemon) => (daemon.role === role ? daemon.host : []));
       const { definition } = this.registry.roles.get(role)!;
@@ -167,7 +167,7 @@ export class RoleCatalog {
   }
 
   /** Goes by the old files and the new ones, since a daemon may run with either. */
-  private idleStateOf({ host, role }: Daemon): string | undefined {
+  private idleStateOf({ host, role }: TrialDaemon): string | undefined {
     const { definition } = this.registry.roles.get(role)!;
     const plans = [...this.model.hosts, ...this.subject.target.hosts].filter(
       ({ name }) => name === host,
@@ -176,7 +176,7 @@ export class RoleCatalog {
   }
 
   /** Returns the command that the host's installation needs in place of the role's usual one. */
-  private ownCommand(verb: 'start' | 'stop', daemon: Daemon): string | undefined {
+  private ownCommand(verb: 'start' | 'stop', daemon: TrialDaemon): string | undefined {
     const host = hostNamed(this.model.hosts, daemon.host)!;
     return (
       this.systemctl(verb, daemon) ?? this.procedureOf(daemon.role)?.commandOfRelease?.(verb, host)
@@ -184,7 +184,7 @@ export class RoleCatalog {
   }
 
   /** Returns the `systemctl` command if systemd manages the daemon, since systemd would undo a stop by script. */
-  private systemctl(verb: string, { host, role }: Daemon): string | undefined {
+  private systemctl(verb: string, { host, role }: TrialDaemon): string | undefined {
     const { systemd } = this.model;
     if (!systemd || systemd.hosts?.includes(host) === false) return undefined;
     if (systemd.roles?.includes(role) === false) return undefined;

@@ -5,7 +5,7 @@ import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
 import { changesBetween } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import type { ClusterState, RunningDaemon } from './cluster-state.ts';
-import { type Daemon, intersectDaemons, type PlanStep, subtractDaemons } from './plan.ts';
+import { intersectDaemons, type PlanStep, subtractDaemons, type TrialDaemon } from './plan.ts';
 import { Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
 import type { RoleCatalog } from './roles.ts';
 
@@ -42,7 +42,7 @@ export function planRollback(
   { subject, roles }: PlanContext,
   { initial }: TrackedPlan,
   state: ClusterState,
-  broken: readonly Daemon[],
+  broken: readonly TrialDaemon[],
   handlePrefix = 'back-',
 ): readonly TrackedStep[] | undefined {
   if (state.history.some(({ undo }) => !undo)) return undefined;
@@ -52,7 +52,7 @@ export function planRollback(
   );
   const start = { ...state, daemons: marked };
   const planner = new Planner(subject, roles, start, subject.cluster.model, handlePrefix);
-  const isRolledOut = ({ host }: Daemon) => subject.pods.get(host)?.workload.isRolledOut;
+  const isRolledOut = ({ host }: TrialDaemon) => subject.pods.get(host)?.workload.isRolledOut;
   const quorums = masterRoleQuorums(roles.registry.plugins);
   const revisions = [...state.history.toReversed(), undefined];
   let down = broken;
@@ -99,7 +99,11 @@ export function planRollback(
 }
 
 /** If one of `peers` is outdated, starts `masters`, waits until they are ready, and then updates the peers. */
-function updateAfterStart(planner: Planner, peers: readonly Daemon[], masters: readonly Daemon[]) {
+function updateAfterStart(
+  planner: Planner,
+  peers: readonly TrialDaemon[],
+  masters: readonly TrialDaemon[],
+) {
   if (!peers.some(({ host, role }) => planner.isOutdated(host, role))) return;
   for (const { host, role } of masters)
     planner.step(`Start ${role} on ${host}`, [planner.start(host, role)]);
@@ -111,7 +115,7 @@ function updateAfterStart(planner: Planner, peers: readonly Daemon[], masters: r
 /** Lists the rollbacks, from the last step to the first. A step that cannot be taken back has none. */
 export function listWays(context: PlanContext, plan: TrackedPlan): Way[] {
   return [...plan.steps.entries()].toReversed().flatMap(([at, step]) => {
-    const way = (broken: readonly Daemon[], stopped?: PlanStep): Way | [] => {
+    const way = (broken: readonly TrialDaemon[], stopped?: PlanStep): Way | [] => {
       const prefix = `${stopped ? 'down' : 'back'}-${at + 1}-`;
       const back = planRollback(context, plan, stateAfter(plan, at + 1), broken, prefix);
       return back ? { step: at + 1, stopped, back } : [];

@@ -3,11 +3,11 @@
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import { capitalized, joinNames, singleLineValue } from '../../../core/report/document/wording.ts';
 import { isRedactedValue } from '../../changes/settings.ts';
-import type { Account, Change, Changes, Difference } from '../rehearsal.ts';
+import type { ChangedSetting, Changes, ConfigDifference, DifferenceAccount } from '../rehearsal.ts';
 
 const MAX_NAMED = 4;
 
-const LABELS: Readonly<Record<Account['is'], string>> = {
+const LABELS: Readonly<Record<DifferenceAccount['is'], string>> = {
   simulated: 'Simulated',
   harmless: 'Harmless',
   unknown: 'Not known',
@@ -25,13 +25,13 @@ export function changeTexts({ added, removed, settings, others }: Changes): stri
   return [...ofDaemons, ...settings.map(changeText), ...others.map(differenceText)];
 }
 
-export function settingText({ file, key, before, after, hosts }: Change): string {
+export function settingText({ file, key, before, after, hosts }: ChangedSetting): string {
   const where = hosts.length > 0 ? ` on ${joinNames(hosts, MAX_NAMED)}` : '';
   if (key === undefined) return `the file ${file}${where}`;
   return `\`${key}\` in ${file}${where}: ${valueText(before)} → ${valueText(after)}`;
 }
 
-function changeText(change: Change): string {
+function changeText(change: ChangedSetting): string {
   const { restart, refresh, account } = change;
   const effects = compact([
     restart.length > 0 && `Restart ${joinNames(restart)}.`,
@@ -41,13 +41,13 @@ function changeText(change: Change): string {
   return `${capitalized(settingText(change))}. ${effect} ${accountText(account)}`;
 }
 
-function differenceText({ kind, name, places, change, values, account }: Difference): string {
+function differenceText({ kind, name, places, change, values, account }: ConfigDifference): string {
   const where = places.length > 0 ? ` (${joinNames(places, MAX_NAMED)})` : '';
   const how = values ? `: ${values.map(valueText).join(' → ')}` : ` is ${change}`;
   return `The ${kind} \`${name}\`${where}${how}. ${accountText(account)}`;
 }
 
-function accountText(account: Account): string {
+function accountText(account: DifferenceAccount): string {
   const { is, why, accepted } = account;
   if (accepted) return `Not simulated, and accepted by you: "${singleLineValue(accepted)}".`;
   const check = 'check' in account ? ` To find out, ${account.check}.` : '';

@@ -3,7 +3,7 @@
 import { compact } from '../../../core/base/util/lists.ts';
 import {
   type Block,
-  type Check,
+  type DocumentCheck,
   type Field,
   list,
   type ReportDocument,
@@ -27,7 +27,13 @@ import {
   otherHarmsSection,
 } from '../../trials/report.ts';
 import { sessionsSection } from '../../trials/sessions.ts';
-import type { FailoverResult, Outage, Problem, Rehearsal, StepReport } from '../rehearsal.ts';
+import type {
+  FailoverResult,
+  Rehearsal,
+  RehearsalProblem,
+  ServiceOutage,
+  StepReport,
+} from '../rehearsal.ts';
 import { checkOverview, rollbackOverview, stepOverview } from '../runbook/overview.ts';
 import {
   describeWaysBack,
@@ -196,7 +202,10 @@ function failureBlocks({ problems, culprit, steps }: Rehearsal): Block[] {
   return [{ text }, ...panels];
 }
 
-function problemPanel({ step, reason, log }: Problem, steps: readonly StepReport[]): Block {
+function problemPanel(
+  { step, reason, log }: RehearsalProblem,
+  steps: readonly StepReport[],
+): Block {
   const title = steps.find(({ number }) => number === step)?.title;
   const blocks = [{ text: `${capitalized(reason)}.` }, ...(log.length > 0 ? [{ quote: log }] : [])];
   return { heading: title ? `Step ${step}, ${title}` : 'After the last step', blocks };
@@ -230,7 +239,7 @@ function stepTable(steps: readonly StepReport[], rehearsal: Rehearsal): Table {
 }
 
 function outageFields(
-  outages: readonly Outage[],
+  outages: readonly ServiceOutage[],
   { services, limitMs }: Rehearsal,
   scenario: string | undefined,
 ): Field[] {
@@ -317,9 +326,9 @@ function wayBackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Section
   };
 }
 
-function checksOf(rehearsal: Rehearsal): Check[] {
+function checksOf(rehearsal: Rehearsal): DocumentCheck[] {
   const { steps, problems, failovers, broken, interrupted, unknowns } = rehearsal;
-  const failureOf = (own: readonly Problem[]) =>
+  const failureOf = (own: readonly RehearsalProblem[]) =>
     own.length > 0
       ? { message: own[0]!.reason, blocks: own.map((problem) => problemPanel(problem, steps)) }
       : undefined;

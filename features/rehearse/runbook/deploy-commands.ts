@@ -4,7 +4,7 @@ import { compact } from '../../../core/base/util/lists.ts';
 import { quoted, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import type { SourceChanges } from '../../changes/source-changes.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
-import type { TypedCommand } from '../plan/plan.ts';
+import type { OperatorLine } from '../plan/plan.ts';
 
 type ChangedFile = SourceChanges['files'][number];
 type Side = 'OLD' | 'NEW';
@@ -23,7 +23,7 @@ export interface EditPlace {
 export function deployCommands(
   subject: RolloutClusters,
   { backupId, isFirst }: EditPlace,
-): Deployment<TypedCommand> {
+): Deployment<OperatorLine> {
   const { files, next, values } = subject.sourceChanges;
   const [first] = subject.pods.values();
   if (first!.kind === 'pod')
@@ -76,7 +76,7 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
 }
 
 /** `apply` removes only what an earlier `apply` has set, and Helm or `kubectl create` may have made the objects. */
-function recordOldCommands(file: ChangedFile, subject: RolloutClusters): TypedCommand[] {
+function recordOldCommands(file: ChangedFile, subject: RolloutClusters): OperatorLine[] {
   const removes = subject.sourceChanges.values.some(
     (value) => value.file === file.oldName && value.after === undefined,
   );
@@ -86,7 +86,7 @@ function recordOldCommands(file: ChangedFile, subject: RolloutClusters): TypedCo
     : [];
 }
 
-function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters): TypedCommand[] {
+function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters): OperatorLine[] {
   const [name, source] =
     side === 'NEW' ? [file.newName, subject.next!] : [file.oldName, subject.old];
   if (name === undefined) return [];

@@ -15,7 +15,7 @@ import {
   isRedactedValue,
 } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
-import type { Commands, TypedCommand } from '../plan/plan.ts';
+import type { OperatorLine, StepCommands } from '../plan/plan.ts';
 import type { RoleCatalog } from '../plan/roles.ts';
 import { ANY, UNSET } from './helpers.ts';
 import { withLayout } from './layouts.ts';
@@ -237,7 +237,7 @@ export class FileEditor {
   }
 
   /** Hosts with the same commands share a block, and several workers a loop. */
-  private merged(all: readonly FileCommands[]): Commands {
+  private merged(all: readonly FileCommands[]): StepCommands {
     const { subject, roles } = this;
     const { client, cluster } = subject;
     const isOfClients = (host: string) =>
@@ -249,7 +249,7 @@ export class FileEditor {
       workers.includes(one) && workers.some(({ host }) => host !== one.host);
     const ordered = [...all.filter((one) => !isLooped(one)), ...all.filter(isLooped)];
     const groups = groupBy(ordered, (one) => JSON.stringify([one.note, one.lines, isLooped(one)]));
-    const typed = groups.flatMap((group): TypedCommand[] => {
+    const typed = groups.flatMap((group): OperatorLine[] => {
       const { note, lines } = group[0]!;
       const names = group.flatMap(({ host }) => (isOfClients(host) ? [] : host));
       const alike = hostsLike(subject, names);

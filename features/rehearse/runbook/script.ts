@@ -3,7 +3,7 @@
 import { compact, runsOf, unique } from '../../../core/base/util/lists.ts';
 import { quoted, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
-import type { TypedCommand } from '../plan/plan.ts';
+import type { OperatorLine } from '../plan/plan.ts';
 import { builtInHelpers, helpersFor, USUAL_ADVICE } from './helpers.ts';
 import { folded, wrapped } from './shell-text.ts';
 
@@ -15,7 +15,7 @@ const FIRST_EXIT = 2;
 const BLOCK_END = ') && echo OK';
 const INDENT = '  ';
 
-interface Numbered extends TypedCommand {
+interface Numbered extends OperatorLine {
   readonly exit: number;
 }
 
@@ -27,14 +27,14 @@ interface ScriptBlock {
 }
 
 /** Returns the lines of each block that the operator pastes. `names` replaces the hosts of the loops. */
-export function scriptBlocks(commands: readonly TypedCommand[], names?: string): string[][] {
+export function scriptBlocks(commands: readonly OperatorLine[], names?: string): string[][] {
   const namesOf: NamesOf = (loop) => names ?? [...loop.names, ...loop.alike].map(quoted).join(' ');
   return blocksOf(commands, namesOf).map(({ lines }) => lines.join('\n').split('\n'));
 }
 
 /** Returns the blocks as steps of a scenario, without the hosts that it does not have. */
 export function simulatedBlocks(
-  commands: readonly TypedCommand[],
+  commands: readonly OperatorLine[],
   simulatedHosts: (names: readonly string[]) => readonly string[],
 ): Plain[] {
   const simulated = commands.map(({ simulatedAs, ...command }) =>
@@ -51,7 +51,7 @@ export function simulatedBlocks(
 
 /** Returns the index of the command at which a block has stopped with this code. */
 export function commandStoppedAt(
-  commands: readonly TypedCommand[],
+  commands: readonly OperatorLine[],
   exit: number | undefined,
 ): number | undefined {
   const at = (exit ?? 0) - FIRST_EXIT;
@@ -71,15 +71,15 @@ export function outputOfLast(lines: readonly string[]): string[] {
   return unique(last.split('\n').map((line) => line.replace(/^\.+|^STOP: waited .*/, '')));
 }
 
-type NamesOf = (loop: NonNullable<TypedCommand['loop']>) => string;
+type NamesOf = (loop: NonNullable<OperatorLine['loop']>) => string;
 
 /**
  * A block is a subshell with the commands that are typed in one place, and ends at the first failure.
  * It does without `set -e`, which ignores a failure inside `a && b`.
  */
-function blocksOf(commands: readonly TypedCommand[], namesOf: NamesOf): ScriptBlock[] {
+function blocksOf(commands: readonly OperatorLine[], namesOf: NamesOf): ScriptBlock[] {
   const numbered = commands.map((command, at) => ({ ...command, exit: at + FIRST_EXIT }));
-  const placeOf = ({ loop, hosts }: TypedCommand) => (loop ? [loop.from] : hosts);
+  const placeOf = ({ loop, hosts }: OperatorLine) => (loop ? [loop.from] : hosts);
   return runsOf(numbered, placeOf).map((run) => {
     const hosts = placeOf(run[0]!);
     const place = hosts.length > 0 ? commentLines(`on ${hosts.join(', ')}`, '') : [];
@@ -111,7 +111,7 @@ function hostCheck(hosts: readonly string[], others: readonly string[] = []): st
 
 function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
   const loop = commands[0]!.loop!;
-  const targetOf = ({ loop, hosts }: TypedCommand) =>
+  const targetOf = ({ loop, hosts }: OperatorLine) =>
     loop!.isOnEach ? '"$host"' : hosts[0] === loop!.from ? undefined : quoted(hosts[0]!);
   const inner = INDENT.repeat(2);
   const body = runsOf(commands, targetOf).flatMap((run) => {

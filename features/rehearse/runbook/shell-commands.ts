@@ -3,7 +3,7 @@
 import type { ShellCommand } from '../../../core/plugin/declarations/procedure.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
-import type { Commands, Daemon, TypedCommand } from '../plan/plan.ts';
+import type { OperatorLine, StepCommands, TrialDaemon } from '../plan/plan.ts';
 import { typedInPod } from '../plan/pods.ts';
 import { formatMillis, type RoleCatalog } from '../plan/roles.ts';
 import { POLL_SECONDS, USUAL_ADVICE, withHelpers } from './helpers.ts';
@@ -12,9 +12,9 @@ import { withHostVariable, withName } from './shell-text.ts';
 
 export interface PlannedCommand extends ShellCommand {
   /** The daemon that this command checks. */
-  readonly verifies?: Daemon;
+  readonly verifies?: TrialDaemon;
   /** The daemon that this command makes read its files again. It may be on another host. */
-  readonly refreshes?: Daemon;
+  readonly refreshes?: TrialDaemon;
 }
 
 /** With `worker`, the commands are one round of a loop over hosts like it. */
@@ -23,8 +23,8 @@ export function commandsOf(
   subject: RolloutClusters,
   roles: RoleCatalog,
   worker?: string,
-): Commands {
-  const typed = planned.map((command): TypedCommand => {
+): StepCommands {
+  const typed = planned.map((command): OperatorLine => {
     const onHost = typedOf(command, roles);
     const pod = subject.pods.get(command.host);
     if (pod)
@@ -38,7 +38,7 @@ export function commandsOf(
   return { typed, commands: planned.map((command) => plainStep(command, roles)) };
 }
 
-export function typedOf(command: ShellCommand, { patienceMs }: RoleCatalog): TypedCommand {
+export function typedOf(command: ShellCommand, { patienceMs }: RoleCatalog): OperatorLine {
   const { host, run, simulatedAs, isRepeated, shows, limitMs = patienceMs } = command;
   const { otherwise = USUAL_ADVICE } = command;
   const repeat = isRepeated ? { seconds: Math.ceil(limitMs / 1_000), otherwise } : undefined;
@@ -47,10 +47,10 @@ export function typedOf(command: ShellCommand, { patienceMs }: RoleCatalog): Typ
 
 /** Returns a command for the host `name` as the body of a loop. */
 export function inLoop(
-  { run, simulatedAs, note, repeat, hosts }: TypedCommand,
+  { run, simulatedAs, note, repeat, hosts }: OperatorLine,
   name: string,
-  loop: NonNullable<TypedCommand['loop']>,
-): TypedCommand {
+  loop: NonNullable<OperatorLine['loop']>,
+): OperatorLine {
   return {
     hosts,
     run: withHostVariable(run!, name),
@@ -63,9 +63,9 @@ export function inLoop(
 
 /** The simulation pastes the blocks that the runbook prints for these commands. */
 export function pasted(
-  typed: readonly TypedCommand[],
+  typed: readonly OperatorLine[],
   { client, leftOut }: RolloutClusters,
-): Commands {
+): StepCommands {
   const absent = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const simulatedHosts = (names: readonly string[]) =>
     names.flatMap((name) => (name === CLIENT_HOSTS ? client : absent.has(name) ? [] : name));

@@ -6,7 +6,7 @@ import { hostNamed } from '../../changes/subject.ts';
 import { findLastPassingIndex } from '../../trials/ladder.ts';
 import { createMemberListTest, makePlan } from '../plan/make-plan.ts';
 import { listDaemons, type Plan, type PlanStep } from '../plan/plan.ts';
-import type { Change, StepReport } from '../rehearsal.ts';
+import type { ChangedSetting, StepReport } from '../rehearsal.ts';
 import { restartAllSteps } from './faults.ts';
 import {
   daemonsRunningAt,
@@ -50,9 +50,9 @@ export type PlanTest = (context: RehearsalContext, plan: Plan) => Promise<boolea
  */
 export async function findBreakingSetting(
   context: RehearsalContext,
-  changes: readonly Change[],
+  changes: readonly ChangedSetting[],
   { fails, passes }: Record<'fails' | 'passes', PlanTest>,
-): Promise<Change | undefined> {
+): Promise<ChangedSetting | undefined> {
   const { subject, roles } = context;
   const { hosts } = subject.cluster.model;
   const isMemberList = createMemberListTest(subject, roles);

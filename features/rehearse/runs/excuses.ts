@@ -1,14 +1,14 @@
 /** Decides which problems of a failover or a rollout the old cluster has too, so that the plan is not to blame for them. */
 
 import { every, type Truth } from '../../../core/base/util/truth.ts';
-import { compareMeasurements, type Measurement } from '../../trials/compare.ts';
+import { compareMeasurements, type FailureMeasurement } from '../../trials/compare.ts';
 import { harmId } from '../../trials/harm.ts';
-import type { Outage, Problem } from '../rehearsal.ts';
+import type { RehearsalProblem, ServiceOutage } from '../rehearsal.ts';
 
 export interface MeasuredRun {
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RehearsalProblem[];
   /** The longest outage of each service that had one. */
-  readonly outages: readonly Outage[];
+  readonly outages: readonly ServiceOutage[];
   /** Identifies the step that failed. */
   readonly stoppedAt: string | undefined;
   /** The simulator ended the run. */
@@ -35,7 +35,7 @@ export function findFreshProblem(
   rollout: MeasuredRun,
   restart: MeasuredRun,
   limitMs: number,
-): Problem | undefined {
+): RehearsalProblem | undefined {
   const excuses = excusesOf(rollout, restart, limitMs);
   return rollout.problems.find(({ kind }, at) => kind === 'command' || excuses[at] !== true);
 }
@@ -44,7 +44,7 @@ function measurementOf(
   run: MeasuredRun,
   services: readonly string[],
   limitMs: number,
-): Measurement {
+): FailureMeasurement {
   const { problems, outages, isUnfinished } = run;
   return {
     outages: services.map((service) => {
@@ -59,6 +59,6 @@ function measurementOf(
   };
 }
 
-function nameOf({ kind, reason }: Problem, { stoppedAt }: MeasuredRun): string {
+function nameOf({ kind, reason }: RehearsalProblem, { stoppedAt }: MeasuredRun): string {
   return `${kind} ${kind === 'known-bug' || kind === 'session' ? reason : stoppedAt}`;
 }

@@ -11,7 +11,7 @@ import { type Harm, isCoveredBy, isSevere } from '../../trials/harm.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { listDaemons, type Plan, type PlanStep } from '../plan/plan.ts';
 import { formatMillis } from '../plan/roles.ts';
-import type { FailoverResult, Problem } from '../rehearsal.ts';
+import type { FailoverResult, RehearsalProblem } from '../rehearsal.ts';
 import { plainStep } from '../runbook/shell-commands.ts';
 import { excusesOf, type MeasuredRun } from './excuses.ts';
 import { restartAllSteps } from './faults.ts';
@@ -43,7 +43,7 @@ interface Failover extends PlanStep {
 export interface PostPlanFailovers {
   readonly failovers: readonly FailoverResult[];
   /** Problems of newly started clients, and failovers that are worse than in the old cluster. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RehearsalProblem[];
   /** The harm that the old cluster has too. */
   readonly excused: readonly Harm[];
   /** False if the plan needs running clients, which then have the old configuration. */
@@ -153,7 +153,7 @@ async function compareWithOld(
     scenario: trial.save(),
   };
   const blamed = shown.slice(0, worse.length).map(
-    (problem): Problem => ({
+    (problem): RehearsalProblem => ({
       ...problem,
       kind: 'failover',
       reason: `when ${victimOf(trial, role)} is killed, ${problem.reason}`,

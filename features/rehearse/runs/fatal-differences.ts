@@ -2,7 +2,7 @@
 
 import { listAccounts } from '../../changes/changes.ts';
 import { type Plan, subtractDaemons } from '../plan/plan.ts';
-import type { Changes, Problem } from '../rehearsal.ts';
+import type { Changes, RehearsalProblem } from '../rehearsal.ts';
 import { daemonsRunningAt, processEvents, stepTimes } from './outcome.ts';
 import type { RehearsalTrial } from './trial.ts';
 
@@ -10,7 +10,7 @@ export function findFatalDifferences(
   changes: Changes,
   plan: Plan,
   trial: RehearsalTrial,
-): Problem[] {
+): RehearsalProblem[] {
   const times = stepTimes(trial);
   const starts = processEvents(trial).filter(
     ({ isStart, atMs, role }) =>
@@ -18,7 +18,7 @@ export function findFatalDifferences(
       atMs >= (times[0]?.fromMs ?? Infinity) &&
       plan.steps.some((step) => (step.role ?? role) === role),
   );
-  const problemAt = (atMs: number | undefined, reason: string): Problem => {
+  const problemAt = (atMs: number | undefined, reason: string): RehearsalProblem => {
     const step = times.findLast(({ fromMs }) => fromMs <= (atMs ?? -1))?.number;
     return { step, kind: 'difference', reason, log: [] };
   };

@@ -7,13 +7,13 @@ import { servicesWithFailedClients, type TestedService } from '../../trials/serv
 import type { Plain } from '../../trials/yaml-text.ts';
 import { rolesGainingOrLosingDaemons } from '../plan/make-plan.ts';
 import {
-  type Daemon,
   daemonId,
   intersectDaemons,
   listDaemons,
   type Plan,
   type PlanStep,
   subtractDaemons,
+  type TrialDaemon,
 } from '../plan/plan.ts';
 import { formatMillis } from '../plan/roles.ts';
 import type { FaultResult } from '../rehearsal.ts';
@@ -36,12 +36,12 @@ import {
 
 export interface RolloutFault {
   readonly step: number;
-  readonly down: Daemon | undefined;
-  readonly lost: Daemon;
+  readonly down: TrialDaemon | undefined;
+  readonly lost: TrialDaemon;
   /** The steps that lead to the state in which the fault is injected. */
   readonly steps: readonly PlanStep[];
   /** The daemons that are running in that state. */
-  readonly running: readonly Daemon[];
+  readonly running: readonly TrialDaemon[];
 }
 
 /** Lists the faults to inject. `trial` is the fault-free run, which shows each state's daemons and leaders. */
@@ -58,7 +58,12 @@ export function listRolloutFaults(
   return stepTimes(trial).flatMap(({ number, fromMs, toMs }) => {
     const step = plan.steps[number - 1]!;
     const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
-    const inState = (role: string, down: Daemon | undefined, last: PlanStep, all: DaemonSpan[]) => {
+    const inState = (
+      role: string,
+      down: TrialDaemon | undefined,
+      last: PlanStep,
+      all: DaemonSpan[],
+    ) => {
       const running = subtractDaemons(all, down ? [down] : []);
       const peers = peersOf(context, role, down?.host, running);
       // While a quorum's membership changes, its members are not interchangeable, so try the loss of each.
@@ -210,7 +215,10 @@ export class FaultTrials {
  * Returns steps that start the `running` daemons and every daemon common to the old and new clusters.
  * Each daemon is started twice, because some abort on the first try if their dependencies are not up yet.
  */
-export function restartAllSteps(context: RehearsalContext, running: readonly Daemon[]): Plain[] {
+export function restartAllSteps(
+  context: RehearsalContext,
+  running: readonly TrialDaemon[],
+): Plain[] {
   const { subject, roles } = context;
   const [before, after] = [
     listDaemons(subject.cluster.model.hosts),

@@ -9,8 +9,8 @@ import { countLosses, type DaemonSpan, daemonSpans } from '../../trials/readings
 import { servicesWithFailedClients } from '../../trials/services.ts';
 import { describeExpiry, workloadOfSession } from '../../trials/sessions.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
-import type { Daemon, PlanStep } from '../plan/plan.ts';
-import type { Outage, Problem } from '../rehearsal.ts';
+import type { PlanStep, TrialDaemon } from '../plan/plan.ts';
+import type { RehearsalProblem, ServiceOutage } from '../rehearsal.ts';
 import { commandStoppedAt, isBlock, outputOfLast } from '../runbook/script.ts';
 import { LEAD_IN_STEP_COUNT, type RehearsalTrial } from './trial.ts';
 
@@ -23,11 +23,11 @@ export interface StepTime {
   readonly commands: readonly StepResult[];
 }
 
-export interface TimedOutage extends Outage {
+export interface TimedOutage extends ServiceOutage {
   readonly step: number | undefined;
 }
 
-export interface ProcessEvent extends Daemon {
+export interface ProcessEvent extends TrialDaemon {
   readonly atMs: number;
   readonly isStart: boolean;
 }
@@ -98,8 +98,8 @@ export function outagesByStep(trial: RehearsalTrial): TimedOutage[] {
 }
 
 /** Returns the longest outage of each service. */
-export function longestOutagePerService(outages: readonly Outage[]): Outage[] {
-  const byService = new Map<string, Outage>();
+export function longestOutagePerService(outages: readonly ServiceOutage[]): ServiceOutage[] {
+  const byService = new Map<string, ServiceOutage>();
   for (const { service, ms, isOpen } of outages)
     if (ms > (byService.get(service)?.ms ?? 0)) byService.set(service, { service, ms, isOpen });
   return [...byService.values()];
@@ -111,13 +111,13 @@ export function hasTrialStarted({ result }: RehearsalTrial): boolean {
 }
 
 /** Returns the problems of a trial, ordered by step. */
-export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
+export function findTrialProblems(trial: RehearsalTrial, limitMs: number): RehearsalProblem[] {
   const { failure, caveats = [] } = trial.result;
   const stepAt = createStepLookup(trial);
   const bugs = caveats
     .filter(({ isCertain }) => isCertain)
     .map(
-      ({ text, atMs }): Problem => ({
+      ({ text, atMs }): RehearsalProblem => ({
         step: stepAt(atMs),
         kind: 'known-bug',
         reason: text,
@@ -135,16 +135,16 @@ export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Probl
 }
 
 /** Whether the problem damages data, rather than availability. */
-export function isDataProblem({ kind }: Pick<Problem, 'kind'>): boolean {
+export function isDataProblem({ kind }: Pick<RehearsalProblem, 'kind'>): boolean {
   return kind === 'loss' || kind === 'invariant';
 }
 
-export function sortProblemsByStep(problems: readonly Problem[]): Problem[] {
-  const rank = ({ step }: Problem) => step ?? Number.MAX_SAFE_INTEGER;
+export function sortProblemsByStep(problems: readonly RehearsalProblem[]): RehearsalProblem[] {
+  const rank = ({ step }: RehearsalProblem) => step ?? Number.MAX_SAFE_INTEGER;
   return problems.toSorted((a, b) => rank(a) - rank(b));
 }
 
-function outageProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
+function outageProblems(trial: RehearsalTrial, limitMs: number): RehearsalProblem[] {
   const tooLong = outagesByStep(trial).filter(({ ms }) => ms > limitMs);
   return trial.services.flatMap(({ name, handle }) => {
     const own = tooLong.filter(({ service }) => service === name);
@@ -160,8 +160,8 @@ function outageProblems(trial: RehearsalTrial, limitMs: number): Problem[] {
 }
 
 /** Blames each expiry on the step in which its clients lost their connection for the longest time. */
-function expiryProblems(trial: RehearsalTrial): Problem[] {
-  return (trial.sessions ?? []).flatMap((session): Problem[] => {
+function expiryProblems(trial: RehearsalTrial): RehearsalProblem[] {
+  return (trial.sessions ?? []).flatMap((session): RehearsalProblem[] => {
     if (session.expired !== true) return [];
     const { outages = [] } = workloadOfSession(trial.result, session.requestedMs) ?? {};
     const [longest] = outages.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
@@ -180,7 +180,7 @@ function notReady(trial: RehearsalTrial, step: number): string {
   return names.length > 0 ? `; the step begins while ${names[0]}` : '';
 }
 
-function lossProblems({ services, harms }: RehearsalTrial): Problem[] {
+function lossProblems({ services, harms }: RehearsalTrial): RehearsalProblem[] {
   const ownerOf = ({ of }: Harm) => services.find(({ handle }) => of.startsWith(`${handle}.`));
   const losses = harms.filter(({ kind }) => kind === 'loss');
   return groupBy(losses, (harm) => ownerOf(harm)?.name ?? '').map((own) => {
@@ -191,7 +191,7 @@ function lossProblems({ services, harms }: RehearsalTrial): Problem[] {
   });
 }
 
-function problemOf(failure: Failure, trial: RehearsalTrial): Problem {
+function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
   const { kind, message, atMs, expected, actual, log: quote } = failure;
   const log = clipped(quote?.lines ?? []);
   const times = stepTimes(trial);

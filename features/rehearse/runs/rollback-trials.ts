@@ -2,7 +2,12 @@
 
 import { fatalAbort } from '../../trials/harm.ts';
 import type { GeneratedPlan } from '../plan/make-plan.ts';
-import { type Daemon, intersectDaemons, type PlanStep, subtractDaemons } from '../plan/plan.ts';
+import {
+  intersectDaemons,
+  type PlanStep,
+  subtractDaemons,
+  type TrialDaemon,
+} from '../plan/plan.ts';
 import {
   PAUSE,
   planRollback,
@@ -13,7 +18,13 @@ import {
   type Way,
 } from '../plan/rollback.ts';
 import { mergeWays } from '../plan/rollback-list.ts';
-import type { Outage, Problem, RollbackResult, WayBack, WaysBack } from '../rehearsal.ts';
+import type {
+  RehearsalProblem,
+  RollbackResult,
+  ServiceOutage,
+  WayBack,
+  WaysBack,
+} from '../rehearsal.ts';
 import { commandStoppedAt } from '../runbook/script.ts';
 import { pasted } from '../runbook/shell-commands.ts';
 import { stepReports } from './diagnose.ts';
@@ -62,7 +73,7 @@ export class WayBackTrials {
   }
 
   /** Takes each way with each seed. It leads back only if it does so every time. */
-  async runAll(outagesOfPlan: readonly Outage[], otherSeeds: readonly number[]) {
+  async runAll(outagesOfPlan: readonly ServiceOutage[], otherSeeds: readonly number[]) {
     const { outcomes, results } = await this.take(this.ways, this.seed);
     for (const seed of otherSeeds) {
       const working = this.ways.filter((way) => !outcomes.get(way)!.blocked);
@@ -172,7 +183,7 @@ export async function runRollback(
   context: RehearsalContext,
   plan: GeneratedPlan,
   trial: RehearsalTrial,
-  problem: Problem,
+  problem: RehearsalProblem,
 ): Promise<RollbackResult | undefined> {
   const { failure } = trial.result;
   const number = problem.step ?? plan.steps.length;
@@ -228,7 +239,7 @@ function cutShort(
   // If a crash ends the run inside a block, the starts and exits of the daemons show how far it has come.
   const events = processEvents(trial).filter(({ atMs }) => atMs >= time.fromMs);
   const before = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
-  const isSeen = (daemons: readonly Daemon[], isStart: boolean) =>
+  const isSeen = (daemons: readonly TrialDaemon[], isStart: boolean) =>
     intersectDaemons(events, daemons).some((event) => event.isStart === isStart);
   const lastSeen = states.findLastIndex(
     ({ daemons }, at) =>
@@ -249,7 +260,10 @@ function cutShort(
 }
 
 /** A long outage does not keep a way from leading back. The report gives its length. */
-function problemsOfWayBack({ limitMs }: RehearsalContext, trial: RehearsalTrial): Problem[] {
+function problemsOfWayBack(
+  { limitMs }: RehearsalContext,
+  trial: RehearsalTrial,
+): RehearsalProblem[] {
   return findTrialProblems(trial, limitMs).filter(
     ({ kind }) => kind !== 'outage' && kind !== 'session',
   );

@@ -40,7 +40,7 @@ interface Route {
   answer(query: URLSearchParams, request: IncomingMessage): Promise<RouteResponse>;
 }
 
-export class Routes {
+export class ControlRoutes {
   readonly #stepQueue: StepQueue;
   readonly #routes: Readonly<Record<string, Route>> = {
     '/': { answer: async () => ({ status: 200, type: 'text/plain', body: HELP }) },

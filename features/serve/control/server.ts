@@ -5,7 +5,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { ERRORS, type ErrorCode } from '../../../core/base/errors/table.ts';
 import { listenOnLoopback } from '../listen.ts';
 import { checkAccess } from './guard.ts';
-import { jsonResponse, type RouteContext, type RouteResponse, Routes } from './routes.ts';
+import { ControlRoutes, jsonResponse, type RouteContext, type RouteResponse } from './routes.ts';
 import { WrongStep } from './step-request.ts';
 
 export interface ControlOptions extends RouteContext {
@@ -36,7 +36,7 @@ const HEADERS = { 'cache-control': 'no-store', 'x-content-type-options': 'nosnif
 
 /** @throws QuorateError serve/port-in-use, serve/port-refused */
 export async function startControlServer(options: ControlOptions): Promise<ControlServer> {
-  const routes = new Routes(options);
+  const routes = new ControlRoutes(options);
   const server = createServer(async (request, response) => {
     try {
       checkAccess(request.headers, port, options.token);

@@ -4,6 +4,7 @@ import type { ChangeRule, HostPlan } from '../../../core/plugin/index.ts';
 import {
   alwaysUnknown,
   becomes,
+  type ChangeRisk,
   type Condition,
   combinedLimit,
   compareVersions,
@@ -12,7 +13,6 @@ import {
   lowered,
   MAX_FACTOR,
   ON_LOSS_OF_HOST,
-  type Risk,
   raised,
   TRY_UNDER_LOAD,
   unknownIf,
@@ -43,7 +43,7 @@ const always = (why: string, check: string) => alwaysUnknown({ why, check });
 
 /** A change that works in a rehearsal, but can harm a cluster that has data and load. By default, a lower value. */
 const unseen =
-  (risk: Risk) =>
+  (risk: ChangeRisk) =>
   (applies = lowered) =>
     unknownIf(applies, risk);
 

@@ -3,8 +3,8 @@
 import { EventEmitter } from 'node:events';
 import {
   type Datagram,
+  type DatagramEndpoint,
   type DatagramSocket,
-  type Endpoint,
   isBroadcast,
   RECEIVE_BUFFER_BYTES,
 } from '../../../core/plugin/guest.ts';
@@ -34,7 +34,7 @@ export function createDgram(runtime: Runtime): object {
     readonly type: string;
     readonly #isShared: boolean;
     #bound: DatagramSocket | undefined;
-    #remote: Endpoint | undefined;
+    #remote: DatagramEndpoint | undefined;
     #isClosed = false;
     /** Node binds a socket only after the current callback. */
     #isBinding = false;
@@ -66,7 +66,7 @@ export function createDgram(runtime: Runtime): object {
       const done = takeCallback(values);
       const [first, second] = values;
       const given = typeof first === 'object' && first ? first : { port: first, address: second };
-      const { port, address: host } = given as Partial<Endpoint>;
+      const { port, address: host } = given as Partial<DatagramEndpoint>;
       const error = this.#open(Number(port ?? 0), host || '0.0.0.0');
       if (done && !error) this.once('listening', done);
       this.#isBinding = true;
@@ -104,7 +104,7 @@ export function createDgram(runtime: Runtime): object {
         throw errorWithCode('ERR_BUFFER_OUT_OF_BOUNDS', message, RangeError);
       }
       if (values.some(Boolean)) this.#checkNotConnected();
-      const sendTo = (lookupFailure?: Error, to?: Endpoint) => {
+      const sendTo = (lookupFailure?: Error, to?: DatagramEndpoint) => {
         // Without a callback, a failed lookup is emitted as `error`. Other send errors are dropped.
         if (!to) return void (done ? done(lookupFailure) : this.emit('error', lookupFailure));
         // Node does not copy the buffers before this point.
@@ -251,7 +251,11 @@ export function createDgram(runtime: Runtime): object {
     }
 
     /** Binds the socket if it is not bound, and looks the host up after the current callback. */
-    #resolve(port: unknown, host: unknown, use: (error?: Error, to?: Endpoint) => void): void {
+    #resolve(
+      port: unknown,
+      host: unknown,
+      use: (error?: Error, to?: DatagramEndpoint) => void,
+    ): void {
       const number = Number(port);
       if (!Number.isInteger(number) || number <= 0 || number > 65_535) {
         const message = `Port should be > 0 and < 65536. Received ${port}.`;

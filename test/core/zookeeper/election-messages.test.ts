@@ -12,7 +12,11 @@ import {
   encodeNotification,
   withLengthPrefix,
 } from '../../../core/zookeeper/election/messages.ts';
-import { isBetterCandidate, sameVote, type Vote } from '../../../core/zookeeper/election/vote.ts';
+import {
+  type ElectionVote,
+  isBetterCandidate,
+  sameVote,
+} from '../../../core/zookeeper/election/vote.ts';
 import { quorumVerifier } from '../../../core/zookeeper/quorum-verifier.ts';
 import { parseZooCfg } from '../../../core/zookeeper/zoo-cfg/parse.ts';
 
@@ -31,7 +35,12 @@ function verifier(more = '') {
   return quorumVerifier(result.config);
 }
 
-const vote = (leader: number, zxid: bigint, peerEpoch: bigint, electionEpoch = 1n): Vote => ({
+const vote = (
+  leader: number,
+  zxid: bigint,
+  peerEpoch: bigint,
+  electionEpoch = 1n,
+): ElectionVote => ({
   leader,
   zxid,
   peerEpoch,
@@ -72,7 +81,7 @@ describe('the bytes of the election port', () => {
     fc.assert(
       fc.property(votes, fc.integer({ min: 1, max: 200 }), (sent, step) => {
         const all = Buffer.concat(
-          sent.map((v) => withLengthPrefix(encodeNotification(v as Vote, CONFIG_TEXT))),
+          sent.map((v) => withLengthPrefix(encodeNotification(v as ElectionVote, CONFIG_TEXT))),
         );
         const deframer = new Deframer();
         const got: unknown[] = [];
@@ -139,7 +148,7 @@ describe('the order of votes', () => {
   });
 
   it('compares servers that have a leader by leader and epoch only', () => {
-    const settled: Vote = { ...vote(3, 1n, 2n, 7n), state: 'LEADING' };
+    const settled: ElectionVote = { ...vote(3, 1n, 2n, 7n), state: 'LEADING' };
     expect(sameVote(settled, { ...settled, zxid: 9n, electionEpoch: 1n, state: 'FOLLOWING' })).toBe(
       true,
     );

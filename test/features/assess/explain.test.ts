@@ -1,7 +1,7 @@
 /** When a cell is blamed on a single point of failure, and when it rests on a guess of the import. */
 
 import { expect, test } from 'vitest';
-import type { Cell, Outcome } from '../../../features/assess/assessment.ts';
+import type { Cell, RowOutcome } from '../../../features/assess/assessment.ts';
 import type { Baseline } from '../../../features/assess/rows/baseline.ts';
 import { explainRow } from '../../../features/assess/rows/explain.ts';
 import type { SingleFailure } from '../../../features/assess/rows/failures.ts';
@@ -47,7 +47,7 @@ function explained(cell: Partial<Cell>, given: Given = {}) {
   const cells = services.map(() => ({ service: 'Desks', holds: true, outageMs: 1_000, ...cell }));
   return explainRow(
     { name: 'd1 fails', alike: [], injections } as unknown as SingleFailure,
-    { holds: cells.every(({ holds }) => holds), cells, problems: [] } as unknown as Outcome,
+    { holds: cells.every(({ holds }) => holds), cells, problems: [] } as unknown as RowOutcome,
     [{ facts: { timeouts: ['patience'], logs: ['jammed'] } } as unknown as Evidence],
     baseline as unknown as Baseline,
     given.others,

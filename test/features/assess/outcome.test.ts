@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { Failure, ScenarioResult } from '../../../core/scenario/result.ts';
-import type { Assessment, Cell, Outcome, Row } from '../../../features/assess/assessment.ts';
+import type { Assessment, Cell, Row, RowOutcome } from '../../../features/assess/assessment.ts';
 import { claimsOf } from '../../../features/assess/comparison/claims.ts';
 import { withAcceptance } from '../../../features/assess/comparison/policy.ts';
 import { collectFailureEvidence } from '../../../features/assess/rows/evidence.ts';
@@ -53,7 +53,7 @@ const SETTING = {
 
 const cell = (outageMs: number | undefined, more: Partial<Cell> = {}) =>
   ({ service: 'Desks', holds: true, outageMs, needsOperator: false, lost: {}, ...more }) as Cell;
-const outcome = (cells: Cell[], more: Partial<Outcome> = {}): Outcome => ({
+const outcome = (cells: Cell[], more: Partial<RowOutcome> = {}): RowOutcome => ({
   holds: cells.every(({ holds }) => holds),
   cells,
   problems: [],
@@ -209,7 +209,7 @@ describe('the outcome of a run', () => {
   });
 });
 
-test.each<[Outcome, unknown]>([
+test.each<[RowOutcome, unknown]>([
   [outcome([cell(1)]), true],
   [outcome([cell(1), cell(1, UNKNOWN)]), 'unknown'],
   [outcome([cell(1, FAILS), cell(1, UNKNOWN)]), false],

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
-import type { Finding } from '../../../features/explore/exploration.ts';
+import type { StormFinding } from '../../../features/explore/exploration.ts';
 import { explore } from '../../../features/explore/explore.ts';
 import { prepareScenarioUnderTest } from '../../../features/explore/open-subject.ts';
 import { StormRunner } from '../../../features/explore/trial.ts';
@@ -45,7 +45,7 @@ async function exploreServer(leadsForMs: number, rest: string) {
   return explore(await loadServer(leadsForMs, rest), runnerInThisThread(), options, listener);
 }
 
-async function expectPassOnceFixed({ scenario }: Finding): Promise<void> {
+async function expectPassOnceFixed({ scenario }: StormFinding): Promise<void> {
   const { folder } = project({ 'fixed.js': plugin(1e9) });
   const text = scenario!.text.replace(
     /[^\s[]*tired\.js["']?/,

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
-import { type Finding, openAssumption } from '../../../features/import/index.ts';
+import { openAssumption, type ServiceFinding } from '../../../features/import/index.ts';
 import { haKeys, imported, site, type Texts } from './support.ts';
 
-const QUICK_PASS: Finding = {
+const QUICK_PASS: ServiceFinding = {
   dependsOn: (role) => role !== 'HMaster',
   hit: ['DataNode'],
   fails: 'process',
@@ -18,7 +18,7 @@ const QUICK_PASS: Finding = {
 };
 const FAILS = { holds: false, shareOfLimit: 2 };
 
-test.each<[Assumption['affects'], Partial<Finding>, boolean]>([
+test.each<[Assumption['affects'], Partial<ServiceFinding>, boolean]>([
   [undefined, {}, true],
   [undefined, { ...FAILS, followsFromSource: true }, true],
   [stated('').affects, FAILS, false],

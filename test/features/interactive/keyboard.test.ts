@@ -2,13 +2,13 @@
 
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { Keyboard } from '../../../cli/terminal/keyboard.ts';
+import { TerminalKeyboard } from '../../../cli/terminal/keyboard.ts';
 
 /** What the line editor gets of these pieces, with one line wanted at first. */
 function read(...pieces: readonly string[]): { text: string; interrupts: number } {
   const stdin = Object.assign(new PassThrough(), { setRawMode: () => {} });
   let interrupts = 0;
-  const keyboard = new Keyboard(stdin as never, () => {
+  const keyboard = new TerminalKeyboard(stdin as never, () => {
     interrupts++;
   });
   keyboard.open();

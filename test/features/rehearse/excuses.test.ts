@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Problem } from '../../../features/rehearse/rehearsal.ts';
+import type { RehearsalProblem } from '../../../features/rehearse/rehearsal.ts';
 import { excusesOf, type MeasuredRun } from '../../../features/rehearse/runs/excuses.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { harm, lost } from '../trials/scripted.ts';
@@ -21,9 +21,14 @@ function failover({
   harm,
   stoppedAt,
 }: Script): MeasuredRun {
-  const problem = (kind: Problem['kind']) => ({ kind, step: undefined, reason: kind, log: [] });
-  const problems: Problem[] = [
-    ...(harm ? [{ ...problem(harm.kind as Problem['kind']), harms: [harm] }] : []),
+  const problem = (kind: RehearsalProblem['kind']) => ({
+    kind,
+    step: undefined,
+    reason: kind,
+    log: [],
+  });
+  const problems: RehearsalProblem[] = [
+    ...(harm ? [{ ...problem(harm.kind as RehearsalProblem['kind']), harms: [harm] }] : []),
     ...(seconds * 1_000 > LIMIT_MS ? [problem('outage')] : []),
     ...(stoppedAt ? [problem('command')] : []),
   ];

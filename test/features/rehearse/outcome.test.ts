@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Failure, ScenarioResult, StepResult } from '../../../core/scenario/result.ts';
-import type { Changes, Problem } from '../../../features/rehearse/rehearsal.ts';
+import type { Changes, RehearsalProblem } from '../../../features/rehearse/rehearsal.ts';
 import { findDataLossStep, stepReports } from '../../../features/rehearse/runs/diagnose.ts';
 import { findFatalDifferences } from '../../../features/rehearse/runs/fatal-differences.ts';
 import {
@@ -253,7 +253,7 @@ describe('a run that fails', () => {
     return { commands: [{}, {}, last], ...more } as Partial<StepResult>;
   };
 
-  test.each<[string, Scripted, Partial<Problem>]>([
+  test.each<[string, Scripted, Partial<RehearsalProblem>]>([
     [
       'by an invariant',
       {

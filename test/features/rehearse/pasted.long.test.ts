@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
-import type { TypedCommand } from '../../../features/rehearse/plan/plan.ts';
+import type { OperatorLine } from '../../../features/rehearse/plan/plan.ts';
 import {
   builtInHelpers,
   helperBlock,
@@ -169,7 +169,7 @@ describe.skipIf(process.platform !== 'linux')('under the real bash', () => {
   );
 
   /** Types the helpers and the block of one command, as at a prompt. */
-  function typed(command: TypedCommand): string {
+  function typed(command: OperatorLine): string {
     const lines = [...helperBlock(Object.values(builtInHelpers())), ...scriptBlocks([command])[0]!];
     const options = { input: `${lines.join('\n')}\n`, env: { PATH: process.env.PATH } };
     return String(spawnSync('bash', ['--norc', '-i'], options).stdout);

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { compareMeasurements, type Measurement } from '../../../features/trials/compare.ts';
+import { compareMeasurements, type FailureMeasurement } from '../../../features/trials/compare.ts';
 import { lost } from './scripted.ts';
 
 const LIMIT_MS = 90_000;
@@ -16,21 +16,21 @@ const outageOf = (service: string) =>
     isOpen: fc.boolean(),
   });
 
-const measurement: fc.Arbitrary<Measurement> = fc.record({
+const measurement: fc.Arbitrary<FailureMeasurement> = fc.record({
   outages: fc.constantFrom(['a'], ['a', 'b']).chain((names) => fc.tuple(...names.map(outageOf))),
   harms: fc.constantFrom([], [], [lost(1)], [lost(2)]),
   problems: fc.constantFrom([], [], ['jams'], ['burns']),
   isUnfinished: fc.constantFrom(false, false, false, true),
 });
 
-const isMeasured = ({ outages, isUnfinished }: Measurement) =>
+const isMeasured = ({ outages, isUnfinished }: FailureMeasurement) =>
   !isUnfinished && outages.every(({ ms }) => ms !== undefined);
-const isFine = (one: Measurement) =>
+const isFine = (one: FailureMeasurement) =>
   isMeasured(one) &&
   one.harms.length + one.problems.length === 0 &&
   one.outages.every(({ ms }) => ms! <= LIMIT_MS);
 
-function forAllPairs(check: (old: Measurement, now: Measurement) => void): void {
+function forAllPairs(check: (old: FailureMeasurement, now: FailureMeasurement) => void): void {
   fc.assert(fc.property(measurement, measurement, check), RUNS);
 }
 

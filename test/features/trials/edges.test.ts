@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
-import type { Problem } from '../../../features/rehearse/rehearsal.ts';
+import type { RehearsalProblem } from '../../../features/rehearse/rehearsal.ts';
 import { excusesOf, type MeasuredRun } from '../../../features/rehearse/runs/excuses.ts';
 import { fatalAbort, findHarms, largestHarms } from '../../../features/trials/harm.ts';
 import { decideVerdict, type RecordedRun } from '../../../features/trials/verdict.ts';
@@ -80,7 +80,10 @@ test('a harm is listed with the run in which it was largest, and those that fail
   ]);
 });
 
-function failover(problems: readonly Partial<Problem>[], outagesMs: readonly number[] = []) {
+function failover(
+  problems: readonly Partial<RehearsalProblem>[],
+  outagesMs: readonly number[] = [],
+) {
   const outages = outagesMs.map((ms, at) => ({ service: `s${at}`, ms, isOpen: false }));
   return { problems, outages, stoppedAt: undefined, isUnfinished: false } as MeasuredRun;
 }

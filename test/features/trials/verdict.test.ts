@@ -3,16 +3,20 @@ import { describe, expect, test } from 'vitest';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import { findHarms, type Harm } from '../../../features/trials/harm.ts';
-import { type Claim, decideVerdict, type RecordedRun } from '../../../features/trials/verdict.ts';
+import {
+  decideVerdict,
+  type RecordedRun,
+  type ReportClaim,
+} from '../../../features/trials/verdict.ts';
 import { calls, failure, harm, lost, result, step } from './scripted.ts';
 
 function run(harms: readonly Harm[], subject: RecordedRun['subject'] = 'judged'): RecordedRun {
   return { name: 'a run', seed: 1, subject, harms };
 }
 
-const HOLDS: Claim = { holds: true };
+const HOLDS: ReportClaim = { holds: true };
 
-test.each<[string, RecordedRun[], Claim[], string, number]>([
+test.each<[string, RecordedRun[], ReportClaim[], string, number]>([
   ['all claims hold', [run([])], [HOLDS], 'pass', 0],
   ['nothing is claimed', [run([])], [], 'unknown', 0],
   ['a claim is open', [], [HOLDS, { holds: 'unknown' }], 'unknown', 0],
@@ -56,7 +60,7 @@ test('a run with harm is never hidden behind a PASS, in whichever order the runs
     harms: fc.array(anyHarm, { maxLength: 2 }),
   });
   const anyClaim = fc.record({
-    holds: fc.constantFrom<Claim['holds']>(true, true, true, false, 'unknown'),
+    holds: fc.constantFrom<ReportClaim['holds']>(true, true, true, false, 'unknown'),
     shows: fc.array(anyHarm, { maxLength: 4 }),
   });
   let passesWithHarm = 0;

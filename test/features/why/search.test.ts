@@ -2,26 +2,34 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Attempt, type Outcome, search } from '../../../features/why/search.ts';
+import {
+  type ExperimentAttempt,
+  type ExperimentOutcome,
+  search,
+} from '../../../features/why/search.ts';
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
 
-function searchIn(kinds: number[][], judge: (attempt: Attempt<number>) => Outcome, maxRuns = 500) {
+function searchIn(
+  kinds: number[][],
+  judge: (attempt: ExperimentAttempt<number>) => ExperimentOutcome,
+  maxRuns = 500,
+) {
   return search({ kinds, seed: 1, maxRuns, run: async (attempts) => attempts.map(judge) });
 }
 
 const causedBy =
   (...causes: number[]) =>
-  ({ changes }: Attempt<number>): Outcome =>
+  ({ changes }: ExperimentAttempt<number>): ExperimentOutcome =>
     changes.some((one) => causes.includes(one)) ? 'holds' : 'fails';
 
 const some = fc.subarray(upTo(60), { maxLength: 6 });
 
 test('finds exactly what leaving out each candidate alone would find', async () => {
-  const visible = fc.constantFrom<Outcome>('no-evidence', 'fails-differently');
+  const visible = fc.constantFrom<ExperimentOutcome>('no-evidence', 'fails-differently');
   await fc.assert(
     fc.asyncProperty(some, some, visible, async (causes, needed, broken) => {
-      const judge = (attempt: Attempt<number>) =>
+      const judge = (attempt: ExperimentAttempt<number>) =>
         attempt.changes.some((one) => needed.includes(one)) ? broken : causedBy(...causes)(attempt);
       const { confirmed } = await searchIn([upTo(50), upTo(60).slice(50)], judge);
       expect(confirmed).toEqual(causes.filter((one) => !needed.includes(one)));
@@ -64,7 +72,7 @@ test('names nothing if only two together help', async () => {
   expect(found).toMatchObject({ confirmed: [], unconfirmed: [], untried: [], end: 'done' });
 });
 
-test.each<Outcome>(['fails', 'no-evidence'])(
+test.each<ExperimentOutcome>(['fails', 'no-evidence'])(
   'another seed with %s confirms nothing',
   async (other) => {
     const found = await searchIn([[0]], (attempt) =>
@@ -95,7 +103,7 @@ test('blames nothing if the failure does not come again', async () => {
 });
 
 test('keeps what it has found when it is interrupted', async () => {
-  const run = async (attempts: readonly Attempt<number>[]) =>
+  const run = async (attempts: readonly ExperimentAttempt<number>[]) =>
     attempts[0]?.changes.includes(1) ? [] : attempts.map(causedBy(0, 2));
   const found = await search({ kinds: [[0], [1], [2]], seed: 1, maxRuns: 99, run });
   expect(found).toMatchObject({ confirmed: [0], untried: [1, 2], end: 'interrupted' });

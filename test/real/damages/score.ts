@@ -4,7 +4,7 @@
  */
 
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { Outcome } from '../../../features/real/compare/outcome.ts';
+import type { ComparedOutcome } from '../../../features/real/compare/outcome.ts';
 
 export interface Score {
   readonly damage: string;
@@ -13,7 +13,11 @@ export interface Score {
   readonly real: readonly string[];
 }
 
-export function scoresOf(scenario: ScenarioModel, simulated: Outcome, real: Outcome): Score[] {
+export function scoresOf(
+  scenario: ScenarioModel,
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
+): Score[] {
   return scenario.timeline.flatMap((step, at) => {
     if (step.verb !== 'steps') return [];
     const [ours, theirs] = [linesOf(simulated, at + 1), linesOf(real, at + 1)];
@@ -21,7 +25,7 @@ export function scoresOf(scenario: ScenarioModel, simulated: Outcome, real: Outc
   });
 }
 
-function linesOf({ steps }: Outcome, group: number): string[] {
+function linesOf({ steps }: ComparedOutcome, group: number): string[] {
   const own = steps.filter(({ path }) => path.startsWith(`${group}.`));
   return own.flatMap(({ commands = [] }) => commands.flatMap(({ stdout = [] }) => stdout));
 }

@@ -8,12 +8,12 @@ import type { Step } from '../../../core/scenario/model.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
 import {
   collectBindings,
+  type LessonLine,
   plainStepToLine,
-  type ShellLine,
   type StepLineContext,
   stepToLines,
 } from '../../../features/interactive/lesson/lines.ts';
-import type { PlainStep } from '../../../features/interactive/shell/plain-step.ts';
+import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import type { SectionState, Task } from '../protocol.ts';
 import type { TaskEvaluation } from './task-evaluator.ts';
 
@@ -21,7 +21,7 @@ interface Entry {
   readonly step: Step;
   /** The index of this line within its step. */
   readonly index: number;
-  readonly line: ShellLine;
+  readonly line: LessonLine;
 }
 
 export class LessonProgress {
@@ -51,7 +51,7 @@ export class LessonProgress {
     }));
   }
 
-  *review(typed: PlainStep | undefined): TaskEvaluation {
+  *review(typed: TypedStepData | undefined): TaskEvaluation {
     if (typed) this.match(typed);
     const previous = this.sections[this.current - 1];
     if (previous) yield* this.follow(previous, true);
@@ -65,7 +65,7 @@ export class LessonProgress {
   }
 
   /** Ticks off the typed line. Also tries the previous section, which can complete before its last lines. */
-  private match(typed: PlainStep): void {
+  private match(typed: TypedStepData): void {
     const previous = this.entriesOf(this.sections[this.current - 1]?.steps ?? []);
     const current = this.entriesOf(this.sections[this.current]?.steps ?? []);
     const rest = previous.slice(previous.findLastIndex((entry) => this.isTicked(entry)) + 1);
@@ -133,8 +133,8 @@ function mayFail(step: Step): boolean {
 }
 
 /** Ignores white space, and the handle that the shell adds to a fault. */
-function isSameLine(wanted: ShellLine, typed: ShellLine): boolean {
-  const words = ({ text }: ShellLine) =>
+function isSameLine(wanted: LessonLine, typed: LessonLine): boolean {
+  const words = ({ text }: LessonLine) =>
     text
       .replace(/, as: \S+$/, '')
       .replace(/\s+/g, ' ')

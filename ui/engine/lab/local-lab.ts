@@ -19,7 +19,7 @@ import type { StepLineContext } from '../../../features/interactive/lesson/lines
 import { formatStepFailure } from '../../../features/interactive/shell/format.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
-import type { PlainStep } from '../../../features/interactive/shell/plain-step.ts';
+import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
 import { createGradingRunner } from '../grade.ts';
 import type { InspectRequest, InspectResult, Lab, LabEvent, LabRequest } from '../protocol.ts';
@@ -93,7 +93,7 @@ export class LocalLab implements Lab {
       ignoresExit: true,
       exercise: this.tutor,
       hints: this.tutor ? undefined : new TroubleHints(() => troubles),
-      restoredSteps: earlier as readonly PlainStep[] | undefined,
+      restoredSteps: earlier as readonly TypedStepData[] | undefined,
       onSteps: (steps) => emit({ kind: 'typed', steps, desk: this.io.state() }),
       greeting: () => this.tutor?.task() ?? [],
       describe: ({ failure }) => (failure ? formatStepFailure(failure, style) : []),

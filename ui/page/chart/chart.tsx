@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { groupByHistory } from '../../../core/report/host-groups.ts';
-import type { Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import { t } from '../language/language.ts';
 import { useDarkMode, useSize } from '../parts/hooks.ts';
@@ -35,9 +35,9 @@ export interface ChartProps {
   readonly chain?: readonly CauseLink[];
   readonly flags?: readonly TimeMarker[];
   /** The period that is visible at first. Default: the whole run. */
-  readonly start?: Period | undefined;
+  readonly start?: ChartPeriod | undefined;
   /** The chart scrolls to this period whenever the prop changes. */
-  readonly scrollTo?: Period | undefined;
+  readonly scrollTo?: ChartPeriod | undefined;
   /** Loads the events in view. If omitted, only state changes can be selected. */
   readonly readEvents?: ReadEvents | undefined;
   onMoment(timeMs: number): void;

@@ -1,7 +1,7 @@
 /** Loads the events in view from the engine, debounced while the view moves. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ChartEvent, EventQuery, Period } from '../../../core/scenario/chart.ts';
+import type { ChartEvent, ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
 
 export type ReadEvents = (query: EventQuery) => Promise<readonly ChartEvent[]>;
 
@@ -12,7 +12,7 @@ const MAX_PER_HOST = 150;
 export function useEvents(
   read: ReadEvents | undefined,
   hosts: readonly string[],
-  { fromMs, toMs }: Period,
+  { fromMs, toMs }: ChartPeriod,
 ): readonly ChartEvent[] {
   const [events, setEvents] = useState<readonly ChartEvent[]>([]);
   const last = useRef(0);

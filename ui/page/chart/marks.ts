@@ -3,7 +3,7 @@
  * a frame costs the same for a hundred events as for a million.
  */
 
-import type { Period } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/scenario/chart.ts';
 import { binarySearch, exponentialSearch } from './search.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -20,7 +20,10 @@ export interface Mark<T> {
 const MIN_PX = 2;
 
 /** Returns the marks in view. `periods` must be sorted and must not overlap. */
-export function visibleMarks<T extends Period>(periods: readonly T[], scale: TimeScale): Mark<T>[] {
+export function visibleMarks<T extends ChartPeriod>(
+  periods: readonly T[],
+  scale: TimeScale,
+): Mark<T>[] {
   const found: Mark<T>[] = [];
   const { starts, ends } = edgesOf(periods);
   const startMs = scale.timeAt(0);
@@ -47,10 +50,10 @@ interface Edges {
   readonly ends: Float64Array;
 }
 
-const known = new WeakMap<readonly Period[], Edges>();
+const known = new WeakMap<readonly ChartPeriod[], Edges>();
 
 /** Caches start and end times in typed arrays: reading a million objects would take most of a frame. */
-function edgesOf(periods: readonly Period[]): Edges {
+function edgesOf(periods: readonly ChartPeriod[]): Edges {
   let edges = known.get(periods);
   if (!edges) {
     edges = {

@@ -1,15 +1,19 @@
 /** Finds the periods that contain a given time. */
 
-import type { Period } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/scenario/chart.ts';
 import { binarySearch } from './search.ts';
 
 /** Whether a period contains `timeMs`. The period's end is exclusive, unless it is the end of the chart. */
-export function periodContains({ fromMs, toMs }: Period, timeMs: number, endMs: number): boolean {
+export function periodContains(
+  { fromMs, toMs }: ChartPeriod,
+  timeMs: number,
+  endMs: number,
+): boolean {
   return fromMs <= timeMs && (timeMs < toMs || toMs >= endMs);
 }
 
 /** Returns the period that contains a time. `periods` must be sorted and must not overlap. */
-export function periodAt<T extends Period>(
+export function periodAt<T extends ChartPeriod>(
   periods: readonly T[],
   timeMs: number,
   endMs: number,

@@ -2,7 +2,7 @@
 
 import { messageAt, msg } from '../../../core/base/errors/message.ts';
 import { formatTimestamp, humanDuration } from '../../../core/report/units.ts';
-import type { ChartEvent, OutageBar, Period } from '../../../core/scenario/chart.ts';
+import type { ChartEvent, ChartPeriod, OutageBar } from '../../../core/scenario/chart.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { describeState } from '../picture/playback.ts';
@@ -56,7 +56,7 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
   const name = fold
     ? t('{host} (like {count} more)', { host: host.name, count: fold.hosts.length - 1 })
     : host.name;
-  const since = (what: string, { fromMs }: Period) =>
+  const since = (what: string, { fromMs }: ChartPeriod) =>
     t('{what} since {time} s', { what, time: formatTimestamp(fromMs) });
   const dark = periodAt(host.dark, timeMs, chart.endMs);
   if (!band) {
@@ -88,7 +88,7 @@ export function adjacentEventTime(
   direction: 1 | -1,
 ): number | undefined {
   const { host, band } = row;
-  const periods: readonly Period[] = band ? band.spans : faultsOnHost(chart, host.name);
+  const periods: readonly ChartPeriod[] = band ? band.spans : faultsOnHost(chart, host.name);
   // A row can have a million periods, so examine only the periods near this time.
   const at = binarySearch(periods.length, (index) => periods[index]!.toMs >= timeMs);
   const times = [

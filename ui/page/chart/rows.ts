@@ -3,7 +3,7 @@
  * its name and faults and its roles. Hosts that are alike share the rows of the first, until the user opens them.
  */
 
-import type { HostGroup } from '../../../core/report/host-groups.ts';
+import type { RackGroup } from '../../../core/report/host-groups.ts';
 import type { Band, HostChart, OutageBar, RunChart } from '../../../core/scenario/chart.ts';
 
 export interface Row {
@@ -17,7 +17,7 @@ export interface Row {
   /** Set in rows that stand for several hosts. `host` is the first of them. */
   readonly fold?: Fold;
   /** The heading above this row. */
-  readonly heading?: 'clients' | HostGroup<HostChart>;
+  readonly heading?: 'clients' | RackGroup<HostChart>;
   readonly y: number;
   readonly height: number;
 }
@@ -37,7 +37,7 @@ const HOST_HEIGHT = 20;
 /** `opened` has the first host of each fold that is open. */
 export function layOutRows(
   chart: RunChart,
-  groups: readonly HostGroup<HostChart>[],
+  groups: readonly RackGroup<HostChart>[],
   opened: readonly string[] = [],
 ): Row[] {
   const clients = withHeading('clients', outageRows(chart));

@@ -1,14 +1,14 @@
 /** The data for one frame of the chart, and its layout constants. */
 
 import type { Text } from '../../../core/base/errors/message.ts';
-import type { HostNames } from '../../../core/base/util/host-names.ts';
-import type { ChartEvent, FaultBar, Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
+import type { ChartEvent, ChartPeriod, FaultBar, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import type { Row } from './rows.ts';
 import type { TimeScale } from './time-scale.ts';
 
 /** A step of the timeline, drawn above the hosts. */
-export interface StepBar extends Period {
+export interface StepBar extends ChartPeriod {
   readonly title: Text;
   readonly isFault: boolean;
   readonly path: string;
@@ -24,7 +24,7 @@ export interface TimeMarker {
 
 export interface ChartScene {
   readonly chart: RunChart;
-  readonly names: HostNames;
+  readonly names: ShortHostNames;
   readonly steps: readonly StepBar[];
   readonly rows: readonly Row[];
   readonly scale: TimeScale;

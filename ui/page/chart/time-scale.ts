@@ -1,6 +1,6 @@
 /** Maps virtual time to pixels, and back. */
 
-import type { Period } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod } from '../../../core/scenario/chart.ts';
 import { interpolate, type TimeFolding } from './folding.ts';
 
 /** The visible range, in the displayed time of `TimeFolding`. */
@@ -32,7 +32,7 @@ export class TimeScale {
   }
 
   /** The folded periods in view. */
-  folds(): Period[] {
+  folds(): ChartPeriod[] {
     const { times, folds } = this.folding;
     const periods = folds.map((at) => ({ fromMs: times[at]!, toMs: times[at + 1]! }));
     return periods.filter(({ fromMs, toMs }) => this.x(toMs) > 0 && this.x(fromMs) < this.width);

@@ -1,7 +1,7 @@
 /** The state of a chart's viewport: the visible period, and whether idle time is folded. */
 
 import { useMemo, useState } from 'preact/hooks';
-import type { Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
 import { foldIdleTime, identityTimeFolding, interpolate, type TimeFolding } from './folding.ts';
 import type { StepBar } from './scene.ts';
 import { panView, type VisibleRange, zoomView } from './time-scale.ts';
@@ -17,7 +17,7 @@ export interface ChartView {
   /** Moves the view by a fraction of its width. */
   pan(share: number): void;
   /** Brings a period into view, with a margin. */
-  show(period: Period): void;
+  show(period: ChartPeriod): void;
 }
 
 /** A gap without events is folded if it is longer than this fraction of the run. */
@@ -26,14 +26,14 @@ const QUIET_SHARE = 1 / 40;
 export function useChartView(
   chart: RunChart,
   steps: readonly StepBar[],
-  start: Period | undefined,
+  start: ChartPeriod | undefined,
 ): ChartView {
   const [isFolded, setFolded] = useState(false);
   /**
    * The visible period in virtual time, so that folding does not change it. Undefined means the whole
    * run. With an infinite end, the view grows with the run.
    */
-  const [seen, setSeen] = useState<Period | undefined>(start);
+  const [seen, setSeen] = useState<ChartPeriod | undefined>(start);
   const folding = useMemo(
     () =>
       isFolded

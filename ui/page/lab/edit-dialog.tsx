@@ -1,13 +1,13 @@
 /** The dialog that `vi` and `nano` open in a terminal, to edit a file of a host. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { EditedFile, ShellLine } from '../../engine/protocol.ts';
+import type { EditedFile, LessonLine } from '../../engine/protocol.ts';
 import { t } from '../language/language.ts';
 
 interface EditDialogProps {
   readonly file: EditedFile & { readonly draft: string };
   /** The text that the lesson writes into this file. */
-  readonly suggested: ShellLine['edit'];
+  readonly suggested: LessonLine['edit'];
   onDraft(text: string): void;
   /** `text` is undefined if the file is unchanged. */
   onClose(text: string | undefined): void;
@@ -24,7 +24,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
   const save = () => dialog.current!.close('save');
   const discard = () =>
     (!isChanged() || confirm(t('Discard your changes?'))) && dialog.current!.close('discard');
-  const insert = ({ text: added, isAppended }: NonNullable<ShellLine['edit']>) => {
+  const insert = ({ text: added, isAppended }: NonNullable<LessonLine['edit']>) => {
     const editor = area.current!;
     const before = isAppended ? editor.value.replace(/(?<=[^\n])$/, '\n') : '';
     if (!editor.value.endsWith(added) || !isAppended) editor.value = before + added;

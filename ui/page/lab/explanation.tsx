@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { EXERCISE_MESSAGES } from '../../../features/interactive/exercise/texts.ts';
-import type { LessonTexts, ShellLine, Solutions } from '../../engine/protocol.ts';
+import type { LessonLine, LessonTexts, Solutions } from '../../engine/protocol.ts';
 import { language } from '../language/language.ts';
 import { useStore } from '../parts/hooks.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
@@ -36,7 +36,7 @@ export function Explanation({ session, texts }: { session: LabSession; texts: Le
   );
 }
 
-function Repair({ title, lines }: { title: string; lines: readonly ShellLine[] }) {
+function Repair({ title, lines }: { title: string; lines: readonly LessonLine[] }) {
   return (
     <section aria-label={title}>
       <h3>{title}</h3>

@@ -3,9 +3,9 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { hostNames } from '../../../core/base/util/host-names.ts';
 import { setupEndOf } from '../../../core/report/chart-bars.ts';
-import type { Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
 import type { CauseLink, StepResult } from '../../../core/scenario/result.ts';
-import type { EditedFile, SectionState, ShellLine } from '../../engine/protocol.ts';
+import type { EditedFile, LessonLine, SectionState } from '../../engine/protocol.ts';
 import { stepBars } from '../chart/steps.ts';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';
 import { ReplayProvider } from '../inspect/replay-provider.tsx';
@@ -125,7 +125,7 @@ function LabPanels({ session, answer, onAgain }: LabViewProps) {
   const causes = chain && (
     <SelectedCauses links={chain} onMoment={setSelectedMs} onClose={() => setChain(undefined)} />
   );
-  const typeLine = (line: ShellLine) => {
+  const typeLine = (line: LessonLine) => {
     const terminal = line.host ?? target.host;
     atHost(terminal);
     session.typeLine(line, terminal);
@@ -243,7 +243,7 @@ function LabPanels({ session, answer, onAgain }: LabViewProps) {
 }
 
 /** Returns the lesson's next pending edit of this file, or its last edit if none is pending. */
-function suggestionFor(file: EditedFile, sections: readonly SectionState[]): ShellLine['edit'] {
+function suggestionFor(file: EditedFile, sections: readonly SectionState[]): LessonLine['edit'] {
   const edits = sections
     .flatMap(({ lines }) => lines)
     .filter(({ host, edit }) => host === file.host && edit?.path === file.path);
@@ -256,7 +256,7 @@ function lastAction(steps: readonly StepResult[]): StepResult | undefined {
 }
 
 /** If the cluster took long to start, the chart initially shows only the end of the start-up. */
-function initialPeriod({ endMs }: RunChart): Period | undefined {
+function initialPeriod({ endMs }: RunChart): ChartPeriod | undefined {
   if (endMs < LONG_START_MS) return undefined;
   return { fromMs: endMs - LONG_START_MS / 2, toMs: Number.POSITIVE_INFINITY };
 }

@@ -1,7 +1,7 @@
 /** The sections of a lesson, each with its text and the lines to type or click. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { SectionState, ShellLine } from '../../engine/protocol.ts';
+import type { LessonLine, SectionState } from '../../engine/protocol.ts';
 import { toFragment } from '../address.ts';
 import { findLessonByFile } from '../course/lessons.ts';
 import { language, t } from '../language/language.ts';
@@ -13,7 +13,7 @@ import { CheckMark, NextLesson, TaskList } from './tasks.tsx';
 
 interface LessonPanelProps {
   readonly session: LabSession;
-  onLine(line: ShellLine): void;
+  onLine(line: LessonLine): void;
 }
 
 export function LessonPanel({ session, onLine }: LessonPanelProps) {

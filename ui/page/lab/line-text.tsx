@@ -1,9 +1,9 @@
 /** Shows a command line, after the name of its host. */
 
-import type { ShellLine } from '../../engine/protocol.ts';
+import type { LessonLine } from '../../engine/protocol.ts';
 import { useHostNames } from '../parts/host-names.ts';
 
-export function LineText({ line: { host, text } }: { line: ShellLine }) {
+export function LineText({ line: { host, text } }: { line: LessonLine }) {
   const names = useHostNames();
   return (
     <code class="line">

@@ -10,9 +10,9 @@ import type {
   Lab,
   LabEvent,
   LabRequest,
+  LessonLine,
   ScenarioInfo,
   SectionState,
-  ShellLine,
   Task,
   TerminalsState,
   Verdict,
@@ -104,7 +104,7 @@ export class LabSession {
   }
 
   /** Types a line of a lesson. First switches to the line's host if the terminal is logged in elsewhere. */
-  typeLine({ host, text }: ShellLine, terminal: string): void {
+  typeLine({ host, text }: LessonLine, terminal: string): void {
     const seat = this.desk?.seats[terminal]?.at(-1);
     const back = host !== undefined && seat && seat.host !== host ? `:host ${host}\n` : '';
     this.type(terminal, `${back}${text}`.replaceAll('\n', '\r'));

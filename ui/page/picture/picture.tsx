@@ -7,8 +7,8 @@ import { useRef } from 'preact/hooks';
 import { runsOf } from '../../../core/base/util/lists.ts';
 import {
   groupHosts,
-  type HostGroup,
   MAX_UNFOLDED_HOSTS,
+  type RackGroup,
 } from '../../../core/report/host-groups.ts';
 import { formatTimestamp } from '../../../core/report/units.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
@@ -28,7 +28,7 @@ interface PictureProps extends CardHandlers {
   onMoment(timeMs: number): void;
 }
 
-type LayoutProps = PictureProps & { readonly groups: readonly HostGroup<HostScene>[] };
+type LayoutProps = PictureProps & { readonly groups: readonly RackGroup<HostScene>[] };
 
 export function ClusterDiagram(props: PictureProps) {
   const hosts = hostsAt(props.chart, props.momentMs);

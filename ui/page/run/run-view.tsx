@@ -6,7 +6,7 @@ import { setupEndOf } from '../../../core/report/chart-bars.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../core/report/host-groups.ts';
 import { runningTimeOuts } from '../../../core/report/later.ts';
 import { humanDuration } from '../../../core/report/units.ts';
-import type { EventQuery, Period } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
 import { toFragment } from '../address.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
@@ -61,7 +61,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
   const [isLater, setLater] = useState(false);
   // A failed run opens on the chart tab, where the causes of the failure are drawn.
   const view = useState<number>(failure ? VIEWS.chart : VIEWS.picture);
-  const [scrollTo, setScrollTo] = useState<Period>();
+  const [scrollTo, setScrollTo] = useState<ChartPeriod>();
   const [problem, setProblem] = useState<string>();
   const showError = (error: Error) =>
     setProblem(

@@ -1,12 +1,12 @@
 /** Lists the steps of a run and marks the failed one. Clicking a step selects its end time. */
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { HostNames } from '../../../core/base/util/host-names.ts';
+import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
 import { runsOf } from '../../../core/base/util/lists.ts';
 import { humanDuration } from '../../../core/report/units.ts';
 import type { StepResult } from '../../../core/scenario/result.ts';
 import { translatableTitle } from '../../../core/scenario/step-parts.ts';
-import type { ShellLine } from '../../engine/protocol.ts';
+import type { LessonLine } from '../../engine/protocol.ts';
 import { LineText } from '../lab/line-text.tsx';
 import { t, translate } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
@@ -127,7 +127,7 @@ function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
 }
 
 /** Merges consecutive identical commands into one line with all their hosts. */
-function commandsOf({ commands }: StepResult, names: HostNames): ShellLine[] {
+function commandsOf({ commands }: StepResult, names: ShortHostNames): LessonLine[] {
   const typed = commands.filter(({ text }) => text !== '');
   return runsOf(typed, ({ text }) => text).map((same) => ({
     host: listHosts(

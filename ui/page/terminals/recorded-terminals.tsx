@@ -1,7 +1,7 @@
 /** Read-only terminals of a finished run, as they were at the selected time. The set-up is folded away. */
 
 import { useMemo, useState } from 'preact/hooks';
-import type { Period, RunChart } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, RunChart } from '../../../core/scenario/chart.ts';
 import type { ScreenPart } from '../../../core/scenario/result.ts';
 import { binarySearch } from '../chart/search.ts';
 import { t } from '../language/language.ts';
@@ -37,7 +37,13 @@ export function RecordedTerminals({ chart, setupEndMs, momentMs }: RecordedTermi
 }
 
 /** What precedes `period` is the set-up. */
-function TerminalSnapshot({ recorded, period }: { recorded: RecordedTerminal; period: Period }) {
+function TerminalSnapshot({
+  recorded,
+  period,
+}: {
+  recorded: RecordedTerminal;
+  period: ChartPeriod;
+}) {
   const [showsSetup, setShowsSetup] = useState(false);
   const hasSetup = recorded.screens[0]!.timeMs <= period.fromMs;
   const { parts, isTruncated } = screenIn(recorded, showsSetup ? { ...period, fromMs: 0 } : period);

@@ -1,7 +1,7 @@
 /** Reconstructs the contents of a run's terminals at a given time. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import type { Period, TimedScreen } from '../../../core/scenario/chart.ts';
+import type { ChartPeriod, TimedScreen } from '../../../core/scenario/chart.ts';
 import type { ScreenPart } from '../../../core/scenario/result.ts';
 import { binarySearch } from '../chart/search.ts';
 
@@ -35,7 +35,10 @@ export interface ScreenSnapshot {
 }
 
 /** The output after the start of a period, up to its end. */
-export function screenIn({ screens }: RecordedTerminal, { fromMs, toMs }: Period): ScreenSnapshot {
+export function screenIn(
+  { screens }: RecordedTerminal,
+  { fromMs, toMs }: ChartPeriod,
+): ScreenSnapshot {
   const first = binarySearch(screens.length, (at) => screens[at]!.timeMs > fromMs);
   const end = binarySearch(screens.length, (at) => screens[at]!.timeMs > toMs);
   let start = end;

@@ -12,18 +12,18 @@ import { EPHEMERAL_PORTS, FIRST_EPHEMERAL_PORT, type LocalNetwork } from './loca
 import { ANY_ADDRESS, acceptsAddress } from './names.ts';
 import type { PeerHost } from './peers.ts';
 
-export interface Endpoint {
+export interface DatagramEndpoint {
   readonly address: string;
   readonly port: number;
 }
 
 export interface Datagram {
-  readonly from: Endpoint;
-  readonly to: Endpoint;
+  readonly from: DatagramEndpoint;
+  readonly to: DatagramEndpoint;
   readonly bytes: Uint8Array;
 }
 
-export interface DatagramSocket extends Endpoint {
+export interface DatagramSocket extends DatagramEndpoint {
   readonly owner: Process;
   /** SO_REUSEADDR: several sockets with this flag may bind the same port. */
   readonly isShared: boolean;
@@ -79,7 +79,7 @@ export class Datagrams {
     this.sockets.clear();
   }
 
-  send(socket: DatagramSocket, target: Endpoint, bytes: Uint8Array): void {
+  send(socket: DatagramSocket, target: DatagramEndpoint, bytes: Uint8Array): void {
     socket.owner.enterSyscall('send');
     const to = target.address === ANY_ADDRESS ? { ...target, address: '127.0.0.1' } : target;
     const address = to.address.startsWith('127.') ? '127.0.0.1' : this.stack.address;
@@ -129,7 +129,7 @@ export class Datagrams {
     lane.send(peer.lane, time, ['datagram', datagram as unknown as PlainValue]);
   }
 
-  private socketsAt({ address, port }: Endpoint): DatagramSocket[] {
+  private socketsAt({ address, port }: DatagramEndpoint): DatagramSocket[] {
     return [...this.sockets].filter(
       (socket) => socket.port === port && acceptsAddress(socket.address, address),
     );

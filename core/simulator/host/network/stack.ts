@@ -10,9 +10,9 @@ import { type EventRef, withReason } from '../../kernel/trace.ts';
 import type { Process } from '../process.ts';
 import {
   type Connection,
-  type ConnectOptions,
   type Listener,
   type ListenOptions,
+  type SocketConnectOptions,
   SystemError,
 } from '../system.ts';
 import { emitTimeOut } from '../timeout.ts';
@@ -128,7 +128,7 @@ export class NetworkStack implements LocalNetwork {
     owner: Process,
     host: string,
     port: number,
-    options: ConnectOptions = {},
+    options: SocketConnectOptions = {},
     sourcePort = this.nextPort++,
   ): Socket {
     const address = options.resolved
@@ -229,7 +229,7 @@ export class NetworkStack implements LocalNetwork {
     return socket;
   }
 
-  private armConnectTimeout(owner: Process, socket: Socket, options: ConnectOptions): void {
+  private armConnectTimeout(owner: Process, socket: Socket, options: SocketConnectOptions): void {
     const { timeoutMs: ms = 0, timeoutKey: key } = options;
     const { host, port } = socket.remote;
     socket.connectTimer = this.lane.at(this.lane.now + millisToMicros(ms), () => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { nextAttemptAt, signalOf } from '../../../../core/timeline/temporal/attempts.ts';
-import { type Signal, stretches } from '../../../../core/timeline/temporal/signal.ts';
+import { stretches, type TruthSignal } from '../../../../core/timeline/temporal/signal.ts';
 import {
   always,
   isBrieflyUnknown,
@@ -14,7 +14,7 @@ import { windowFrom, within } from '../../../../core/timeline/temporal/within.ts
 
 const TRUTHS = { T: true, F: false, '?': 'unknown' } as const;
 
-function signal(ticks: string): Signal {
+function signal(ticks: string): TruthSignal {
   const samples = [...ticks].flatMap((tick, time) =>
     tick === '.' ? [] : { time, truth: TRUTHS[tick as keyof typeof TRUTHS] },
   );

@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Program, System } from '../../../../core/simulator/host/system.ts';
-import { Election } from '../../../../core/zookeeper/election/election.ts';
-import type { PeerState, Vote } from '../../../../core/zookeeper/election/vote.ts';
-import { Membership } from '../../../../core/zookeeper/quorum/membership.ts';
+import { LeaderElection } from '../../../../core/zookeeper/election/election.ts';
+import type { ElectionVote, PeerState } from '../../../../core/zookeeper/election/vote.ts';
+import { QuorumMembership } from '../../../../core/zookeeper/quorum/membership.ts';
 import { parseZooCfg } from '../../../../core/zookeeper/zoo-cfg/parse.ts';
 import type { QuorumConfig } from '../../../../core/zookeeper/zoo-cfg/quorum-config.ts';
 import { type Stage, simulate } from '../../../support/simulate.ts';
@@ -36,13 +36,13 @@ const peer: Program = {
       .map(Number);
     let state: PeerState = 'LOOKING';
     const config = configOf(sid, voters, observers);
-    const election = new Election(sys, config, new Membership(config, sid), {
+    const election = new LeaderElection(sys, config, new QuorumMembership(config, sid), {
       net: { ...sys.net, refreshAddress: (host) => ({ address: sys.net.resolve(host) }) },
       sid,
       initialVote: () => ({ zxid: BigInt(zxid), peerEpoch: BigInt(peerEpoch) }),
       peerState: () => state,
     });
-    const found = (vote: Vote) => {
+    const found = (vote: ElectionVote) => {
       state = vote.state;
       sys.observe('test/found', {
         leader: vote.leader,

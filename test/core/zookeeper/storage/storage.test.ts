@@ -7,7 +7,7 @@ import { OPEN_ACL } from '../../../../core/zookeeper/protocol/records.ts';
 import { readTxnEntry, writeTxnEntry } from '../../../../core/zookeeper/protocol/txn.ts';
 import { Database } from '../../../../core/zookeeper/storage/database.ts';
 import { Epochs } from '../../../../core/zookeeper/storage/epochs.ts';
-import type { LogEntry } from '../../../../core/zookeeper/storage/txn-log.ts';
+import type { TxnLogEntry } from '../../../../core/zookeeper/storage/txn-log.ts';
 import { simulate } from '../../../support/simulate.ts';
 
 const DIRECTORY = '/data/version-2';
@@ -36,7 +36,7 @@ async function onHost(job: (sys: System) => Promise<void>): Promise<void> {
   if (failure) throw failure;
 }
 
-function create(counter: number): LogEntry {
+function create(counter: number): TxnLogEntry {
   const zxid = (1n << 32n) | BigInt(counter);
   const header = { clientId: 1n, cxid: counter, zxid, time: 1_000, type: Op.create };
   const txn = {
@@ -107,7 +107,7 @@ describe('a database', () => {
   it('keeps the last `commitLogCount` transactions in memory', async () => {
     await onHost(async (sys) => {
       const db = new Database(sys, { ...OPTIONS, commitLogCount: 3 });
-      const applied: LogEntry[] = [];
+      const applied: TxnLogEntry[] = [];
       for (let i = 1; i <= 12; i++) {
         const entry = create(i);
         const { header, txn, digest } = readTxnEntry(entry.bytes);

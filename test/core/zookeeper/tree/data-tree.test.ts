@@ -12,12 +12,12 @@ import {
 } from '../../../../core/zookeeper/tree/acl.ts';
 import { DataTree } from '../../../../core/zookeeper/tree/data-tree.ts';
 import { pathProblem } from '../../../../core/zookeeper/tree/path.ts';
-import type { Watcher } from '../../../../core/zookeeper/tree/watches.ts';
+import type { ServerWatcher } from '../../../../core/zookeeper/tree/watches.ts';
 import { authProviders } from '../../../../core/zookeeper/zoo-cfg/auth-providers.ts';
 
 const SESSION = 0x0100000000000001n;
 
-class Seen implements Watcher {
+class Seen implements ServerWatcher {
   readonly closed = false;
   readonly events: string[] = [];
 

@@ -9,7 +9,12 @@ import { RENDERERS } from '../../../../core/report/document/renderers.ts';
 import type { LoadedCluster } from '../../../../core/scenario/cluster-loader.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { TimeSpent } from '../../../../core/scenario/result.ts';
-import type { Assessment, Cell, Change, Row } from '../../../../features/assess/assessment.ts';
+import type {
+  AdvisedChange,
+  Assessment,
+  Cell,
+  Row,
+} from '../../../../features/assess/assessment.ts';
 import { assessmentDocument } from '../../../../features/assess/report/document.ts';
 import { type ImportedCluster, importCluster } from '../../../../features/import/index.ts';
 import type { UserCluster } from '../../../../features/trials/target.ts';
@@ -58,7 +63,7 @@ const changed = (seconds: number, changes = [1]) => ({
   after: { ...row('', cell(seconds)), changes },
 });
 
-const change = (key: string): Change => ({
+const change = (key: string): AdvisedChange => ({
   set: [{ file: 'core-site.xml', key, before: '0', value: '60000' }],
   price: 'Slow calls are sent again.',
 });

@@ -1,11 +1,11 @@
 /** What the reports of `quorate explore` say about a stored exploration. */
 
 import { expect, test } from 'vitest';
-import type { Exploration, Finding } from '../../../../features/explore/exploration.ts';
+import type { Exploration, StormFinding } from '../../../../features/explore/exploration.ts';
 import { project } from '../../assess/project.ts';
 
 /** With only the fields that release 0.1 wrote. */
-const FINDING: Finding = {
+const FINDING: StormFinding = {
   cause: 'shop/slow-till',
   title: 'orders are not served',
   storms: 2,

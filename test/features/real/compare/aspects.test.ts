@@ -1,14 +1,14 @@
 /** How `compare` classifies differences, and counts them in its summary. */
 
 import { expect, test } from 'vitest';
-import type { Comparison } from '../../../../cli/commands/compare/comparison.ts';
+import type { ScenarioComparison } from '../../../../cli/commands/compare/comparison.ts';
 import { formatComparisonTotals } from '../../../../cli/commands/compare/format.ts';
 import { type Aspect, aspectsOf } from '../../../../features/real/compare/aspects.ts';
-import type { Difference } from '../../../../features/real/compare/outcome.ts';
+import type { OutcomeDifference } from '../../../../features/real/compare/outcome.ts';
 
-const OUTPUT: Difference = { step: '1', what: 'output', simulated: [], real: [] };
+const OUTPUT: OutcomeDifference = { step: '1', what: 'output', simulated: [], real: [] };
 
-test.each<[Partial<Difference>, Aspect]>([
+test.each<[Partial<OutcomeDifference>, Aspect]>([
   [{ what: 'result' }, 'result'],
   [{ what: 'exit code' }, 'result'],
   [{ what: 'lost writes' }, 'result'],
@@ -22,7 +22,7 @@ test.each<[Partial<Difference>, Aspect]>([
 });
 
 test('the summary counts each scenario under its most serious aspect', () => {
-  const stale: Comparison = { name: 'a', file: 'a.yaml', verdict: 'differs' };
+  const stale: ScenarioComparison = { name: 'a', file: 'a.yaml', verdict: 'differs' };
   const lines = formatComparisonTotals([
     stale,
     { ...stale, differsIn: ['output'] },

@@ -8,11 +8,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeMeasure } from '../../../../core/plugin/matchers/measurement.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import {
+  type ComparedOutcome,
   type Duration,
-  type MeasureRange,
-  type Outcome,
   outcomeOf,
   parseMeasuredDuration,
+  type SimulatedRange,
 } from '../../../../features/real/compare/outcome.ts';
 import { type SavedOutcome, saveOutcome } from '../../../../features/real/compare/saved.ts';
 import { quorate } from '../../../support/cli.ts';
@@ -45,7 +45,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** Compares a scenario with its own simulation, which stands in for the real side after these changes. */
 async function compareWith(
   content: object,
-  measures: Outcome['measures'],
+  measures: ComparedOutcome['measures'],
   { overload, flags = [] }: Pick<SavedOutcome, 'overload'> & { flags?: string[] } = {},
 ) {
   const file = join(folder, 'scenario.yaml');
@@ -85,7 +85,7 @@ it('a verdict shows the seeds that it rests on, if only a later one is near the 
       { 'work.longest-outage': real },
       { flags: ['--json'] },
     );
-    return JSON.parse(stdout)[0].ranges[0] as MeasureRange;
+    return JSON.parse(stdout)[0].ranges[0] as SimulatedRange;
   };
   const { values } = await rangeFor('500 s');
   expect(values.map(({ seed }) => seed)).toEqual([1, 2, 3, 4, 5, 6, 7]);
@@ -149,18 +149,22 @@ const BY_CHANCE = {
 };
 
 /** Saves an outcome as the real one, and compares the scenario with it. */
-async function compareWithOutcome(content: object, choose: (seeds: Outcome[]) => Outcome) {
+async function compareWithOutcome(
+  content: object,
+  choose: (seeds: ComparedOutcome[]) => ComparedOutcome,
+) {
   const file = join(folder, 'chance.yaml');
   writeFileSync(file, JSON.stringify(content));
   const [scenario] = (await loadScenarios([file])).scenarios;
-  const seeds: Outcome[] = [];
+  const seeds: ComparedOutcome[] = [];
   for (let seed = 1; seed <= 10; seed++)
     seeds.push(outcomeOf((await play(scenario!, seed)).result));
   saveOutcome(scenario!, { versions: {}, slackMs: 0, simulationMs: 1, outcome: choose(seeds) });
   return { seeds, ...(await quorate(['compare', file, '--saved'])) };
 }
 
-const unlikeFirst = (seeds: Outcome[]) => seeds.filter(({ passed }) => passed !== seeds[0]!.passed);
+const unlikeFirst = (seeds: ComparedOutcome[]) =>
+  seeds.filter(({ passed }) => passed !== seeds[0]!.passed);
 
 it('a result that only other seeds have is the same, and the verdict counts them', async () => {
   const { seeds, stdout, code } = await compareWithOutcome(
