@@ -42,7 +42,7 @@ export async function play(
     executor,
     perThread: 1,
     windows: 'reach',
-    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => {
       onWindow();
       return false;

@@ -16,13 +16,13 @@ export function assessWorkflow({ path, into, sourceTexts }: ImportedCluster): st
   const fromProject = (file: string) => toPosixPath(relative(into, file)) || '.';
   const source = fromProject(resolve(path));
   if (isUrl(path) || isOutside(source)) return undefined;
-  const isFolder = statSync(path).isDirectory();
+  const isDirectory = statSync(path).isDirectory();
   const read = [...sourceTexts().keys()].map((file) =>
-    fromProject(resolve(isFolder ? path : dirname(path), file)),
+    fromProject(resolve(isDirectory ? path : dirname(path), file)),
   );
-  const others = read.filter((file) => !isFolder || isOutside(posix.relative(source, file)));
+  const others = read.filter((file) => !isDirectory || isOutside(posix.relative(source, file)));
   const patterns = new Set([
-    posix.join(escapeGlob(source), isFolder ? '**' : ''),
+    posix.join(escapeGlob(source), isDirectory ? '**' : ''),
     ...others.filter((file) => !isOutside(file)).map(escapeGlob),
     ...PROJECT_FILES,
   ]);

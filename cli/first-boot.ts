@@ -65,7 +65,7 @@ async function boot(scenario: ScenarioModel): Promise<ScenarioResult> {
   const { result } = await runScenario(scenario, {
     seed: 1,
     executor: 'inline',
-    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress(timeUs, title) {

@@ -31,7 +31,11 @@ import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
 import { IGNORED_KEYS_FILE, ignoredKeysText } from './output/ignored-keys.ts';
 import { type Replacement, relativeToCwd, templateFiles, writeScaffold } from './scaffold.ts';
-import { findSchemaFolder, type SchemaFolder, withSchemaFolder } from './schema-directory.ts';
+import {
+  findSchemaDirectory,
+  type SchemaDirectory,
+  withSchemaDirectory,
+} from './schema-directory.ts';
 import { CONFIG_FILE_NAMES } from './settings/find.ts';
 import { printProgress, printSaveCommands } from './source-argument.ts';
 
@@ -53,11 +57,14 @@ const NO_WORKFLOW =
   'The source is outside the project, so no pull request can change it, and no workflow assesses it.';
 
 /** Returns the exit code. @throws QuorateError command-line/bad-plugin-name, …/would-overwrite */
-export async function initCommand(folder: string | undefined, flags: InitFlags): Promise<number> {
+export async function initCommand(
+  directory: string | undefined,
+  flags: InitFlags,
+): Promise<number> {
   const plugin = flags.plugin === undefined ? undefined : pluginName(flags.plugin);
   if (flags.template !== undefined && plugin === undefined)
     throwConflict('--template', 'init', 'only a plugin has a template', 'Add `--plugin <name>`.');
-  const into = folder ?? (plugin === undefined ? '.' : PREFIX + plugin);
+  const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
   const source = installSpecifier(resolve(into));
   // Fill in the templates' placeholders for Quorate's version and its install source.
   const words: Replacement[] = [
@@ -98,8 +105,8 @@ export async function initCommand(folder: string | undefined, flags: InitFlags):
     const ignored = ignoredKeysText(warnings);
     if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
   }
-  const schemas = findSchemaFolder(resolve(into));
-  for (const [path, text] of files) files.set(path, withSchemaFolder(text, schemas));
+  const schemas = findSchemaDirectory(resolve(into));
+  for (const [path, text] of files) files.set(path, withSchemaDirectory(text, schemas));
   if (plugin === undefined)
     for (const path of USUAL_FILES) if (existsSync(resolve(into, path))) files.delete(path);
   if (CONFIG_FILE_NAMES.some((name) => name !== 'package.json' && existsSync(resolve(into, name))))
@@ -155,7 +162,7 @@ function shortened(lines: string[], whereElse: string): string[] {
   return [...shown, `… ${lines.length - shown.length} more lines; ${whereElse}`];
 }
 
-function schemaNote({ path }: SchemaFolder): string {
+function schemaNote({ path }: SchemaDirectory): string {
   return `The first line of each file points editors to ${path}. Once Quorate is installed here, ./node_modules/quorate/schemas works on every machine.`;
 }
 

@@ -22,14 +22,14 @@ interface Origin {
 
 /**
  * Returns a specifier such as a git URL, or `file:../quorate-0.1.0.tgz` for a tarball or a clone.
- * @param folder the folder of the package.json
+ * @param directory the folder of the package.json
  */
-export function installSpecifier(folder: string): string {
+export function installSpecifier(directory: string): string {
   const root = packageRoot();
   const { specifier, project } = findOrigin(root) ?? { specifier: root, project: root };
   if (!specifier.startsWith('file:') && !isPath(specifier)) return specifier;
   const path = resolve(project, specifier.replace(/^file:/, ''));
-  return `file:${relativeReference(folder, path)}`;
+  return `file:${relativeReference(directory, path)}`;
 }
 
 /** True after `npm install --global`, which does not record where a package came from. */
@@ -38,8 +38,8 @@ export function isOriginUnknown(): boolean {
 }
 
 /** What the package.json of this folder says that Quorate comes from. */
-export function declaredIn(folder: string): string | undefined {
-  const manifest = readJson<Manifest>(join(folder, 'package.json'));
+export function declaredIn(directory: string): string | undefined {
+  const manifest = readJson<Manifest>(join(directory, 'package.json'));
   return manifest?.dependencies?.quorate ?? manifest?.devDependencies?.quorate;
 }
 

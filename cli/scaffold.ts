@@ -16,8 +16,11 @@ import { formatList } from '../core/plugin/values/problem.ts';
 export type Replacement = readonly [pattern: RegExp, text: string];
 
 /** Reads a folder in `templates/` of the package, and replaces words in its texts and paths. */
-export function templateFiles(folder: string, words: readonly Replacement[]): Map<string, string> {
-  const from = join(packageRoot(), 'templates', folder);
+export function templateFiles(
+  directory: string,
+  words: readonly Replacement[],
+): Map<string, string> {
+  const from = join(packageRoot(), 'templates', directory);
   const fill = (text: string) =>
     words.reduce((filled, [word, by]) => filled.replace(word, by), text);
   const files = new Map<string, string>();
@@ -36,21 +39,21 @@ export interface ScaffoldWriteOptions {
 
 /** Writes all files or none. @throws QuorateError command-line/would-overwrite, command-line/unwritable */
 export function writeScaffold(
-  folder: string,
+  directory: string,
   files: ReadonlyMap<string, string>,
   { force = false, cure }: ScaffoldWriteOptions,
 ): void {
-  const existing = [...files.keys()].filter((path) => existsSync(join(folder, path)));
+  const existing = [...files.keys()].filter((path) => existsSync(join(directory, path)));
   if (existing.length > 0 && !force) {
-    const names = formatList(existing.map((path) => relativeToCwd(join(folder, path))));
+    const names = formatList(existing.map((path) => relativeToCwd(join(directory, path))));
     throw new QuorateError('command-line/would-overwrite', { names, cure });
   }
-  const input = existing.map((path) => join(folder, path)).find(isInput);
+  const input = existing.map((path) => join(directory, path)).find(isInput);
   if (input) throw new QuorateError('command-line/output-is-input', { path: relativeToCwd(input) });
   const created: string[] = [];
   try {
     for (const [path, text] of files) {
-      const file = join(folder, path);
+      const file = join(directory, path);
       const first = mkdirSync(dirname(file), { recursive: true });
       if (first !== undefined) created.push(first);
       replaceFile(file, text);
@@ -58,7 +61,7 @@ export function writeScaffold(
     }
   } catch (error) {
     for (const path of created.reverse()) rmSync(path, { recursive: true, force: true });
-    throw error instanceof QuorateError ? error : unwritableError(folder, error);
+    throw error instanceof QuorateError ? error : unwritableError(directory, error);
   }
 }
 

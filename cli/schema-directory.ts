@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { packageRoot } from '../core/base/util/package-root.ts';
 import { relativeReference } from '../core/base/util/paths.ts';
 
-export interface SchemaFolder {
+export interface SchemaDirectory {
   /** The path from the project. */
   readonly path: string;
   /** False if no `node_modules` has Quorate, so that the path leads to this copy of it. */
@@ -14,18 +14,18 @@ export interface SchemaFolder {
 
 const INSTALLED = 'node_modules/quorate/schemas';
 
-export function findSchemaFolder(project: string): SchemaFolder {
-  for (let folder = project; ; folder = dirname(folder)) {
-    if (existsSync(join(folder, INSTALLED)))
-      return { path: relativeReference(project, join(folder, INSTALLED)), isInstalled: true };
-    if (dirname(folder) === folder) break;
+export function findSchemaDirectory(project: string): SchemaDirectory {
+  for (let directory = project; ; directory = dirname(directory)) {
+    if (existsSync(join(directory, INSTALLED)))
+      return { path: relativeReference(project, join(directory, INSTALLED)), isInstalled: true };
+    if (dirname(directory) === directory) break;
   }
   return { path: relativeReference(project, join(packageRoot(), 'schemas')), isInstalled: false };
 }
 
 /** Changes the folder in the first line of a file, if that names a schema. */
-export function withSchemaFolder(text: string, { path }: SchemaFolder): string {
+export function withSchemaDirectory(text: string, { path }: SchemaDirectory): string {
   // Editors end the path at a blank, and decode it as a URL.
-  const folder = path.replace(/[ %#]/g, encodeURIComponent);
-  return text.replace(/(?<=^# yaml-language-server: \$schema=)\.\/schemas/, () => folder);
+  const directory = path.replace(/[ %#]/g, encodeURIComponent);
+  return text.replace(/(?<=^# yaml-language-server: \$schema=)\.\/schemas/, () => directory);
 }

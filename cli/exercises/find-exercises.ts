@@ -13,9 +13,9 @@ import { packageRoot, relativeToCwd } from '../scaffold.ts';
 export function findExerciseFile(name: string): string {
   if (/\.ya?ml$/.test(name) && existsSync(name)) return name;
   if (existsSync(join(name, 'course.yaml'))) return join(name, 'course.yaml');
-  const folder = join(packageRoot(), 'clusters');
+  const directory = join(packageRoot(), 'clusters');
   const path = name.replace(/\.ya?ml$/, '');
-  const files = [join(folder, `${path}.yaml`), join(folder, `troubles/${path}.yaml`)];
+  const files = [join(directory, `${path}.yaml`), join(directory, `troubles/${path}.yaml`)];
   const found = files.find(existsSync);
   if (found !== undefined) return relativeToCwd(found);
   const names = builtInExercises().map((trouble) => basename(trouble.name));
@@ -27,10 +27,10 @@ export function findExerciseFile(name: string): string {
 
 /** Reads the exercises that ship with Quorate, each as the one trouble that it shows, sorted by name. */
 export function builtInExercises(): readonly Trouble[] {
-  const folder = join(packageRoot(), 'clusters');
-  const files = globSync('troubles/*.yaml', { cwd: folder }).sort();
+  const directory = join(packageRoot(), 'clusters');
+  const files = globSync('troubles/*.yaml', { cwd: directory }).sort();
   return files.flatMap((path) => {
-    const file = join(folder, path);
+    const file = join(directory, path);
     const { name, exercise } = parse(readFileSync(file, 'utf8')) ?? {};
     if (exercise?.message === undefined) return [];
     const { message, mode, reason = '', fix = '', zh } = exercise;

@@ -107,8 +107,8 @@ function applyPaths(command: Command, paths: readonly string[], file: string): b
   const [given] = command.processedArgs as [unknown];
   const takes = command.registeredArguments[0]?.name() === 'paths';
   if (!takes || !Array.isArray(given) || given.length > 0) return false;
-  const folder = dirname(file);
-  command.processedArgs[0] = paths.map((path) => relative('', resolve(folder, path)) || '.');
+  const directory = dirname(file);
+  command.processedArgs[0] = paths.map((path) => relative('', resolve(directory, path)) || '.');
   return true;
 }
 

@@ -16,33 +16,38 @@ export const CONFIG_FILE_NAMES: readonly string[] = [
 ];
 
 /** Whether a configuration file exists in this folder or a parent, up to the nearest `package.json`. */
-export function hasConfig(folder: string): boolean {
-  const names = new Set(listFolder(folder));
-  const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(folder);
+export function hasConfig(directory: string): boolean {
+  const names = new Set(listDirectory(directory));
+  const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(directory);
   if (CONFIG_FILE_NAMES.some((name) => names.has(name) && isConfig(name))) return true;
-  const above = dirname(folder);
-  return !names.has('package.json') && above !== folder && hasConfig(above);
+  const above = dirname(directory);
+  return !names.has('package.json') && above !== directory && hasConfig(above);
 }
 
 /** Returns the first of these files in the folder, or else in the nearest parent folder. */
-export function findUpwards(names: readonly string[], folder = process.cwd()): string | undefined {
-  const found = names.map((name) => join(folder, name)).find(existsSync);
-  return found ?? (dirname(folder) === folder ? undefined : findUpwards(names, dirname(folder)));
+export function findUpwards(
+  names: readonly string[],
+  directory = process.cwd(),
+): string | undefined {
+  const found = names.map((name) => join(directory, name)).find(existsSync);
+  return (
+    found ?? (dirname(directory) === directory ? undefined : findUpwards(names, dirname(directory)))
+  );
 }
 
 /** Lists a folder's entries. Returns an empty list if the folder cannot be read. */
-export function listFolder(folder: string): string[] {
+export function listDirectory(directory: string): string[] {
   try {
-    return readdirSync(folder);
+    return readdirSync(directory);
   } catch {
     return [];
   }
 }
 
 /** Whether the package.json of a folder may have a `quorate` key. */
-function hasPackageKey(folder: string): boolean {
+function hasPackageKey(directory: string): boolean {
   try {
-    return /"quorate"\s*:\s*\{/.test(readText(join(folder, 'package.json')));
+    return /"quorate"\s*:\s*\{/.test(readText(join(directory, 'package.json')));
   } catch {
     return false;
   }

@@ -47,13 +47,13 @@ export async function loadConfig(named: string | undefined): Promise<LoadedConfi
  * option against that. So it is called in a folder of our own.
  */
 function createExplorer(loaders: Record<string, Loader>): PublicExplorer {
-  const folder = process.cwd();
+  const directory = process.cwd();
   process.chdir(dirname(fileURLToPath(import.meta.url)));
   try {
     const searchPlaces = [...CONFIG_FILE_NAMES];
     return cosmiconfig('quorate', { searchStrategy: 'project', searchPlaces, loaders });
   } finally {
-    process.chdir(folder);
+    process.chdir(directory);
   }
 }
 

@@ -10,9 +10,9 @@ const IS_WINDOWS = process.platform === 'win32';
 
 /** Returns the new text, or undefined if it is unchanged or the editor fails. @throws QuorateError shell/no-editor */
 export function editText(name: string, text: string, fallbackEditor: string): string | undefined {
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-edit-'));
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-edit-'));
   try {
-    const file = join(folder, name.replace(/[^\p{L}\p{N}._-]/gu, '_'));
+    const file = join(directory, name.replace(/[^\p{L}\p{N}._-]/gu, '_'));
     writeFileSync(file, text);
     const editor =
       process.env.VISUAL || process.env.EDITOR || (IS_WINDOWS ? 'notepad' : fallbackEditor);
@@ -25,6 +25,6 @@ export function editText(name: string, text: string, fallbackEditor: string): st
     const changed = readFileSync(file, 'utf8');
     return status !== 0 || changed === text ? undefined : changed;
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }

@@ -8,20 +8,20 @@ import type { Explainer } from './explainer.ts';
 import { describeTimeout } from './time-spent.ts';
 
 /** Shorter ones are the ticks and retries of ordinary work. */
-const MIN_TIME_OUT_MS = 1_000;
+const MIN_TIMEOUT_MS = 1_000;
 const WAITING_VERBS = ['expect', 'run', 'wait'];
 
-export function withAwaitedTimeOuts(
+export function withAwaitedTimeouts(
   steps: readonly StepResult[],
   explainer: Explainer,
 ): StepResult[] {
   return steps.map((step) => {
-    const timeOuts = linksTo(awaitedTimeOuts(step, explainer), explainer);
+    const timeOuts = linksTo(awaitedTimeouts(step, explainer), explainer);
     return timeOuts.length > 0 ? { ...step, timeOuts } : step;
   });
 }
 
-export function awaitedTimeOuts(step: StepResult, explainer: Explainer): TraceRecord[] {
+export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRecord[] {
   if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
   const { history } = explainer;
   const isDuring = ({ time }: TraceRecord) =>
@@ -35,12 +35,12 @@ export function awaitedTimeOuts(step: StepResult, explainer: Explainer): TraceRe
   const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
   return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
     .filter((event) => event.kind === EVENT_KIND.timeout && isDuring(event))
-    .filter(({ data }) => Number(data.ms) >= MIN_TIME_OUT_MS)
+    .filter(({ data }) => Number(data.ms) >= MIN_TIMEOUT_MS)
     .sort((a, b) => a.time - b.time);
 }
 
-function linksTo(timeOuts: readonly TraceRecord[], explainer: Explainer): CauseLink[] {
-  const links = groupBy(timeOuts, ({ data }) => String(data.key || data.label)).map((same) => {
+function linksTo(timeouts: readonly TraceRecord[], explainer: Explainer): CauseLink[] {
+  const links = groupBy(timeouts, ({ data }) => String(data.key || data.label)).map((same) => {
     const last = same.at(-1)!;
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.

@@ -4,7 +4,7 @@ import { unique } from '../base/util/lists.ts';
 import { findNamed } from '../plugin/cluster-plan.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
-import { type Change, inForceAt } from './changes.ts';
+import { inForceAt, type RecordedChange } from './changes.ts';
 import { hasToken, isAdvice, MENTION, mentionOf } from './mentions.ts';
 import type { FailedCommand, Symptom } from './symptoms.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
@@ -20,12 +20,12 @@ export class Blame {
   constructor(
     private readonly history: TraceIndex,
     private readonly usage: Usage,
-    private readonly changes: readonly Change[],
+    private readonly changes: readonly RecordedChange[],
     private readonly command: FailedCommand | undefined,
   ) {}
 
   /** The change that the error names most clearly. Undefined if it names several writers equally. */
-  namedBy(symptom: Symptom): Change | undefined {
+  namedBy(symptom: Symptom): RecordedChange | undefined {
     const ranked = inForceAt(this.changes, symptom.time)
       .map((change) => ({ change, rank: this.rank(change, symptom) }))
       .filter(({ rank }) => rank > 0);
@@ -36,12 +36,12 @@ export class Blame {
   }
 
   /** The line of the error that names this change. */
-  lineNaming(change: Change, { text }: Symptom): string | undefined {
+  lineNaming(change: RecordedChange, { text }: Symptom): string | undefined {
     return text.split('\n').findLast((line) => this.mention(change, line) > MENTION.none);
   }
 
   /** A step goes before a line, a clear mention before a vague one, and the own host before others. */
-  private rank(change: Change, symptom: Symptom): number {
+  private rank(change: RecordedChange, symptom: Symptom): number {
     const mention = this.mention(change, symptom.text);
     if (mention === MENTION.none || !this.canReach(change, symptom, mention)) return 0;
     if (this.hasWorkedSince(change, symptom) || symptom.text.includes('No space left')) return 0;
@@ -52,11 +52,15 @@ export class Blame {
     return (change.step ? 100 : 0) + mention * 2 + Number(change.lane === symptom.actor.lane);
   }
 
-  private mention(change: Change, text: string): number {
+  private mention(change: RecordedChange, text: string): number {
     return mentionOf(change, text, (value) => this.isTelling(value, change, text));
   }
 
-  private canReach(change: Change, { kind, actor, text }: Symptom, mention: number): boolean {
+  private canReach(
+    change: RecordedChange,
+    { kind, actor, text }: Symptom,
+    mention: number,
+  ): boolean {
     const { lane, step, value, isOfSomeHosts } = change;
     const isHere = lane === actor.lane;
     if (kind !== 'client' && isHere && (mention === MENTION.path || this.hasRead(actor, change)))
@@ -77,14 +81,17 @@ export class Blame {
     return isPeer && (mention === MENTION.value ? step !== undefined : hasToken(text, address));
   }
 
-  private hasRead(actor: HostProgram, { lane, path, time, action }: Change): boolean {
+  private hasRead(actor: HostProgram, { lane, path, time, action }: RecordedChange): boolean {
     if (actor.lane !== lane) return false;
     if (READ_FOR_ALL.test(path) || this.usage.hasUsed(actor, path, time)) return true;
-    return action === 'removed' && this.usage.hasUsedFolderOf(actor, path, time);
+    return action === 'removed' && this.usage.hasUsedDirectoryOf(actor, path, time);
   }
 
   /** Whether the daemon had started with this change before, and has led, or has run until it was stopped. */
-  private hasWorkedSince({ time }: Change, { kind, actor, time: failedAt }: Symptom): boolean {
+  private hasWorkedSince(
+    { time }: RecordedChange,
+    { kind, actor, time: failedAt }: Symptom,
+  ): boolean {
     const { history } = this;
     const { standing = {} } = history.sources.registry.roles.get(actor.program)?.definition ?? {};
     const events = history
@@ -101,7 +108,7 @@ export class Blame {
   }
 
   /** A value tells nothing if it was typed, is a host or the address of a daemon, or is a name that other keys share. */
-  private isTelling(value: string, { lane, key }: Change, text: string): boolean {
+  private isTelling(value: string, { lane, key }: RecordedChange, text: string): boolean {
     const { hosts } = this.history.sources.cluster;
     if (Number.isFinite(Number(value))) return true;
     if (hasToken(this.command?.text ?? '', value) || findNamed(hosts, value)) return false;

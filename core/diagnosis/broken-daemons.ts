@@ -17,7 +17,7 @@ export async function daemonHealth(
   let healthy = 0;
   let unstarted = 0;
   for (const host of runner.scenario.cluster.hosts) {
-    for (const role of unique(runner.worldSources.members.daemonsOn(host))) {
+    for (const role of unique(runner.viewSources.members.daemonsOn(host))) {
       const daemon = { lane: host.index, program: role };
       const state = brokenState(runner, host, role);
       if (state === undefined) healthy++;

@@ -124,7 +124,7 @@ function otherFaults({ faults }: CauseAnalyzer, parts: readonly ChainPart[]): Tr
 
 function placeInPlugins(stack: string, plugins: readonly string[]): CauseLink['place'] {
   const files = plugins.filter((plugin) => isPath(plugin)).map((path) => toPosixPath(path));
-  const folders = files.map((file) => file.slice(0, file.lastIndexOf('/') + 1));
-  const place = placeInStack(stack, folders);
+  const directories = files.map((file) => file.slice(0, file.lastIndexOf('/') + 1));
+  const place = placeInStack(stack, directories);
   return place && { ...place, file: displayPath('.', place.file) };
 }

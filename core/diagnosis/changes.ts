@@ -11,7 +11,7 @@ import { readProperties } from '../stdlib/formats/properties.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { normalized, type Usage } from './usage.ts';
 
-export interface Change {
+export interface RecordedChange {
   readonly lane: number;
   readonly time: number;
   readonly path: string;
@@ -38,10 +38,10 @@ export function changesBySteps(
   history: TraceIndex,
   usage: Usage,
   steps: readonly StepResult[],
-): Change[] {
+): RecordedChange[] {
   const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
   const files = [...history.sources.registry.configurationFiles.values()];
-  const found: Change[] = [];
+  const found: RecordedChange[] = [];
   for (const [lane, { changes }] of usage.audits) {
     for (const change of changes) {
       const path = normalized(change.path);
@@ -56,9 +56,12 @@ export function changesBySteps(
 }
 
 /** The keys of the user's configuration, except those that merely repeat the default. */
-export function changesByLines(history: TraceIndex, written: readonly WrittenKey[]): Change[] {
+export function changesByLines(
+  history: TraceIndex,
+  written: readonly WrittenKey[],
+): RecordedChange[] {
   const { cluster, registry } = history.sources;
-  const found: Change[] = [];
+  const found: RecordedChange[] = [];
   for (const { file, key, place, hosts } of written) {
     const definition = registry.configurationFiles.get(file)?.definition;
     const usual = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
@@ -76,8 +79,8 @@ export function changesByLines(history: TraceIndex, written: readonly WrittenKey
 }
 
 /** Of changes in the order of their time, those that no later one had replaced at `time`. */
-export function inForceAt(changes: readonly Change[], time: number): Change[] {
-  const last = new Map<string, Change>();
+export function inForceAt(changes: readonly RecordedChange[], time: number): RecordedChange[] {
+  const last = new Map<string, RecordedChange>();
   for (const change of changes) {
     const { lane, path, key = '', action } = change;
     if (change.time > time) continue;
@@ -105,7 +108,7 @@ function stepOf(
 function differences(
   { action, before, after }: FileChange,
   file: ConfigurationFile | undefined,
-): Pick<Change, 'key' | 'value' | 'lines'>[] {
+): Pick<RecordedChange, 'key' | 'value' | 'lines'>[] {
   if (action !== 'written' || before === null || after === null) return [{}];
   if (before === after && before !== '') return [];
   const [old, now] = [keysIn(before, file), keysIn(after, file)];

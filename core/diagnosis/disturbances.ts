@@ -28,7 +28,7 @@ export interface DisturbanceSources {
   readonly trace: readonly TraceRecord[];
   readonly registry: Registry;
   readonly cluster: ClusterPlan;
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   programOf(record: TraceRecord): string;
 }
 
@@ -97,21 +97,21 @@ export class TimeoutCauseFinder {
   }
 
   /** Returns the fault, power loss, pause or exit that caused a time-out; the latest if there are several. */
-  causeOfTimeout(timeOut: TraceRecord): TraceRecord | undefined {
-    const found = timeOut.awaits.flatMap((name) => {
+  causeOfTimeout(timeout: TraceRecord): TraceRecord | undefined {
+    const found = timeout.awaits.flatMap((name) => {
       const peer = this.parsePeer(name);
-      return (peer && this.silencerOf(peer, timeOut)) ?? [];
+      return (peer && this.silencerOf(peer, timeout)) ?? [];
     });
     return maxBy(found, ({ time }) => time);
   }
 
   /** Returns the peer's first disturbance that began during the wait, or else its last disturbance before the wait. */
-  private silencerOf(peer: Peer, timeOut: TraceRecord): TraceRecord | undefined {
-    const { time, data } = timeOut;
+  private silencerOf(peer: Peer, timeout: TraceRecord): TraceRecord | undefined {
+    const { time, data } = timeout;
     const from = time - Number(data.ms ?? 0) * 1_000 - SLACK_US;
     const inForce = this.all.filter(({ record, endsAt }) => record.time < time && endsAt > from);
     for (const silences of [this.isSilencer, this.touches]) {
-      const matching = inForce.filter(({ record }) => silences.call(this, record, peer, timeOut));
+      const matching = inForce.filter(({ record }) => silences.call(this, record, peer, timeout));
       // Prefer disturbances that lasted until the time-out, since a shorter disturbance cannot explain it alone.
       const lasting = matching.filter(({ endsAt }) => endsAt >= time - SLACK_US);
       const suspects = lasting.length > 0 ? lasting : matching;
@@ -122,21 +122,21 @@ export class TimeoutCauseFinder {
   }
 
   /** Whether the disturbance `record` prevented the peer's messages from reaching the process that timed out. */
-  private isSilencer(record: TraceRecord, peer: Peer, timeOut: TraceRecord): boolean {
+  private isSilencer(record: TraceRecord, peer: Peer, timeout: TraceRecord): boolean {
     const { kind, lane, pid, data } = record;
-    if (isFault(record)) return this.isCut(String(data.id), peer, timeOut);
+    if (isFault(record)) return this.isCut(String(data.id), peer, timeout);
     if (kind === EVENT_KIND.poweredOff) return lane === peer.lane;
-    if (lane === timeOut.lane && pid === timeOut.pid) return true;
+    if (lane === timeout.lane && pid === timeout.pid) return true;
     if (lane !== peer.lane) return false;
-    return peer.pid === undefined ? this.isAwaitedProgram(record, peer, timeOut) : pid === peer.pid;
+    return peer.pid === undefined ? this.isAwaitedProgram(record, peer, timeout) : pid === peer.pid;
   }
 
-  private isCut(fault: string, { lane, port }: Peer, timeOut: TraceRecord): boolean {
-    const { alterations } = this.sources;
-    const [there, here] = [this.hostOf(lane), this.hostOf(timeOut.lane)];
-    const rules = alterations.linksOf.get(fault) ?? [];
+  private isCut(fault: string, { lane, port }: Peer, timeout: TraceRecord): boolean {
+    const { faultState } = this.sources;
+    const [there, here] = [this.hostOf(lane), this.hostOf(timeout.lane)];
+    const rules = faultState.linksOf.get(fault) ?? [];
     return rules
-      .filter((rule) => canCauseTimeout(rule, Number(timeOut.data.ms ?? 0)))
+      .filter((rule) => canCauseTimeout(rule, Number(timeout.data.ms ?? 0)))
       .some(
         ({ from, to, ports }) =>
           (ports.length === 0 || port === undefined || ports.includes(port)) &&
@@ -146,9 +146,9 @@ export class TimeoutCauseFinder {
   }
 
   /** Whether the event is from the awaited program: the role on the peer's port or, with no port, the waiter's role. */
-  private isAwaitedProgram(record: TraceRecord, { lane, port }: Peer, timeOut: TraceRecord) {
+  private isAwaitedProgram(record: TraceRecord, { lane, port }: Peer, timeout: TraceRecord) {
     const program = this.sources.programOf(record);
-    if (port === undefined) return program === this.sources.programOf(timeOut);
+    if (port === undefined) return program === this.sources.programOf(timeout);
     const host = this.sources.cluster.hosts[lane - 1];
     const role = this.sources.registry.roles.get(program)?.definition;
     return host !== undefined && role?.port?.(host) === port;
@@ -157,7 +157,7 @@ export class TimeoutCauseFinder {
   /** Whether `record` starts a non-network fault, such as a slow disk, on the peer's host. */
   private touches(record: TraceRecord, { lane }: Peer): boolean {
     if (!isFault(record)) return false;
-    const { linksOf, touchedBy, injected } = this.sources.alterations;
+    const { linksOf, touchedBy, injected } = this.sources.faultState;
     const id = String(record.data.id);
     // A wrong clock silences nobody, and a pause has its own event for each process that it stops.
     if (['clock', 'pause'].includes(injected.get(id)?.name ?? '')) return false;
@@ -198,9 +198,9 @@ export function isFault({ kind }: TraceRecord): boolean {
 
 export function lastsUntilHealed(
   id: string,
-  { alterations, registry }: Pick<DisturbanceSources, 'alterations' | 'registry'>,
+  { faultState, registry }: Pick<DisturbanceSources, 'faultState' | 'registry'>,
 ): boolean {
-  const fault = registry.faults.get(alterations.injected.get(id)?.name ?? '');
+  const fault = registry.faults.get(faultState.injected.get(id)?.name ?? '');
   return fault !== undefined && faultLasts(fault.definition);
 }
 

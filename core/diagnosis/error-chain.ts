@@ -5,7 +5,7 @@ import type { CauseLink } from '../scenario/result.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import type { Blame } from './blame.ts';
-import { baseName, type Change } from './changes.ts';
+import { baseName, type RecordedChange } from './changes.ts';
 import { isFault } from './disturbances.ts';
 import { shortened } from './error-text.ts';
 import type { ChainPart, Explainer } from './explainer.ts';
@@ -17,7 +17,7 @@ export interface CompletedChain {
   /** What remains of the diagnosis. */
   readonly parts: readonly ChainPart[];
   /** The edit that an error names. */
-  readonly change?: Change;
+  readonly change?: RecordedChange;
   /** The daemon's error in the chain, if it names no edit. */
   readonly symptom?: Symptom;
 }
@@ -46,7 +46,11 @@ export class ErrorChain {
     return { ...this.withError(parts, symptom), symptom };
   }
 
-  private endAtChange(all: readonly ChainPart[], symptom: Symptom, change: Change): CompletedChain {
+  private endAtChange(
+    all: readonly ChainPart[],
+    symptom: Symptom,
+    change: RecordedChange,
+  ): CompletedChain {
     const parts = upToEffect(all, symptom);
     const { lane, time, step, place } = change;
     const isShown = symptom.kind === 'client' && symptom.effect !== undefined;
@@ -145,7 +149,7 @@ function upToEffect(parts: readonly ChainPart[], { effect, kind, time }: Symptom
 }
 
 /** It names no value, since that may be a secret. */
-function describeChange({ key, value, path, action }: Change): Text {
+function describeChange({ key, value, path, action }: RecordedChange): Text {
   if (key !== undefined) {
     return value === undefined
       ? msg`[key-removed] ${key} is removed from ${baseName(path)}`

@@ -103,15 +103,15 @@ export function errorInOutput(output: string, time: number): ErrorText | undefin
 }
 
 /** The first frame of a stack that is in one of these folders, and not in a package below it. */
-export function placeInStack(stack: string, folders: readonly string[]) {
+export function placeInStack(stack: string, directories: readonly string[]) {
   const frames = stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm);
   for (const [, source = '', line] of frames) {
     const file = source.startsWith('file:')
       ? decodeURIComponent(source).replace(/^file:\/\/(\/(?=\w:))?/, '')
       : source.replaceAll('\\', '/');
-    const isIn = (folder: string) =>
-      file.startsWith(folder) && !file.includes('node_modules/', folder.length);
-    if (folders.some(isIn)) return { file, line: Number(line) };
+    const isIn = (directory: string) =>
+      file.startsWith(directory) && !file.includes('node_modules/', directory.length);
+    if (directories.some(isIn)) return { file, line: Number(line) };
   }
   return undefined;
 }

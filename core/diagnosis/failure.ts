@@ -31,7 +31,7 @@ import { firstLines, type LogSource, quoteLog } from './log-quote.ts';
 import { errorsOfDaemons } from './logged-errors.ts';
 import { omissionHint } from './omissions.ts';
 import { ownEvents } from './own-events.ts';
-import { readRunningTimeOuts, timeOutsBeforeTakeover } from './running-timeouts.ts';
+import { readRunningTimeouts, timeoutsBeforeTakeover } from './running-timeouts.ts';
 import { startOrderHint } from './start-order.ts';
 import { failedCommand } from './symptoms.ts';
 import { explainOutage, pendingTimeouts, waitsOfCommand } from './time-spent.ts';
@@ -55,8 +55,8 @@ export async function explainFailure(
   const errors = evidence.filter(isOperationError).toReversed().slice(0, MAX_OPERATION_ERRORS);
   const ofDaemons = evidence.filter((record) => !isOfWorkload(record));
   const { checkedOutages } = runner.workloads;
-  const running = await readRunningTimeOuts(coordinator, history, outcome.end);
-  const ofMasters = timeOutsBeforeTakeover(running, history);
+  const running = await readRunningTimeouts(coordinator, history, outcome.end);
+  const ofMasters = timeoutsBeforeTakeover(running, history);
   const outages = checkedOutages.map(({ model, outage }) =>
     explainOutage(model, outage, reader, ofMasters),
   );
@@ -150,14 +150,14 @@ function timeoutKeys(events: readonly TraceRecord[]): string[] {
 
 /** Advises adding a standby if clients are waiting for a master without one, since tuning time-outs would not help. */
 function singlePointAdvice(runner: TimelineRunner, { kind }: FailureDraft): Text | undefined {
-  const { scenario, registry, view, workloads, alterations } = runner;
+  const { scenario, registry, view, workloads, faultState } = runner;
   const waits =
     workloads.failedProcesses.length > 0 ||
     workloads.checkedOutages.some(({ outage }) => !outage.endedBy);
-  if (kind !== 'expectation' || !waits || alterations.injected.size === 0) return undefined;
+  if (kind !== 'expectation' || !waits || faultState.injected.size === 0) return undefined;
   const works = (host: string, role: string) =>
     view.running(role).some((processView) => processView.host === host && !processView.stopped);
-  const faultyHosts = [...alterations.injected.values()].flatMap(({ hosts }) => hosts);
+  const faultyHosts = [...faultState.injected.values()].flatMap(({ hosts }) => hosts);
   const isLost = (host: string, role: string) => faultyHosts.includes(host) && !works(host, role);
   const points = findSinglePoints(scenario.cluster, registry, isLost);
   const advice = points.map((point) =>
@@ -239,7 +239,7 @@ function cutLinks(rules: readonly LinkRule[]): Text[] {
 }
 
 /** The final state: daemons that run or should run, hosts without power, and active faults. */
-function describeFinalState({ registry, view, scenario, alterations }: TimelineRunner): Text[] {
+function describeFinalState({ registry, view, scenario, faultState }: TimelineRunner): Text[] {
   const living = view.processes().filter(({ program }) => registry.roles.has(program));
   const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
     if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
@@ -256,9 +256,9 @@ function describeFinalState({ registry, view, scenario, alterations }: TimelineR
       ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
     ];
   });
-  const faults = [...alterations.active.values()].map(
+  const faults = [...faultState.active.values()].map(
     ({ title, beganAt }) =>
       msg`[force-since] in force since ${(beganAt / 1e6).toFixed(3)} s: ${title}`,
   );
-  return [...lines, ...faults, ...cutLinks(alterations.rules)];
+  return [...lines, ...faults, ...cutLinks(faultState.rules)];
 }

@@ -28,15 +28,15 @@ const MIN_TIMEOUT_MS = 1_000;
 
 export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
   const { sources, origins } = history;
-  const { trace, alterations, cluster } = sources;
+  const { trace, faultState, cluster } = sources;
   const healings = trace.filter(({ kind }) => kind === 'timeline/healed');
   const effects = trace.filter(({ kind }) => EFFECTS.has(kind));
   const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
   return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
     const id = String(begin.data.id);
     const step = origins.stepOfFault(id);
-    const injected = alterations.injected.get(id);
-    const rules = alterations.linksOf.get(id);
+    const injected = faultState.injected.get(id);
+    const rules = faultState.linksOf.get(id);
     if (!step || !injected || rules?.every((rule) => !canCauseTimeout(rule, MIN_TIMEOUT_MS)))
       return [];
     const hosts = affectedHosts(id, sources);

@@ -76,10 +76,10 @@ async function readLogs(coordinator: Coordinator, lanes: readonly number[], prob
 
 /** Asks a host for a list, after the run has ended. */
 export async function askHost<T>(coordinator: Coordinator, lane: number, probe: HostProbe) {
-  const question = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
+  const query = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
   // A host that is behind the others stops at each event that it emits, before it reaches the question.
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    const records = await coordinator.queryHost(lane, question);
+    const records = await coordinator.queryHost(lane, query);
     const answer = records.findLast(
       ({ kind, data }) => kind === EVENT_KIND.answered && data.id === 0,
     );

@@ -1,7 +1,7 @@
 /** Decides whether the text of an error names a changed key, its value, or a changed path. */
 
 import { HOSTS_FILE } from '../simulator/host/network/address-change.ts';
-import { baseName, type Change } from './changes.ts';
+import { baseName, type RecordedChange } from './changes.ts';
 import { normalized } from './usage.ts';
 
 /** How surely a text means a change. */
@@ -29,7 +29,7 @@ export function isAdvice(line: string): boolean {
 
 /** `isTelling` rejects values that an error would quote in any case, such as the right address of a peer. */
 export function mentionOf(
-  change: Change,
+  change: RecordedChange,
   error: string,
   isTelling: (value: string) => boolean,
 ): number {
@@ -47,7 +47,7 @@ export function mentionOf(
   return hasValue ? MENTION.value : MENTION.none;
 }
 
-function mentionOfFile({ path, lines = [] }: Change, text: string): number {
+function mentionOfFile({ path, lines = [] }: RecordedChange, text: string): number {
   if (hasPath(text, path)) return MENTION.path;
   if (lines.some((line) => quotesLine(text, line))) return MENTION.value;
   const [, unknownHost] = /(?:UnknownHostException: |be resolved \(ip=)([\w.-]+)/.exec(text) ?? [];

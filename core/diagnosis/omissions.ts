@@ -38,13 +38,13 @@ function forgottenRestart(
 }
 
 /** Only after a fault has ended, since the author may then think that everything is back. */
-function forgottenStart({ scenario, view, steps, alterations }: TimelineRunner): Text | undefined {
+function forgottenStart({ scenario, view, steps, faultState }: TimelineRunner): Text | undefined {
   const { hosts, systemd } = scenario.cluster;
-  const ended = [...alterations.injected].flatMap(([id, fault]) =>
-    ['power-off', 'reboot'].includes(fault.name) && !alterations.active.has(id) ? fault.hosts : [],
+  const ended = [...faultState.injected].flatMap(([id, fault]) =>
+    ['power-off', 'reboot'].includes(fault.name) && !faultState.active.has(id) ? fault.hosts : [],
   );
   const isHealed = steps.some(({ verb, passed }) => verb === 'heal' && passed);
-  const struck = [...alterations.injected.values()].flatMap((fault) => fault.hosts);
+  const struck = [...faultState.injected.values()].flatMap((fault) => fault.hosts);
   for (const { name, roles } of systemd ? [] : hosts) {
     if (!view.isPowered(name) || !(isHealed ? struck : ended).includes(name)) continue;
     const role = roles.find((role) => !view.running(role).some(({ host }) => host === name));

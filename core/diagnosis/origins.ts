@@ -40,7 +40,7 @@ export class EventOrigins {
   constructor(
     trace: readonly TraceRecord[],
     private readonly disturbances: TimeoutCauseFinder,
-    private readonly alterations: FaultState,
+    private readonly faultState: FaultState,
     failed: (record: TraceRecord) => boolean,
   ) {
     // One forward pass is enough, because an event's origin always precedes it in the trace.
@@ -100,7 +100,7 @@ export class EventOrigins {
   }
 
   stepOfFault(id: string): TraceRecord | undefined {
-    return this.steps.get(this.alterations.injected.get(id)?.path);
+    return this.steps.get(this.faultState.injected.get(id)?.path);
   }
 
   private findObstacle(record: TraceRecord): EventRef | undefined {

@@ -2,7 +2,7 @@
 
 import type { PendingTimeout } from '../scenario/result.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
-import type { TimeOut } from '../simulator/host/timeout.ts';
+import type { Timeout } from '../simulator/host/timeout.ts';
 import type { Coordinator } from '../simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { findInjectedFaults } from './injected-faults.ts';
@@ -10,7 +10,7 @@ import { askHost } from './log-quote.ts';
 import { isReachable, RoleHealth } from './role-health.ts';
 import type { TraceIndex } from './trace-index.ts';
 
-export interface RunningTimeOut {
+export interface RunningTimeout {
   /** The event that it would be if it expired now. */
   readonly record: TraceRecord;
   /** Whether the service of this plugin needs the master that is missing. */
@@ -18,7 +18,7 @@ export interface RunningTimeOut {
 }
 
 /** The timers that still wait for a peer that a fault has silenced, each as the event that its expiry would be. */
-export async function readRunningTimeOuts(
+export async function readRunningTimeouts(
   coordinator: Coordinator,
   history: TraceIndex,
   end: number,
@@ -26,17 +26,17 @@ export async function readRunningTimeOuts(
   const found: TraceRecord[] = [];
   for (const { index: lane } of history.sources.cluster.hosts) {
     const place = { lane, time: end, sequence: 0, cause: undefined, kind: EVENT_KIND.timeout };
-    for (const timeOut of await askHost<TimeOut>(coordinator, lane, { kind: 'time-outs' }))
-      found.push({ ...timeOut, ...place });
+    for (const timeout of await askHost<Timeout>(coordinator, lane, { kind: 'time-outs' }))
+      found.push({ ...timeout, ...place });
   }
   return found.filter((record) => history.disturbances.causeOfTimeout(record));
 }
 
 /** The running timeouts of the masters of a service that has no leader. */
-export function timeOutsBeforeTakeover(
+export function timeoutsBeforeTakeover(
   running: readonly TraceRecord[],
   history: TraceIndex,
-): RunningTimeOut[] {
+): RunningTimeout[] {
   const health = new RoleHealth(history, findInjectedFaults(history));
   const { plugins } = history.sources.registry;
   return running.flatMap((record) => {

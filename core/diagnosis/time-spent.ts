@@ -9,7 +9,7 @@ import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { outageEvidence } from '../timeline/workloads/operation-log.ts';
 import { type Outage, periodLength } from '../timeline/workloads/subject.ts';
-import { type RunningTimeOut, workerTimeouts } from './running-timeouts.ts';
+import { type RunningTimeout, workerTimeouts } from './running-timeouts.ts';
 import type { FailedCommand } from './symptoms.ts';
 import type { TraceReader } from './trace/trace-reader.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -35,7 +35,7 @@ export function explainOutage(
   { name, workload }: WorkloadModel,
   outage: Outage,
   reader: TraceReader,
-  running: readonly RunningTimeOut[],
+  running: readonly RunningTimeout[],
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
   const lastError = reader.explainer.history.origins.find(outageEvidence(outage).at(-1));
@@ -63,7 +63,7 @@ export function explainOutage(
 function waitsOfServers(
   outage: Outage,
   workload: string,
-  running: readonly RunningTimeOut[],
+  running: readonly RunningTimeout[],
   { explainer: { history } }: TraceReader,
 ): Wait[] {
   const { registry } = history.sources;

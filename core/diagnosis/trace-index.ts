@@ -38,7 +38,7 @@ export class TraceIndex {
   private readonly begins = new Map<string, TraceRecord>();
 
   constructor(readonly sources: TraceIndexSources) {
-    const { trace, alterations } = sources;
+    const { trace, faultState } = sources;
     for (const record of trace) {
       const { kind, lane, pid, data } = record;
       if (kind === EVENT_KIND.started) this.programs.set(`${lane}/${pid}`, String(data.program));
@@ -48,7 +48,7 @@ export class TraceIndex {
       ...sources,
       programOf: (record) => this.programOf(record),
     });
-    this.origins = new EventOrigins(trace, this.disturbances, alterations, (record) =>
+    this.origins = new EventOrigins(trace, this.disturbances, faultState, (record) =>
       this.failed(record),
     );
     const states = new Map<string, unknown>();
@@ -117,7 +117,7 @@ export class TraceIndex {
 
   /** Whether this event is the step of a fault that lasts until it is healed. */
   isLastingFault(record: TraceRecord): boolean {
-    return [...this.sources.alterations.injected.keys()].some(
+    return [...this.sources.faultState.injected.keys()].some(
       (id) => this.origins.stepOfFault(id) === record && lastsUntilHealed(id, this.sources),
     );
   }

@@ -33,10 +33,10 @@ export class Usage {
   }
 
   /** Whether the program has looked at the folder of this path, at `since` or later. */
-  hasUsedFolderOf(actor: HostProgram, path: string, since: number): boolean {
-    const folder = path.slice(0, path.lastIndexOf('/'));
+  hasUsedDirectoryOf(actor: HostProgram, path: string, since: number): boolean {
+    const directory = path.slice(0, path.lastIndexOf('/'));
     const { paths = [] } = this.useOf(actor) ?? {};
-    return paths.some(([used, time]) => time >= since && used === folder);
+    return paths.some(([used, time]) => time >= since && used === directory);
   }
 
   programsOn(lane: number): HostProgram[] {
@@ -73,8 +73,8 @@ export class Usage {
   }
 }
 
-function isWithin(path: string, folder: string): boolean {
-  return normalized(`${path}/`).startsWith(normalized(`${folder}/`));
+function isWithin(path: string, directory: string): boolean {
+  return normalized(`${path}/`).startsWith(normalized(`${directory}/`));
 }
 
 /** Scripts build paths such as `bin/../conf`. */

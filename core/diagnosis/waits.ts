@@ -4,7 +4,7 @@ import { maxBy } from '../base/util/lists.ts';
 import type { Failure, ScenarioResult, TimeSpent } from '../scenario/result.ts';
 import type { TimelineRunner } from '../timeline/timeline-runner.ts';
 import { MIN_OUTAGE_US, periodLength } from '../timeline/workloads/subject.ts';
-import { awaitedTimeOuts } from './awaited-timeouts.ts';
+import { awaitedTimeouts } from './awaited-timeouts.ts';
 import { describeTimeout, explainOutage } from './time-spent.ts';
 import type { TraceReader } from './trace/trace-reader.ts';
 
@@ -31,7 +31,7 @@ export function explainWaits(
 function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent[] {
   const { explainer } = reader;
   return steps
-    .flatMap((step) => awaitedTimeOuts(step, explainer))
+    .flatMap((step) => awaitedTimeouts(step, explainer))
     .map((record) => {
       const limitMs = Number(record.data.ms);
       return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.history) };

@@ -7,7 +7,7 @@ import { readText } from '../base/input/text.ts';
 import { compiledModule } from '../workers/compiled.ts';
 import { hiddenFromCoverage, isCoverageOn, registerSourceMaps } from './loading/coverage.ts';
 import { PUBLIC_MODULES } from './loading/public-modules.ts';
-import { isVitestCoverageOn, translatedByVitest } from './loading/vitest-coverage.ts';
+import { createVitestTransform, isVitestCoverageOn } from './loading/vitest-coverage.ts';
 import { didYouMean } from './values/names.ts';
 
 interface Exports {
@@ -117,7 +117,7 @@ async function coverageOptions(
   const translator = createTranslator();
   const hidden = hiddenFromCoverage(translator);
   if (!isCovered) return hidden;
-  const transform = await translatedByVitest(translator.resolve(given), hidden.transform!);
+  const transform = await createVitestTransform(translator.resolve(given), hidden.transform!);
   return { ...hidden, transform };
 }
 

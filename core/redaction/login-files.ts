@@ -28,7 +28,7 @@ export function isJaas(text: string): boolean {
   return /LoginModule\s+(required|requisite|sufficient|optional)\b/i.test(text);
 }
 
-export function reduceJaas(text: string, secrets: Secrets): string {
+export function redactJaas(text: string, secrets: Secrets): string {
   let isModelled = false;
   return text
     .replace(JAAS_COMMENT, (all, string) => string ?? keepOnlyNewlines(all))
@@ -41,12 +41,12 @@ export function reduceJaas(text: string, secrets: Secrets): string {
 }
 
 /** Removes comments, and values that the simulation ignores, from a Kerberos file. An invalid file stays invalid. */
-export function reduceKerberos(text: string): string {
-  const reduced = text.split(/\r?\n|\r/).map((line) => {
+export function redactKerberos(text: string): string {
+  const redacted = text.split(/\r?\n|\r/).map((line) => {
     if (/^\s*[#;]/.test(line)) return '';
     const [, head, key = '', value] = /^(\s*([^={}]+?)\*?\s*=\s*)(.*?)\s*$/.exec(line) ?? [];
     if (head === undefined) return /^\s*(\[|\}|include|$)/.test(line) ? line : UNUSED_VALUE;
     return value === '{' || KERBEROS_KEYS.includes(key) ? line : head + UNUSED_VALUE;
   });
-  return reduced.join('\n');
+  return redacted.join('\n');
 }

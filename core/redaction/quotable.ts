@@ -13,10 +13,10 @@ const ABOUT_SECRETS = /pass|pwd|secret|token|key\b|login|credential/i;
 
 /**
  * Returns a test for quotable lines. A line passes if its values are in `reducedText` and its comments are prose.
- * @param reducedText the cluster's files without their unread values. Reports show this text anyway
+ * @param redactedText the cluster's files without their unread values. Reports show this text anyway
  */
-export function createQuotableLineTest(reducedText: string): (line: string) => boolean {
-  const known = new Set(reducedText.match(WORD));
+export function createQuotableLineTest(redactedText: string): (line: string) => boolean {
+  const known = new Set(redactedText.match(WORD));
   const isKnown = (word: string) => known.has(word) || /^\d{1,3}$/.test(word);
   const isProse = (comment: string) =>
     !ABOUT_SECRETS.test(comment) && comment.split(/\s+/).every((word) => PROSE.test(word));

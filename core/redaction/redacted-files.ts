@@ -15,8 +15,8 @@ import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
 import { type IncludeReader, readHadoopXml, writeHadoopXml } from '../stdlib/formats/hadoop-xml.ts';
 import { propertyLine, readProperties } from '../stdlib/formats/properties.ts';
-import { isJaas, reduceJaas, reduceKerberos } from './login-files.ts';
-import { ScriptReducer } from './script.ts';
+import { isJaas, redactJaas, redactKerberos } from './login-files.ts';
+import { ScriptRedactor } from './script.ts';
 import { isSecretName, isSecretValue, type Secrets } from './secrets.ts';
 
 /** Values too trivial to be secrets. They are kept, since daemons validate many keys that they do not use. */
@@ -30,14 +30,14 @@ const JAVA_PROPERTIES = [
   ...DNS_CACHE_PROPERTIES,
 ];
 
-interface ReducedCluster {
+interface RedactedCluster {
   readonly registry: Registry;
   readonly model: Pick<LoadedCluster['model'], 'hosts' | 'plugins' | 'programs'>;
 }
 
-type ValueReducer = (key: string, value: string) => string;
+type ValueRedactor = (key: string, value: string) => string;
 
-export class ConfFileReducer {
+export class ConfFileRedactor {
   /** The files that plugins declare, by their names under `conf:`. */
   private readonly declared: Registry['configurationFiles'];
   private readonly commands: ReadonlySet<string>;
@@ -45,7 +45,7 @@ export class ConfFileReducer {
   /** The key prefixes of the simulated systems, such as `dfs` and `yarn`. */
   private readonly prefixes: ReadonlySet<string>;
   private readonly plans: readonly ConfPlan[];
-  private readonly scripts: ScriptReducer;
+  private readonly scripts: ScriptRedactor;
   /** Keys and `env.NAME` variables referenced by scripts, or by values that the simulation reads. */
   private readonly referenced = new Set<string>();
   /** Keys that are referenced only from unread or secret values. */
@@ -53,7 +53,7 @@ export class ConfFileReducer {
 
   /** @param steps the text of the user's steps. Names that they use in `$x`, `${x}` or `-confKey x` count as read */
   constructor(
-    clusters: readonly ReducedCluster[],
+    clusters: readonly RedactedCluster[],
     private readonly secrets: Secrets,
     steps: string,
   ) {
@@ -73,7 +73,7 @@ export class ConfFileReducer {
         model.programs !== undefined ||
         model.plugins.some((name) => !BUILT_IN_PLUGINS.includes(name)),
     );
-    this.scripts = new ScriptReducer({
+    this.scripts = new ScriptRedactor({
       secrets,
       readsVariable: (name) =>
         SHELL_VARIABLES.includes(name) ||
@@ -90,14 +90,14 @@ export class ConfFileReducer {
     const count = () => this.referenced.size + this.mentioned.size + this.scripts.used.size;
     for (let before = -1; before < count(); ) {
       before = count();
-      for (const plan of this.plans) this.reducePlan(plan.name, plan);
+      for (const plan of this.plans) this.redactPlan(plan.name, plan);
     }
   }
 
   /** Returns a host's configuration file without its unread values. The result is compact, so line numbers change. */
-  reducePlan(name: string, { text = '', keys = {} }: Partial<ConfPlan> = {}): string {
+  redactPlan(name: string, { text = '', keys = {} }: Partial<ConfPlan> = {}): string {
     if (this.formatOf(name) !== 'hadoop-xml')
-      return this.reduceText(name, text).replace(/^\n+|(?<=\n\n)\s*\n/g, '');
+      return this.redactText(name, text).replace(/^\n+|(?<=\n\n)\s*\n/g, '');
     // `keys` already has the properties of included files.
     const skip: IncludeReader = () => ({ text: '<configuration/>', include: skip });
     const read = readHadoopXml(text, skip);
@@ -105,28 +105,28 @@ export class ConfFileReducer {
     return writeHadoopXml(
       Object.entries(keys).map(([key, value]) => [
         key,
-        this.reduceValue(name, key, value),
+        this.redactValue(name, key, value),
         finals.some((property) => property.name === key),
       ]),
     );
   }
 
   /** Removes the unread values from a file in any format except XML. Removed comments leave empty lines. */
-  reduceText(
+  redactText(
     name: string,
     text: string,
-    reduceValue: ValueReducer = (key, value) => this.reduceValue(name, key, value),
+    redactValue: ValueRedactor = (key, value) => this.redactValue(name, key, value),
   ): string {
     const { definition: file, plugin = '' } = this.declared.get(name) ?? {};
     const isBuiltIn = BUILT_IN_PLUGINS.includes(plugin);
-    if (file?.format === 'properties' && file.reads) return reduceProperties(text, reduceValue);
-    if (isScript(name, text) && (isBuiltIn || !file)) return this.reduceScript(text, isBuiltIn);
+    if (file?.format === 'properties' && file.reads) return redactProperties(text, redactValue);
+    if (isScript(name, text) && (isBuiltIn || !file)) return this.redactScript(text, isBuiltIn);
     // A flag may name a login file by any path.
-    if (!file && isJaas(text)) return reduceJaas(text, this.secrets);
-    if (!file && text.includes('[libdefaults]')) return reduceKerberos(text);
+    if (!file && isJaas(text)) return redactJaas(text, this.secrets);
+    if (!file && text.includes('[libdefaults]')) return redactKerberos(text);
     if (!isBuiltIn || file?.format !== 'text') return this.secrets.inFile(name, text);
-    if (name.includes('jaas')) return reduceJaas(text, this.secrets);
-    return name.endsWith('.conf') ? reduceKerberos(text) : text.replace(/#.*/g, '');
+    if (name.includes('jaas')) return redactJaas(text, this.secrets);
+    return name.endsWith('.conf') ? redactKerberos(text) : text.replace(/#.*/g, '');
   }
 
   formatOf(name: string): ConfigurationFile['format'] | undefined {
@@ -139,16 +139,16 @@ export class ConfFileReducer {
     return nearestStrictly(key, Object.keys(this.declared.get(name)?.definition.keys ?? {}));
   }
 
-  private reduceScript(text: string, isDeclared: boolean): string {
+  private redactScript(text: string, isDeclared: boolean): string {
     const [interpreter = ''] = /^#!.*/.exec(text) ?? [];
     // A script that a plugin declares only sets variables. For any other script, assume that its output is used.
-    const reduced = this.scripts.reduce(text.slice(interpreter.length), !isDeclared);
-    this.noteReferences(reduced.match(/-confKey.*/g)?.join('\n') ?? '');
-    return interpreter + this.secrets.inText(reduced);
+    const redacted = this.scripts.redact(text.slice(interpreter.length), !isDeclared);
+    this.noteReferences(redacted.match(/-confKey.*/g)?.join('\n') ?? '');
+    return interpreter + this.secrets.inText(redacted);
   }
 
   /** Returns the value or, for most unread or secret values, a placeholder. `name` is the key's file, if any. */
-  reduceValue(name: string | undefined, writtenKey: string, value: string): string {
+  redactValue(name: string | undefined, writtenKey: string, value: string): string {
     const file = this.declared.get(name ?? '')?.definition;
     const key =
       this.definitions.find(({ renamed }) => renamed?.[writtenKey])?.renamed?.[writtenKey] ??
@@ -181,7 +181,7 @@ export class ConfFileReducer {
     }
     return value.replace(
       /^(\s*(?:power)?shell\()(.*)(?=\)\s*$)/gm,
-      (_, method, command) => method + this.scripts.reduce(command, true),
+      (_, method, command) => method + this.scripts.redact(command, true),
     );
   }
 
@@ -219,18 +219,18 @@ export class ConfFileReducer {
 }
 
 /** Rewrites the values of a properties file. Unchanged lines keep their layout, since `zkServer.sh` reads them with `grep`. */
-function reduceProperties(text: string, reduceValue: ValueReducer): string {
+function redactProperties(text: string, redactValue: ValueRedactor): string {
   const lines = text.split('\n');
-  const reduced = lines.map(() => '');
+  const redacted = lines.map(() => '');
   for (const { key, value, line } of readProperties(text)) {
-    const kept = reduceValue(key, value);
+    const kept = redactValue(key, value);
     const written = lines[line - 1] ?? '';
     const isWhole = !/\\\r?$|\r./.test(written);
-    const separator = reduced[line - 1] ? '\n' : '';
-    reduced[line - 1] +=
+    const separator = redacted[line - 1] ? '\n' : '';
+    redacted[line - 1] +=
       separator + (kept === value && isWhole ? written : propertyLine([key, kept]).slice(0, -1));
   }
-  return reduced.join('\n');
+  return redacted.join('\n');
 }
 
 function isScript(name: string, text: string): boolean {

@@ -37,14 +37,14 @@ const OPTION =
   /(?<![^\s=\uE000])(-D([^\s=]+)=|-XX:\w+=|(?!-XX:)--?[a-zA-Z][\w-]*[:=])((?:\\"[^"]*"|'[^']*'|\S|\s+(?=\uE000*[^\s\\\uE000\uE001-]))*)/g;
 const PLAIN_VALUE = /^\uE000*(true|false|\d{1,5}[kmg]?)?\uE000*$/i;
 
-export class ScriptReducer {
+export class ScriptRedactor {
   /** The variables that the retained parts of scripts refer to. Each call of `reduce` may add more. */
   readonly used = new Set<string>();
 
   constructor(private readonly readers: ScriptReadRules) {}
 
   /** @param isOutputUsed false for a script that only sets variables */
-  reduce(text: string, isOutputUsed: boolean): string {
+  redact(text: string, isOutputUsed: boolean): string {
     let command: string | undefined;
     let keepsHeredoc = false;
     /** The name of the array whose items are being read. */
@@ -53,7 +53,7 @@ export class ScriptReducer {
     const keepsArguments = (name: string) =>
       (isOutputUsed || !ONLY_OUTPUT.test(name)) &&
       (BUILTIN.test(name) || name.includes('$') || this.readers.readsArguments(name));
-    const reduceWord = (word: Word): string => {
+    const redactWord = (word: Word): string => {
       if (array !== undefined) return this.value(word.parts, this.isRead(array));
       if (/^(\d*[<>][<>&|]?|&>>?|<<-)$/.test(previous)) return this.value(word.parts, true);
       if (ASSIGNMENT.test(word.raw) && (command === undefined || DECLARES.test(command)))
@@ -68,14 +68,14 @@ export class ScriptReducer {
       const isTested = /^(\[\[?|test)$/.test(command) && /^-[zn]$/.test(previous);
       return this.value(word.parts, !isTested && keepsArguments(command));
     };
-    const reduced = shellTokens(text).map((token) => {
+    const redacted = shellTokens(text).map((token) => {
       const { kind, raw } = token;
       if (kind === 'blank') return raw;
       if (kind === 'heredoc')
         return keepsHeredoc || raw.includes('LoginModule')
           ? this.markNames(raw, /\$\{?(\w+)/g)
           : '';
-      const result = token.kind === 'word' ? reduceWord(token) : raw;
+      const result = token.kind === 'word' ? redactWord(token) : raw;
       if (raw.startsWith('<<')) keepsHeredoc = isOutputUsed && keepsArguments(command ?? '');
       if (raw === '(' && previous.endsWith('=')) array = ASSIGNMENT.exec(previous)?.[1];
       else if (raw === ')') array = undefined;
@@ -83,7 +83,7 @@ export class ScriptReducer {
       previous = raw;
       return result;
     });
-    return reduced.join('');
+    return redacted.join('');
   }
 
   /** Hides the unread values of Java options outside a script, such as in a configuration value. */
@@ -151,7 +151,7 @@ export class ScriptReducer {
       return this.markNames(raw, /(\w+)/g);
     if (kind === 'command') {
       const [, opening = '', inside = '', closing = ''] = /^(`|\$\()(.*?)([`)]?)$/s.exec(raw)!;
-      return opening + this.reduce(inside, isRead) + closing;
+      return opening + this.redact(inside, isRead) + closing;
     }
     const braces = kind === 'braces' ? BRACES.exec(raw) : null;
     if (!braces) return raw;

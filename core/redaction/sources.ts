@@ -11,13 +11,13 @@ import type { LoadedCluster } from '../scenario/cluster-loader.ts';
 import type { LoadedFiles } from '../scenario/load-files.ts';
 import { asList, entryOf } from '../scenario/validate/shape.ts';
 import type { IncludeReader } from '../stdlib/formats/hadoop-xml.ts';
-import { ConfFileReducer } from './redacted-files.ts';
+import { ConfFileRedactor } from './redacted-files.ts';
 import type { SecretMask } from './secret-mask.ts';
 import { isSecretName, Secrets } from './secrets.ts';
-import { reduceXml } from './xml.ts';
-import { type ConfReducer, YamlFile } from './yaml.ts';
+import { redactXml } from './xml.ts';
+import { type ConfRedactor, YamlFile } from './yaml.ts';
 
-export interface ReducedSources {
+export interface RedactedSources {
   /** File name -> contents. Files that no scenario needs are omitted. */
   readonly files: ReadonlyMap<string, string>;
   /** Whether anything was removed that a run could observe, for example by printing a file. */
@@ -28,7 +28,7 @@ export interface ReducedSources {
   redact<T>(result: T): T;
 }
 
-export interface ReduceOptions {
+export interface RedactOptions {
   /** The folder that the names of the files are relative to. */
   readonly cwd?: string;
   /** Limits the output to these files. Secrets that also appear in other files are kept, so that logins work. */
@@ -46,25 +46,29 @@ const COMMENTED_OUT = /^\s*#\s*((?:export )?[\w.-]+=.*)/;
 const MIN_REDACTED_LENGTH = 4;
 
 /** Also replaces the passwords that steps and parameters quote, which reducing alone keeps. */
-export function reduceForPage(loaded: LoadedFiles, mask: SecretMask, cwd?: string): ReducedSources {
-  const reduced = reduceSources(loaded, { cwd, mask });
-  const files = mask.inReplayedFiles(reduced.files);
+export function redactForPage(
+  loaded: LoadedFiles,
+  mask: SecretMask,
+  cwd?: string,
+): RedactedSources {
+  const redacted = redactSources(loaded, { cwd, mask });
+  const files = mask.inReplayedFiles(redacted.files);
   const given = givenParams(loaded.loaded);
   const params = mapValues(given, (value) => mask.inReplayedFile(value));
   const isMasked =
-    [...files].some(([name, text]) => text !== reduced.files.get(name)) ||
+    [...files].some(([name, text]) => text !== redacted.files.get(name)) ||
     Object.keys(given).some((name) => params[name] !== given[name]);
-  return { ...reduced, files, params, isChanged: reduced.isChanged || isMasked };
+  return { ...redacted, files, params, isChanged: redacted.isChanged || isMasked };
 }
 
 function givenParams(loaded: LoadedFiles['loaded']): Record<string, string> {
   return Object.assign({}, ...loaded.map((item) => ('cluster' in item ? item.model.params : {})));
 }
 
-export function reduceSources(
+export function redactSources(
   { loaded, sources }: LoadedFiles,
-  { cwd = process.cwd(), only, mask }: ReduceOptions = {},
-): ReducedSources {
+  { cwd = process.cwd(), only, mask }: RedactOptions = {},
+): RedactedSources {
   const clusters = [...new Set(loaded.map((item) => ('cluster' in item ? item.cluster : item)))];
   const confNames = new Map(clusters.flatMap((cluster) => confFilesOf(cluster, sources, cwd)));
   const used = new Set(clusters.flatMap(({ root }) => root.entries.map(({ keyAt }) => keyAt.file)));
@@ -80,7 +84,7 @@ export function reduceSources(
         yamlFiles.set(path, file);
     }
   }
-  const unreduced = [...sources].flatMap(([path, text]) =>
+  const unredacted = [...sources].flatMap(([path, text]) =>
     only && !only.includes(path) ? text : [],
   );
   // A password in a matrix or a parameter reaches the steps too, and must still match the configuration.
@@ -92,7 +96,7 @@ export function reduceSources(
     ...values.filter(([, value]) => mask?.secrets.has(value)).map((pair) => pair.join('=')),
   ].join('\n');
   const hasExercise = loaded.some((item) => 'cluster' in item && item.model.exercise);
-  const reducer = new SourceReducer(clusters, steps, unreduced.join('\n'), hasExercise);
+  const sourceRedactor = new SourceRedactor(clusters, steps, unredacted.join('\n'), hasExercise);
   const includeBeside =
     (from: string): IncludeReader =>
     (href) => {
@@ -104,16 +108,16 @@ export function reduceSources(
   for (const [path, text] of sources) {
     if (only && !only.includes(path)) continue;
     const name = confNames.get(path);
-    const reduced = name
-      ? reducer.reduceText(name, text, includeBeside(path))
-      : yamlFiles.get(path)?.reduce(reducer);
-    if (reduced !== undefined) files.set(path, reduced);
+    const redacted = name
+      ? sourceRedactor.redactText(name, text, includeBeside(path))
+      : yamlFiles.get(path)?.redact(sourceRedactor);
+    if (redacted !== undefined) files.set(path, redacted);
   }
-  const replacements = [...reducer.replacements].map(
+  const replacements = [...sourceRedactor.replacements].map(
     ([text, by]) => [mask?.inData(text) ?? text, by] as const,
   );
   const redact = redactor(new Map(replacements), [...files.values()].join('\n'));
-  return { files, isChanged: reducer.isChanged, redact };
+  return { files, isChanged: sourceRedactor.isChanged, redact };
 }
 
 function isSchema(path: string, clusters: readonly LoadedCluster[]): boolean {
@@ -138,15 +142,15 @@ function confFilesOf(
     .filter((node): node is MapNode => node.kind === 'map')
     .flatMap((map) => entryOf(map, 'conf') ?? [])
     .flatMap(({ value }) => asList(value));
-  const inFolder = (folder: ScalarNode) =>
+  const inDirectory = (directory: ScalarNode) =>
     [...sources.keys()].filter(
       (path) =>
         registry.configurationFiles.has(posix.basename(path)) &&
-        resolve(cwd, path).startsWith(pathOf(folder)),
+        resolve(cwd, path).startsWith(pathOf(directory)),
     );
   return layers.flatMap((layer): [string, string][] =>
     layer.kind === 'scalar'
-      ? inFolder(layer).map((path) => [path, posix.basename(path)])
+      ? inDirectory(layer).map((path) => [path, posix.basename(path)])
       : entriesOf(layer).flatMap(({ key, value }) =>
           asList(value)
             .filter((node) => node.kind === 'scalar')
@@ -155,10 +159,10 @@ function confFilesOf(
   );
 }
 
-class SourceReducer implements ConfReducer {
+class SourceRedactor implements ConfRedactor {
   isChanged = false;
   private readonly secrets: Secrets;
-  private readonly files: ConfFileReducer;
+  private readonly files: ConfFileRedactor;
   private readonly quotedLines: ReadonlySet<string>;
   /** Maps each removed value or line to its replacement. */
   private readonly removed = new Map<string, string>();
@@ -167,11 +171,11 @@ class SourceReducer implements ConfReducer {
   constructor(
     clusters: readonly LoadedCluster[],
     steps: string,
-    unreduced: string,
+    unredacted: string,
     private readonly hasExercise: boolean,
   ) {
-    this.secrets = new Secrets(steps, unreduced);
-    this.files = new ConfFileReducer(clusters, this.secrets, steps);
+    this.secrets = new Secrets(steps, unredacted);
+    this.files = new ConfFileRedactor(clusters, this.secrets, steps);
     this.quotedLines = new Set(steps.split('\n').map((line) => line.trim()));
   }
 
@@ -179,48 +183,48 @@ class SourceReducer implements ConfReducer {
     return new Map([...this.removed, ...this.secrets.standIns]);
   }
 
-  reduceValue(file: string | undefined, key: string, value: string): string {
+  redactValue(file: string | undefined, key: string, value: string): string {
     if (this.keeps(value) && !isSecretName(key)) return value;
     if (value.includes(PLACEHOLDER)) return value;
     const meant = (this.hasExercise && file && this.files.intendedKey(file, key)) || key;
-    const reduced = this.files.reduceValue(file, meant, value);
-    if (reduced === value) return value;
+    const redacted = this.files.redactValue(file, meant, value);
+    if (redacted === value) return value;
     this.isChanged = true;
-    this.removed.set(value.trim(), reduced.trim());
-    return reduced;
+    this.removed.set(value.trim(), redacted.trim());
+    return redacted;
   }
 
-  reduceText(file: string, text: string, include: IncludeReader = () => undefined): string {
+  redactText(file: string, text: string, include: IncludeReader = () => undefined): string {
     const format = this.files.formatOf(file);
-    const reduced =
+    const redacted =
       format === 'hadoop-xml' || (!format && /^\s*<.*<property\b/s.test(text))
-        ? reduceXml(text, {
-            reduceValue: (key, value) =>
-              this.reduceValue(format ? file : ANY_SITE_FILE, key, value),
+        ? redactXml(text, {
+            redactValue: (key, value) =>
+              this.redactValue(format ? file : ANY_SITE_FILE, key, value),
             keeps: (written) => this.keeps(written),
             include,
           })
-        : this.reduceLines(file, text);
-    if (reduced === text) return text;
+        : this.redactLines(file, text);
+    if (redacted === text) return text;
     this.isChanged = true;
-    const [before, after] = [text.split('\n'), reduced.split('\n')];
+    const [before, after] = [text.split('\n'), redacted.split('\n')];
     const keptLines = new Set(after);
     for (const [at, line] of before.entries()) {
       const replacement = before.length === after.length ? after[at]!.trim() : '';
       if (!keptLines.has(line)) this.removed.set(line.trim(), replacement);
     }
-    return reduced;
+    return redacted;
   }
 
-  private reduceLines(file: string, text: string): string {
-    const reduce = (lines: string) =>
-      this.files.reduceText(file, lines, (key, value) => this.reduceValue(file, key, value));
-    const [before, after] = [text.split('\n'), reduce(text).split('\n')];
+  private redactLines(file: string, text: string): string {
+    const redact = (lines: string) =>
+      this.files.redactText(file, lines, (key, value) => this.redactValue(file, key, value));
+    const [before, after] = [text.split('\n'), redact(text).split('\n')];
     if (before.length !== after.length) return after.join('\n');
     const hasSettings = this.files.formatOf(file) === 'properties' || /\.(sh|env)$/.test(file);
     const mayStay = (line: string) => {
       const [, setting] = (hasSettings && COMMENTED_OUT.exec(line)) || [];
-      return this.keeps(line) || (setting !== undefined && reduce(setting) === setting);
+      return this.keeps(line) || (setting !== undefined && redact(setting) === setting);
     };
     return before
       .map((line, at) => (line !== after[at] && mayStay(line) ? line : after[at]))
@@ -239,7 +243,7 @@ class SourceReducer implements ConfReducer {
 function redactor(
   replacements: ReadonlyMap<string, string>,
   kept: string,
-): ReducedSources['redact'] {
+): RedactedSources['redact'] {
   const removed = [...replacements.keys()]
     .filter((text) => text.length >= MIN_REDACTED_LENGTH && !kept.includes(text))
     .sort((a, b) => b.length - a.length)

@@ -9,8 +9,8 @@ import {
 } from '../stdlib/formats/hadoop-xml.ts';
 import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
-export interface XmlReducer {
-  reduceValue(key: string, value: string): string;
+export interface XmlRedactor {
+  redactValue(key: string, value: string): string;
   /** Whether a comment, description or value may stay as it is written. */
   keeps(written: string): boolean;
   readonly include: IncludeReader;
@@ -21,19 +21,19 @@ const PARTS = ['name', 'value', 'final'];
 const UNUSUAL_SYNTAX = /<!DOCTYPE|<property\s+\w/;
 const COMMENTED_OUT = /^<!--\s*(<property>.*<\/property>)\s*-->$/s;
 
-export function reduceXml(text: string, reducer: XmlReducer): string {
-  if (UNUSUAL_SYNTAX.test(text) || 'failure' in readHadoopXml(text)) return rewrite(text, reducer);
+export function redactXml(text: string, redactor: XmlRedactor): string {
+  if (UNUSUAL_SYNTAX.test(text) || 'failure' in readHadoopXml(text)) return rewrite(text, redactor);
   const written = ({ start, end }: XmlNode) => text.slice(start, end);
   const visit = (node: XmlNode, parent?: XmlElement): TextEdit[] => {
     const { start, end } = node;
     if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
-      const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), reducer);
+      const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), redactor);
       return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
     }
     if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
     const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
-    const isValue = node.name === 'value' && !reducer.keeps(written(node));
-    const value = isValue ? reducer.reduceValue(key.trim(), node.text) : node.text;
+    const isValue = node.name === 'value' && !redactor.keeps(written(node));
+    const value = isValue ? redactor.redactValue(key.trim(), node.text) : node.text;
     if (value === node.text && node.children.length <= 1 && !written(node).includes('<!--'))
       return [];
     const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
@@ -49,16 +49,16 @@ function isPart(node: XmlNode): node is XmlElement {
 }
 
 /** Whether the text may stay unchanged. A harmless commented-out property stays, as an exercise may uncomment it. */
-function mayStay(written: string, reducer: XmlReducer): boolean {
+function mayStay(written: string, redactor: XmlRedactor): boolean {
   const [, properties] = COMMENTED_OUT.exec(written) ?? [];
   const enabled = `<configuration>${properties}</configuration>`;
-  return reducer.keeps(written) || (!!properties && reduceXml(enabled, reducer) === enabled);
+  return redactor.keeps(written) || (!!properties && redactXml(enabled, redactor) === enabled);
 }
 
-function rewrite(text: string, { include, reduceValue }: XmlReducer): string {
+function rewrite(text: string, { include, redactValue }: XmlRedactor): string {
   const read = readHadoopXml(text, include);
   const properties = 'failure' in read ? [] : read.properties;
   return writeHadoopXml(
-    properties.map(({ name, value = '', final }) => [name, reduceValue(name, value), final]),
+    properties.map(({ name, value = '', final }) => [name, redactValue(name, value), final]),
   );
 }

@@ -13,11 +13,11 @@ import {
 } from 'yaml';
 import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
-export interface ConfReducer {
+export interface ConfRedactor {
   /** `file` is the file's name under `conf:`. */
-  reduceText(file: string, text: string): string;
+  redactText(file: string, text: string): string;
   /** `file` is undefined if `key` is an environment variable of a program. */
-  reduceValue(file: string | undefined, key: string, value: string): string;
+  redactValue(file: string | undefined, key: string, value: string): string;
 }
 
 interface Leaf {
@@ -45,9 +45,9 @@ export class YamlFile {
   }
 
   /** Returns the text without unread configuration values, and without the comments in the cluster definition. */
-  reduce(reducer: ConfReducer): string {
+  redact(redactor: ConfRedactor): string {
     const edits = this.leaves.flatMap((leaf) => {
-      const value = reduceLeaf(leaf, reducer);
+      const value = redactLeaf(leaf, redactor);
       return value === leaf.node.value ? [] : this.replace(leaf.node, value);
     });
     return applyEdits(this.text, [...edits, ...this.commentsOfCluster()]);
@@ -105,13 +105,13 @@ export class YamlFile {
   }
 }
 
-function reduceLeaf({ path, node: { value, type } }: Leaf, reducer: ConfReducer): string {
-  if (isVariable(path)) return reducer.reduceValue(undefined, path.at(-1)!, value);
+function redactLeaf({ path, node: { value, type } }: Leaf, redactor: ConfRedactor): string {
+  if (isVariable(path)) return redactor.redactValue(undefined, path.at(-1)!, value);
   const [file, ...keys] = confPath(path) ?? [];
   if (file === undefined) return value;
-  if (keys.length > 0) return reducer.reduceValue(file, keys.at(-1)!, value);
+  if (keys.length > 0) return redactor.redactValue(file, keys.at(-1)!, value);
   const isPath = !type?.startsWith('BLOCK') && !value.includes('\n');
-  return isPath ? value : reducer.reduceText(file, value);
+  return isPath ? value : redactor.redactText(file, value);
 }
 
 /** Returns the part of a YAML path below the cluster's or a host's `conf:`, or undefined if it is elsewhere. */

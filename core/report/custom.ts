@@ -52,16 +52,16 @@ export function reporterError(name: string, where: string, error: unknown): Quor
 }
 
 async function resolveModule(name: string, known: readonly string[]): Promise<string> {
-  const folder = process.cwd();
+  const directory = process.cwd();
   if (isPath(name)) {
-    const path = resolve(folder, name);
+    const path = resolve(directory, name);
     if (existsSync(path)) return pathToFileURL(path).href;
     throw unknown(name, known, `there is no file ${path}`);
   }
   const { createJiti } = await import('jiti');
-  const found = createJiti(join(folder, 'quorate.js')).esmResolve(name, { try: true });
+  const found = createJiti(join(directory, 'quorate.js')).esmResolve(name, { try: true });
   if (found !== undefined && /^(file:|\/)/.test(found)) return found;
-  const isFile = existsSync(resolve(folder, name));
+  const isFile = existsSync(resolve(directory, name));
   throw unknown(name, known, isFile ? `write \`./${name}\`` : didYouMean(name, known));
 }
 

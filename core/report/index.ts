@@ -9,6 +9,7 @@ import { prepareWidths } from './width.ts';
 
 export type { Problem, Span } from '../plugin/values/source.ts';
 export type * from '../scenario/chart.ts';
+export type { ChartPeriod as Period } from '../scenario/chart.ts';
 export type * from '../scenario/result.ts';
 export type * from './reporter.ts';
 

@@ -13,7 +13,7 @@ export const DETAIL_MEASURES = ['ops', 'p50', 'p90', 'max', 'longest-gap', 'rate
 /** Such a measure gets a column only if two cells differ by this factor. */
 const MIN_SPREAD = 1.25;
 const FAILURES_AFTER_RUN = ['over-seeds', 'sometimes', 'strict'];
-const WATCHES = ['always', 'never', 'whenever'];
+const MONITORS = ['always', 'never', 'whenever'];
 /** The path of the steps of `eventually`. */
 const FINAL_PATH = 'end';
 
@@ -122,7 +122,7 @@ function isFinal(name: string, { passed, failure, checkedMeasures = [] }: Scenar
 /** Whether a run was stopped by a watch, or by a step after which other runs took more time. Its measures could have grown. */
 function isCutShort({ failure }: ScenarioResult, lastStep: string | undefined): boolean {
   if (!failure) return false;
-  if (WATCHES.includes(failure.kind)) return true;
+  if (MONITORS.includes(failure.kind)) return true;
   const { step: failed } = failure;
   return failed !== undefined && lastStep !== undefined && compareStepPaths(lastStep, failed) > 0;
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Problem } from '../plugin/values/source.ts';
-import type { ReducedSources } from '../redaction/sources.ts';
+import type { RedactedSources } from '../redaction/sources.ts';
 import type { RunChart } from '../scenario/chart.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
 import type { CaveatResult, ScenarioResult, StepResult } from '../scenario/result.ts';
@@ -159,7 +159,7 @@ export interface ReporterOptions {
   /** Returns the text of a file that a span refers to, or undefined. */
   readonly readFile: (file: string) => string | undefined;
   /** With `run`: returns the files stripped of values that the simulation ignores, for a shareable report. */
-  readonly reduceSources?: (() => Promise<ReducedSources>) | undefined;
+  readonly reduceSources?: (() => Promise<RedactedSources>) | undefined;
 }
 
 /** Creates a reporter. The default export of a module given to `--reporter`. */

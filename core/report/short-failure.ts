@@ -104,8 +104,8 @@ export function drawShortFailure(
 export function drawShortEnd(failure: Failure, style: Style): string[] {
   const { later, whyCommand, replay } = failure;
   const experiment = formatExperiment(failure, style).map((line) => INDENT + line);
-  const timeOut = longestTimeout(later?.timeOuts ?? []);
-  const waitedFor = timeOut ? [clip(`it waited for ${timeOut.key}`, 2)] : [];
+  const timeout = longestTimeout(later?.timeOuts ?? []);
+  const waitedFor = timeout ? [clip(`it waited for ${timeout.key}`, 2)] : [];
   const findsCause = failure.exit === 1 && whyCommand !== undefined;
   const next = findsCause
     ? [whyCommand, style.dim('finds the cause by experiment; -v shows the full report')]

@@ -5,7 +5,7 @@ import type { MachineFactory } from '../workers/host-factory.ts';
 import { buildMachines } from './machines.ts';
 import type { RunSpecification } from './specification.ts';
 
-export const world: MachineFactory = {
+export const hostFactory: MachineFactory = {
   async build(specification, lanes) {
     return buildMachines(specification as RunSpecification, lanes, IMPORT_SOURCE);
   },

@@ -39,7 +39,7 @@ export interface RunOptions {
   /** Only for tests, which compare the tracking of reads with evaluating everything every time. */
   readonly tracker?: ReadTracker;
   /** Shared memory of the watchdog, one slot per lane (see `ProgressBoard`). */
-  readonly watch: SharedArrayBuffer;
+  readonly progressMemory: SharedArrayBuffer;
   readonly interrupted: () => boolean;
   /** Terminates the host threads, even if a program hangs. The run then throws. */
   readonly abort?: AbortSignal;
@@ -54,7 +54,7 @@ export interface RunOptions {
 
 /** The options of `simulate`, whose caller provides what differs between Node, a browser and real hosts. */
 export interface SimulationOptions
-  extends Omit<RunOptions, 'plugins' | 'watch' | 'perThread' | 'fenced' | 'abort'> {
+  extends Omit<RunOptions, 'plugins' | 'progressMemory' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** Replaces the simulated mode, if `makeHosts` creates real hosts. */

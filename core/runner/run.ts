@@ -40,7 +40,7 @@ export async function runScenario(
   const { plugins = IMPORT_SOURCE } = options;
   // Block the wall clock and I/O before loading plugins, which could otherwise keep the original functions.
   if (options.fenced) setCurrentExecutor(undefined);
-  const progress = new ProgressBoard(options.watch);
+  const progress = new ProgressBoard(options.progressMemory);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const run = { ...options, plugins, makeHosts, progress, yieldToEventLoop: periodicYield() };
   const {
@@ -69,11 +69,11 @@ async function createExecutor(
   if (executor === 'threads') {
     const count = spec.cluster.hosts.length;
     return new ThreadsExecutor({
-      worldUrl: compiledModule('core/runner/host-factory.js'),
+      hostFactoryUrl: compiledModule('core/runner/host-factory.js'),
       specification: spec,
       hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
       perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
-      watch,
+      progressMemory: watch,
       abort,
       stateless: areBuiltIn(spec.cluster.plugins),
     });

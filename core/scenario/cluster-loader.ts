@@ -25,7 +25,7 @@ import type { ClusterModel } from './model.ts';
 import { CLUSTER_NAMES, NAME_PREFIX } from './named-clusters.ts';
 import {
   type ImportedSource,
-  importedFolderOf,
+  importedDirectoryOf,
   readCorrections,
   type SourceImporter,
 } from './source.ts';
@@ -145,13 +145,13 @@ export class ClusterLoader {
     const plugins = await this.#loadPlugins(extended);
     if (!plugins) return undefined;
     const { sources, software, use } = this.context;
-    const { registry, folders, named } = plugins;
+    const { registry, directories, named } = plugins;
     const root = overrideProductVersions(extended, software, registry);
     const warnings = new Warnings(root, registry, this);
-    const checkDocument = await documentChecker(registry, folders, sources).catch((error) =>
+    const checkDocument = await documentChecker(registry, directories, sources).catch((error) =>
       this.#reportError(error, entryOf(root, 'plugins')?.keyAt ?? root.at),
     );
-    // Two checkouts of a project are the same cluster, whatever their folders are called.
+    // Two checkouts of a project are the same cluster, whatever their directories are called.
     const fallbackName = entryOf(root, 'source') ? 'cluster' : nameFrom(file);
     const source = { file, fallbackName, root, reporter: warnings, sources, checkDocument };
     const origins: ConfOrigins = new Map();
@@ -231,7 +231,7 @@ export class ClusterLoader {
     const { sources, importSource } = this.context;
     const imported = importSource && (await this.#import(importSource, path, maps));
     if (importSource && !imported) return undefined;
-    const file = `${importedFolderOf(path.at.file)}/cluster.yaml`;
+    const file = `${importedDirectoryOf(path.at.file)}/cluster.yaml`;
     const read = sources.read(file);
     const base = read && 'text' in read ? readYaml(file, read.text).root : undefined;
     if (base?.kind !== 'map') return report(this, 'cluster/source-not-imported', {}, path.at);
@@ -244,8 +244,8 @@ export class ClusterLoader {
   async #import(importSource: SourceImporter, { text, at }: ScalarNode, maps: readonly MapNode[]) {
     const { sources, known, software } = this.context;
     const request = {
-      path: resolve(sources.folderOf(at.file), text),
-      into: resolve(sources.cwd, importedFolderOf(at.file)),
+      path: resolve(sources.directoryOf(at.file), text),
+      into: resolve(sources.cwd, importedDirectoryOf(at.file)),
       corrections: readCorrections(maps, software),
     };
     const found = await getOrCreate(known.imports, JSON.stringify(request), () =>
@@ -268,7 +268,7 @@ export class ClusterLoader {
     }
     const read = sources.read(file);
     if (!read) {
-      const packaged = listPackagedClusters(path, sources.folderOf(at.file), sources.files);
+      const packaged = listPackagedClusters(path, sources.directoryOf(at.file), sources.files);
       return report(this, 'cluster/not-found', { path }, at, clusterNameHint(path, packaged));
     }
     if ('why' in read) return report(this, 'input/unreadable', { path, why: read.why }, at);
@@ -297,11 +297,11 @@ export class ClusterLoader {
     const wanted = entry ? written : DEFAULT_PLUGINS.map((text) => ({ text, at }));
     const names: string[] = [];
     const plugins: PluginDefinition[] = [];
-    const folders = new Map<string, string>();
+    const directories = new Map<string, string>();
     const named = new Map<PluginDefinition, Span>();
     let isValid = true;
     const add = async (text: string, from: Span): Promise<void> => {
-      const resolved = source.resolve(text, sources.folderOf(from.file));
+      const resolved = source.resolve(text, sources.directoryOf(from.file));
       if (names.includes(resolved)) return;
       const plugin = await source.load(resolved);
       if (plugins.includes(plugin)) return;
@@ -310,7 +310,7 @@ export class ClusterLoader {
       if (names.includes(resolved)) return;
       names.push(resolved);
       plugins.push(plugin);
-      folders.set(plugin.name, folderOf(resolved));
+      directories.set(plugin.name, directoryOf(resolved));
       for (const part of subPluginsOf(plugin.name)) await add(part, from);
     };
     const added = (source.added ?? []).map((text) => ({ text, at }));
@@ -318,7 +318,7 @@ export class ClusterLoader {
       try {
         await add(text, at);
         if (written.some((node) => node.at === at)) {
-          const loaded = plugins[names.indexOf(source.resolve(text, sources.folderOf(at.file)))];
+          const loaded = plugins[names.indexOf(source.resolve(text, sources.directoryOf(at.file)))];
           if (loaded && !named.has(loaded)) named.set(loaded, at);
         }
         for (const part of IMPLIED_PLUGINS[text] ?? []) await add(part, at);
@@ -343,7 +343,7 @@ export class ClusterLoader {
       if (!programs) return undefined;
       const listed = names.filter((name) => name !== BASE_PLUGIN);
       const registry = addProgramRoles(loaded, programs);
-      return { registry, folders, named, programs, plugins: listed };
+      return { registry, directories, named, programs, plugins: listed };
     } catch (error) {
       return this.#reportError(error, at);
     }
@@ -374,13 +374,13 @@ function suggestCluster(name: string, known: readonly string[]): Text {
 }
 
 /** The folder of a resolved plugin, which is a path or a file URL. */
-function folderOf(resolved: string): string {
+function directoryOf(resolved: string): string {
   return dirname(resolved.startsWith('file:') ? fileURLToPath(resolved) : resolved);
 }
 
 /** Derives a cluster name: the folder name for a `cluster.yaml`, otherwise the file name without its extension. */
 function nameFrom(file: string): string {
-  const [own = '', folder] = file.split('/').reverse();
+  const [own = '', directory] = file.split('/').reverse();
   const name = own.replace(/\.ya?ml$/, '');
-  return name === 'cluster' && folder !== undefined ? folder : name;
+  return name === 'cluster' && directory !== undefined ? directory : name;
 }

@@ -10,12 +10,12 @@ import type { Sources } from './load/sources.ts';
 export type DocumentChecker = (name: string, data: unknown) => readonly ErrorObject[];
 
 /**
- * @param folders the folder of each plugin, for schemas that are given by a path
+ * @param directories the folder of each plugin, for schemas that are given by a path
  * @throws QuorateError plugin/bad-schema
  */
 export async function documentChecker(
   { configurationFiles }: Registry,
-  folders: ReadonlyMap<string, string>,
+  directories: ReadonlyMap<string, string>,
   sources: Sources,
 ): Promise<DocumentChecker | undefined> {
   const files = [...configurationFiles].filter(([, { definition }]) => definition.schema);
@@ -23,7 +23,7 @@ export async function documentChecker(
   const validators = new Map<string, ValidateFunction>();
   for (const [name, { plugin, definition }] of files) {
     try {
-      const schema = schemaOf(definition, folders.get(plugin) ?? '', sources);
+      const schema = schemaOf(definition, directories.get(plugin) ?? '', sources);
       validators.set(name, await compile(schema));
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
@@ -50,9 +50,9 @@ async function importAjvFor(draft: string) {
   return (await import('ajv')).Ajv;
 }
 
-function schemaOf({ schema }: ConfigurationFile, folder: string, sources: Sources): object {
+function schemaOf({ schema }: ConfigurationFile, directory: string, sources: Sources): object {
   if (typeof schema === 'object') return schema;
-  const path = sources.nameOf(`${folder}/${schema}`);
+  const path = sources.nameOf(`${directory}/${schema}`);
   const read = sources.read(path);
   if (!read) throw new Error(`\`${path}\` does not exist`);
   if ('why' in read) throw new Error(`\`${path}\` cannot be read: ${read.why}`);

@@ -1,10 +1,15 @@
 /** The parsed `fails` key of a scenario: the failure that the scenario is expected to end with. */
 
 import type { Span } from '../plugin/values/source.ts';
-import { FAILING_WATCH_WORDS } from './monitors.ts';
+import { FAILING_MONITOR_KEYWORDS } from './monitors.ts';
 
 /** Values of `fails: { by: … }` in addition to invariants and the names of steps. */
-export const FAILURE_KINDS = ['expectation', ...FAILING_WATCH_WORDS, 'fault', 'linearizability'];
+export const FAILURE_KINDS = [
+  'expectation',
+  ...FAILING_MONITOR_KEYWORDS,
+  'fault',
+  'linearizability',
+];
 
 export interface ExpectedFailure {
   /** An invariant, one of {@link FAILURE_KINDS}, or the handle or name of a step. */

@@ -47,7 +47,7 @@ export function findFiles(
     const kind = sources.files.kindOf(resolve(sources.cwd, path));
     const packaged = findPackagedCluster(path, sources.cwd, sources.files);
     if (packaged) add([packaged], true);
-    else if (kind === 'folder') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
+    else if (kind === 'directory') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
     else if (kind) add([path], true);
     else if (isDynamicPattern(path)) {
       const found = glob(path, sources.cwd);
@@ -73,9 +73,9 @@ function missingFileProblem(path: string, sources: Sources): Problem {
     // The folder does not exist either, so there is no suggestion.
   }
   const file = path.slice(path.lastIndexOf('/') + 1);
-  const folder = path.slice(0, path.length - file.length);
+  const directory = path.slice(0, path.length - file.length);
   // Exclude the path itself from the suggestions: a broken symlink still appears in the folder listing.
-  const others = siblings.map((name) => `${folder}${name}`).filter((name) => name !== path);
+  const others = siblings.map((name) => `${directory}${name}`).filter((name) => name !== path);
   const packaged = listPackagedClusters(path, sources.cwd, sources.files);
   const hint = didYouMean(path, [...others, ...packaged, ...CLUSTER_NAMES]);
   return problem('input/no-such-file', { path }, syntheticSpan(path), hint);

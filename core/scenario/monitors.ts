@@ -3,18 +3,18 @@
 import type { Check, Whenever } from './step-parts.ts';
 
 /** `inGroups`: a group of steps can have the word too. `failsRun`: one run can break it, so `fails` can name it. */
-const WATCHES = {
+const MONITORS = {
   always: { inGroups: true, failsRun: true },
   never: { inGroups: true, failsRun: true },
   whenever: { inGroups: true, failsRun: true },
   sometimes: { inGroups: false, failsRun: false },
 } as const;
 
-export type WatchWord = keyof typeof WATCHES;
+export type MonitorKeyword = keyof typeof MONITORS;
 
-export const WATCH_WORDS = Object.keys(WATCHES) as readonly WatchWord[];
-export const GROUP_WATCH_WORDS = WATCH_WORDS.filter((word) => WATCHES[word].inGroups);
-export const FAILING_WATCH_WORDS = WATCH_WORDS.filter((word) => WATCHES[word].failsRun);
+export const MONITOR_KEYWORDS = Object.keys(MONITORS) as readonly MonitorKeyword[];
+export const GROUP_MONITOR_KEYWORDS = MONITOR_KEYWORDS.filter((word) => MONITORS[word].inGroups);
+export const FAILING_MONITOR_KEYWORDS = MONITOR_KEYWORDS.filter((word) => MONITORS[word].failsRun);
 
 /** What a scenario or a group watches. */
 export interface MonitoredChecks {
@@ -25,15 +25,15 @@ export interface MonitoredChecks {
   readonly sometimes?: readonly Check[];
 }
 
-export function isWatchWord(word: string): word is WatchWord {
-  return Object.hasOwn(WATCHES, word);
+export function isMonitorKeyword(word: string): word is MonitorKeyword {
+  return Object.hasOwn(MONITORS, word);
 }
 
 /** Returns all watched checks, with both sides of each rule. */
-export function watchedChecks(watches: MonitoredChecks): Check[] {
-  return WATCH_WORDS.flatMap((word) =>
+export function monitoredChecks(monitors: MonitoredChecks): Check[] {
+  return MONITOR_KEYWORDS.flatMap((word) =>
     word === 'whenever'
-      ? (watches[word] ?? []).flatMap(({ when, answer }) => [...when, ...answer])
-      : (watches[word] ?? []),
+      ? (monitors[word] ?? []).flatMap(({ when, answer }) => [...when, ...answer])
+      : (monitors[word] ?? []),
   );
 }

@@ -67,7 +67,7 @@ export type SourceImporter = (request: SourceRequest) => Promise<ImportedSource 
 const IMPORTED = ' (imported)';
 
 /** The name of the folder, which is on no disk, with what the import has written for a cluster file. */
-export function importedFolderOf(file: string): string {
+export function importedDirectoryOf(file: string): string {
   return file + IMPORTED;
 }
 

@@ -9,17 +9,17 @@ import type { CheckNotes } from './assertions/notes.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineMode } from './timeline-mode.ts';
-import type { WorldView } from './view/cluster-view.ts';
+import type { ObservedCluster } from './view/cluster-view.ts';
 import type { BoundNames } from './view/names.ts';
-import type { ProbeWatcher } from './view/probe-monitor.ts';
-import type { StepWorld } from './view/step-view.ts';
+import type { ProbeMonitor } from './view/probe-monitor.ts';
+import type { StepView } from './view/step-view.ts';
 
 export interface RunContext {
   readonly timeline: TimelineHost;
-  readonly view: WorldView;
+  readonly view: ObservedCluster;
   readonly registry: Registry;
   readonly scenario: ScenarioModel;
-  readonly questions: ProbeWatcher;
+  readonly probes: ProbeMonitor;
   readonly terminals: Terminals;
   readonly names: BoundNames;
   readonly notes: CheckNotes;
@@ -33,7 +33,7 @@ export interface RunContext {
   readonly mode: TimelineMode;
   readonly failure: FailureDraft | undefined;
   /** Creates the view of the cluster that checks and faults read. `label` seeds random choices, so must be unique. */
-  world(scope: { readonly names: BoundNames }, label: string, since?: number): StepWorld;
+  stepView(scope: { readonly names: BoundNames }, label: string, since?: number): StepView;
   /** Called by `accept-loss`, with a role and the hosts that lose its data. */
   onLossAccepted: (role: string, hosts: readonly string[]) => void;
   /** Ends the run now. Only the first failure counts. */

@@ -9,7 +9,7 @@ import { PlaceholderNumberError } from '../plugin/values/bound-options.ts';
 import { expandPlaceholders } from '../plugin/values/placeholders.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
-import { watchedChecks } from '../scenario/monitors.ts';
+import { monitoredChecks } from '../scenario/monitors.ts';
 import type { OtherFailure, Sighting, StepResult } from '../scenario/result.ts';
 import { translatableTitle } from '../scenario/step-parts.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
@@ -58,13 +58,13 @@ import { describeTimeLimit } from './steps/within.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineHooks, TimelineMode } from './timeline-mode.ts';
 import { tracedMessage } from './traced-message.ts';
-import type { WorldView } from './view/cluster-view.ts';
+import type { ObservedCluster } from './view/cluster-view.ts';
 import { FaultState } from './view/fault-state.ts';
-import { HolderWatcher } from './view/holders.ts';
+import { HolderMonitor } from './view/holders.ts';
 import { Members } from './view/members.ts';
 import { BoundNames } from './view/names.ts';
-import { ProbeWatcher } from './view/probe-monitor.ts';
-import { StepWorld, type WorldSources } from './view/step-view.ts';
+import { ProbeMonitor } from './view/probe-monitor.ts';
+import { StepView, type ViewSources } from './view/step-view.ts';
 import { Measures } from './workloads/measures.ts';
 import { Workloads } from './workloads/workloads.ts';
 
@@ -80,13 +80,13 @@ export interface TimelineOptions {
 }
 
 export class TimelineRunner implements StepContext {
-  readonly questions: ProbeWatcher;
+  readonly probes: ProbeMonitor;
   readonly commands: Commands;
   readonly terminals: Terminals;
   readonly shells: BranchShells;
   readonly edits: FileEdits;
   readonly shutdowns: Shutdowns;
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
   readonly signals = new StepSignals(this);
@@ -115,7 +115,7 @@ export class TimelineRunner implements StepContext {
   current: Text = '';
   currentAt: Span;
   hooks: TimelineHooks = {};
-  readonly worldSources: WorldSources;
+  readonly viewSources: ViewSources;
   onLossAccepted: StepContext['onLossAccepted'] = () => {};
   private readonly refusedHarm: RefusedHarm;
   private readonly jobHarm: JobHarm;
@@ -123,7 +123,7 @@ export class TimelineRunner implements StepContext {
 
   constructor(
     readonly timeline: TimelineHost,
-    readonly view: WorldView,
+    readonly view: ObservedCluster,
     readonly registry: Registry,
     readonly scenario: ScenarioModel,
     readonly mode: TimelineMode,
@@ -131,7 +131,7 @@ export class TimelineRunner implements StepContext {
   ) {
     this.currentAt = scenario.at;
     this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
-    this.alterations = new FaultState(view.tracker.part('faults'));
+    this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
     this.notes = new CheckNotes(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
@@ -146,12 +146,12 @@ export class TimelineRunner implements StepContext {
       ([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin),
     );
     const placed = scenario.cluster.hosts.flatMap((host) => host.roles);
-    this.questions = new ProbeWatcher(timeline);
-    this.worldSources = {
+    this.probes = new ProbeMonitor(timeline);
+    this.viewSources = {
       recordedKinds,
       timeline,
       view,
-      alterations: this.alterations,
+      faultState: this.faultState,
       cluster: scenario.cluster,
       workloads: (name) => this.workloads.processes(name, view.processes()),
       measure: (name, within, names) => this.measures.check(name, within, names),
@@ -161,7 +161,7 @@ export class TimelineRunner implements StepContext {
       systems: sortByDependencies(registry.plugins)
         .filter(({ name }) => placed.some((role) => registry.roles.get(role)?.plugin === name))
         .map(({ name, writes, redundancy }) => ({ name, writes, redundancy })),
-      holders: new HolderWatcher(timeline, view.tracker.part('holders'), this.questions),
+      holders: new HolderMonitor(timeline, view.tracker.part('holders'), this.probes),
       seed: options.seed,
     };
     this.commands = new Commands(timeline, view, options.update ? [] : undefined);
@@ -187,7 +187,7 @@ export class TimelineRunner implements StepContext {
       const setup = { names: new BoundNames(), path: '0', depth: 0, setup: true };
       await this.runSteps(scenario.setup, setup);
       const { bindings, workloads, eventually } = scenario;
-      const parts = [bindings, workloads, scenario.timeline, watchedChecks(scenario), eventually];
+      const parts = [bindings, workloads, scenario.timeline, monitoredChecks(scenario), eventually];
       const asking = this.followHolders(parts);
       if (asking) await asking;
       this.supervisor.begin();
@@ -299,7 +299,7 @@ export class TimelineRunner implements StepContext {
   }
 
   private followHolders(part: unknown): Promise<void> | undefined {
-    return this.worldSources.holders.follow(part, this.world(this, 'holders'));
+    return this.viewSources.holders.follow(part, this.stepView(this, 'holders'));
   }
 
   private skip(step: Step, why: string, scope: StepScope): StepOutcome {
@@ -309,8 +309,8 @@ export class TimelineRunner implements StepContext {
     return {};
   }
 
-  world(scope: { readonly names: BoundNames }, label: string, since?: number): StepWorld {
-    return new StepWorld(this.worldSources, scope.names, label, since);
+  stepView(scope: { readonly names: BoundNames }, label: string, since?: number): StepView {
+    return new StepView(this.viewSources, scope.names, label, since);
   }
 
   nextFaultId(name: string): string {
@@ -321,7 +321,7 @@ export class TimelineRunner implements StepContext {
     for (const { name, value, at } of bindings) {
       if ('text' in value) names.bindText(name, expandPlaceholders(value.text, names.text));
       else {
-        const world = this.world({ names }, `let/${name}`);
+        const world = this.stepView({ names }, `let/${name}`);
         const hosts = world.hosts(value.selector);
         noteSkippedMembers(this.notes, world, { title: `let: ${name}`, at });
         names.bindHosts(name, hosts, this.idsOf(value.selector, hosts));

@@ -22,7 +22,7 @@ interface Waiter {
   readonly poll: () => boolean;
 }
 
-type Watcher = (record: TraceRecord | undefined) => void;
+type Subscriber = (record: TraceRecord | undefined) => void;
 
 export class TimelineHost implements Timeline {
   readonly lane: Lane;
@@ -34,7 +34,7 @@ export class TimelineHost implements Timeline {
   onInput: (input: TimelineInput) => void = () => {};
   onQuietAnswer: (id: number, answer: PlainValue) => void = () => {};
   private readonly listeners = new Map<string, Listener[]>();
-  private readonly watchers = new Set<Watcher>();
+  private readonly subscribers = new Set<Subscriber>();
   private waiters: Waiter[] = [];
   /** While an event of a host is being observed: resolves the promises that it has settled. */
   private settled: (() => void)[] | undefined;
@@ -87,9 +87,9 @@ export class TimelineHost implements Timeline {
    * Calls `watcher` after the listeners of each observed event, and after each change without an event.
    * Returns a function that ends this.
    */
-  watch(watcher: Watcher): () => void {
-    this.watchers.add(watcher);
-    return () => void this.watchers.delete(watcher);
+  subscribe(subscriber: Subscriber): () => void {
+    this.subscribers.add(subscriber);
+    return () => void this.subscribers.delete(subscriber);
   }
 
   laneOf(host: string): number {
@@ -105,7 +105,7 @@ export class TimelineHost implements Timeline {
   /** Leaves the hosts to themselves: no step goes on, no fault is healed and no check is sampled. */
   suspend(): void {
     this.isSuspended = true;
-    this.watchers.clear();
+    this.subscribers.clear();
     this.waiters = [];
   }
 
@@ -154,7 +154,7 @@ export class TimelineHost implements Timeline {
 
   /** Notifies watchers and pending `until` calls. Omit `record` after a change that had no event, such as a partition. */
   changed(record?: TraceRecord): void {
-    for (const watcher of this.watchers) watcher(record);
+    for (const subscriber of this.subscribers) subscriber(record);
     this.pollWaiters(record);
   }
 

@@ -38,24 +38,24 @@ interface GrowingScript {
 }
 
 export class BytecodeCache {
-  private readonly folder: string;
+  private readonly directory: string;
   private readonly isWritable: boolean;
   private readonly growing = new Map<string, GrowingScript>();
 
   /** @param own the cache folder inside the package, which may not be writable */
   constructor(own: string, kind: string) {
     const place = join(`${process.version}-${cachedDataVersionTag()}`, kind);
-    this.folder = join(own, place);
-    this.isWritable = canWrite(this.folder);
-    if (this.isWritable || existsSync(this.folder)) return;
-    this.folder = join(cacheOfUser() ?? own, 'quorate', place);
-    this.isWritable = canWrite(this.folder);
+    this.directory = join(own, place);
+    this.isWritable = canWrite(this.directory);
+    if (this.isWritable || existsSync(this.directory)) return;
+    this.directory = join(cacheOfUser() ?? own, 'quorate', place);
+    this.isWritable = canWrite(this.directory);
   }
 
   /** Calls `compile` with the script's cached bytecode, or with undefined if none matches this exact source. */
   use(name: string, source: Buffer, compile: (bytecode: Buffer | undefined) => Script): Script {
     const sourceSum = crc32(source);
-    const bytes = readWithPrefixAndSuffix(join(this.folder, name));
+    const bytes = readWithPrefixAndSuffix(join(this.directory, name));
     const bytecode = bytes && checked(bytes, sourceSum);
     const isComplete = bytes?.at(-1) === STATE_COMPLETE;
     const script = compile(bytecode);
@@ -70,7 +70,7 @@ export class BytecodeCache {
   keep(): void {
     if (!this.isWritable || this.growing.size === 0) return;
     try {
-      for (const [name, script] of this.growing) write(join(this.folder, name), script);
+      for (const [name, script] of this.growing) write(join(this.directory, name), script);
     } catch {
       // Ignore write errors such as a full disk: the cache is optional.
     }
@@ -105,14 +105,14 @@ function write(file: string, { script, known, sourceSum }: GrowingScript): void 
 }
 
 /** The folder for another cache: beside the bytecode in `own`, or else in the user's cache. */
-export function writableCacheFolder(own: string, name: string): string {
+export function writableCacheDirectory(own: string, name: string): string {
   return canWrite(join(own, name)) ? join(own, name) : join(cacheOfUser() ?? own, 'quorate', name);
 }
 
-function canWrite(folder: string): boolean {
+function canWrite(directory: string): boolean {
   try {
-    mkdirSync(folder, { recursive: true });
-    accessSync(folder, constants.W_OK);
+    mkdirSync(directory, { recursive: true });
+    accessSync(directory, constants.W_OK);
     return true;
   } catch {
     return false;

@@ -14,13 +14,16 @@ interface CallSite {
 const MAX_FRAMES = 100;
 
 /** The callers of `called`, innermost first, without those of Node, of the module loader and of `ownFolder`. */
-export function callSitesOf(called: (...all: never[]) => unknown, ownFolder: string): CallSite[] {
+export function callSitesOf(
+  called: (...all: never[]) => unknown,
+  ownDirectory: string,
+): CallSite[] {
   const sites: CallSite[] = [];
   for (const frame of captureFrames(called)) {
     const name = frame.getFileName() ?? '';
     const file = name.startsWith('file:') ? fileURLToPath(name) : name;
     const packageName = packageOf(file);
-    if (!isAbsolute(file) || file.startsWith(ownFolder) || packageName === 'jiti') continue;
+    if (!isAbsolute(file) || file.startsWith(ownDirectory) || packageName === 'jiti') continue;
     sites.push({ file, line: frame.getLineNumber() ?? 0, packageName });
   }
   return sites;

@@ -1,4 +1,4 @@
-/** The interface of the module that builds a thread's hosts. That module exports a `MachineFactory` named `world`. */
+/** The interface of the module that builds a thread's hosts. That module exports a `MachineFactory` named `hostFactory`. */
 
 import type { Machine } from '../simulator/host/machine.ts';
 

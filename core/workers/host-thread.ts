@@ -21,10 +21,10 @@ const REQUESTS_PER_TURN = 64;
 
 export interface HostThreadTask {
   readonly mailbox: MailboxParts;
-  readonly worldUrl: string;
+  readonly hostFactoryUrl: string;
   readonly specification: unknown;
   readonly lanes: readonly number[];
-  readonly watch: SharedArrayBuffer;
+  readonly progressMemory: SharedArrayBuffer;
 }
 
 /** How a `QuorateError` leaves the thread, since a copied error keeps only its message. */
@@ -33,14 +33,18 @@ export type ThreadRefusal = Pick<QuorateError, 'code' | 'parameters' | 'detail'>
 export default async function hostThread(task: HostThreadTask): Promise<void> {
   // Install the traps before any plugin loads, since a module may keep references to the original functions.
   setCurrentExecutor(undefined);
-  const { world } = (await import(task.worldUrl)) as { readonly world: MachineFactory };
-  const machines = await world.build(task.specification, task.lanes).catch((error: unknown) => {
-    if (!(error instanceof QuorateError)) throw error;
-    const { code, parameters, detail } = error;
-    throw { code, parameters, detail } satisfies ThreadRefusal;
-  });
-  const watch = new ProgressBoard(task.watch);
-  for (const machine of machines) machine.progress = watch;
+  const { hostFactory } = (await import(task.hostFactoryUrl)) as {
+    readonly hostFactory: MachineFactory;
+  };
+  const machines = await hostFactory
+    .build(task.specification, task.lanes)
+    .catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error;
+      const { code, parameters, detail } = error;
+      throw { code, parameters, detail } satisfies ThreadRefusal;
+    });
+  const progressMemory = new ProgressBoard(task.progressMemory);
+  for (const machine of machines) machine.progress = progressMemory;
   const executor = new InlineExecutor(machines);
   setCurrentExecutor(executor);
   await serve(new HostsMailbox(task.mailbox), executor);

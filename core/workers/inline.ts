@@ -39,8 +39,8 @@ export class InlineExecutor implements Executor {
     return takeWindowResult(machine.lane);
   }
 
-  inspect(lane: number, question: PlainValue): PlainValue {
-    return this.byLane.get(lane)!.control.answer(question as unknown as HostProbe);
+  inspect(lane: number, probe: PlainValue): PlainValue {
+    return this.byLane.get(lane)!.control.answer(probe as unknown as HostProbe);
   }
 
   async stop(): Promise<void> {

@@ -12,13 +12,13 @@ import type { ProgressBoard } from './progress-board.ts';
 import { type HostQuery, TransportDecoder, TransportEncoder } from './transport.ts';
 
 export interface ThreadsOptions {
-  readonly worldUrl: string;
+  readonly hostFactoryUrl: string;
   readonly specification: unknown;
   /** Lane -> host name. */
   readonly hosts: ReadonlyMap<number, string>;
   /** Hosts per thread. */
   readonly perThread: number;
-  readonly watch: ProgressBoard;
+  readonly progressMemory: ProgressBoard;
   readonly abort?: AbortSignal | undefined;
   /** True if the hosts' code keeps no state, so that threads can be reused by later runs. */
   readonly stateless: boolean;
@@ -127,8 +127,13 @@ class HostThread {
   }
 
   async start(pool: Piscina, options: ThreadsOptions): Promise<WindowResult[]> {
-    const { worldUrl, specification, watch, abort = null } = options;
-    const task: HostThreadTask = { ...this.task, worldUrl, specification, watch: watch.shared };
+    const { hostFactoryUrl, specification, progressMemory, abort = null } = options;
+    const task: HostThreadTask = {
+      ...this.task,
+      hostFactoryUrl,
+      specification,
+      progressMemory: progressMemory.shared,
+    };
     const running = pool.run(task, { transferList: [task.mailbox.port], signal: abort });
     this.ended = running.then(
       () => true,

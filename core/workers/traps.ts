@@ -132,12 +132,12 @@ export function throwForbiddenCall(
   const host = machine.options.self.name;
   const error = new QuorateError('machine/trapped', { process, host, api, instead: rule.instead });
   // The place is a detail, since paths of the real machine must stay out of the trace.
-  const place = withoutTraps(() => describeCallSites(callSitesOf(called, buildFolder())));
+  const place = withoutTraps(() => describeCallSites(callSitesOf(called, buildDirectory())));
   machine.lane.fail(error.code, error.parameters, place);
   throw error;
 }
 
-function buildFolder(): string {
+function buildDirectory(): string {
   return fileURLToPath(compiledModule(''));
 }
 
@@ -158,6 +158,6 @@ function isCalledByUser(called: (...all: never[]) => unknown): boolean {
   // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.
   const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
   const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';
-  const build = withoutTraps(buildFolder);
+  const build = withoutTraps(buildDirectory);
   return !/[ (]node:|node_modules|\.pnp\.cjs/.test(caller) && !caller.includes(build);
 }

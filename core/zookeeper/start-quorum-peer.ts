@@ -1,7 +1,7 @@
 /** The entry point of the engine: starts a standalone server or an ensemble member. */
 
 import { type System, SystemError } from '../simulator/host/system.ts';
-import { watchPauses } from '../stdlib/java/index.ts';
+import { monitorPauses } from '../stdlib/java/index.ts';
 import { startWebServers } from './admin/start.ts';
 import { Exit } from './exit-codes.ts';
 import { serverMetrics } from './metrics/server-metrics.ts';
@@ -43,7 +43,7 @@ export function startQuorumPeer(sys: System, config: QuorumConfig): Promise<neve
 function logPauses(sys: System, { pauseLimits }: QuorumConfig, logger: Logger): void {
   if (pauseLimits === undefined) return;
   const counts = { info: 0, warn: 0 };
-  watchPauses(
+  monitorPauses(
     sys,
     () => pauseLimits,
     (level, text) => {

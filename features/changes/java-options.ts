@@ -5,7 +5,7 @@ import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { MAX_FACTOR, MAX_TUNING_FACTOR } from '../../core/plugin/keys/amounts.ts';
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
 import { DNS_CACHE_PROPERTIES } from '../../core/simulator/host/network/java-dns-cache.ts';
-import { isJavaProperty, type JavaDoubt, logFolderOf } from '../../core/stdlib/java/index.ts';
+import { isJavaProperty, type JavaDoubt, logDirectoryOf } from '../../core/stdlib/java/index.ts';
 import type { ConfigDifference, DifferenceAccount } from './account.ts';
 import { compareStarts, type JavaOfSide } from './java-starts.ts';
 import { judgeLogSetting } from './log-settings.ts';
@@ -221,7 +221,7 @@ function judgeLogging(
     .flatMap(({ commandOptions = [] }) => commandOptions)
     .flatMap((own) => wordsOf(variables[own] ?? ''))
     .filter((word) => next.includes(word));
-  if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logFolderOf))
+  if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logDirectoryOf))
     return { is: 'harmless', why: 'it changes only the log of garbage collections' };
   const why = 'commands get it too, and print the log into the output that scripts read';
   return { is: 'unknown', why, check: 'set it for the daemons alone' };

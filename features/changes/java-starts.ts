@@ -3,7 +3,7 @@
 import {
   type JavaDoubt,
   javaStart,
-  logFolderOf,
+  logDirectoryOf,
   recordedJavas,
 } from '../../core/stdlib/java/index.ts';
 import type { Variables } from './scripts.ts';
@@ -30,9 +30,12 @@ export function compareStarts(
   next: readonly string[],
   { java, isPartial, variables }: StartContext,
 ): { readonly refusal?: string | undefined; readonly doubts: readonly JavaDoubt[] } {
-  const folders = [...old.flatMap((word) => logFolderOf(word) ?? []), ...logFolders(variables)];
+  const directories = [
+    ...old.flatMap((word) => logDirectoryOf(word) ?? []),
+    ...logDirectories(variables),
+  ];
   const start = (words: readonly string[], releases: readonly number[]) =>
-    javaStart([...(isPartial ? UNLOCKS : []), ...withKnownHeap(words)], releases, folders);
+    javaStart([...(isPartial ? UNLOCKS : []), ...withKnownHeap(words)], releases, directories);
   const startOn = (words: readonly string[], side: JavaOfSide) => {
     const isSameJava = likelyVersion(side) === likelyVersion(java.old);
     const likely = recordedJavas(likelyVersion(side)).filter(
@@ -58,7 +61,7 @@ function likelyVersion({ named, place = '' }: JavaOfSide): string | undefined {
 }
 
 /** The folders of the daemons' logs, as values and as variables. */
-function logFolders(variables: Variables): string[] {
+function logDirectories(variables: Variables): string[] {
   const own = Object.entries(variables).filter(([name]) => name.endsWith('_LOG_DIR'));
   return ['/tmp', ...own.flatMap(([name, value]) => [value, `$${name}`])];
 }

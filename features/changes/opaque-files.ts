@@ -74,11 +74,11 @@ export function listOpaqueFiles(
     const readLike = conf && [conf, ...commonFiles, ...names].find((name) => names.includes(name));
     const isCopied = readLike && next.some((other) => other.conf === conf);
     const hosts = staying.filter((host) => !readLike || host.conf[readLike]);
-    const folder = isCopied && posix.dirname(hosts[0]!.conf[readLike]!.path);
+    const directory = isCopied && posix.dirname(hosts[0]!.conf[readLike]!.path);
     const name = `(NEW)/${conf ?? posix.basename(file)}`;
     return {
       name,
-      path: folder ? `${folder}/${conf}` : '',
+      path: directory ? `${directory}/${conf}` : '',
       hosts: hosts.map((host) => host.name),
       readLike,
     };

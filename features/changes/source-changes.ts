@@ -180,14 +180,14 @@ function readSide(user: UserCluster): Side {
 }
 
 /** A cluster file and those that it extends, the base first. NEW often extends OLD. */
-function layersOf(name: string, folder: string, values: readonly SourceValue[]): string[] {
+function layersOf(name: string, directory: string, values: readonly SourceValue[]): string[] {
   const base = values.find(({ file, path }) => file === name && path.join() === 'extends');
   if (!base) return [name];
   if (isClusterName(base.value)) return [base.value, name];
-  const from = resolve(folder, dirname(name));
+  const from = resolve(directory, dirname(name));
   const packaged = findPackagedCluster(base.value, from, DISK_FILES);
-  const path = relative(folder, packaged ?? resolve(from, base.value));
-  return [...layersOf(toPosixPath(path), folder, values), name];
+  const path = relative(directory, packaged ?? resolve(from, base.value));
+  return [...layersOf(toPosixPath(path), directory, values), name];
 }
 
 /** Whether the value is in the text of a configuration file that a later layer gives anew. */

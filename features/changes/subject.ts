@@ -89,9 +89,9 @@ export async function loadRolloutClusters(
   const variant = new ClusterVariant(context, draft, '');
   const cluster = await variant.cluster();
   const nextDraft = { ...shared, original: to, hosts: after.filter(isRun) };
-  const reduced = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
+  const redacted = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
   const targetHosts = cluster.model.hosts.flatMap((host) => {
-    const wanted = hostNamed(reduced.model.hosts, host.name);
+    const wanted = hostNamed(redacted.model.hosts, host.name);
     if (!wanted) return [];
     const [was, is] = [hosts, after].map((all) => hostNamed(all, host.name)!.conf);
     const unread = changesBetween(was!, is!, from.registry)
@@ -125,7 +125,7 @@ export async function loadRolloutClusters(
       prerequisites,
     },
     target: { name: cluster.model.name, hosts: withOpaque },
-    staged: reduced.model.hosts,
+    staged: redacted.model.hosts,
     opaqueFiles: new Map(opaque.map((file) => [file.name, file])),
   };
 }

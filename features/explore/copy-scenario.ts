@@ -6,7 +6,7 @@ import type { SourceNode } from '../../core/plugin/values/source.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
 import type { Step } from '../../core/scenario/model.ts';
-import { watchedChecks } from '../../core/scenario/monitors.ts';
+import { monitoredChecks } from '../../core/scenario/monitors.ts';
 import { isClusterName } from '../../core/scenario/named-clusters.ts';
 import type { StepSources } from '../../core/scenario/validate/scope-context.ts';
 import type { RandomStream } from '../../core/simulator/kernel/random.ts';
@@ -19,19 +19,19 @@ const PATH =
   /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ script$| use$/;
 
 /** Returns `path` as it should be written in a file in `folder`. */
-export function portablePath(folder: string, path: string): string {
+export function portablePath(directory: string, path: string): string {
   if (isClusterName(path)) return path;
-  const relativePath = toPosixPath(relative(folder, path));
+  const relativePath = toPosixPath(relative(directory, path));
   const [, top] = toPosixPath(resolve(path)).split('/');
   // Use an absolute path if the two share only `/`. A relative one would be no shorter, and break if the file moves.
-  if (top !== toPosixPath(resolve(folder)).split('/')[1]) return toPosixPath(resolve(path));
+  if (top !== toPosixPath(resolve(directory)).split('/')[1]) return toPosixPath(resolve(path));
   return isAbsolute(relativePath) || relativePath.startsWith('../')
     ? relativePath
     : `./${relativePath}`;
 }
 
 /** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `folder`. */
-export function copyScenarioSection(folder: string, node: SourceNode, section: string): unknown {
+export function copyScenarioSection(directory: string, node: SourceNode, section: string): unknown {
   return toPlainData(node, ({ text, block, at }, keys) => {
     const place = [section, ...keys].join(' ');
     const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
@@ -40,7 +40,7 @@ export function copyScenarioSection(folder: string, node: SourceNode, section: s
     if (!isPath || text.includes('\n') || isClusterName(text)) return text;
     if (block) return `${text}\n`;
     const packaged = findPackagedCluster(text, dirname(at.file), DISK_FILES);
-    return portablePath(folder, packaged ?? resolve(dirname(at.file), text));
+    return portablePath(directory, packaged ?? resolve(dirname(at.file), text));
   });
 }
 
@@ -50,7 +50,7 @@ export function copyScenarioSection(folder: string, node: SourceNode, section: s
  */
 export function timelineToActions(
   steps: readonly Step[],
-  { written, folder }: { readonly written: StepSources; readonly folder: string },
+  { written, directory }: { readonly written: StepSources; readonly directory: string },
   random: RandomStream | undefined,
 ): StormAction[] {
   return steps.flatMap((step, at) => {
@@ -58,9 +58,9 @@ export function timelineToActions(
     if (random && step.verb === 'steps' && isPlainGroup(step)) {
       const chosen = random.shuffle(step.steps).slice(0, step.choose);
       const inner = step.steps.filter((candidate) => chosen.includes(candidate));
-      return timelineToActions(inner, { written, folder }, random);
+      return timelineToActions(inner, { written, directory }, random);
     }
-    const plain = copyScenarioSection(folder, written.get(step)!, 'timeline') as Plain;
+    const plain = copyScenarioSection(directory, written.get(step)!, 'timeline') as Plain;
     return {
       step: plain,
       isOwn: true,
@@ -74,9 +74,9 @@ export function timelineToActions(
 function isPlainGroup(group: Step<'steps'>): boolean {
   const binds = (step: Step): boolean =>
     step.as !== undefined || step.verb === 'let' || ('steps' in step && step.steps.some(binds));
-  const isWatched = (step: Step): boolean =>
-    step.verb === 'steps' && (watchedChecks(step).length > 0 || step.steps.some(isWatched));
+  const isMonitored = (step: Step): boolean =>
+    step.verb === 'steps' && (monitoredChecks(step).length > 0 || step.steps.some(isMonitored));
   const selects = (step: Step): boolean =>
     step.verb === 'steps' && (step.over !== undefined || step.steps.some(selects));
-  return !binds(group) && !selects(group) && !isWatched(group) && group.notBefore === undefined;
+  return !binds(group) && !selects(group) && !isMonitored(group) && group.notBefore === undefined;
 }

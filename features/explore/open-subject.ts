@@ -5,7 +5,7 @@ import type { RunCoverage } from '../../core/diagnosis/trace/coverage.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
-import { FAILING_WATCH_WORDS } from '../../core/scenario/monitors.ts';
+import { FAILING_MONITOR_KEYWORDS } from '../../core/scenario/monitors.ts';
 import { DEFAULT_NEMESIS } from '../../core/scenario/nemesis.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
@@ -27,7 +27,7 @@ import { CHECK_NAMES, UNTIL_WRITTEN_ACTION } from './storm/storm.ts';
 import { findFaultTargets, survivableFaults } from './storm/targets.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
-const COPIED_KEYS = ['start', 'uptime', 'let', ...FAILING_WATCH_WORDS, 'without'];
+const COPIED_KEYS = ['start', 'uptime', 'let', ...FAILING_MONITOR_KEYWORDS, 'without'];
 const MAX_SEED = 999_999;
 /** The per-host event limit that detects livelocks: about 10 times the most that a bundled cluster's storm needs. */
 const MAX_EVENTS = 2_000_000;
@@ -123,12 +123,12 @@ async function buildSubject(
   runner: TrialRunner,
   { vary, addsWorkloads, coverage }: BuildOptions,
 ): Promise<ScenarioUnderTest> {
-  const { folder } = runner;
+  const { directory } = runner;
   const { registry } = own;
   const nemesis = model.nemesis ?? DEFAULT_NEMESIS;
   const plain = (key: string) => {
     const node = entryOf(root, key)?.value;
-    return node && copyScenarioSection(folder, node, key);
+    return node && copyScenarioSection(directory, node, key);
   };
   const { tested, idle } = addsWorkloads ? chooseServices(own) : { tested: [], idle: [] };
   const usual = defaultWorkloads(tested, own.model);
@@ -175,7 +175,7 @@ async function buildSubject(
   if (targets.roles.length === 0)
     throw new QuorateError('explore/nothing-to-strike', { path: model.file });
   const ownActions = (random?: RandomStream) =>
-    timelineToActions(model.timeline, { written: steps, folder }, random);
+    timelineToActions(model.timeline, { written: steps, directory }, random);
   const unrolls = await isValid(ownActions(new RandomStream(0, 'calm')));
   const prepares = addsWorkloads && model.start === 'running';
   const withClients = plugins.filter(({ name }) => idle.length === 0 || isUsersPlugin(name));

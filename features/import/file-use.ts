@@ -9,7 +9,7 @@ import type { ImportInput } from './input.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** The texts of a source by name, which notes those that a plugin asks for, such as a list of workers. */
-export class WatchedTexts extends Map<string, string> {
+export class TrackedTexts extends Map<string, string> {
   readonly asked = new Map<string, string>();
 
   override get(name: string): string | undefined {

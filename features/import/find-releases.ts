@@ -50,7 +50,7 @@ export function findReleases(
   const inFiles = (find: (place: Place) => Evidence[]): Evidence[] =>
     files.flatMap((place) => find(place).map((found) => ({ ...found, file: place.name })));
   // Resolve symlinks, since `/opt/hadoop` often points to a folder that has the version in its name.
-  const folders = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
+  const directories = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
     where: ', where the files are',
     // Keep the path of a file that does not exist yet because a patch would create it.
     text: toPosixPath(existsSync(path) ? realpathSync(path) : path),
@@ -66,7 +66,7 @@ export function findReleases(
       software.flatMap((image) => inImage(product, image)),
       software.flatMap((stack) => inDistribution(product, stack, 'the stack', '')),
       inFiles(({ text }) => baseImagesIn(text).flatMap((image) => inImage(product, image))),
-      folders.flatMap((folder) => inPaths(product, folder)),
+      directories.flatMap((directory) => inPaths(product, directory)),
       inFiles((file) => inVariables(product, file)),
       inFiles((file) => inPaths(product, file)),
     ];

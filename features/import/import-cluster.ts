@@ -23,7 +23,7 @@ import {
 } from './corrections.ts';
 import { assumedDisk } from './disks.ts';
 import { DraftLoader, ImportAborted } from './draft.ts';
-import { accountForFiles, WatchedTexts } from './file-use.ts';
+import { accountForFiles, TrackedTexts } from './file-use.ts';
 import {
   describeRelease,
   findReleases,
@@ -43,7 +43,7 @@ import { buildSourcePatch } from './patch.ts';
 import { fillInPlaceholders } from './placeholders.ts';
 import { RolePlacer } from './placement.ts';
 import { choosePlugins } from './plugins.ts';
-import { type Pod, withLostFolders } from './pods.ts';
+import { type Pod, withLostDirectories } from './pods.ts';
 import { importRacks } from './racks.ts';
 import { readSource } from './read-source.ts';
 import { readSmallFiles, type SourceContents } from './reading.ts';
@@ -114,7 +114,7 @@ async function clusterOf(
 ): Promise<ImportedCluster> {
   const into = resolve(options.into ?? '.');
   const { corrections = NO_CORRECTIONS } = options;
-  const texts = new WatchedTexts(readSmallFiles(input, reading));
+  const texts = new TrackedTexts(readSmallFiles(input, reading));
   const plain = sourceOf(texts, reading);
   const found = findReleases(systems.plugins, reading, plain.texts);
   const sourceWithReleases = { ...plain, releases: versionsByProduct(found) };
@@ -226,7 +226,11 @@ async function clusterOf(
     : await loadWithImpliedRoles(draft, placed, files, choice);
   const cluster = byFiles ?? (await loadWithExplicitDaemons(draft, placed));
 
-  const names = [...written.named.map(({ name }) => name), ...(reading.folders ?? []), ...standIns];
+  const names = [
+    ...written.named.map(({ name }) => name),
+    ...(reading.directories ?? []),
+    ...standIns,
+  ];
   const named = new Set(names.map((name) => hosts.find(name)));
   const clusterLines = cluster.files.get(CLUSTER_FILE)!.split('\n');
   const confirmed = placedHosts(corrections);
@@ -253,7 +257,7 @@ async function clusterOf(
     files: cluster.files,
     sourceFiles,
     usedPaths: sourceFiles.flatMap(({ path, use }) =>
-      use === 'used' ? resolve(input.folder, path) : [],
+      use === 'used' ? resolve(input.directory, path) : [],
     ),
     path: input.path,
     source: reading.source,
@@ -298,14 +302,14 @@ function podsOf(
     hosts.flatMap(({ name, machine }) => {
       if (!machine?.pod) return [];
       const host = byName.get(name)!;
-      const folders = host.roles.flatMap((role) =>
+      const directories = host.roles.flatMap((role) =>
         systems.hints.flatMap(({ daemons }) => daemons?.[role]?.dataFolders?.(host) ?? []),
       );
       const mounts =
         machine.start?.containers.flatMap((container) =>
           container.isInit ? [] : container.mounts,
         ) ?? [];
-      return [[name, withLostFolders(machine.pod, folders, mounts)]];
+      return [[name, withLostDirectories(machine.pod, directories, mounts)]];
     }),
   );
 }
@@ -335,16 +339,16 @@ function sourceOf(texts: ImportSource['texts'], reading: SourceContents): Import
 
 /** Collects the hosts that the source lists, and those that have their own folder of configuration files. */
 function hostsOf(
-  { machines = [], folders = [], addresses = [], copies }: SourceContents,
+  { machines = [], directories = [], addresses = [], copies }: SourceContents,
   systems: PluginCatalog,
   { texts }: ImportSource,
 ): HostRegistry {
   const lines = addresses.map(({ name, address }) => `${address} ${name}`);
   const hosts = new HostRegistry([texts.get('hosts') ?? '', ...lines].join('\n'));
   for (const machine of machines) hosts.addMachine(machine);
-  if (folders.length === 0) return hosts;
+  if (directories.length === 0) return hosts;
   const names = copies.flatMap((copy) => systems.hostNamesIn([copy]));
-  for (const name of folders) hosts.add(fullyQualifiedName(name, names));
+  for (const name of directories) hosts.add(fullyQualifiedName(name, names));
   return hosts;
 }
 

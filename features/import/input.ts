@@ -7,7 +7,7 @@ import type { Facts, Text } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ErrorCode } from '../../core/base/errors/table.ts';
 import { type DiskListing, listFilesBelow } from '../../core/base/input/directory.ts';
-import { isGeneratedFolder } from '../../core/base/output/directory.ts';
+import { isGeneratedDirectory } from '../../core/base/output/directory.ts';
 import { looksLikeOutput } from '../../core/base/output/marks.ts';
 import { toPosixPath } from '../../core/base/util/paths.ts';
 import { problem } from '../../core/plugin/values/problem.ts';
@@ -22,7 +22,7 @@ const MAX_FILE_BYTES = 20_000_000;
 
 export class ImportInput {
   /** The folder that the user named, or the parent of the named file. */
-  readonly folder: string;
+  readonly directory: string;
   /** Set if the user named a file. */
   readonly file: string | undefined;
   /** All files below `folder`; those nearer to the top come first. */
@@ -52,15 +52,15 @@ export class ImportInput {
     this.sources = new Sources(DISK_FILES, process.cwd(), edited);
     const full = resolve(path);
     // A running cluster has no files.
-    const kind = isUrl(path) ? 'folder' : DISK_FILES.kindOf(full);
+    const kind = isUrl(path) ? 'directory' : DISK_FILES.kindOf(full);
     if (!kind && isMistypedUrl(path))
       throw new QuorateError('import/bad-url', { url: withoutCredentials(path) });
     if (!kind) throw new QuorateError('import/no-such-path', { path });
     this.file = kind === 'file' ? full : undefined;
-    this.folder = this.file ? dirname(full) : full;
+    this.directory = this.file ? dirname(full) : full;
     const { files, aliases, skipped, unreadable, isPlain } = isUrl(path)
       ? { files: [], aliases: [], skipped: [], unreadable: [], isPlain: false }
-      : this.#list(this.folder);
+      : this.#list(this.directory);
     const added = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
     this.paths = [...files, ...added];
     this.aliases = this.file ? [] : aliases;
@@ -74,7 +74,7 @@ export class ImportInput {
   }
 
   /** The files of the folder that the user named. Empty if the user named a file. */
-  get folderFiles(): readonly string[] {
+  get directoryFiles(): readonly string[] {
     return this.file ? [] : this.paths;
   }
 
@@ -84,25 +84,25 @@ export class ImportInput {
   }
 
   /** The files below a folder, which may be outside of the input. */
-  below(folder: string): readonly string[] {
-    const listed = this.paths.filter((path) => path.startsWith(folder + sep));
+  below(directory: string): readonly string[] {
+    const listed = this.paths.filter((path) => path.startsWith(directory + sep));
     // A folder with several names is listed under one of them only.
-    if (!this.isOutside(folder) && listed.length > 0) return listed;
-    if (!this.#outside.has(folder)) this.#outside.set(folder, this.#list(folder).files);
-    return this.#outside.get(folder)!;
+    if (!this.isOutside(directory) && listed.length > 0) return listed;
+    if (!this.#outside.has(directory)) this.#outside.set(directory, this.#list(directory).files);
+    return this.#outside.get(directory)!;
   }
 
   /** Broken links count as files, so that a source which needs one reports it. */
-  #list(folder: string): DiskListing {
-    const listing = listFilesBelow(folder, { maxFiles: MAX_FILES, skips: isOwnOutput });
+  #list(directory: string): DiskListing {
+    const listing = listFilesBelow(directory, { maxFiles: MAX_FILES, skips: isOwnOutput });
     const { files, unreadable } = listing;
-    const broken = unreadable.filter(({ path }) => path !== folder && !DISK_FILES.kindOf(path));
+    const broken = unreadable.filter(({ path }) => path !== directory && !DISK_FILES.kindOf(path));
     for (const { path, why } of broken) this.#brokenLinks.set(path, why);
     return { ...listing, files: [...files, ...broken.map(({ path }) => path)] };
   }
 
   isOutside(path: string): boolean {
-    return !(path + sep).startsWith(this.folder + sep);
+    return !(path + sep).startsWith(this.directory + sep);
   }
 
   /** Returns a file's text, or undefined if the file is missing, too large or binary. */
@@ -128,7 +128,7 @@ export class ImportInput {
       }
     };
     return new Map(
-      [...this.folderFiles, ...this.readPaths, ...this.mounted].map((path) => [
+      [...this.directoryFiles, ...this.readPaths, ...this.mounted].map((path) => [
         this.nameOf(path),
         this.text(path) ?? this.#brokenLinks.get(path) ?? standIn(path),
       ]),
@@ -173,7 +173,7 @@ export class ImportInput {
 
   /** The path for messages: relative to the input folder. */
   nameOf(path: string): string {
-    return toPosixPath(relative(this.folder, path));
+    return toPosixPath(relative(this.directory, path));
   }
 }
 
@@ -183,6 +183,6 @@ export function isDockerfile(path: string): boolean {
 }
 
 /** Saved rows contain changed copies of the user's files, and reports name hosts. */
-function isOwnOutput(path: string, kind: 'file' | 'folder'): boolean {
-  return kind === 'file' ? looksLikeOutput(path) : isGeneratedFolder(path);
+function isOwnOutput(path: string, kind: 'file' | 'directory'): boolean {
+  return kind === 'file' ? looksLikeOutput(path) : isGeneratedDirectory(path);
 }

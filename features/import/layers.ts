@@ -190,6 +190,6 @@ export class ConfLayers {
     const isSame = found.every(
       (path) => this.#shared.get(basename(path))?.text === input.text(path),
     );
-    return isSame ? relativeReference(this.into, input.folder) : undefined;
+    return isSame ? relativeReference(this.into, input.directory) : undefined;
   }
 }

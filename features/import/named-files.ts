@@ -108,18 +108,18 @@ export class NamedFiles {
 
   /** The host in whose folder a file lies. */
   #ownerOf(file: string): DiscoveredHost | undefined {
-    const folders = this.input.nameOf(file).split('/').slice(0, -1);
-    return folders.map((name) => this.hosts.find(name)).find(Boolean);
+    const directories = this.input.nameOf(file).split('/').slice(0, -1);
+    return directories.map((name) => this.hosts.find(name)).find(Boolean);
   }
 
   /** Prefers the file whose folders end like those of the named path, then one beside the configuration. */
   #bestFor(named: string, candidates: readonly string[]): Found | undefined {
     const { input, reading } = this;
-    const folderOf = (path: string) => posix.dirname(input.nameOf(path));
+    const directoryOf = (path: string) => posix.dirname(input.nameOf(path));
     const ranked = candidates.flatMap((path) => {
       const text = input.text(path);
       const isBeside = reading.copies.some(
-        (copy) => copy.path && folderOf(copy.path) === folderOf(path),
+        (copy) => copy.path && directoryOf(copy.path) === directoryOf(path),
       );
       const rank = 2 * equalLastParts(named, input.nameOf(path)) + Number(isBeside);
       return text === undefined ? [] : { path, text, rank };

@@ -112,7 +112,7 @@ export function fillInPlaceholders(
   const fillsIn = (path: string) =>
     isScriptName(basename(path)) &&
     [...filledIn].some((word) => input.text(path)?.includes(word.replace(/[${}]/g, '')));
-  const documents = [...(reading.documents ?? []), ...input.folderFiles.filter(fillsIn)];
+  const documents = [...(reading.documents ?? []), ...input.directoryFiles.filter(fillsIn)];
   return {
     ...reading,
     copies,
@@ -134,7 +134,7 @@ function scriptsOf(
   input: ImportInput,
   { machines = [], texts = new Map() }: SourceContents,
 ): string[] {
-  const files = input.folderFiles.filter((path) => isScriptName(basename(path)));
+  const files = input.directoryFiles.filter((path) => isScriptName(basename(path)));
   const all = [
     ...files.map((path) => input.text(path) ?? ''),
     ...[...texts].flatMap(([name, text]) => (isScriptName(name) ? text : [])),
@@ -193,7 +193,7 @@ function templatesOf(
   reading: SourceContents,
   scripts: readonly string[],
 ): ConfFile[] {
-  const files = input.folderFiles.flatMap((path) => {
+  const files = input.directoryFiles.flatMap((path) => {
     const name = fileGeneratedFromTemplate(systems, basename(path));
     return name
       ? readConfFile(input, systems, path, name).map((copy) => ({ template: basename(path), copy }))

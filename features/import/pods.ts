@@ -65,9 +65,9 @@ export function podReplacementFault(host: string, { keepsAddress }: Pod) {
   return { fault: keepsAddress ? 'power-off' : 'replace', host, synced: true };
 }
 
-export function withLostFolders(
+export function withLostDirectories(
   pod: Pod,
-  folders: readonly DataFolder[],
+  directories: readonly DataFolder[],
   mounts: readonly { readonly target: string; readonly isPersistent?: boolean }[],
 ): Pod {
   const isKept = ({ path, isDefault }: DataFolder) => {
@@ -76,7 +76,7 @@ export function withLostFolders(
     return above.toSorted((a, b) => b.target.length - a.target.length)[0]?.isPersistent;
   };
   const lostFolders = [
-    ...new Set(folders.filter((folder) => !isKept(folder)).map(({ path }) => path)),
+    ...new Set(directories.filter((directory) => !isKept(directory)).map(({ path }) => path)),
   ];
   if (lostFolders.length === 0) return pod;
   return { ...pod, lostFolders, isEphemeral: pod.isEphemeral || pod.kind === 'pod' };

@@ -11,7 +11,7 @@ import { readClouderaProcesses } from './sources/cloudera.ts';
 import { readClouderaExport } from './sources/cloudera-export.ts';
 import { readCompose } from './sources/compose.ts';
 import { readConfPage } from './sources/conf-page.ts';
-import { readPlainFolder } from './sources/directory.ts';
+import { readPlainDirectory } from './sources/directory.ts';
 import { readEnvFiles } from './sources/env-file.ts';
 import {
   findCustomResourceKind,
@@ -30,7 +30,7 @@ const SOURCES: readonly SourceReader[] = [
   readClouderaProcesses,
   readConfPage,
   readEnvFiles,
-  readPlainFolder,
+  readPlainDirectory,
 ];
 
 /**
@@ -55,8 +55,8 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
   const usesHelm = /\.(Values|Release|Chart)\b|include "/.test(input.text(manifest ?? '') ?? '');
   if (chart !== undefined || usesHelm) {
     const near = chart === undefined ? '' : input.sources.nameOf(chart);
-    const folder = chart === process.cwd() ? '.' : near || '<chart>';
-    throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: folder });
+    const directory = chart === process.cwd() ? '.' : near || '<chart>';
+    throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: directory });
   }
   const kind = findCustomResourceKind(input, systems);
   if (kind !== undefined) throw new QuorateError('import/operator', { kind });

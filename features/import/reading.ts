@@ -22,7 +22,7 @@ export interface SourceContents {
   /** The hosts, if the source lists them. */
   readonly machines?: readonly SourceHost[];
   /** Hosts that have their own folder of configuration files. The files may mention further hosts. */
-  readonly folders?: readonly string[];
+  readonly directories?: readonly string[];
   /** Folders with the files of other clusters. */
   readonly foreign?: readonly string[];
   /** Lines that the source adds to `/etc/hosts`. */

@@ -10,7 +10,7 @@ import { compiledModule } from '../../core/workers/compiled.ts';
 
 export interface RealPlugin extends RealDefinition {
   readonly plugin: string;
-  readonly folder: string;
+  readonly directory: string;
   /** The simulated programs that the plugin replaces with a script in `real/bin`. */
   readonly launchers: readonly string[];
   readonly workloads: readonly string[];
@@ -30,13 +30,13 @@ export async function loadRealPlugins(
   const realPlugins: RealPlugin[] = [];
   for (const plugin of plugins) {
     const url = compiledModule(`plugins/${plugin}/real/index.js`);
-    const folder = join(fileURLToPath(url), '..');
-    if (!existsSync(folder)) continue;
+    const directory = join(fileURLToPath(url), '..');
+    if (!existsSync(directory)) continue;
     const real = ((await import(/* @vite-ignore */ url)) as { default: RealDefinition }).default;
     const namesIn = (name: string) =>
-      existsSync(join(folder, name)) ? readdirSync(join(folder, name)) : [];
+      existsSync(join(directory, name)) ? readdirSync(join(directory, name)) : [];
     const [launchers, workloads] = [namesIn('bin'), namesIn('workloads')];
-    realPlugins.push({ ...real, plugin, folder, launchers, workloads });
+    realPlugins.push({ ...real, plugin, directory, launchers, workloads });
   }
   return realPlugins;
 }

@@ -9,7 +9,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { equipmentFor } from './hosts/equipment.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
-import { createLogFolder } from './machine/kept-logs.ts';
+import { createLogDirectory } from './machine/kept-logs.ts';
 import { loadRealPluginsFor } from './plugins.ts';
 import { realMode } from './real-mode.ts';
 import { installationKey, type RealOptions } from './runner.ts';
@@ -26,7 +26,7 @@ export default async function runReal(
   const plugins = await loadRealPluginsFor(registry);
   const clock = new WallClock(scenario.cluster.hosts.length + 1);
   const relaxed = withSlack(scenario, slackMs, registry);
-  const logs = keepLogs === undefined ? undefined : createLogFolder(keepLogs, scenario.file);
+  const logs = keepLogs === undefined ? undefined : createLogDirectory(keepLogs, scenario.file);
   let executor: RealExecutor | undefined;
   const {
     result,

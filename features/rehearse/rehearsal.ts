@@ -43,7 +43,7 @@ export interface Rehearsal {
   /** The simulated rollback from the step that fails or, if none does, from the last step. */
   readonly wayBack: RollbackResult | undefined;
   /** Undefined for a user's plan, and for a rolling restart, which leaves nothing to undo. */
-  readonly waysBack: WaysBack | undefined;
+  readonly waysBack: Rollbacks | undefined;
   /** What the operator does before the first step. */
   readonly preparations: readonly string[];
   /** The lines of the block that the operator pastes into each shell first. Absent for a user's plan. */
@@ -116,15 +116,15 @@ export interface RollbackResult {
   readonly scenario: string;
 }
 
-export interface WaysBack {
+export interface Rollbacks {
   /** The steps that the rollbacks consist of. Each way takes some of them, in this order. */
   readonly steps: readonly StepReport[];
   /** One entry for each step of the plan. */
-  readonly from: readonly WayBack[];
+  readonly from: readonly Rollback[];
 }
 
-export interface WayBack {
-  /** The numbers in {@link WaysBack.steps} to follow once the step is done. */
+export interface Rollback {
+  /** The numbers in `waysBack.steps` to follow once the step is done. */
   readonly after: readonly number[];
   /** The numbers to follow if the daemon that the step restarts does not come back. */
   readonly ifDown: readonly number[] | undefined;

@@ -41,7 +41,7 @@ import {
   sortProblemsByStep,
   unverifiedServices,
 } from './runs/outcome.ts';
-import { runRollback, WayBackTrials } from './runs/rollback-trials.ts';
+import { RollbackTrials, runRollback } from './runs/rollback-trials.ts';
 import {
   planEndSteps,
   type RehearsalContext,
@@ -287,7 +287,7 @@ async function runOncePerSeed(
 ) {
   const last = seeds.at(-1)!;
   const ways =
-    'initial' in plan && context.subject.next ? new WayBackTrials(context, plan, last) : undefined;
+    'initial' in plan && context.subject.next ? new RollbackTrials(context, plan, last) : undefined;
   // The measures of sessions are those of a whole run.
   const shares = ways && !context.sessionsMs?.length;
   const trials = await Promise.all(

@@ -13,11 +13,11 @@ export function withRelativePlugins(recording: string, scenario: ScenarioModel):
 
 /** @throws QuorateError serve/plugin-moved */
 export function withResolvedPlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
-  const folder = dirname(resolve(recording));
+  const directory = dirname(resolve(recording));
   return withPlugins(scenario, (plugin) => {
     // Also try suffixes of the path: only one file may have moved, and old recordings store absolute paths.
-    const moved = pathSuffixes(plugin).flatMap((path) => [resolve(folder, path), resolve(path)]);
-    const found = [resolve(folder, plugin), ...moved].find((path) => existsSync(path));
+    const moved = pathSuffixes(plugin).flatMap((path) => [resolve(directory, path), resolve(path)]);
+    const found = [resolve(directory, plugin), ...moved].find((path) => existsSync(path));
     if (found === undefined) throw new QuorateError('serve/plugin-moved', { recording, plugin });
     return found;
   });

@@ -38,7 +38,7 @@ export interface ServeTask extends PortPlan {
   /** A file that records all inputs as they arrive. */
   readonly recording: string | undefined;
   readonly port: MessagePort;
-  readonly watch: SharedArrayBuffer;
+  readonly progressMemory: SharedArrayBuffer;
 }
 
 /** A task that only preloads this module. */
@@ -123,14 +123,14 @@ class ServedWorker {
   }
 
   async run(): Promise<ScenarioResult> {
-    const { scenario, seed, executor, watch, port } = this.task;
+    const { scenario, seed, executor, progressMemory, port } = this.task;
     port.on('message', (message: MainMessage) => this.onMessage(message));
     let end: RecordingEnd | undefined;
     try {
       const { result } = await runScenario(scenario, {
         seed,
         executor,
-        watch,
+        progressMemory,
         fenced: true,
         interrupted: () => false,
         onStep: (step) => this.post({ kind: 'step', step }),

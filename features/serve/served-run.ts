@@ -14,7 +14,7 @@ import type { MainMessage, Queries, ServeCall, ServeMessage, ServeTask } from '.
 import { ServingThread } from './serving-thread.ts';
 import { removeGeneratedFiles, type ServedTls } from './tls/served-tls.ts';
 
-export interface ServeRequest extends Omit<ServeTask, 'port' | 'watch'> {
+export interface ServeRequest extends Omit<ServeTask, 'port' | 'progressMemory'> {
   /** Called after every step: of the start stage, of the timeline, or sent by a user. */
   readonly onStep: (step: StepResult) => void;
   /** Called when {@link ServedRun.web} has grown. */
@@ -92,7 +92,7 @@ export class ServedRun {
     const { onStep, onWeb, ...request } = this.request;
     const { scenario } = request;
     const watchdog = new Watchdog(scenario, this.thread.limits.watchdogSeconds);
-    const task: ServeTask = { ...request, port, watch: watchdog.board.shared };
+    const task: ServeTask = { ...request, port, progressMemory: watchdog.board.shared };
     let error: QuorateError;
     try {
       const end = await this.thread.run(task, watchdog.abort.signal);

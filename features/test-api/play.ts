@@ -263,7 +263,7 @@ async function runWithTimeout(
   try {
     const { result, trace } = await runScenario(scenario, {
       ...options,
-      watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+      progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => deadline.error !== undefined,
       abort: abort.signal,
       onStep: (step) => void steps.push(step),

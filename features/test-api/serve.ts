@@ -82,8 +82,8 @@ export async function serve(
   if ('problems' in loaded) throw await invalidScenarioError(loaded.problems, loaded.sources);
   const { scenario, registry, sources } = loaded;
   const { cluster } = scenario;
-  const inFolder = (path: string | undefined) => path && resolve(folder, path);
-  const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inFolder);
+  const inDirectory = (path: string | undefined) => path && resolve(folder, path);
+  const [keyStore, trustStore] = [options.keyStore, options.trustStore].map(inDirectory);
   const chosen =
     typeof options.ports === 'number' ? { first: options.ports } : { byHost: options.ports ?? {} };
   const portOptions = { ...options, ...chosen, keyStore, trustStore };

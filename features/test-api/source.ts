@@ -16,14 +16,15 @@ export const INLINE_NAME = 'inline.yaml';
 export async function readSource(
   source: ScenarioSource,
   cluster: unknown,
-  folder: string,
+  directory: string,
 ): Promise<ServedFile> {
-  if (source instanceof URL) return withCluster({ name: fileURLToPath(source) }, cluster, folder);
+  if (source instanceof URL)
+    return withCluster({ name: fileURLToPath(source) }, cluster, directory);
   if (typeof source === 'string') {
     const file = source.includes('\n')
       ? { name: INLINE_NAME, text: dedented(source) }
       : { name: source };
-    return withCluster(file, cluster, folder);
+    return withCluster(file, cluster, directory);
   }
   const { stringify } = await import('yaml');
   const whole = cluster === undefined ? source : { ...source, cluster };
@@ -33,10 +34,10 @@ export async function readSource(
 }
 
 /** Appends the `cluster:` key to the end of the scenario text, so that existing line numbers do not change. */
-function withCluster({ name, text }: ServedFile, cluster: unknown, folder: string): ServedFile {
+function withCluster({ name, text }: ServedFile, cluster: unknown, directory: string): ServedFile {
   if (cluster === undefined) return { name, text };
   rejectUnsafeIntegers(cluster, 'cluster');
-  const own = (text ?? readText(resolve(folder, name))).replace(/\n*$/, '\n');
+  const own = (text ?? readText(resolve(directory, name))).replace(/\n*$/, '\n');
   return { name, text: `${own}cluster: ${JSON.stringify(cluster)}\n` };
 }
 

@@ -10,7 +10,7 @@ import { toPosixPath } from '../../core/base/util/paths.ts';
 import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import type { SourceNode } from '../../core/plugin/values/source.ts';
-import { ConfFileReducer } from '../../core/redaction/redacted-files.ts';
+import { ConfFileRedactor } from '../../core/redaction/redacted-files.ts';
 import type { Secrets } from '../../core/redaction/secrets.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
@@ -41,16 +41,16 @@ const KEPT = ['software', 'programs', 'network', 'disk', 'systemd', 'clock', 'st
 const IDLE_PLUGINS = { warning: 'cluster/no-daemon', because: 'all loaded plugins are listed' };
 
 /** Returns the text of each generated file, by its path in `folder`. */
-export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<string, string> {
+export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMap<string, string> {
   const { original, hosts, startTimes = {} } = draft;
-  const from = (path: string) => `./${toPosixPath(relative(folder, path))}`;
+  const from = (path: string) => `./${toPosixPath(relative(directory, path))}`;
   const kept = original.root.entries.filter(({ key }) => KEPT.includes(key));
   const sections = toPlainData({ ...original.root, entries: kept }, ({ text, at }, keys) => {
     const key = keys.at(-1);
     const isPath = key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text));
     return isPath ? from(resolve(dirname(at.file), text)) : draft.secrets.inStep(text);
   }) as { readonly stages?: object };
-  const reduced = new ConfFileReducer([original], draft.secrets, JSON.stringify(sections));
+  const redacted = new ConfFileRedactor([original], draft.secrets, JSON.stringify(sections));
   const files = new Map<string, string>();
   const shared: Record<string, string> = {};
   const own = new Map(hosts.map(({ name }) => [name, {} as Record<string, string>]));
@@ -68,7 +68,7 @@ export function clusterFiles(draft: ClusterDraft, folder: string): ReadonlyMap<s
     for (const [at, group] of versions.toSorted((a, b) => b.length - a.length).entries()) {
       const isShared = at === 0 && having.length === hosts.length;
       const path = `./${posix.join('conf', isShared ? '' : group[0]!.name, name)}`;
-      let text = reduced.reducePlan(name, group[0]!.conf[name]);
+      let text = redacted.redactPlan(name, group[0]!.conf[name]);
       for (const { key, value } of edits) text = setKey(text, file!, key, value);
       files.set(path.slice(2), text);
       for (const conf of isShared ? [shared] : group.map((host) => own.get(host.name)!))

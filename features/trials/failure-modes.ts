@@ -50,7 +50,7 @@ export function listFailureModes(registry: Registry, cluster: ClusterPlan): Reso
     };
   });
   const adapted = registry.plugins.flatMap(({ name, service, storms }) => [
-    ...(service?.cures?.(cluster) ?? []).map((cure) => fromCure(cure, name)),
+    ...(service?.cures?.(cluster) ?? []).map((hint) => fromCure(hint, name)),
     ...(storms?.causes?.(cluster) ?? []).map((cause) => fromCause(cause, name)),
   ]);
   return [...declared, ...adapted].filter(({ set }) => set?.length !== 0);

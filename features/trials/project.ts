@@ -43,11 +43,11 @@ export function withOwnProject(path: string): ClusterPaths {
   if (isUrl(path) || !existsSync(path) || isOurs(path)) return { path };
   const inside = join(path, CLUSTER_FILE);
   if (sourceOf(inside)) return { path: displayPath('.', inside) };
-  const folders = [];
+  const directories = [];
   for (let below = resolve(path); below !== dirname(below); below = dirname(below))
-    folders.push(dirname(below));
-  const file = [...folders, '.']
-    .map((folder) => join(folder, CLUSTER_FILE))
+    directories.push(dirname(below));
+  const file = [...directories, '.']
+    .map((directory) => join(directory, CLUSTER_FILE))
     .find((candidate) => sourceOf(candidate) === resolve(path));
   return { path: file === undefined ? path : displayPath('.', file) };
 }
@@ -60,9 +60,9 @@ export function besideProject(path: string, otherSide: string): ClusterPaths {
   if (source === undefined || isUrl(path) || isOurs(own.path)) return own;
   // A checkout of the project from before it had its cluster file has the source at the same place.
   const isMissingFile = basename(path) === basename(project) && !existsSync(path);
-  const folder = isMissingFile ? dirname(path) : path;
+  const directory = isMissingFile ? dirname(path) : path;
   const place = relative(dirname(project), source);
-  if (!place.startsWith('..') && existsSync(join(folder, place)))
-    return { path: displayPath('.', join(folder, place)), project };
+  if (!place.startsWith('..') && existsSync(join(directory, place)))
+    return { path: displayPath('.', join(directory, place)), project };
   return { path, project };
 }

@@ -54,7 +54,7 @@ export class TrialRunner {
   /** `folder` is relative to `cwd`, and neither needs to exist. */
   constructor(
     private readonly pool: RunPool,
-    readonly folder: string,
+    readonly directory: string,
     private readonly cwd = process.cwd(),
     readonly record: RecordedRun[] = [],
   ) {}
@@ -81,7 +81,7 @@ export class TrialRunner {
     software?: Versions,
   ): Promise<LoadedFiles> {
     const { cwd, known } = this;
-    const texts = new Map(files.map(([name, text]) => [join(this.folder, name), text]));
+    const texts = new Map(files.map(([name, text]) => [join(this.directory, name), text]));
     const [first = ''] = texts.keys();
     const { plugins } = this.pool;
     const all = await loadProject([first], { cwd, texts, known, software, plugins });

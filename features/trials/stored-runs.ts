@@ -20,7 +20,7 @@ import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { RunOutput } from '../../core/runner/pool/run-pool.ts';
 import { buildFingerprint } from '../../core/scenario/version.ts';
-import { writableCacheFolder } from '../../core/workers/bytecode.ts';
+import { writableCacheDirectory } from '../../core/workers/bytecode.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
 
 const MAX_BYTES = 200 * 2 ** 20;
@@ -31,8 +31,9 @@ const OWN_FILE = /^[\da-f]{64}\.run(\.[\da-f-]{36})?$/;
 export function openStoredRuns(): StoredRuns | undefined {
   const { QUORATE_RUN_CACHE: given } = process.env;
   if (given === 'off') return undefined;
-  const folder = given || writableCacheFolder(fileURLToPath(compiledModule('bytecode')), 'runs');
-  return new StoredRuns(folder, buildFingerprint());
+  const directory =
+    given || writableCacheDirectory(fileURLToPath(compiledModule('bytecode')), 'runs');
+  return new StoredRuns(directory, buildFingerprint());
 }
 
 export class StoredRuns {
@@ -41,7 +42,7 @@ export class StoredRuns {
 
   /** @param build the fingerprint of the simulator's code */
   constructor(
-    private readonly folder: string,
+    private readonly directory: string,
     private readonly build: string,
     private readonly maxBytes = MAX_BYTES,
   ) {}
@@ -49,7 +50,7 @@ export class StoredRuns {
   /** Returns undefined if the result is missing or damaged. */
   read(key: string): RunOutput | undefined {
     const name = this.nameOf(key);
-    const file = join(this.folder, name);
+    const file = join(this.directory, name);
     // The checksum of gzip finds damage, and the name inside finds a file that was copied over another.
     const [storedName, output] = attempt(() => deserialize(gunzipSync(readFileSync(file)))) ?? [];
     if (storedName !== name) return undefined;
@@ -61,20 +62,20 @@ export class StoredRuns {
   /** Renames a complete file into place, so that a concurrent command reads all of it or nothing. */
   write(key: string, output: RunOutput): void {
     const name = this.nameOf(key);
-    const draft = join(this.folder, `${name}.${randomUUID()}`);
+    const draft = join(this.directory, `${name}.${randomUUID()}`);
     attempt(() => {
-      mkdirSync(this.folder, { recursive: true });
+      mkdirSync(this.directory, { recursive: true });
       writeFileSync(draft, gzipSync(serialize([name, output])), { mode: 0o600 });
-      renameSync(draft, join(this.folder, name));
+      renameSync(draft, join(this.directory, name));
     });
     attempt(() => rmSync(draft, { force: true }));
   }
 
   /** Removes the results that were used longest ago, until the rest fit the size limit. */
   trim(): void {
-    const names = attempt(() => readdirSync(this.folder)) ?? [];
+    const names = attempt(() => readdirSync(this.directory)) ?? [];
     const files = names.flatMap((name) => {
-      const path = join(this.folder, name);
+      const path = join(this.directory, name);
       const stats = OWN_FILE.test(name) && attempt(() => statSync(path));
       return stats ? { path, bytes: stats.size, usedAtMs: stats.mtimeMs } : [];
     });

@@ -1,7 +1,7 @@
 /** Classifies a failure, omitting the hosts, times and numbers that vary between failures with the same cause. */
 
 import type { Violation } from '../../core/plugin/matchers/world.ts';
-import { isWatchWord } from '../../core/scenario/monitors.ts';
+import { isMonitorKeyword } from '../../core/scenario/monitors.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import { findOnlyDataViolation, type Phase, violationsOfKind } from './facts.ts';
@@ -43,7 +43,7 @@ export function classifyFailure(
     const detail = kind === 'machine/program-threw' ? messageSignature(thrown) : '';
     return { name: slugify(kind), title: message, detail, isExact: true };
   }
-  if (isWatchWord(kind))
+  if (isMonitorKeyword(kind))
     return { name: slugify(expected), title: message, detail: '', isExact: true };
   const step = steps.find(({ path, passed }) => path === failure.step && !passed);
   if (step && phase) return ofService(violations, phase);

@@ -265,10 +265,12 @@ export function firstValidCluster({ loaded, problems }: LoadedFiles): LoadedClus
 function filesOfCluster(path: string, read: readonly string[]): SourceFile[] {
   const used = read.filter((name) => existsSync(name)).map((name) => resolve(name));
   const top = resolve(dirname(path));
-  const folders = unique(used.filter((file) => !/\.ya?ml$/.test(file)).map(dirname));
-  const beside = folders
-    .filter((folder) => folder !== top)
-    .flatMap((folder) => listFilesBelow(folder, { skips: (_, kind) => kind === 'folder' }).files);
+  const directories = unique(used.filter((file) => !/\.ya?ml$/.test(file)).map(dirname));
+  const beside = directories
+    .filter((directory) => directory !== top)
+    .flatMap(
+      (directory) => listFilesBelow(directory, { skips: (_, kind) => kind === 'directory' }).files,
+    );
   return unique([...used, ...beside])
     .sort()
     .map((file) => ({

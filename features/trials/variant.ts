@@ -48,17 +48,17 @@ export class ClusterVariant {
   constructor(
     readonly context: VariantContext,
     readonly draft: ClusterDraft,
-    private readonly folder: string,
+    private readonly directory: string,
   ) {
     const { pool, root, record } = context;
-    const files = clusterFiles(draft, `${root}/${folder}`);
-    this.files = new Map([...files].map(([path, text]) => [posix.join(folder, path), text]));
+    const files = clusterFiles(draft, `${root}/${directory}`);
+    this.files = new Map([...files].map(([path, text]) => [posix.join(directory, path), text]));
     this.clusterHash = fingerprint(files);
     this.runner = new TrialRunner(pool, '', root, record);
   }
 
   async cluster(): Promise<LoadedCluster> {
-    const file = posix.join(this.folder, CLUSTER_FILE);
+    const file = posix.join(this.directory, CLUSTER_FILE);
     return firstValidCluster(await this.load(file, this.files.get(file)!))!;
   }
 
@@ -73,7 +73,11 @@ export class ClusterVariant {
     const end = await this.runner.run(
       scenario,
       { collect: { chart: true, coverage: false, outages: withOutages } },
-      { key, store, ...(this.folder === '' ? { subject, source: text } : { subject: 'changed' }) },
+      {
+        key,
+        store,
+        ...(this.directory === '' ? { subject, source: text } : { subject: 'changed' }),
+      },
     );
     if (end.result.interrupted) throw new Interrupted();
     return end;
@@ -122,7 +126,7 @@ export class ClusterVariant {
 
   /** Returns a scenario's file path. Appends a number if different scenario names map to the same path. */
   private fileFor(name: string): string {
-    const stem = posix.join(this.folder, name.toLowerCase().replace(/[^a-z\d]+/g, '-'));
+    const stem = posix.join(this.directory, name.toLowerCase().replace(/[^a-z\d]+/g, '-'));
     for (let number = 1; ; number++) {
       const file = `${stem}${number > 1 ? `-${number}` : ''}.yaml`;
       if (!this.files.has(file)) return file;

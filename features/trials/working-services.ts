@@ -102,10 +102,10 @@ export async function findWorkingServices(
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
     const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
-    const keptFolder = `${folder}broken-${plugin?.name ?? 'cluster'}`;
-    for (const [path, text] of new ClusterVariant(context, draft, keptFolder).files)
+    const keptDirectory = `${folder}broken-${plugin?.name ?? 'cluster'}`;
+    for (const [path, text] of new ClusterVariant(context, draft, keptDirectory).files)
       files.set(path, text);
-    const scenario = `${keptFolder}/without-a-fault.yaml`;
+    const scenario = `${keptDirectory}/without-a-fault.yaml`;
     files.set(scenario, faultFreeScenario(setting).text);
     const service = plugin ? nameOf(plugin, registry) : 'The cluster';
     // Changes that are only tried need no cause.

@@ -3,7 +3,7 @@
 import { unique, uniqueBy } from '../../core/base/util/lists.ts';
 import { mayBeSecret, SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { UNUSED_VALUE } from '../../core/plugin/keys/configuration-keys.ts';
-import { ConfFileReducer } from '../../core/redaction/redacted-files.ts';
+import { ConfFileRedactor } from '../../core/redaction/redacted-files.ts';
 import { Secrets } from '../../core/redaction/secrets.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { LeftOut, RaisedLimit } from '../../core/scenario/experiment-result.ts';
@@ -17,15 +17,15 @@ export type Removable = KeyCandidate | StepCandidate;
 
 export class Quoter {
   private readonly secrets = new Secrets();
-  private readonly reducer: ConfFileReducer;
+  private readonly reducer: ConfFileRedactor;
 
   constructor(cluster: LoadedCluster) {
-    this.reducer = new ConfFileReducer([cluster], this.secrets, '');
+    this.reducer = new ConfFileRedactor([cluster], this.secrets, '');
   }
 
   /** Whether the simulation is known not to read the key. */
   isUnread({ conf, key }: KeyCandidate): boolean {
-    return conf !== undefined && this.reducer.reduceValue(conf, key, 'any text') === UNUSED_VALUE;
+    return conf !== undefined && this.reducer.redactValue(conf, key, 'any text') === UNUSED_VALUE;
   }
 
   linesOf(candidate: Removable): LeftOut[] {
@@ -57,7 +57,7 @@ export class Quoter {
     const isShown =
       value !== undefined &&
       !mayBeSecret(key, value) &&
-      (conf === undefined || this.reducer.reduceValue(conf, key, value) === value);
+      (conf === undefined || this.reducer.redactValue(conf, key, value) === value);
     return `${key}: ${isShown ? value.trim().replace(/\s*\n\s*/g, ' ') : SECRET_MASK}`;
   }
 }

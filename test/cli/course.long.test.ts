@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { PageFolder } from '../../cli/commands/ui/page-files.ts';
+import { PageDirectory } from '../../cli/commands/ui/page-files.ts';
 import { readYaml } from '../../core/scenario/load/read-yaml.ts';
 import { readCourse } from '../../features/interactive/course/read-course.ts';
 import { quorate } from '../support/cli.ts';
@@ -36,13 +36,13 @@ test('a course file expands to its lessons, and a folder to all its files', asyn
     '- { title: A, easy: labs/one.yaml }',
   ];
   const folder = folderWith(lines.join('\r\n'));
-  const { course, files, opened } = await new PageFolder(join(folder, 'course.yaml')).read();
+  const { course, files, opened } = await new PageDirectory(join(folder, 'course.yaml')).read();
   expect([Object.keys(files), opened]).toEqual([['labs/one.yaml'], undefined]);
   expect(course).toMatchObject({ en: { title: '2025' }, zh: { title: '课程' } });
   expect(course!.chapters[0]!.lessons).toMatchObject([
     { file: 'labs/one.yaml', kind: 'scenario', level: 'easy', zh: { title: 'One' } },
   ]);
-  const whole = await new PageFolder(folder).read();
+  const whole = await new PageDirectory(folder).read();
   expect(whole.course).toEqual(course);
   expect(Object.keys(whole.files).sort()).toEqual(['exam.yaml', 'labs/one.yaml']);
 });

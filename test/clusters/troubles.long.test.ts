@@ -33,7 +33,7 @@ function verdictOf(
     const { result, errors = [] } = await runScenario(scenario, {
       ...{ ...INLINE, seed: scenario.seed, ofSweep: true, client },
       collect: { errors: true },
-      watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+      progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
       interrupted: () => signal.aborted,
       onStep: () => {},
       onProgress: () => {},

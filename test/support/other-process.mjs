@@ -20,7 +20,7 @@ async function outcome({ scenario, seed }) {
       executor: 'inline',
       perThread: 1,
       windows: 'reach',
-      watch: new SharedArrayBuffer((scenario.cluster.hosts.length + 1) * SLOT_BYTES),
+      progressMemory: new SharedArrayBuffer((scenario.cluster.hosts.length + 1) * SLOT_BYTES),
     },
     port: port2,
     interrupt: new SharedArrayBuffer(4),

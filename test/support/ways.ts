@@ -40,7 +40,7 @@ export function play(
     ...way,
     collect: { ...way.collect, trace: withTrace, states: true },
     outside,
-    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},

@@ -26,7 +26,7 @@ export async function resultWith(path: string, tracker: ReadTracker): Promise<Sc
     seed: scenario.seed ?? 1,
     executor: 'inline',
     tracker,
-    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep() {},
     onProgress() {},

@@ -15,6 +15,8 @@ export const RELEASED_NAMES: Readonly<Record<string, string>> = {
   PriorAccount: 'Account',
   QuantityComparison: 'Comparison',
   RehearsalProblem: 'Problem',
+  Rollback: 'WayBack',
+  Rollbacks: 'WaysBack',
   RowOutcome: 'Outcome',
   ScenarioComparison: 'Comparison',
   ServiceOutage: 'Outage',

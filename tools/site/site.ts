@@ -8,7 +8,7 @@ import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { dirname, join, normalize, relative } from 'node:path/posix';
 import { Marked } from 'marked';
 import { globSync } from 'tinyglobby';
-import { PageFolder } from '../../cli/commands/ui/page-files.ts';
+import { PageDirectory } from '../../cli/commands/ui/page-files.ts';
 import { buildPlaygroundPage } from '../../cli/commands/ui/playground.ts';
 import { buildWebPage } from '../../core/report/web/page.ts';
 import { toFragment } from '../../ui/page/address.ts';
@@ -27,12 +27,12 @@ const LINKS = [
 ];
 
 rmSync(SITE, { recursive: true, force: true });
-const found = await new PageFolder('clusters').read();
+const found = await new PageDirectory('clusters').read();
 const app = buildPlaygroundPage(found, { mode: 'site', title: 'Quorate', links: LINKS });
 write(APP, await buildWebPage(app));
 // The lab beside a tutorial has a page of its own, which starts sooner.
 for (const lab of Object.values(TUTORIALS)) {
-  const own = await new PageFolder(lab).read();
+  const own = await new PageDirectory(lab).read();
   write(htmlOf(lab), await buildWebPage(buildPlaygroundPage(own, { mode: 'site' })));
 }
 const pages = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...globSync('docs/**/*.md')];

@@ -15,9 +15,9 @@ export class MemoryFiles implements Files {
     this.texts = new Map(entries.map(([path, text]) => [resolve(folder, path), text]));
   }
 
-  kindOf(path: string): 'file' | 'folder' | undefined {
+  kindOf(path: string): 'file' | 'directory' | undefined {
     if (this.texts.has(path)) return 'file';
-    return this.listRecursively(path).files.length > 0 ? 'folder' : undefined;
+    return this.listRecursively(path).files.length > 0 ? 'directory' : undefined;
   }
 
   read(path: string): Uint8Array {

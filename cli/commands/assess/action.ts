@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { checkOutputFolder, writeOutputFolder } from '../../../core/base/output/directory.ts';
+import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/output/directory.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
@@ -97,7 +97,7 @@ export async function assessCommand(
   const given = [...(flags.limits ?? []), ...(flags.limit ?? [])];
   const limits = resolveLimits(given, deployedServices(target.cluster));
   const defaultWaitMs = DEFAULT_WAIT_MS + Math.max(0, ...Object.values(startTimes));
-  if (flags.out !== undefined) checkOutputFolder(flags.out);
+  if (flags.out !== undefined) checkOutputDirectory(flags.out);
   const root = resolve(flags.out ?? 'assessment');
   const output = ignoreConfiguredReporters(command, flags);
   const hasJson = output.reporter?.some(({ name }) => name === 'json') ?? false;
@@ -193,7 +193,8 @@ export async function assessCommand(
   const document = comparison ? comparisonDocument(comparison, assessment, whole) : whole;
   const mask = new SecretMask(writtenStages(target.cluster));
   await report(maskedDocument(document, mask));
-  if (flags.out !== undefined) writeOutputFolder(flags.out, mask.inReplayedFiles(assessed.files));
+  if (flags.out !== undefined)
+    writeOutputDirectory(flags.out, mask.inReplayedFiles(assessed.files));
   if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
   const edits = assessment.changes.flatMap(({ set }) => set);
   writePatch?.(await buildPatchFile(target, edits));

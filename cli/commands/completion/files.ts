@@ -3,23 +3,24 @@
 import { statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { listFolder } from '../../settings/find.ts';
+import { listDirectory } from '../../settings/find.ts';
 import type { CompletionCandidate } from './names.ts';
 
 /** `pattern` filters file names. Folders are always included. */
 export function completeFiles(word: string, pattern: RegExp): CompletionCandidate[] {
   const cut = word.lastIndexOf('/') + 1;
-  const [folder, prefix] = [word.slice(0, cut), word.slice(cut)];
+  const [directory, prefix] = [word.slice(0, cut), word.slice(cut)];
   const found: CompletionCandidate[] = [];
-  for (const name of listFolder(folder.replace(/^~(?=\/)/, homedir()) || '.').sort()) {
+  for (const name of listDirectory(directory.replace(/^~(?=\/)/, homedir()) || '.').sort()) {
     if (!name.startsWith(prefix) || name === 'node_modules') continue;
     if (name.startsWith('.') && !prefix.startsWith('.')) continue;
-    if (isFolder(join(folder || '.', name))) found.push({ value: `${folder}${name}/`, about: '' });
-    else if (pattern.test(name)) found.push({ value: folder + name, about: '' });
+    if (isDirectory(join(directory || '.', name)))
+      found.push({ value: `${directory}${name}/`, about: '' });
+    else if (pattern.test(name)) found.push({ value: directory + name, about: '' });
   }
   return found;
 }
 
-function isFolder(path: string): boolean {
+function isDirectory(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }

@@ -18,7 +18,7 @@ import type { SharedFlags } from '../command.ts';
 export async function confExportCommand(
   _action: 'export',
   path: string,
-  folder: string,
+  directory: string,
   flags: SharedFlags & { readonly force?: boolean },
 ): Promise<number> {
   const loaded = await loadProject([path]);
@@ -34,8 +34,8 @@ export async function confExportCommand(
   }
   if (files.size === 0) throw new QuorateError('command-line/no-conf', { path });
   const cure = 'Name another folder, or overwrite the files with `--force`.';
-  writeScaffold(resolve(folder), files, { force: flags.force, cure });
-  const paths = [...files.keys()].map((file) => relativeToCwd(join(folder, file)));
+  writeScaffold(resolve(directory), files, { force: flags.force, cure });
+  const paths = [...files.keys()].map((file) => relativeToCwd(join(directory, file)));
   page.print(paths.map((written) => `${page.style.green(' wrote ')} ${written}`));
   return 0;
 }

@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { maskOfFiles } from '../../../core/redaction/secret-mask.ts';
-import { reduceSources } from '../../../core/redaction/sources.ts';
+import { redactSources } from '../../../core/redaction/sources.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
 import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
@@ -86,7 +86,7 @@ export async function exploreCommand(
   const runner = new TrialRunner(pool, folder);
   try {
     // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
-    const inline = reduceSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
+    const inline = redactSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
     const subject = inline.isChanged ? requireNoProblems(await load(inline.files)) : loaded;
     const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
       onStorm: (sums, number, trial) => {
@@ -135,7 +135,8 @@ async function scenariosOf(
   if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
     throw new QuorateError('explore/not-one-file', { path });
   const text =
-    cluster && JSON.stringify({ cluster: portablePath(runner.folder, cluster.file), timeline: [] });
+    cluster &&
+    JSON.stringify({ cluster: portablePath(runner.directory, cluster.file), timeline: [] });
   const all = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
   return all.loaded.flatMap((item) =>
     'cluster' in item ? [{ ...item, model: { ...item.model, file: path } }] : [],
@@ -146,7 +147,7 @@ async function scenariosOf(
 function redacted({ findings, otherHarms }: ExploreResult, loaded: LoadedFiles) {
   if (findings.length === 0 && !otherHarms) return {};
   const mask = maskOfFiles(loaded);
-  const { redact } = reduceSources(loaded, { mask });
+  const { redact } = redactSources(loaded, { mask });
   const clean = <H extends Harm>(harm: H): H => ({ ...harm, text: redact([harm.text]).join(' ') });
   return {
     findings: mask.inData(findings).map((finding, at) => ({

@@ -132,11 +132,11 @@ function answersIn(target: string, excluded: readonly string[]): AnswerFile[] {
 }
 
 /** Lists files recursively, without following links. Includes empty folders, as some systems create one per student. */
-function filesBelow(folder: Buffer): AnswerFile[] {
-  return readdirSync(folder, { encoding: 'buffer' }).flatMap((bytes) => {
+function filesBelow(directory: Buffer): AnswerFile[] {
+  return readdirSync(directory, { encoding: 'buffer' }).flatMap((bytes) => {
     const name = decodeSubmittedText(bytes);
     if (JUNK_FILES.test(name)) return [];
-    const path = Buffer.concat([folder, Buffer.from(sep), bytes]);
+    const path = Buffer.concat([directory, Buffer.from(sep), bytes]);
     const below = lstatSync(path).isDirectory() ? filesBelow(path) : [];
     if (below.length === 0) return { name, path };
     return below.map((file) => ({ ...file, name: `${name}/${file.name}` }));

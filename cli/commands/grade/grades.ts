@@ -4,7 +4,7 @@ import { english, msg, render } from '../../../core/base/errors/message.ts';
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { reduceForPage } from '../../../core/redaction/sources.ts';
+import { redactForPage } from '../../../core/redaction/sources.ts';
 import type { GradedAnswer, Grades } from '../../../core/report/web/embedded.ts';
 import { collectUserPlugins } from '../../../core/report/web/own-plugins.ts';
 import { buildWebPage } from '../../../core/report/web/page.ts';
@@ -115,7 +115,7 @@ export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]):
     : { exercise: exerciseLocation(exercises[0]), table, answers };
   const folder = process.cwd();
   const tables = [table, ...(grades.totals ? [grades.totals] : [])].map(tableElement);
-  const { files, isChanged: isReduced } = reduceForPage(loaded, mask);
+  const { files, isChanged: isReduced } = redactForPage(loaded, mask);
   return buildWebPage({
     embedded: {
       mode: 'site',

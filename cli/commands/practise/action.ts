@@ -67,7 +67,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     const source = { ...createStepLineContext(scenario, exercise.loaded), values };
     return tutor.explain(collectSolutions(scenario, live.plainSteps, source));
   };
-  const watch = new SolvedWatch(tutor, () =>
+  const monitor = new SolutionMonitor(tutor, () =>
     io.printAbovePrompt(...explanation(), '', solved(), style.dim(texts.howToSubmit)),
   );
   const live: LiveSession = new LiveSession({
@@ -84,7 +84,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
       writeScenario(path, over, tutor.answer(live.plainSteps));
       return [style.dim(texts.saved(path, live.steps.length))];
     },
-    ...(io.isTerminal && { onSteps: (steps) => watch.follow(steps) }),
+    ...(io.isTerminal && { onSteps: (steps) => monitor.follow(steps) }),
   });
   try {
     const runLive = createPoolRunner(pool, scenario, seed, {
@@ -93,7 +93,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
     const { result } = await live.run((client, signal) =>
       runLive(client, AbortSignal.any([signal, limit.signal])),
     );
-    watch.stop();
+    monitor.stop();
     const isEndless = limit.signal.aborted;
     // Skip grading if the run failed, since the grading run would hit the same invariant or limit.
     const problem = result.interrupted ? undefined : result.failure?.message;
@@ -115,7 +115,7 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
 }
 
 /** Grades the student's steps in the background, and calls `onSolved` once they solve the exercise. */
-class SolvedWatch {
+class SolutionMonitor {
   private pending: readonly TypedStepData[] | undefined;
   private isBusy = false;
   private isStopped = false;

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { checkOutputFolder, writeOutputFolder } from '../../../core/base/output/directory.ts';
+import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/output/directory.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import { renderMarkdown } from '../../../core/report/document/markdown.ts';
 import { SIGNAL_EXIT } from '../../../core/report/exit-code.ts';
@@ -95,7 +95,7 @@ export async function rehearseCommand(
   }
   requireSessions(old.cluster, flags.session);
   const startTimes = resolveStartTimes(old.cluster.model, flags.startup ?? {});
-  if (flags.out !== undefined) checkOutputFolder(flags.out);
+  if (flags.out !== undefined) checkOutputDirectory(flags.out);
   const root = resolve(flags.out ?? 'rehearsal');
   const jobs = flags.jobs ?? Math.min(MAX_JOBS, availableParallelism());
   const pool = new RunPool(jobs, 'inline');
@@ -138,7 +138,7 @@ export async function rehearseCommand(
         ['runbook.md', runbook],
       ]);
       if (rehearsal.helpers) files.set(HELPERS_FILE, helperFile(rehearsal.helpers));
-      writeOutputFolder(flags.out, files);
+      writeOutputDirectory(flags.out, files);
     }
     if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
     return rehearsal.status === 'pass' ? 0 : 1;

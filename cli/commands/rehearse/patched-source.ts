@@ -30,14 +30,14 @@ export async function readPatchedSource(
   software: Versions | undefined,
 ): Promise<UserCluster | ImportProblems> {
   if (isUrl(old.path) || !existsSync(old.path)) refuse(patch, 'OLD is not a file or a folder');
-  const folder = resolve(statSync(old.path).isDirectory() ? old.path : dirname(old.path));
-  const sources = [...old.sourceTexts().keys()].map((name) => resolve(folder, name));
+  const directory = resolve(statSync(old.path).isDirectory() ? old.path : dirname(old.path));
+  const sources = [...old.sourceTexts().keys()].map((name) => resolve(directory, name));
   const edited = new Map<string, string>();
   for (const diff of readDiffs(patch)) {
     const name = Buffer.from(diff.newFileName!, 'latin1').toString().replace(/^b\//, '');
     if (name === NO_FILE) refuse(patch, 'it deletes a file');
     const isNew = diff.oldFileName === NO_FILE;
-    const paths = isNew ? placeNewFile(name, folder) : findSources(name, folder, sources);
+    const paths = isNew ? placeNewFile(name, directory) : findSources(name, directory, sources);
     if (paths.length === 0) refuse(patch, `${name} is not among the files of ${old.path}`);
     for (const path of paths) {
       if (edited.has(path)) refuse(patch, `it changes ${name} twice`);
@@ -71,27 +71,27 @@ function readDiffs(patch: string): StructuredPatch[] {
 }
 
 /** A patch does not say where it was made: in the working directory, in OLD's folder, or above that. */
-function possiblePaths(name: string, folder: string): string[] {
+function possiblePaths(name: string, directory: string): string[] {
   const bases = [process.cwd()];
-  for (let base = followLinks(folder); base !== dirname(base); base = dirname(base))
+  for (let base = followLinks(directory); base !== dirname(base); base = dirname(base))
     bases.push(base);
   return [...bases, '/'].map((base) => followLinks(resolve(base, name)));
 }
 
 /** Several sources can be links to one file. */
-function findSources(name: string, folder: string, sources: readonly string[]): string[] {
-  const matches = possiblePaths(name, folder).map((path) =>
+function findSources(name: string, directory: string, sources: readonly string[]): string[] {
+  const matches = possiblePaths(name, directory).map((path) =>
     sources.filter((source) => followLinks(source) === path),
   );
   return matches.find((found) => found.length > 0) ?? [];
 }
 
-function placeNewFile(name: string, folder: string): string[] {
-  const inside = possiblePaths(name, folder)
+function placeNewFile(name: string, directory: string): string[] {
+  const inside = possiblePaths(name, directory)
     .filter((path) => existsSync(dirname(path)))
-    .map((path) => relative(followLinks(folder), path))
+    .map((path) => relative(followLinks(directory), path))
     .find((path) => !path.startsWith('..'));
-  return inside === undefined ? [] : [resolve(folder, inside)];
+  return inside === undefined ? [] : [resolve(directory, inside)];
 }
 
 function refuse(patch: string, why: string): never {

@@ -157,9 +157,9 @@ async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string,
 }
 
 async function inSecondProcess(run: PlannedRun, withTrace: boolean): Promise<VariantRun> {
-  const folder = await mkdtemp(join(tmpdir(), 'quorate-'));
+  const directory = await mkdtemp(join(tmpdir(), 'quorate-'));
   try {
-    const trace = join(folder, 'trace.jsonl');
+    const trace = join(directory, 'trace.jsonl');
     const main = fileURLToPath(compiledModule('cli/main.js'));
     const parameters = [...replayArguments(run), '--no-config'];
     if (withTrace) parameters.push('--trace', trace);
@@ -169,7 +169,7 @@ async function inSecondProcess(run: PlannedRun, withTrace: boolean): Promise<Var
     const traceHash = report.scenarios[0]?.traceHash || 'no trace';
     return { result: { traceHash, failure: undefined, interrupted: false }, lines };
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    await rm(directory, { recursive: true, force: true });
   }
 }
 

@@ -109,9 +109,9 @@ export class LastFailedStore {
 
   private write(failed: readonly FailedRun[]): void {
     try {
-      const folder = dirname(this.file);
-      mkdirSync(folder, { recursive: true });
-      if (folder.endsWith('.quorate')) replaceFile(join(folder, '.gitignore'), '*\n');
+      const directory = dirname(this.file);
+      mkdirSync(directory, { recursive: true });
+      if (directory.endsWith('.quorate')) replaceFile(join(directory, '.gitignore'), '*\n');
       replaceFile(this.file, `${JSON.stringify({ version: VERSION, failed }, undefined, 2)}\n`);
     } catch {
       // Ignore the write error. In a read-only project, only `--last-failed` stops working.

@@ -1,6 +1,6 @@
 /** Finds out when a failed check would have held, by replaying the run with more time for that one step. */
 
-import { runningTimeOuts } from '../../../core/report/later.ts';
+import { runningTimeouts } from '../../../core/report/later.ts';
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
 import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
@@ -77,7 +77,7 @@ function laterOutcome(
   const hasWaited = step.endMs > failure.atMs && again.failure?.step === failure.step;
   if (!step.passed && !hasWaited) return undefined;
   const heldAfterMs = step.heldAfterMs ?? step.endMs - step.startMs - (step.heldForMs ?? 0);
-  const timeOuts = runningTimeOuts(failure, again);
+  const timeOuts = runningTimeouts(failure, again);
   const timesTyped = Math.max(0, ...step.commands.map(({ attempts }) => attempts)) + 1;
   return {
     limitMs,

@@ -60,8 +60,8 @@ function watchList(
   const files = [...sources.keys(), ...imported, ...(config ? [config.file] : [])].map((file) =>
     resolve(file),
   );
-  const codeFolders = [...new Set(code.map((file) => dirname(file)))];
-  return { files: [...new Set([...files, ...code])], code, codeFolders };
+  const codeDirectories = [...new Set(code.map((file) => dirname(file)))];
+  return { files: [...new Set([...files, ...code])], code, codeDirectories };
 }
 
 function openTraces(pattern: string, { runs }: Selection): void {

@@ -2,7 +2,7 @@
 
 import { unique } from '../../../core/base/util/lists.ts';
 import type { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { type ReducedSources, reduceForPage } from '../../../core/redaction/sources.ts';
+import { type RedactedSources, redactForPage } from '../../../core/redaction/sources.ts';
 import {
   type LoadedFiles,
   type LoadOptions,
@@ -13,8 +13,8 @@ export async function sharedSources(
   loaded: LoadedFiles,
   mask: SecretMask,
   options: LoadOptions,
-): Promise<ReducedSources> {
-  return reduceForPage(await withoutInvalidFiles(loaded, options), mask);
+): Promise<RedactedSources> {
+  return redactForPage(await withoutInvalidFiles(loaded, options), mask);
 }
 
 /** An invalid file cannot be reduced, since it is unknown which parts of it are configuration. */

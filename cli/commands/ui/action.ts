@@ -5,7 +5,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { writeOutput } from '../../../core/base/output/outputs.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { reduceForPage } from '../../../core/redaction/sources.ts';
+import { redactForPage } from '../../../core/redaction/sources.ts';
 import { formatNote } from '../../../core/report/style.ts';
 import { pluralize } from '../../../core/report/units.ts';
 import { buildWebPage } from '../../../core/report/web/page.ts';
@@ -13,7 +13,7 @@ import { CommandOutput } from '../../output/command-output.ts';
 import { WatchedFiles } from '../run/watch/files.ts';
 import { removeSolutions } from './homework.ts';
 import { openBrowser } from './open-browser.ts';
-import { type PageFiles, PageFolder } from './page-files.ts';
+import { PageDirectory, type PageFiles } from './page-files.ts';
 import { PageServer } from './page-server.ts';
 import { buildPlaygroundPage } from './playground.ts';
 
@@ -31,17 +31,17 @@ export async function uiCommand(target: string, flags: UiFlags): Promise<number>
     throw new QuorateError('exercise/homework-is-a-site');
   }
   const page = new CommandOutput(flags.color);
-  const folder = new PageFolder(target);
-  const found = await folder.read();
+  const directory = new PageDirectory(target);
+  const found = await directory.read();
   const cannotShow = Object.keys(found.files).length === 0 || flags.export !== undefined;
   if (found.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(found.loaded);
-  if (flags.export !== undefined) return exportSite(flags.export, folder, found, page, flags);
-  return serve(folder, found, page, flags);
+  if (flags.export !== undefined) return exportSite(flags.export, directory, found, page, flags);
+  return serve(directory, found, page, flags);
 }
 
 async function exportSite(
   path: string,
-  folder: PageFolder,
+  directory: PageDirectory,
   original: PageFiles,
   page: CommandOutput,
   { homework }: UiFlags,
@@ -53,12 +53,12 @@ async function exportSite(
     throw new QuorateError('command-line/not-our-file', { path: file });
   const { mask, keepsPasswords } = maskOfSite(original);
   // Trim the sources first. Once the solutions are removed, values that only they read would look unused.
-  const reduced = reduceForPage(original.loaded, mask, folder.folder);
+  const reduced = redactForPage(original.loaded, mask, directory.directory);
   const texts = new Map(reduced.files);
   if (homework)
     for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
       texts.set(name, text);
-  const found = homework ? await folder.read(texts) : original;
+  const found = homework ? await directory.read(texts) : original;
   if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
   const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
@@ -88,7 +88,7 @@ function maskOfSite({ loaded: { sources, scenarios, clusters } }: PageFiles) {
 }
 
 async function serve(
-  folder: PageFolder,
+  directory: PageDirectory,
   first: PageFiles,
   page: CommandOutput,
   { port = 0, open }: UiFlags,
@@ -100,21 +100,21 @@ async function serve(
   const link = await server.open(port);
   let reading = Promise.resolve();
   const read = async () => {
-    found = await folder.read();
+    found = await directory.read();
     follow();
     server.broadcast({ files: found.files, problems: found.problems, course: found.course });
   };
-  const watched = new WatchedFiles([folder.target], () => {
+  const monitored = new WatchedFiles([directory.target], () => {
     reading = reading.then(read);
   });
   const follow = () =>
-    watched.setFiles({
-      files: [...found.loaded.sources.keys()].map((file) => resolve(folder.folder, file)),
+    monitored.setFiles({
+      files: [...found.loaded.sources.keys()].map((file) => resolve(directory.directory, file)),
       code: [],
-      codeFolders: [],
+      codeDirectories: [],
     });
   follow();
-  await watched.ready();
+  await monitored.ready();
   page.print([
     ...notes(found, page),
     page.style.bold(link),

@@ -27,9 +27,9 @@ export interface PageFiles {
   readonly opened: string | undefined;
 }
 
-export class PageFolder {
+export class PageDirectory {
   /** The current folder, if the target is in it; otherwise the folder of the target. */
-  readonly folder: string;
+  readonly directory: string;
   private readonly isFile: boolean;
 
   /** @throws QuorateError input/no-such-file */
@@ -38,26 +38,27 @@ export class PageFolder {
     if (!status && !isClusterName(target))
       throw new QuorateError('input/no-such-file', { path: target });
     this.isFile = !status?.isDirectory();
-    const targetFolder = this.isFile ? dirname(resolve(target)) : resolve(target);
-    this.folder = isBelow(targetFolder, process.cwd()) ? process.cwd() : targetFolder;
+    const targetDirectory = this.isFile ? dirname(resolve(target)) : resolve(target);
+    this.directory = isBelow(targetDirectory, process.cwd()) ? process.cwd() : targetDirectory;
   }
 
   /** `texts` overrides the contents of files, by name. */
   async read(texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
-    const found = await loadCourse([resolve(this.target)], { cwd: this.folder, texts });
+    const found = await loadCourse([resolve(this.target)], { cwd: this.directory, texts });
     const { loaded, course, courseFiles } = found;
     const files: Record<string, string> = {};
     const problems: string[] = [];
     for (const [name, text] of loaded.sources) {
       if (courseFiles.includes(name)) continue;
       if (this.isAllowed(name)) files[name] = text;
-      else problems.push(`${name} is not shown, because it is outside of ${this.folder} or hidden`);
+      else
+        problems.push(`${name} is not shown, because it is outside of ${this.directory} or hidden`);
     }
     // Report load problems of a course here, since its web page would silently omit a broken lesson.
     for (const { message, at } of courseFiles.length > 0 ? loaded.problems : []) {
       problems.push(`${at.file}:${at.line}:${at.column}: ${message}`);
     }
-    const { folder, target } = this;
+    const { directory: folder, target } = this;
     const opened =
       this.isFile && courseFiles.length === 0 ? displayPath(folder, resolve(target)) : undefined;
     const targetName = basename(resolve(target));
@@ -66,9 +67,9 @@ export class PageFolder {
 
   private isAllowed(name: string): boolean {
     try {
-      const real = realpathSync(resolve(this.folder, name));
-      const folder = realpathSync(this.folder);
-      return isBelow(real, folder) && !/(^|[/\\])\./.test(relative(folder, real));
+      const real = realpathSync(resolve(this.directory, name));
+      const directory = realpathSync(this.directory);
+      return isBelow(real, directory) && !/(^|[/\\])\./.test(relative(directory, real));
     } catch {
       // A named or imported cluster has no file. Any other was removed after the loader read it.
       return isClusterName(name) || isImportedFile(name);
@@ -76,6 +77,8 @@ export class PageFolder {
   }
 }
 
-function isBelow(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+function isBelow(path: string, directory: string): boolean {
+  return (
+    path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep)
+  );
 }

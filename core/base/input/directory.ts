@@ -28,7 +28,7 @@ export interface DiskListing extends Listing {
 interface ListOptions {
   /** The listing stops soon after this many files. */
   readonly maxFiles?: number;
-  readonly skips?: (path: string, kind: 'file' | 'folder') => boolean;
+  readonly skips?: (path: string, kind: 'file' | 'directory') => boolean;
 }
 
 /** Includes `..data` and similar, where Kubernetes keeps duplicates of a mounted volume's files. */
@@ -38,10 +38,10 @@ const SKIPPED = /^(node_modules|\.git|\.\..*)$/;
 export function listFilesBelow(top: string, options: ListOptions = {}): DiskListing {
   const { maxFiles = Infinity, skips } = options;
   const walk = new Walk(top, skips);
-  const { files, folders, unreadable, aliases } = walk;
-  for (const folder of folders) {
-    if (files.length > maxFiles || files.length + folders.length > 2 * maxFiles) break;
-    walk.attempt(folder, () => walk.enter(folder));
+  const { files, directories, unreadable, aliases } = walk;
+  for (const directory of directories) {
+    if (files.length > maxFiles || files.length + directories.length > 2 * maxFiles) break;
+    walk.attempt(directory, () => walk.enter(directory));
   }
   return { files, unreadable, aliases, skipped: walk.skipped, isPlain: walk.isPlain };
 }
@@ -51,7 +51,7 @@ class Walk {
   readonly unreadable: Unreadable[] = [];
   readonly aliases: string[] = [];
   readonly skipped: string[] = [];
-  readonly folders: string[];
+  readonly directories: string[];
   isPlain = true;
   readonly #realFolders = new Set<string>();
 
@@ -59,22 +59,22 @@ class Walk {
     top: string,
     private readonly skips: ListOptions['skips'],
   ) {
-    this.folders = [top];
+    this.directories = [top];
   }
 
-  enter(folder: string): void {
-    const real = join(realpathSync(folder), sep);
+  enter(directory: string): void {
+    const real = join(realpathSync(directory), sep);
     const [top] = this.#realFolders;
     // A link to a parent of the top is a loop too, and would bring in the top's neighbours.
     if (top?.startsWith(real)) return;
     if (this.#realFolders.has(real)) {
-      this.aliases.push(folder);
+      this.aliases.push(directory);
       return;
     }
     this.#realFolders.add(real);
-    const entries = readdirSync(folder, { withFileTypes: true });
+    const entries = readdirSync(directory, { withFileTypes: true });
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      const path = join(folder, entry.name);
+      const path = join(directory, entry.name);
       this.attempt(path, () => this.#add(path, entry));
     }
   }
@@ -95,14 +95,14 @@ class Walk {
     const kind = isSkipped ? undefined : kindOf(path);
     if (!kind) return;
     if (this.skips?.(path, kind)) this.isPlain = false;
-    else (kind === 'file' ? this.files : this.folders).push(path);
+    else (kind === 'file' ? this.files : this.directories).push(path);
   }
 }
 
 /** Undefined for a pipe or a device, whose reading may never end. */
-function kindOf(path: string): 'file' | 'folder' | undefined {
+function kindOf(path: string): 'file' | 'directory' | undefined {
   const status = statSync(path);
-  if (status.isDirectory()) return 'folder';
+  if (status.isDirectory()) return 'directory';
   return status.isFile() ? 'file' : undefined;
 }
 

@@ -10,7 +10,7 @@ import { forgetInputs, isInput } from './inputs.ts';
 import { hasOutputMark, readFileHead } from './marks.ts';
 import {
   commitTempFile,
-  createParentFolder,
+  createParentDirectory,
   createTempFile,
   followLinks,
   isStream,
@@ -81,7 +81,7 @@ export function checkOutput(path: string, { isCustom = false }: OutputOptions = 
     : SOURCE_NAME.test(path) || DOCUMENT.test(head);
   if (isUsers && head !== '' && !hasOutputMark(head))
     throw new QuorateError('command-line/not-our-file', { path });
-  createParentFolder(path);
+  createParentDirectory(path);
   withWriteErrors(path, () => rmSync(createTempFile(path)));
 }
 

@@ -85,10 +85,10 @@ export function retryWhileLocked(rename: () => void, platform = process.platform
 }
 
 /** Creates the folder of a file. @throws QuorateError command-line/unwritable */
-export function createParentFolder(path: string): void {
+export function createParentDirectory(path: string): void {
   withWriteErrors(path, () => {
-    const folder = dirname(path);
-    if (!statSync(folder, { throwIfNoEntry: false })) mkdirSync(folder, { recursive: true });
+    const directory = dirname(path);
+    if (!statSync(directory, { throwIfNoEntry: false })) mkdirSync(directory, { recursive: true });
   });
 }
 

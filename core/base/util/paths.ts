@@ -17,17 +17,17 @@ export function isPath(name: string, paths: Paths = own): boolean {
 }
 
 /** For display: relative to `folder` if the path is inside it, and absolute otherwise. */
-export function displayPath(folder: string, path: string, paths: Paths = own): string {
-  const absolute = paths.resolve(folder, path);
-  const relative = toPosixPath(paths.relative(folder, absolute), paths);
+export function displayPath(directory: string, path: string, paths: Paths = own): string {
+  const absolute = paths.resolve(directory, path);
+  const relative = toPosixPath(paths.relative(directory, absolute), paths);
   return isOutside(relative) || paths.isAbsolute(relative)
     ? toPosixPath(absolute, paths)
     : relative || '.';
 }
 
 /** Returns `path` relative to `folder`, as `./a` or `../a`. A path on another drive stays absolute. */
-export function relativeReference(folder: string, path: string, paths: Paths = own): string {
-  const relative = toPosixPath(paths.relative(folder, path), paths);
+export function relativeReference(directory: string, path: string, paths: Paths = own): string {
+  const relative = toPosixPath(paths.relative(directory, path), paths);
   return isOutside(relative) || paths.isAbsolute(relative) ? relative : `./${relative}`;
 }
 

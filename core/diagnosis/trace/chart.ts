@@ -19,7 +19,7 @@ import type { FaultState } from '../../timeline/view/fault-state.ts';
 import { buildMessagesAndLocks, type DiagramSources, endedSessionField } from './chart-picture.ts';
 
 export interface ChartSources extends DiagramSources {
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   readonly outages: () => readonly OutageBar[];
 }
 
@@ -62,12 +62,12 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
     endMs: sources.endMs,
     hosts: sources.cluster.hosts.map(({ index, name }) => hosts.get(index)!.chart(name)),
     faults: [...faults].flatMap(([id, { event, fromMs, toMs = sources.endMs }]): FaultBar[] => {
-      const injected = sources.alterations.injected.get(id);
+      const injected = sources.faultState.injected.get(id);
       // Omit a fault that found no target.
       if (!injected) return [];
       const { title, hosts } = injected;
       const isAll = hosts.length === sources.cluster.hosts.length;
-      const links = sources.alterations.linksOf
+      const links = sources.faultState.linksOf
         .get(id)
         ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
       return [

@@ -56,7 +56,7 @@ interface Daemon {
 interface Sources {
   readonly cluster: ClusterPlan;
   readonly registry: Registry;
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   stepAt(path: string): Step | undefined;
 }
 
@@ -143,8 +143,8 @@ export class CoverageReader {
 
   private onFault({ data }: TraceRecord): void {
     const id = String(data.id);
-    const { alterations, registry } = this.sources;
-    const fault = alterations.injected.get(id);
+    const { faultState, registry } = this.sources;
+    const fault = faultState.injected.get(id);
     if (!fault) return;
     this.injected.push(fault.path);
     for (const { host, role, state } of this.daemons.values()) {

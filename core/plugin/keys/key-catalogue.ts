@@ -27,7 +27,7 @@ interface KnownKey extends KeyFacts {
 const SWITCHES: Readonly<Record<string, number>> = { true: 1, yes: 1, false: 0, no: 0 };
 const TIME_UNIT = /seconds$/;
 /** A lower bound, such as `minSessionTimeout`, shortens nothing by itself. */
-const TIME_OUT = /^(?!min).*(timeout|expiry)/i;
+const TIMEOUT = /^(?!min).*(timeout|expiry)/i;
 
 export const keyCatalogue = memoize((registry: Registry) => new KeyCatalogue(registry));
 
@@ -112,7 +112,7 @@ class KeyCatalogue {
     if ([was, is].every(Number.isNaN)) return { ruled, ofAmount: undefined };
     const isSwitch = Object.hasOwn(SWITCHES, after?.trim().toLowerCase() ?? '');
     const isTime = type?.kind === 'duration' || TIME_UNIT.test(type?.unit ?? '');
-    const ofNumber = !isTime ? 'number' : TIME_OUT.test(key) ? 'time-out' : 'time';
+    const ofNumber = !isTime ? 'number' : TIMEOUT.test(key) ? 'time-out' : 'time';
     const move = { was, is, usual: amounts.usual(key), safe, floor, what: 'the value' };
     return { ruled, ofAmount: judgeAmount({ ...move, kind: isSwitch ? 'switch' : ofNumber }) };
   }

@@ -30,7 +30,7 @@ interface MissedReaders {
  * The daemons that read the key, if none of them loads this file.
  * The clients among its readers are taken to load what the daemons load.
  */
-export function readersWithout(
+export function readersThatSkipFile(
   file: string,
   key: string,
   registry: Registry,

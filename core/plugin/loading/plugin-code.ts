@@ -9,9 +9,9 @@ const GLOBAL_OBJECT = /\bglobalThis\b|\bglobal(\.\w|\[| as |[,;)])/;
 
 /** @param files the plugin's main file, and those that it imports */
 export function readPluginCode(main: string, files: readonly string[]): PluginCode {
-  const ownPackage = packageFolderOf(main);
+  const ownPackage = packageDirectoryOf(main);
   const texts = files.map((file) => ({ file, text: readIfPossible(file) }));
-  const own = texts.filter(({ file }) => ['', ownPackage].includes(packageFolderOf(file)));
+  const own = texts.filter(({ file }) => ['', ownPackage].includes(packageDirectoryOf(file)));
   return {
     usesGlobals: texts.some(({ text }) => GLOBAL_OBJECT.test(text)),
     words: new Set(own.flatMap(({ text }) => wordsOf(text))),
@@ -19,7 +19,7 @@ export function readPluginCode(main: string, files: readonly string[]): PluginCo
 }
 
 /** Empty for a file outside `node_modules`. */
-function packageFolderOf(file: string): string {
+function packageDirectoryOf(file: string): string {
   return /.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(toPosixPath(file))?.[0] ?? '';
 }
 

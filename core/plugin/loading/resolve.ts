@@ -21,18 +21,18 @@ export function resolveSpecifier(specifier: string, baseDir: string): string {
     if (existsSync(path)) return path;
     throw unknown(specifier, `there is no file ${path}`);
   }
-  const folder = findPluginPackage(specifier, baseDir);
-  if (folder === undefined) throw unknown(specifier, hintFor(specifier, baseDir));
-  const entry = entryOf(folder);
-  if (entry === undefined) throw unknown(specifier, `${folder} has no file that it exports`);
+  const directory = findPluginPackage(specifier, baseDir);
+  if (directory === undefined) throw unknown(specifier, hintFor(specifier, baseDir));
+  const entry = entryOf(directory);
+  if (entry === undefined) throw unknown(specifier, `${directory} has no file that it exports`);
   return entry;
 }
 
 /** The folder of the npm package of this name, with or without `quorate-plugin-`. */
 export function findPluginPackage(specifier: string, baseDir: string): string | undefined {
   for (const name of packageNames(specifier)) {
-    const folder = plugAndPlayFolder(name, baseDir) ?? packageFolder(name, baseDir);
-    if (folder !== undefined) return folder;
+    const directory = plugAndPlayDirectory(name, baseDir) ?? packageDirectory(name, baseDir);
+    if (directory !== undefined) return directory;
   }
   return undefined;
 }
@@ -45,11 +45,11 @@ function packageNames(specifier: string): readonly string[] {
 }
 
 /** Searches `node_modules` in this folder and its parents, as Node does. */
-function packageFolder(name: string, baseDir: string): string | undefined {
-  for (let folder = resolve(baseDir); ; folder = dirname(folder)) {
-    const found = join(folder, 'node_modules', name);
+function packageDirectory(name: string, baseDir: string): string | undefined {
+  for (let directory = resolve(baseDir); ; directory = dirname(directory)) {
+    const found = join(directory, 'node_modules', name);
     if (existsSync(join(found, 'package.json'))) return found;
-    if (dirname(folder) === folder) return undefined;
+    if (dirname(directory) === directory) return undefined;
   }
 }
 
@@ -58,7 +58,7 @@ interface PlugAndPlay {
 }
 
 /** A project of Yarn 2 or later has no `node_modules`. Yarn adds a function to Node that knows its packages. */
-function plugAndPlayFolder(name: string, baseDir: string): string | undefined {
+function plugAndPlayDirectory(name: string, baseDir: string): string | undefined {
   const { findPnpApi } = Module as { findPnpApi?: (path: string) => PlugAndPlay | null };
   const issuer = join(resolve(baseDir), '/');
   try {
@@ -74,12 +74,12 @@ interface Manifest {
   readonly main?: unknown;
 }
 
-function entryOf(folder: string): string | undefined {
-  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+function entryOf(directory: string): string | undefined {
+  const manifest = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8')) as Manifest;
   const exported = exportedFile(manifest.exports);
   const main = typeof manifest.main === 'string' ? manifest.main : 'index.js';
   const candidates = exported === undefined ? [main, `${main}.js`, `${main}/index.js`] : [exported];
-  return candidates.map((candidate) => join(folder, candidate)).find((path) => existsSync(path));
+  return candidates.map((candidate) => join(directory, candidate)).find((path) => existsSync(path));
 }
 
 /** Resolves the main entry of `exports` as for an `import`. */

@@ -37,7 +37,10 @@ export function isVitestCoverageOn(): boolean {
 }
 
 /** Has Vitest translate a module and its imports. `otherwise` translates the files that Vitest leaves to Node. */
-export async function translatedByVitest(path: string, otherwise: Transform): Promise<Transform> {
+export async function createVitestTransform(
+  path: string,
+  otherwise: Transform,
+): Promise<Transform> {
   const worker = vitest.__vitest_worker__!;
   // If the module throws, jiti meets the same error, and reports it.
   await vitest.__vitest_mocker__?.importActual?.(path, worker.filepath).catch(() => {});

@@ -13,9 +13,12 @@ import type { ClusterModel } from '../../scenario/model.ts';
 export type UserPlugins = ReadonlyMap<string, string>;
 
 /** Returns the user plugins of these clusters, named by their paths relative to `folder`. */
-export function collectUserPlugins(clusters: Iterable<ClusterModel>, folder: string): UserPlugins {
+export function collectUserPlugins(
+  clusters: Iterable<ClusterModel>,
+  directory: string,
+): UserPlugins {
   const paths = [...clusters].flatMap(({ plugins }) => plugins.filter(isAbsolute));
-  return new Map(paths.map((path) => [toPosixPath(relative(folder, path)), path]));
+  return new Map(paths.map((path) => [toPosixPath(relative(directory, path)), path]));
 }
 
 const IMPORTS = /\brequire\("(\.[^"]*)"\)/g;

@@ -8,7 +8,7 @@ import {
   CAPPED_TAG,
   type CappedTime,
   fromCappedAnnotation,
-  SESSION_TIME_OUT,
+  SESSION_TIMEOUT,
 } from '../../simulator/host/capped.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 import { DEFAULT_TIMEOUT_MS } from '../../zookeeper/client/options.ts';
@@ -42,7 +42,7 @@ function withKey(
   registry: Registry,
   configured: readonly string[],
 ) {
-  if (time.what !== SESSION_TIME_OUT) return time;
+  if (time.what !== SESSION_TIMEOUT) return time;
   const { roles, workloads, commands, plugins, configurationFiles } = registry;
   const { plugin } = roles.get(program) ?? workloads.get(program) ?? commands.get(program) ?? {};
   const key = plugins.find(({ name }) => name === plugin)?.service?.sessionKey;

@@ -29,7 +29,7 @@ interface Attempts {
   readonly outcomes: ClientOutcome[];
 }
 
-export class ClientTrial {
+export class ClientProbe {
   outcome: ClientOutcome | undefined;
   private readonly systems = new Map<string, Attempts>();
   private hosts: readonly string[] = [];
@@ -48,7 +48,7 @@ export class ClientTrial {
     // A fault that waits for its trigger lies in the future, and the clients must not set it off.
     for (const { disarm } of [...runner.armed.values()]) disarm();
     timeline.suspend();
-    const world = runner.world(runner, 'clients');
+    const world = runner.stepView(runner, 'clients');
     this.hosts = clientHosts(world);
     for (const { name, writes } of world.systems) {
       if (!writes?.attempt) continue;
@@ -82,7 +82,7 @@ export class ClientTrial {
 
   /** Reports the first system that fails, because later systems depend on earlier ones. */
   private finish(): void {
-    const outcomes = this.runner.worldSources.systems.map(({ name }) => this.outcomeOf(name));
+    const outcomes = this.runner.viewSources.systems.map(({ name }) => this.outcomeOf(name));
     this.outcome ??= firstWith(outcomes, false, 'unknown', true);
   }
 

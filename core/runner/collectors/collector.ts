@@ -8,7 +8,7 @@ import type { Coordinator, RunOutcome } from '../../simulator/kernel/coordinator
 import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import type { RunSpecification } from '../specification.ts';
-import type { RunCourse } from './progress.ts';
+import type { TimelineProgress } from './progress.ts';
 import type { StartedProcess } from './started-processes.ts';
 
 /** A collector only observes: the trace and the verdict are the same without it. */
@@ -44,7 +44,7 @@ export interface Collected {
   readonly chart?: RunChart;
   readonly coverage?: RunCoverage;
   readonly errors?: readonly string[];
-  readonly progress?: RunCourse;
+  readonly progress?: TimelineProgress;
   readonly processes?: readonly StartedProcess[];
 }
 

@@ -1,6 +1,6 @@
 /** The collectors by name. Callers request them with plain data, which can cross threads. */
 
-import { withAwaitedTimeOuts } from '../../diagnosis/awaited-timeouts.ts';
+import { withAwaitedTimeouts } from '../../diagnosis/awaited-timeouts.ts';
 import { lastWarnings, loggedErrors } from '../../diagnosis/log-quote.ts';
 import { explainWaits } from '../../diagnosis/waits.ts';
 import { abortsCollector } from './aborts.ts';
@@ -65,7 +65,7 @@ const COLLECTORS = {
   /** In each step's result: the timeouts that it waited for. */
   timeouts: (): Collector => ({
     collect: ({ reader, result }) => ({
-      result: { steps: withAwaitedTimeOuts(result.steps, reader.explainer) },
+      result: { steps: withAwaitedTimeouts(result.steps, reader.explainer) },
     }),
   }),
 } satisfies Record<string, (settings: never) => Collector>;

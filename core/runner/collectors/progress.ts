@@ -10,7 +10,7 @@ import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { StepTracker } from '../../timeline/step-tracker.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 
-export interface RunCourse {
+export interface TimelineProgress {
   readonly steps: readonly BegunStep[];
   readonly limits: readonly SpentLimit[];
 }
@@ -32,13 +32,13 @@ export interface SpentLimit {
 }
 
 /** ZooKeeper's word for the time-out that the client of a session has asked for. */
-const SESSION_TIME_OUT = 'sessionTimeout';
+const SESSION_TIMEOUT = 'sessionTimeout';
 
 export function readProgress(
   { scenario, stepTracker, registry }: TimelineRunner,
   history: TraceIndex,
   annotations: readonly Annotation[],
-): RunCourse {
+): TimelineProgress {
   return {
     steps: begunSteps(scenario.timeline, stepTracker),
     limits: spentLimits(history, annotations, registry),
@@ -58,24 +58,24 @@ function spentLimits(
   annotations: readonly Annotation[],
   registry: Registry,
 ): SpentLimit[] {
-  const timeOuts = history.sources.trace
+  const timeouts = history.sources.trace
     .filter(({ kind }) => kind === EVENT_KIND.timeout)
-    .flatMap((record) => limitsOfTimeOut(record, history, registry));
+    .flatMap((record) => limitsOfTimeout(record, history, registry));
   const noted = annotations
     .filter(({ words }) => words[0] === RAN_OUT_TAG)
     .map(({ lane, words: [, key = '', amount] }) => ({ key, lane, amount: Number(amount) }));
-  return uniqueBy([...timeOuts, ...noted], ({ key, lane }) => `${lane} ${key}`);
+  return uniqueBy([...timeouts, ...noted], ({ key, lane }) => `${lane} ${key}`);
 }
 
 /** A time-out may be made of several keys, as in `syncLimit * tickTime`. */
-function limitsOfTimeOut(
+function limitsOfTimeout(
   record: TraceRecord,
   history: TraceIndex,
   { roles, plugins }: Registry,
 ): SpentLimit[] {
   const amount = Number(record.data.ms);
   const keys = String(record.data.key).split(' ');
-  if (!keys.includes(SESSION_TIME_OUT))
+  if (!keys.includes(SESSION_TIMEOUT))
     return keys.map((key) => ({ key, lane: record.lane, amount }));
   const client = history.disturbances.holderOf(record.awaits[0] ?? '') ?? record;
   const owner = roles.get(history.programOf(client))?.plugin;

@@ -21,7 +21,7 @@ import { isStepError, StepFailure, type StepScope } from '../../timeline/outcome
 import type { StepContext } from '../../timeline/steps/step-context.ts';
 import type { NextPath } from '../../timeline/timeline-mode.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
-import type { WatchedProbe } from '../../timeline/view/probe-monitor.ts';
+import type { MonitoredProbe } from '../../timeline/view/probe-monitor.ts';
 import type {
   InteractiveClient,
   InteractiveEvent,
@@ -166,22 +166,22 @@ export class InteractiveSession {
   /** Evaluates a check by reading host state directly, since a query message would take time and change the trace. */
   private holds(check: Check, scope: StepScope): Promise<boolean> {
     const { registry, view, notes, clientEvidence, startedAt } = this.context;
-    const world = this.context.world({ names: this.namesIn(scope) }, scope.path, startedAt);
-    const asked: WatchedProbe[] = [];
+    const world = this.context.stepView({ names: this.namesIn(scope) }, scope.path, startedAt);
+    const asked: MonitoredProbe[] = [];
     const ask = ({ host, ...probe }: Probe) => {
       asked.push({ id: asked.length, host, probe, answered: false, answer: null });
       return asked.at(-1)!;
     };
     return passes(async () => {
       const run = new CheckRun(
-        { registry, view, notes, clientEvidence, questions: { ask, forget() {} } },
+        { registry, view, notes, clientEvidence, probes: { ask, forget() {} } },
         [check],
         world,
         { onQuietAnswer() {} },
       );
-      for (const question of asked) {
-        question.answer = (await this.read(question.host, question.probe)) as TraceValue;
-        question.answered = true;
+      for (const probe of asked) {
+        probe.answer = (await this.read(probe.host, probe.probe)) as TraceValue;
+        probe.answered = true;
         // This can add to `asked`.
         run.askFurther();
       }
@@ -205,8 +205,8 @@ export class InteractiveSession {
   private async read(host: string, probe: HostProbe): Promise<PlainValue> {
     const { hosts } = this.context.scenario.cluster;
     const lane = hosts.find(({ name }) => name === host)?.index;
-    const question = probe as unknown as PlainValue;
-    const answer = lane === undefined ? null : this.executor.inspect?.(lane, question);
+    const query = probe as unknown as PlainValue;
+    const answer = lane === undefined ? null : this.executor.inspect?.(lane, query);
     return answer instanceof Promise ? this.context.timeline.lane.hold(answer) : (answer ?? null);
   }
 

@@ -8,12 +8,12 @@ import type { VacuousCheck } from '../../scenario/result.ts';
 import { Coordinator } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
-import { watchInvariants } from '../../timeline/assertions/invariants.ts';
+import { monitorInvariants } from '../../timeline/assertions/invariants.ts';
 import { TimelineHost } from '../../timeline/timeline.ts';
 import { TimelineRunner } from '../../timeline/timeline-runner.ts';
-import { WorldView } from '../../timeline/view/cluster-view.ts';
+import { ObservedCluster } from '../../timeline/view/cluster-view.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
-import type { ClientTrial } from '../clients/client-probe.ts';
+import type { ClientProbe } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';
 import { createCollectors } from '../collectors/collectors.ts';
 import { loadClusterRegistry } from '../machines.ts';
@@ -42,7 +42,7 @@ export interface PreparedRun extends RunPlan {
   readonly coordinator: Coordinator;
   readonly hooks: RunHooks;
   /** Set in a replay that runs clients. */
-  readonly clients: ClientTrial | undefined;
+  readonly clients: ClientProbe | undefined;
   /** Returns the notes about invariants that have had nothing to check. */
   invariantNotes(): readonly VacuousCheck[];
   /** Returns a reader of the given events. `endUs` defaults to the current time. */
@@ -62,7 +62,7 @@ export async function prepare(
   const runner = createRunner(plan, registry);
   options.onRunnerCreated?.(runner);
   const clients = scheduleReplays(runner, options.replays ?? []);
-  const invariantNotes = mode.checksInvariants ? watchInvariants(runner) : () => [];
+  const invariantNotes = mode.checksInvariants ? monitorInvariants(runner) : () => [];
   for (const collector of plan.collectors) collector.attach?.(runner);
   endOnFailure(runner, names);
   if (mode.endsWithTimeline) endAtLimit(runner);
@@ -98,7 +98,7 @@ function createRunner(
   const timeline = new TimelineHost(lanes, spec.lookahead);
   timeline.lane.progress = options.progress;
   const { tracker = new ReadTracker() } = options;
-  const view = new WorldView(timeline, tracker, names, hosts, mode.maxKeptEvents);
+  const view = new ObservedCluster(timeline, tracker, names, hosts, mode.maxKeptEvents);
   return new TimelineRunner(timeline, view, registry, scenario, mode, options);
 }
 
@@ -144,7 +144,7 @@ function createCoordinator(
   { options, mode, collectors, spec, names }: RunPlan,
   executor: Executor,
   runner: TimelineRunner,
-  clients: ClientTrial | undefined,
+  clients: ClientProbe | undefined,
 ): Coordinator {
   const isOverBudget = budgetGuard(executor, options);
   const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
@@ -189,7 +189,7 @@ function traceReaders(
       registry: runner.registry,
       cluster: runner.scenario.cluster,
       endMs: endUs / 1_000,
-      alterations: runner.alterations,
+      faultState: runner.faultState,
       outages: () => runner.workloads.outageBars,
       annotations: () => coordinator.annotations(endUs),
       stepAt: (path) => runner.stepTracker.stepAt(path),

@@ -34,7 +34,7 @@ export function summarize(
     ...collectCappedTimes(annotations, registry, scenario),
     ...collectCaveats(annotations, names, runner.shutdowns.caveats),
     ...collectAssumptions(scenario),
-    steps: withHitCalls(runner.steps, annotations, runner.alterations),
+    steps: withHitCalls(runner.steps, annotations, runner.faultState),
     sightings: runner.sightings,
     measures: measures.results,
     ...(checkedMeasures.length > 0 && { checkedMeasures }),

@@ -46,7 +46,7 @@ interface ThreadGroup {
 
 export interface RunRequest {
   readonly scenario: ScenarioModel;
-  readonly options: Omit<PlainRunOptions, 'watch'>;
+  readonly options: Omit<PlainRunOptions, 'progressMemory'>;
   readonly traceFile?: string | undefined;
   /** The values to mask in the trace. */
   readonly traceSecrets?: ReadonlySet<string> | undefined;
@@ -145,7 +145,7 @@ export class RunPool {
     try {
       const task: RunTask = {
         scenario,
-        options: { ...options, watch: board.shared },
+        options: { ...options, progressMemory: board.shared },
         port: port2,
         interrupt: flag.buffer as SharedArrayBuffer,
         reached,

@@ -1,7 +1,7 @@
 /** Applies the replays that depart from a run at a virtual time. */
 
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
-import { ClientTrial } from '../clients/client-probe.ts';
+import { ClientProbe } from '../clients/client-probe.ts';
 import type { Replay } from './replay.ts';
 
 /**
@@ -11,13 +11,13 @@ import type { Replay } from './replay.ts';
 export function scheduleReplays(
   runner: TimelineRunner,
   replays: readonly Replay[],
-): ClientTrial | undefined {
+): ClientProbe | undefined {
   const { lane } = runner.timeline;
-  let clients: ClientTrial | undefined;
+  let clients: ClientProbe | undefined;
   for (const { until, next } of replays) {
     if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
     if (next === 'run-clients') {
-      clients = new ClientTrial(runner);
+      clients = new ClientProbe(runner);
       lane.at(until.timeUs, () => clients?.begin());
     }
   }

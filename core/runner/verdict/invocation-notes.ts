@@ -2,7 +2,7 @@
 
 import { warning } from '../../plugin/values/problem.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
-import { watchedChecks } from '../../scenario/monitors.ts';
+import { monitoredChecks } from '../../scenario/monitors.ts';
 import type { ScenarioResult } from '../../scenario/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 
@@ -26,12 +26,12 @@ function checksNothing(scenario: ScenarioModel): boolean {
   const { timeline, eventually, seedLimits, fails } = scenario;
   const skipped = allSteps(allSteps(timeline).filter(({ skip }) => skip !== undefined));
   const steps = allSteps(timeline).filter((step) => !skipped.includes(step));
-  const watches = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
-    watchedChecks,
+  const monitors = [scenario, ...steps.filter((step) => step.verb === 'steps')].flatMap(
+    monitoredChecks,
   );
   const first = steps.findIndex(({ verb }) => verb === 'fault');
   const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(canFail);
-  const hasOther = fails || watches.length + finalChecks.length + seedLimits.length > 0;
+  const hasOther = fails || monitors.length + finalChecks.length + seedLimits.length > 0;
   return timeline.length > 0 && !hasOther && !steps.slice(first + 1).some(canFail);
 }
 

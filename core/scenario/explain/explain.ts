@@ -4,7 +4,7 @@ import { describeSelector } from '../../plugin/matchers/selector.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import { allSteps, type ScenarioModel } from '../model.ts';
-import { WATCH_WORDS } from '../monitors.ts';
+import { MONITOR_KEYWORDS } from '../monitors.ts';
 import type { LoadedScenario } from '../scenario-loader.ts';
 import { entryOf, formatOneLine } from '../validate/shape.ts';
 import { type Stage, stagePath } from '../validate/stages.ts';
@@ -129,7 +129,7 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     return { title: `${first}, then within ${formatDuration(within.max)}: ${second}`, at };
   });
   const all = { ...model, eventually, whenever };
-  return [...WATCH_WORDS, 'eventually' as const].flatMap((when) =>
+  return [...MONITOR_KEYWORDS, 'eventually' as const].flatMap((when) =>
     all[when].map(({ title, at }) => ({ when, check: title, file: at.file, line: at.line })),
   );
 }

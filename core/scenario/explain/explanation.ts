@@ -1,6 +1,6 @@
 /** The expanded form of a scenario or cluster, as plain data, created without a simulation. */
 
-import type { WatchWord } from '../monitors.ts';
+import type { MonitorKeyword } from '../monitors.ts';
 import type { KeyOrigin } from '../validate/origins.ts';
 
 export interface Explanation {
@@ -91,7 +91,7 @@ export interface ExplainedWorkload {
 }
 
 export interface ExplainedCheck {
-  readonly when: WatchWord | 'eventually';
+  readonly when: MonitorKeyword | 'eventually';
   readonly check: string;
   readonly file: string;
   readonly line: number;

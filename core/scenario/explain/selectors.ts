@@ -3,7 +3,7 @@
 import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { ClusterModel, ScenarioModel } from '../model.ts';
-import { watchedChecks } from '../monitors.ts';
+import { monitoredChecks } from '../monitors.ts';
 
 type RoleSelector = Extract<Selector, { kind: 'role' }>;
 
@@ -14,7 +14,7 @@ export function explainSelectors(
   const { cluster } = scenario;
   const found = new Map<string, string>();
   const { bindings, workloads, timeline, eventually } = scenario;
-  const parts = [bindings, workloads, timeline, watchedChecks(scenario), eventually];
+  const parts = [bindings, workloads, timeline, monitoredChecks(scenario), eventually];
   for (const selector of selectorsIn(parts)) {
     const meaning = meaningOf(selector, cluster);
     const text = describeSelector(selector);

@@ -4,7 +4,7 @@ import type { MapEntry, MapNode } from '../../plugin/values/source.ts';
 import { toSourceNode } from '../load/plain.ts';
 import { formatListItem, formatMapEntry } from '../load/write-yaml.ts';
 import type { Step } from '../model.ts';
-import { GROUP_WATCH_WORDS } from '../monitors.ts';
+import { GROUP_MONITOR_KEYWORDS } from '../monitors.ts';
 import type { StepSources } from '../validate/scope-context.ts';
 import { COMMON_STEP_KEYS } from '../verbs/common.ts';
 import type { ExplainedStep } from './explanation.ts';
@@ -12,7 +12,11 @@ import type { ExplainedStep } from './explanation.ts';
 const WIDTH = 70;
 
 /** The keys shown above a group's steps. Other keys appear in the nested steps or in the heading. */
-const HEAD: readonly string[] = [...GROUP_WATCH_WORDS, 'choose', ...Object.keys(COMMON_STEP_KEYS)];
+const HEAD: readonly string[] = [
+  ...GROUP_MONITOR_KEYWORDS,
+  'choose',
+  ...Object.keys(COMMON_STEP_KEYS),
+];
 
 export function explainSteps(
   steps: readonly Step[],

@@ -112,7 +112,8 @@ export class CodeFiles {
 }
 
 function listPackage(root: string): PackageFiles {
-  const skips = (path: string, kind: string) => kind === 'folder' && basename(path).startsWith('.');
+  const skips = (path: string, kind: string) =>
+    kind === 'directory' && basename(path).startsWith('.');
   const code: string[] = [];
   const dataByName = new Map<string, string[]>();
   for (const path of listFilesBelow(root, { maxFiles: MAX_PACKAGE_FILES, skips }).files) {

@@ -10,7 +10,7 @@ export const DISK_FILES: Files = {
   findPluginPackage,
   kindOf(path) {
     try {
-      return statSync(path).isDirectory() ? 'folder' : 'file';
+      return statSync(path).isDirectory() ? 'directory' : 'file';
     } catch {
       return undefined;
     }

@@ -3,7 +3,7 @@
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import type { Files } from './files.ts';
 
-const FOLDER = 'clusters';
+const DIRECTORY = 'clusters';
 const EXTENSION = '.yaml';
 const PACKAGE_AND_REST = /^((?:@[^/]+\/)?\w[\w.-]*)\/(.+)$/;
 
@@ -19,7 +19,7 @@ export function findPackagedCluster(
   const found = findPackage(name, baseDir, files);
   if (!found || files.kindOf(resolve(baseDir, name))) return undefined;
   const { folder, rest } = found;
-  const paths = [join(folder, FOLDER, rest + EXTENSION), join(folder, rest)];
+  const paths = [join(folder, DIRECTORY, rest + EXTENSION), join(folder, rest)];
   return paths.find((path) => files.kindOf(path) === 'file');
 }
 
@@ -27,11 +27,11 @@ export function findPackagedCluster(
 export function listPackagedClusters(name: string, baseDir: string, files: Files): string[] {
   const found = findPackage(name, baseDir, files);
   if (!found) return [];
-  const folder = join(found.folder, FOLDER);
-  if (files.kindOf(folder) !== 'folder') return [];
+  const directory = join(found.folder, DIRECTORY);
+  if (files.kindOf(directory) !== 'directory') return [];
   return files
-    .listRecursively(folder)
-    .files.filter((path) => resolve(dirname(path)) === folder && extname(path) === EXTENSION)
+    .listRecursively(directory)
+    .files.filter((path) => resolve(dirname(path)) === directory && extname(path) === EXTENSION)
     .map((path) => `${found.specifier}/${basename(path, EXTENSION)}`)
     .sort();
 }

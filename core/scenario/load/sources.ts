@@ -29,19 +29,19 @@ export class Sources {
   }
 
   resolveFrom(from: string, path: string): string {
-    return this.nameOf(resolve(this.folderOf(from), path));
+    return this.nameOf(resolve(this.directoryOf(from), path));
   }
 
   /** Like `resolveFrom`, but knows built-in clusters and those of packages. A file at that path wins. */
   resolveCluster(from: string, path: string): string {
-    const packaged = findPackagedCluster(path, this.folderOf(from), this.files);
+    const packaged = findPackagedCluster(path, this.directoryOf(from), this.files);
     const file = this.resolveFrom(from, packaged ?? path);
     return isClusterName(path) && this.files.kindOf(resolve(this.cwd, file)) !== 'file'
       ? path
       : file;
   }
 
-  folderOf(file: string): string {
+  directoryOf(file: string): string {
     return dirname(resolve(this.cwd, file));
   }
 
@@ -56,7 +56,7 @@ export class Sources {
       return this.read(name);
     }
     if (kind === undefined) return undefined;
-    if (kind === 'folder') return { why: msg`[it-is-a-folder] it is a directory` };
+    if (kind === 'directory') return { why: msg`[it-is-a-folder] it is a directory` };
     try {
       const decoded = decodeText(name, this.files.read(path));
       if ('text' in decoded) this.texts.set(name, decoded.text);
@@ -68,9 +68,9 @@ export class Sources {
   }
 
   /** Lists a folder recursively, by sorted display names. The listing is empty if it is no folder. */
-  filesIn(folder: string): Listing {
-    const path = resolve(this.cwd, folder);
-    if (this.files.kindOf(path) !== 'folder') return { files: [], unreadable: [] };
+  filesIn(directory: string): Listing {
+    const path = resolve(this.cwd, directory);
+    if (this.files.kindOf(path) !== 'directory') return { files: [], unreadable: [] };
     const { files, unreadable } = this.files.listRecursively(path);
     return {
       files: files.map((file) => this.nameOf(file)).sort(),

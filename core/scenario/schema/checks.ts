@@ -29,12 +29,12 @@ import {
   dispatchOnFirstKey,
   exemptionSchema,
   exemptionsSchema,
-  hasKey,
   keywordSchema,
   mapOrPlaceholderSchema,
   optionSchema,
   optionsSchema,
   quotedList,
+  requiredKeySchema,
   requiredKeys,
   requiredOptionNames,
   withDescription,
@@ -122,7 +122,7 @@ const eventName = (kind: string) => definitionName('event', kind);
 function checkSchema(subjects: readonly string[], nameFor: typeof checkName): JsonSchema {
   const cases = dispatchOnFirstKey(subjects, nameFor);
   const none = ifThenElse(
-    { not: { anyOf: subjects.map(hasKey) } },
+    { not: { anyOf: subjects.map(requiredKeySchema) } },
     schemaRef('check-without-subject'),
   );
   return mapOrPlaceholderSchema(

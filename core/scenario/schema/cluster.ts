@@ -34,11 +34,11 @@ import {
   closedObject,
   exemptionSchema,
   exemptionsSchema,
-  hasKey,
   keywordsSchema,
   optionSchema,
   optionsSchema,
   quotedList,
+  requiredKeySchema,
   requiredKeys,
   summarySentences,
   withDescription,
@@ -54,7 +54,7 @@ export function clusterDefinitions(registry: Registry): Record<string, JsonSchem
       ),
       allOf: [
         ifThenElse(
-          { not: { anyOf: ['hosts', 'extends', 'source'].map(hasKey) } },
+          { not: { anyOf: ['hosts', 'extends', 'source'].map(requiredKeySchema) } },
           requiredKeys(['hosts'], 'A cluster has hosts: `hosts: { m1: {}, m2: {} }`.'),
         ),
       ],

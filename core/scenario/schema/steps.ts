@@ -27,12 +27,12 @@ import {
   definitionName,
   dispatchOnFirstKey,
   forbiddenKeys,
-  hasKey,
   keywordSchema,
   keywordsSchema,
   mapOrPlaceholderSchema,
   optionsSchema,
   quotedList,
+  requiredKeySchema,
   requiredKeys,
   requiredOptionNames,
   summarySentences,
@@ -50,7 +50,7 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
     'step-without-verb': noVerb(),
     // With `terminal`, `expect` checks the terminal's output. Otherwise it checks the cluster.
     'step-expect-anywhere': ifThenElse(
-      hasKey('terminal'),
+      requiredKeySchema('terminal'),
       schemaRef('step-expect-screen'),
       schemaRef('step-expect'),
     ),
@@ -73,7 +73,7 @@ function stepSchema(): JsonSchema {
     verb === 'expect' ? 'step-expect-anywhere' : `step-${verb}`,
   );
   const none = ifThenElse(
-    { not: { anyOf: VERB_NAMES.map(hasKey) } },
+    { not: { anyOf: VERB_NAMES.map(requiredKeySchema) } },
     schemaRef('step-without-verb'),
   );
   const message = 'A step is a map with one verb: `{ host: m1, run: jps }`.';
@@ -121,7 +121,7 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
   if (verb === 'fault') {
     const kinds = [...registry.faults.keys()].map((name) =>
       ifThenElse(
-        { ...hasKey('fault'), properties: { fault: { const: name } } },
+        { ...requiredKeySchema('fault'), properties: { fault: { const: name } } },
         schemaRef(definitionName('fault', name)),
       ),
     );
@@ -153,13 +153,16 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
   const places = ['host', 'terminal'].filter((key) => key in beside);
   const lone = Object.entries(beside).filter(([, { needs }]) => needs !== undefined);
   const pairs = (choice?.of ?? []).map((key, at, of) =>
-    ifThenElse(hasKey(key), forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`)),
+    ifThenElse(
+      requiredKeySchema(key),
+      forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`),
+    ),
   );
   return [
     ...('host' in beside ? [oneOf(places, 'Say where: `host: m1`.')] : []),
     ...(choice?.needed === undefined ? [] : [oneOf(choice.of, asSentence(choice.needed))]),
     ...lone.map(([key, { needs = '' }]) =>
-      ifThenElse({ not: hasKey(needs) }, forbiddenKeys([key], `It needs \`${needs}\`.`)),
+      ifThenElse({ not: requiredKeySchema(needs) }, forbiddenKeys([key], `It needs \`${needs}\`.`)),
     ),
     ...pairs.slice(0, -1),
   ];
@@ -167,7 +170,10 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
 
 function oneOf(keys: readonly string[], message: string): JsonSchema {
   const [first = ''] = keys;
-  const none = keys.length === 1 ? { not: hasKey(first) } : { not: { anyOf: keys.map(hasKey) } };
+  const none =
+    keys.length === 1
+      ? { not: requiredKeySchema(first) }
+      : { not: { anyOf: keys.map(requiredKeySchema) } };
   return ifThenElse(none, requiredKeys([first], message));
 }
 

@@ -24,10 +24,10 @@ import { TRIGGER_KEYWORDS } from '../verbs/trigger.ts';
 import {
   closedObject,
   forbiddenKeys,
-  hasKey,
   keywordsSchema,
   NAME_KEYS,
   quotedList,
+  requiredKeySchema,
   requiredKeys,
 } from './words.ts';
 
@@ -147,7 +147,7 @@ function resultSchema(): JsonSchema {
   return textOrMap(
     { ...keywordsSchema(RESULT_KEYWORDS), ...matcherWords() },
     `A text, or a map with ${quotedList([...results, ...MATCHER_KEYS], 'or')}. A check of the cluster is a separate step.`,
-    [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(hasKey) }, mixed)],
+    [ifThenElse({ type: 'object', anyOf: MATCHER_KEYS.map(requiredKeySchema) }, mixed)],
   );
 }
 
@@ -180,6 +180,6 @@ function triggerSchema({ events }: Registry): JsonSchema {
   };
   return {
     ...closedObject(properties, 'A map with `call` or `event`, and `nth`.'),
-    oneOf: [hasKey('call'), hasKey('event')],
+    oneOf: [requiredKeySchema('call'), requiredKeySchema('event')],
   };
 }

@@ -72,7 +72,7 @@ export function definitionName(kind: string, name: string): string {
   return `${kind}-${name.replaceAll('/', '.')}`;
 }
 
-export function hasKey(key: string): JsonSchema {
+export function requiredKeySchema(key: string): JsonSchema {
   return { required: [key] };
 }
 
@@ -80,8 +80,8 @@ export function hasKey(key: string): JsonSchema {
 export function dispatchOnFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
   return keys.map((key, at) => {
     const condition = {
-      ...hasKey(key),
-      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(hasKey) } }),
+      ...requiredKeySchema(key),
+      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(requiredKeySchema) } }),
     };
     return ifThenElse(condition, schemaRef(nameFor(key)));
   });

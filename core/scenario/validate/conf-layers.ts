@@ -76,7 +76,7 @@ export function readConf(
   const files: Files = new Map();
   for (const node of entry ? asList(entry.value) : []) {
     const read =
-      node.kind === 'map' ? readFiles(node, context, host) : readFolder(node, context, host);
+      node.kind === 'map' ? readFiles(node, context, host) : readDirectory(node, context, host);
     for (const [name, { layers, at }] of read) {
       const below = files.get(name);
       files.set(name, { layers: [...(below?.layers ?? []), ...layers], at: below?.at ?? at });
@@ -109,7 +109,7 @@ function readFiles(map: MapNode, context: ConfContext, host: string | undefined)
 }
 
 /** Reads a folder recursively. Files unknown to plugins are ignored. */
-function readFolder(node: SourceNode, context: ConfContext, host: string | undefined): Files {
+function readDirectory(node: SourceNode, context: ConfContext, host: string | undefined): Files {
   const { sources, reporter, registry } = context;
   const files: Files = new Map();
   if (node.kind !== 'scalar') {
@@ -117,8 +117,8 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
     reportWrongShape(reporter, node, '`conf`', wanted);
     return files;
   }
-  const folder = sources.resolveFrom(node.at.file, node.text);
-  const found = sources.filesIn(folder);
+  const directory = sources.resolveFrom(node.at.file, node.text);
+  const found = sources.filesIn(directory);
   for (const entry of found.unreadable) reportUnreadable(entry, node, context);
   const names = [...registry.configurationFiles.keys()];
   // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
@@ -147,7 +147,7 @@ function readFolder(node: SourceNode, context: ConfContext, host: string | undef
 }
 
 /** Names of files, and of folders that installations link to and that hold no configuration. */
-const NO_CONF_FOLDER = /\.|^(logs?|pids?|run|tmp|data|lib)$/;
+const NO_CONF_DIRECTORY = /\.|^(logs?|pids?|run|tmp|data|lib)$/;
 
 /** Without a message, the scenario would run on the defaults, and could pass for a cluster that nobody has. */
 function reportUnreadable(
@@ -159,7 +159,7 @@ function reportUnreadable(
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (registry.configurationFiles.has(name))
     report(reporter, 'input/unreadable', { path, why }, at);
-  else if (!NO_CONF_FOLDER.test(name))
+  else if (!NO_CONF_DIRECTORY.test(name))
     reporter.warning(warning('conf/unreadable-folder', { path, why }, at));
 }
 

@@ -2,7 +2,7 @@
 
 import type { ConfigurationFile, ConfPlan } from '../../plugin/declarations/define.ts';
 import { isMissingClass, nearestClass } from '../../plugin/keys/class-names.ts';
-import { readersWithout } from '../../plugin/keys/role-files.ts';
+import { readersThatSkipFile } from '../../plugin/keys/role-files.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion } from '../../plugin/values/names.ts';
 import { createScalarNode, formatList, report, warning } from '../../plugin/values/problem.ts';
@@ -158,7 +158,7 @@ export function checkXmlKeys(
     if (placeholders?.has(old)) continue;
     const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
     const missing = ofRelease.warnIfMissing(old, value, keyAt);
-    const unread = readersWithout(name, key, registry);
+    const unread = readersThatSkipFile(name, key, registry);
     if (missing) reporter.warning(missing);
     else if (unread) {
       const facts = { key: old, name, readers: formatList(unread.readers), own: unread.ownFile };

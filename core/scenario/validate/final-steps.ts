@@ -4,7 +4,7 @@ import { msg, render } from '../../base/errors/message.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import { blankStep } from '../blank.ts';
 import type { Step } from '../model.ts';
-import { GROUP_WATCH_WORDS } from '../monitors.ts';
+import { GROUP_MONITOR_KEYWORDS } from '../monitors.ts';
 import { isVerb } from '../verbs/index.ts';
 import { readChecks } from './checks.ts';
 import type { Scope } from './scope.ts';
@@ -74,7 +74,7 @@ function unsupportedKey(step: Step): string | undefined {
   if (step.verb !== 'steps') return undefined;
   if (step.notBefore !== undefined) return 'at';
   if (step.batch !== undefined) return 'batch';
-  return GROUP_WATCH_WORDS.find((word) => step[word]?.length);
+  return GROUP_MONITOR_KEYWORDS.find((word) => step[word]?.length);
 }
 
 function finalTitle(title: string) {

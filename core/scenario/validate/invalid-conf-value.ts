@@ -34,18 +34,18 @@ function lastRead<H extends Host>(
   call: (hosts: readonly H[]) => unknown,
 ): AdvicePlace | undefined {
   let last: AdvicePlace | undefined;
-  const watch = (host: string, file: ConfPlan): ConfPlan => {
+  const monitor = (host: string, file: ConfPlan): ConfPlan => {
     const get = (keys: ConfPlan['keys'], key: string) => {
       if (Object.hasOwn(keys, key)) last = { host, file: file.name, key };
       return keys[key];
     };
     return { ...file, keys: new Proxy(file.keys, { get }) };
   };
-  const watched = hosts.map((host) => {
-    return { ...host, conf: mapValues(host.conf, (file) => watch(host.name, file)) };
+  const monitored = hosts.map((host) => {
+    return { ...host, conf: mapValues(host.conf, (file) => monitor(host.name, file)) };
   });
   try {
-    call(watched);
+    call(monitored);
   } catch {
     return last;
   }

@@ -118,8 +118,8 @@ function keysOf(map: MapNode, key: string): readonly MapEntry[] {
 function findScript(node: SourceNode, context: Context): string | undefined {
   if (node.kind !== 'scalar') return undefined;
   const { sources } = context;
-  const folder = sources.folderOf(node.at.file);
-  const path = resolve(folder, node.text);
+  const directory = sources.directoryOf(node.at.file);
+  const path = resolve(directory, node.text);
   if (sources.files.kindOf(path) !== 'file')
     return report(context, 'cluster/no-script', { path: node.text }, node.at);
   if (isJavaScript(path, sources.files)) return path;

@@ -12,7 +12,7 @@ import { readAxis } from '../expand/matrix.ts';
 import { substituteInMap } from '../expand/substitute.ts';
 import { readKeyword } from '../grammar/word.ts';
 import type { Step } from '../model.ts';
-import { GROUP_WATCH_WORDS } from '../monitors.ts';
+import { GROUP_MONITOR_KEYWORDS } from '../monitors.ts';
 import type { StepParseInput } from '../verbs/define-verb.ts';
 import { steps as group } from '../verbs/steps.ts';
 import { hostFields, readLoopHosts, selectorOfLoop } from './loop-hosts.ts';
@@ -20,7 +20,7 @@ import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
 
 const MAX_INVALID_ROUNDS = 3;
-const BODY_KEYS = ['steps', ...GROUP_WATCH_WORDS, 'choose'];
+const BODY_KEYS = ['steps', ...GROUP_MONITOR_KEYWORDS, 'choose'];
 
 interface Round {
   readonly title: string;

@@ -107,7 +107,7 @@ export class HostAudit {
     this.deletions.delete(process);
     if (paths.length === 0) return [];
     const command = [process.program.name, ...process.argv.slice(1)].join(' ');
-    const emptiedFolders = filledFolders.filter((folder) => !this.disk.hasEntries(folder));
+    const emptiedFolders = filledFolders.filter((directory) => !this.disk.hasEntries(directory));
     return [deletionToNote({ command, paths, emptiedFolders })];
   }
 
@@ -166,7 +166,7 @@ export class HostAudit {
   }
 
   private removeFile(process: Process, path: string, remove: () => void): void {
-    this.deletionOf(process).filledFolders ??= this.filledFoldersOfDaemons();
+    this.deletionOf(process).filledFolders ??= this.filledDirectoriesOfDaemons();
     remove();
     this.deletes(process, 'file', path);
   }
@@ -177,11 +177,11 @@ export class HostAudit {
     return deletion;
   }
 
-  private filledFoldersOfDaemons(): string[] {
+  private filledDirectoriesOfDaemons(): string[] {
     const daemons = [...this.uses.values()].filter(({ changesDisk }) => changesDisk);
     const files = daemons.flatMap(({ paths }) => [...paths.keys()]);
-    const folders = new Set(files.map((path) => path.slice(0, path.lastIndexOf('/')) || '/'));
-    return [...folders].filter((folder) => this.disk.hasEntries(folder));
+    const directories = new Set(files.map((path) => path.slice(0, path.lastIndexOf('/')) || '/'));
+    return [...directories].filter((directory) => this.disk.hasEntries(directory));
   }
 
   /** A role counts as a command while it runs in the foreground without a state, as for a format. */

@@ -18,7 +18,7 @@ import { Probes } from './probes.ts';
 import type { Process } from './process.ts';
 import type { SystemError } from './system.ts';
 import { HostTerminal } from './terminals.ts';
-import { runningTimeOuts } from './timeout.ts';
+import { runningTimeouts } from './timeout.ts';
 import { waitingPrograms } from './waiting.ts';
 
 export class HostControl {
@@ -239,7 +239,7 @@ export class HostControl {
     if (probe.kind === 'audit') return [this.machine.audit.record];
     if (probe.kind === 'calls') return [this.machine.audit.calls.record];
     if (probe.kind === 'errors') return this.machine.logWarnings.errors;
-    if (probe.kind === 'time-outs') return [...table.living.values()].flatMap(runningTimeOuts);
+    if (probe.kind === 'time-outs') return [...table.living.values()].flatMap(runningTimeouts);
     if (!powered && probe.kind !== 'complaints') return null;
     if (probe.kind === 'file') return this.fileAnswer(probe.path, this.writtenBackOf(probe)?.count);
     if (probe.kind === 'names') return this.namesIn(probe.path);

@@ -59,7 +59,7 @@ export function installImage(disk: DiskDevice, trees: readonly FileTree[], host:
   const mounted: [string, OwnContent][] = [];
   for (const [path, content] of files) {
     if (typeof content !== 'string' && 'sameAs' in content) mounts.push([path, content.sameAs]);
-    else if (mounts.some(([folder]) => path.startsWith(`${folder}/`)))
+    else if (mounts.some(([directory]) => path.startsWith(`${directory}/`)))
       mounted.push([path, content]);
     else place(path, content);
   }

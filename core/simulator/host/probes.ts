@@ -16,7 +16,7 @@ const TIMELINE_LANE = 0;
 /** A file or a list is sent whole until its answers have this size together, so that recordings keep their traces. */
 const WHOLE_ANSWERS_BYTES = 4_000_000;
 
-interface Watch {
+interface OpenProbe {
   readonly query: Query;
   /** The fingerprint of the last answer, unless that was only a part. */
   last?: string | undefined;
@@ -28,7 +28,7 @@ interface Watch {
 }
 
 export class Probes {
-  private readonly watched = new Map<number, Watch>();
+  private readonly monitored = new Map<number, OpenProbe>();
 
   constructor(
     private readonly lane: Lane,
@@ -39,58 +39,59 @@ export class Probes {
 
   query(query: Query): void {
     if (!query.watch) return this.report(query, this.answer(query.probe));
-    const watch = { query, sentBytes: 0, writtenBack: undefined };
-    this.watched.set(query.id, watch);
-    this.refresh(watch);
+    const monitor = { query, sentBytes: 0, writtenBack: undefined };
+    this.monitored.set(query.id, monitor);
+    this.refresh(monitor);
     this.lane.afterEvent = () => {
-      for (const watch of this.watched.values()) this.refresh(watch);
+      for (const monitor of this.monitored.values()) this.refresh(monitor);
     };
   }
 
   forget(id: number): void {
-    this.watched.delete(id);
-    if (this.watched.size === 0) this.lane.afterEvent = undefined;
+    this.monitored.delete(id);
+    if (this.monitored.size === 0) this.lane.afterEvent = undefined;
   }
 
-  private refresh(watch: Watch): void {
-    const { query } = watch;
+  private refresh(monitor: OpenProbe): void {
+    const { query } = monitor;
     const file = this.fileOf(query.probe);
-    this.followWriteBack(watch);
-    const change = watch.mark?.changeOf(file) ?? 'replaced';
+    this.followWriteBack(monitor);
+    const change = monitor.mark?.changeOf(file) ?? 'replaced';
     if (change === 'none') return;
-    watch.mark = file && new FileMark(file);
+    monitor.mark = file && new FileMark(file);
     if (
       change !== 'replaced' &&
-      !watch.writtenBack?.count &&
-      watch.sentBytes > WHOLE_ANSWERS_BYTES
+      !monitor.writtenBack?.count &&
+      monitor.sentBytes > WHOLE_ANSWERS_BYTES
     ) {
-      watch.last = undefined;
+      monitor.last = undefined;
       return this.report(query, change);
     }
     const answer = this.answer(query.probe);
-    const before = watch.copy;
+    const before = monitor.copy;
     if (before !== undefined && isSameAnswer(answer, before)) {
-      if (isImmutable(answer)) watch.copy = answer;
+      if (isImmutable(answer)) monitor.copy = answer;
       return;
     }
-    watch.copy = file ? undefined : copyOf(answer);
-    const splice = before && watch.sentBytes > WHOLE_ANSWERS_BYTES && spliceBetween(before, answer);
+    monitor.copy = file ? undefined : copyOf(answer);
+    const splice =
+      before && monitor.sentBytes > WHOLE_ANSWERS_BYTES && spliceBetween(before, answer);
     if (splice) {
-      watch.last = undefined;
+      monitor.last = undefined;
       return this.report(query, splice);
     }
     const now = fingerprint(answer);
-    if (now === watch.last) return;
-    watch.last = now;
-    watch.sentBytes += now.length;
+    if (now === monitor.last) return;
+    monitor.last = now;
+    monitor.sentBytes += now.length;
     this.report(query, answer);
   }
 
   /** A write-back changes the answer, but is no event. So this adds an empty one, after which watches run again. */
-  private followWriteBack(watch: Watch): void {
-    const [before, now] = [watch.writtenBack, this.writtenBackOf(watch.query.probe)];
-    watch.writtenBack = now;
-    if (before?.count !== now?.count) watch.mark = undefined;
+  private followWriteBack(monitor: OpenProbe): void {
+    const [before, now] = [monitor.writtenBack, this.writtenBackOf(monitor.query.probe)];
+    monitor.writtenBack = now;
+    if (before?.count !== now?.count) monitor.mark = undefined;
     if (now && now.nextUs !== before?.nextUs && Number.isFinite(now.nextUs))
       this.lane.at(now.nextUs, () => {});
   }

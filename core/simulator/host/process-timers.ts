@@ -4,7 +4,7 @@ import { millisToMicros } from '../kernel/time.ts';
 import type { Host } from './host.ts';
 import type { Process } from './process.ts';
 import type { Timer, TimerOrigin } from './system.ts';
-import { emitTimeOut } from './timeout.ts';
+import { emitTimeout } from './timeout.ts';
 
 /** A timer with an `origin` is a time-out and is traced when it fires. */
 export function armTimer(
@@ -23,7 +23,7 @@ export function armTimer(
   const due = () => {
     process.timers.remove(timer);
     machine.enter(process, () => {
-      if (origin && !origin.isInterim) emitTimeOut(lane, origin, ms, process.pid);
+      if (origin && !origin.isInterim) emitTimeout(lane, origin, ms, process.pid);
       return fire();
     });
   };

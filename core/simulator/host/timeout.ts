@@ -7,7 +7,7 @@ import type { Process } from './process.ts';
 import type { AwaitedPeer, TimerOrigin } from './system.ts';
 
 /** A time-out, as the trace has it. */
-export type TimeOut = {
+export type Timeout = {
   readonly pid: number;
   readonly data: { readonly label: string; readonly key: string; readonly ms: number };
   readonly awaits: string[];
@@ -16,18 +16,18 @@ export type TimeOut = {
 /** Marks the annotation of `sys.ranOut`, whose other words are the key and the amount. */
 export const RAN_OUT_TAG = 'ran-out';
 
-export function emitTimeOut(lane: Lane, origin: TimerOrigin, ms: number, pid: number): void {
-  const { data, awaits } = describeTimeOut(origin, ms, pid);
+export function emitTimeout(lane: Lane, origin: TimerOrigin, ms: number, pid: number): void {
+  const { data, awaits } = describeTimeout(origin, ms, pid);
   lane.emit(EVENT_KIND.timeout, data, pid, [...awaits, ...messageToNotes(origin.label)]);
 }
 
 /** The time-outs of a process that have not expired yet. A paused process waits for nothing. */
-export function runningTimeOuts({ timers, pid, stopped }: Process): TimeOut[] {
+export function runningTimeouts({ timers, pid, stopped }: Process): Timeout[] {
   if (stopped) return [];
-  return timers.all.flatMap(({ origin, ms }) => (origin ? describeTimeOut(origin, ms, pid) : []));
+  return timers.all.flatMap(({ origin, ms }) => (origin ? describeTimeout(origin, ms, pid) : []));
 }
 
-function describeTimeOut(origin: TimerOrigin, ms: number, pid: number): TimeOut {
+function describeTimeout(origin: TimerOrigin, ms: number, pid: number): Timeout {
   const { label, key = '', limitMs = ms, awaits = [] } = origin;
   const data = { label: english(label), key, ms: limitMs };
   return { pid, data, awaits: [awaits].flat().map(describePeer) };

@@ -2,7 +2,7 @@
 
 import { unique } from '../../base/util/lists.ts';
 import type { Process } from './process.ts';
-import { runningTimeOuts } from './timeout.ts';
+import { runningTimeouts } from './timeout.ts';
 
 export type WaitingProgram = {
   readonly command: string;
@@ -23,7 +23,7 @@ export function waitingPrograms(shell: Process, living: readonly Process[]): Wai
 }
 
 function describe(process: Process): WaitingProgram {
-  const keys = runningTimeOuts(process).map(({ data }) => data.key);
+  const keys = runningTimeouts(process).map(({ data }) => data.key);
   return {
     command: [process.program.name, ...process.argv.slice(1)].join(' '),
     isPaused: process.stopped,

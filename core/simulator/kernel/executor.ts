@@ -28,7 +28,7 @@ export interface Executor {
   /** Fires one event of a lane. Only executors that run in the caller's thread implement this. */
   step?(lane: number, inbox: readonly LaneMessage[]): WindowResult | Promise<WindowResult>;
   /** Reads the state of a host between windows. The trace does not change. */
-  inspect?(lane: number, question: PlainValue): PlainValue | Promise<PlainValue>;
+  inspect?(lane: number, probe: PlainValue): PlainValue | Promise<PlainValue>;
   /** The events that all lanes have fired so far. Only known if they run in the caller's thread. */
   readonly fired?: number;
   stop(): Promise<void>;

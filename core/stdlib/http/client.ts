@@ -81,19 +81,19 @@ export function exchange(sys: System, target: HttpTarget, request: HttpCall): Pr
       end();
       reject(new HttpFailure(kind, error));
     };
-    const timeOut = () => fail('late');
+    const timeout = () => fail('late');
     const originOf = (label: Text) => ({
       label,
       awaits: connection,
       ...(timeoutKey && { key: timeoutKey }),
     });
     const origin = timeoutLabel === undefined ? undefined : originOf(timeoutLabel);
-    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeOut, origin);
+    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeout, origin);
     const waitForBytes = () => {
       readTimer?.cancel();
       if (!readTimeoutMs) return;
       const label = `no answer from http://${hostHeader(target)}`;
-      readTimer = sys.timer(readTimeoutMs, timeOut, originOf(label));
+      readTimer = sys.timer(readTimeoutMs, timeout, originOf(label));
     };
     connection.onOpen = () => {
       isOpen = true;

@@ -14,5 +14,5 @@ export * from './launch-options.ts';
 export * from './numbers.ts';
 export * from './options.ts';
 export * from './pauses.ts';
-export { isJavaProperty, logFolderOf } from './usual-options.ts';
+export { isJavaProperty, logDirectoryOf } from './usual-options.ts';
 export * from './version.ts';

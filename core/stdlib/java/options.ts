@@ -3,7 +3,7 @@
 import { compact, uniqueBy } from '../../base/util/lists.ts';
 import { findJavaFlag } from './flags.ts';
 import { bytesOf, heapFlagError } from './heap.ts';
-import { isAboveRange, isUsualOption, logFolderOf } from './usual-options.ts';
+import { isAboveRange, isUsualOption, logDirectoryOf } from './usual-options.ts';
 import { recordedJavas } from './version.ts';
 
 export type JavaStart =
@@ -48,12 +48,12 @@ const AFTER_JAVA_8 = /^(-Xlog(:|$)|--(add-(opens|exports|modules|reads)|illegal-
 
 /**
  * @param releases the recorded ones that the hosts may have
- * @param folders those to which Java is known to be able to write
+ * @param directories those to which Java is known to be able to write
  */
 export function javaStart(
   words: readonly string[],
   releases: readonly number[],
-  folders: readonly string[] = [],
+  directories: readonly string[] = [],
 ): JavaStart {
   const refusals = releases.map((release) => refusalsOf(words, release));
   if (refusals.every((own) => own.length > 0)) {
@@ -63,7 +63,7 @@ export function javaStart(
   }
   const doubts = [
     ...refusals.flat().map(({ word }): JavaDoubt => ({ word, kind: 'release' })),
-    ...releases.flatMap((release) => doubtsOf(words, release, folders)),
+    ...releases.flatMap((release) => doubtsOf(words, release, directories)),
   ];
   if (doubts.length === 0) return { starts: true };
   return { starts: 'unknown', doubts: uniqueBy(doubts, ({ word }) => word) };
@@ -110,13 +110,13 @@ function refusalsOf(words: readonly string[], release: number): Refusal[] {
 function doubtsOf(
   words: readonly string[],
   release: number,
-  folders: readonly string[],
+  directories: readonly string[],
 ): JavaDoubt[] {
   return words.flatMap((word): JavaDoubt[] => {
     if (!isUsualOption(word, release, words)) return [{ word, kind: 'unusual' }];
     // Java 8 only warns of a log that it cannot open.
-    const folder = release > 8 && logFolderOf(word);
-    return folder && !folders.includes(folder) ? [{ word, kind: 'folder' }] : [];
+    const directory = release > 8 && logDirectoryOf(word);
+    return directory && !directories.includes(directory) ? [{ word, kind: 'folder' }] : [];
   });
 }
 

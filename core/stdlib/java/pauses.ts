@@ -5,7 +5,7 @@ import type { System } from '../../simulator/host/system.ts';
 /** Subtracted from each pause: on average, this much of it overlaps the monitor's sleep and goes unmeasured. */
 const UNNOTICED_MS = 250;
 
-export function watchPauses(
+export function monitorPauses(
   sys: System,
   limits: () => { readonly infoMs: number; readonly warnMs: number },
   log: (level: 'info' | 'warn', text: string) => void,

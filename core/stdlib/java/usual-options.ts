@@ -92,7 +92,7 @@ export function isAboveRange(name: string, word: string, release: number): boole
 }
 
 /** The folder into which the option logs, if it names a file. */
-export function logFolderOf(word: string): string | undefined {
+export function logDirectoryOf(word: string): string | undefined {
   const [, path] = TO_FILE.exec(word) ?? [];
   if (!path) return undefined;
   return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.';

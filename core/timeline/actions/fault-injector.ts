@@ -11,11 +11,11 @@ import type { LinkRule } from '../../simulator/host/network/links.ts';
 import type { Signal, TraceValue } from '../../simulator/host/system.ts';
 import type { BoundNames } from '../view/names.ts';
 import { type RoleSelector, SelectionError } from '../view/selection.ts';
-import { StepWorld, type WorldSources } from '../view/step-view.ts';
+import { StepView, type ViewSources } from '../view/step-view.ts';
 
 export type SendControl = (host: string, control: HostCommand) => void;
 
-export class FaultInjector extends StepWorld implements FaultWorld {
+export class FaultInjector extends StepView implements FaultWorld {
   readonly touched = new Set<string>();
   /** The daemons to start again when they have ended. */
   readonly restarted: ProcessView[] = [];
@@ -24,13 +24,13 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   private readonly handles = new Map<string, ProcessHandle>();
 
   constructor(
-    sources: WorldSources,
+    sources: ViewSources,
     names: BoundNames,
     readonly id: string,
     private readonly deliver: SendControl,
   ) {
     super(sources, names, id);
-    sources.alterations.touchedBy.set(id, this.touched);
+    sources.faultState.touchedBy.set(id, this.touched);
   }
 
   /** Selects one process. The result is cached, so that healing the fault reaches the same process. */
@@ -55,7 +55,7 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   }
 
   signal(process: ProcessView, signal: Signal): void {
-    const { paused } = this.sources.alterations;
+    const { paused } = this.sources.faultState;
     const target = `${process.host} ${process.pid}`;
     if (signal === 'STOP') {
       // A command may have resumed the process, and so have ended the earlier pauses.
@@ -76,14 +76,14 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   }
 
   power(host: string, on: boolean, tears = false): void {
-    const { poweredOff } = this.sources.alterations;
+    const { poweredOff } = this.sources.faultState;
     if (!on) poweredOff.hold(host, this.id, true);
     else if (!poweredOff.release(host, this.id)) return;
     this.sendTo(host, { verb: 'power', on, ...(tears && { tears }) });
   }
 
   reboot(host: string): void {
-    this.sources.alterations.poweredOff.hold(host, this.id, true);
+    this.sources.faultState.poweredOff.hold(host, this.id, true);
     this.touched.add(host);
     this.rebooted.push(host);
   }
@@ -93,22 +93,22 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   }
 
   link(rule: LinkRule): void {
-    this.sources.alterations.addRule(rule, this.id);
+    this.sources.faultState.addRule(rule, this.id);
     this.broadcast({ verb: 'link', rule });
     for (const host of [...rule.from, ...rule.to]) this.touched.add(host);
   }
 
   unlink(id: string): void {
-    this.sources.alterations.removeRule(id);
+    this.sources.faultState.removeRule(id);
     this.broadcast({ verb: 'unlink', id });
   }
 
   setAddress(host: string, address?: string): void {
-    this.announce(this.sources.alterations.addresses.assign(this.cluster, host, address));
+    this.announce(this.sources.faultState.addresses.assign(this.cluster, host, address));
   }
 
   setResolvable(host: string, isResolvable: boolean): void {
-    const { addresses } = this.sources.alterations;
+    const { addresses } = this.sources.faultState;
     this.announce(addresses.setResolvable(this.cluster, host, this.id, isResolvable));
   }
 
@@ -118,7 +118,7 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   }
 
   disk(host: string, fault: DiskFault | undefined, directory?: string): void {
-    const { disks } = this.sources.alterations;
+    const { disks } = this.sources.faultState;
     const target = host + (directory ?? '');
     if (fault) disks.hold(target, this.id, fault);
     const isRepaired = !fault && disks.release(target, this.id);
@@ -127,12 +127,12 @@ export class FaultInjector extends StepWorld implements FaultWorld {
   }
 
   clock(host: string, change: { offsetMs?: number; ratePpm?: number }): void {
-    const { alterations } = this.sources;
+    const { faultState } = this.sources;
     const { offsetMs = null, ratePpm = null } = change;
-    alterations.shiftClock(host, this.id, offsetMs ?? 0);
-    if (ratePpm === 0) alterations.clockRatesPpm.release(host, this.id);
-    else if (ratePpm !== null) alterations.clockRatesPpm.hold(host, this.id, ratePpm);
-    const rate = ratePpm === 0 ? alterations.clockOf(host).ratePpm : ratePpm;
+    faultState.shiftClock(host, this.id, offsetMs ?? 0);
+    if (ratePpm === 0) faultState.clockRatesPpm.release(host, this.id);
+    else if (ratePpm !== null) faultState.clockRatesPpm.hold(host, this.id, ratePpm);
+    const rate = ratePpm === 0 ? faultState.clockOf(host).ratePpm : ratePpm;
     this.sendTo(host, { verb: 'clock', offsetMs, ratePpm: rate });
   }
 

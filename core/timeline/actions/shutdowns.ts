@@ -22,7 +22,7 @@ const RETURN_US = 100_000;
 export const SHUTDOWN_ASKED = 'linux/shutdown-asked';
 
 type ShutdownContext = RunContext & {
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   readonly names: BoundNames;
   readonly currentAt: Span;
 };
@@ -99,7 +99,7 @@ export class Shutdowns {
   }
 
   private async obey(host: string, record: TraceRecord, delayUs: number): Promise<void> {
-    const { timeline, alterations, names } = this.context;
+    const { timeline, faultState, names } = this.context;
     const isForced = record.data.force === true;
     await timeline.sleepUntil(timeline.now + delayUs + (isForced ? 0 : RETURN_US));
     if (this.scheduled.get(host)?.record !== record) return;
@@ -108,19 +108,18 @@ export class Shutdowns {
     const switchOn = () => {
       if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
       handle.endedAt = timeline.now;
-      if (alterations.poweredOff.release(host, id))
-        timeline.send(host, { verb: 'power', on: true });
+      if (faultState.poweredOff.release(host, id)) timeline.send(host, { verb: 'power', on: true });
     };
     // Like a lasting fault, so that `heal: all` switches the host on.
     handle.heal = switchOn;
     names.setHandle(`\0${id}`, handle);
-    alterations.poweredOff.hold(host, id, true);
+    faultState.poweredOff.hold(host, id, true);
     await this.shutDown(host, isForced);
     if (record.data.action === 'reboot') timeline.lane.at(timeline.now + REBOOT_US, switchOn);
   }
 
   private async stopAndSwitchOff(host: string, isForced: boolean): Promise<void> {
-    const { timeline, view, alterations } = this.context;
+    const { timeline, view, faultState } = this.context;
     const { cause } = timeline.lane;
     const losses = this.losses.get(host);
     const isUp = () => this.losses.get(host) === losses && view.isPowered(host);
@@ -138,7 +137,7 @@ export class Shutdowns {
     await timeline.until(() => (isUp() ? undefined : true));
     await timeline.sleepUntil(timeline.now + timeline.roundTripUs);
     this.running.delete(host);
-    if (alterations.poweredOff.inForce(host).length === 0)
+    if (faultState.poweredOff.inForce(host).length === 0)
       timeline.send(host, { verb: 'power', on: true });
   }
 

@@ -9,7 +9,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Members } from '../view/members.ts';
-import type { WorldSources } from '../view/step-view.ts';
+import type { ViewSources } from '../view/step-view.ts';
 import { type Commands, PATIENCE_US, type TypedCommand, untilExitOrPrompt } from './commands.ts';
 import { ContainerRestarts, restartPolicyOf } from './container-restarts.ts';
 import { type Shutdowns, STOP_TIMEOUT_US } from './shutdowns.ts';
@@ -60,7 +60,7 @@ export class Supervisor {
     private readonly context: RunContext & {
       readonly commands: Commands;
       readonly shutdowns: Shutdowns;
-      readonly worldSources: WorldSources;
+      readonly viewSources: ViewSources;
     },
   ) {}
 
@@ -110,7 +110,7 @@ export class Supervisor {
   }
 
   private get members(): Members {
-    return this.context.worldSources.members;
+    return this.context.viewSources.members;
   }
 
   /** A decommissioned daemon stays down, unless a start is the way to bring it back. */

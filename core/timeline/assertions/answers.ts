@@ -5,19 +5,19 @@ import { QuorateError } from '../../base/errors/quorate-error.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
-import type { WorldView } from '../view/cluster-view.ts';
-import type { WatchedProbe } from '../view/probe-monitor.ts';
+import type { ObservedCluster } from '../view/cluster-view.ts';
+import type { MonitoredProbe } from '../view/probe-monitor.ts';
 
 /** Calls `check` without the answers of paused processes. If those were the only ones, nobody can tell. */
 export function askServers(
-  questions: readonly WatchedProbe[],
-  view: Pick<WorldView, 'isAnyPaused' | 'running'>,
+  probes: readonly MonitoredProbe[],
+  view: Pick<ObservedCluster, 'isAnyPaused' | 'running'>,
   check: (answers: readonly TraceValue[]) => Verdict<Truth>,
 ): Verdict<Truth> {
-  const isPaused = ({ host, probe }: WatchedProbe) =>
+  const isPaused = ({ host, probe }: MonitoredProbe) =>
     probe.kind === 'view' && view.isAnyPaused && view.running(probe.program, host)[0]?.stopped;
-  const paused = new Set(questions.filter(isPaused));
-  const answers = questions.map((question) => (paused.has(question) ? null : question.answer));
+  const paused = new Set(probes.filter(isPaused));
+  const answers = probes.map((probe) => (paused.has(probe) ? null : probe.answer));
   if (paused.size === 0 || answers.some((answer) => answer !== null)) return check(answers);
   const hosts = [...paused].map(({ host }) => host).join(', ');
   const saw = msg`[paused-unknown] the server on ${hosts} is paused, so nobody can tell`;

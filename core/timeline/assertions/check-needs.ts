@@ -7,7 +7,7 @@ import type { Selector } from '../../plugin/matchers/selector.ts';
 import { findPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { Values } from '../../plugin/values/types.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
-import { watchedChecks } from '../../scenario/monitors.ts';
+import { monitoredChecks } from '../../scenario/monitors.ts';
 import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
 
 export function eventKindsReadByChecks(
@@ -43,9 +43,9 @@ export function eventKindsForFaults(registry: Registry): readonly string[] {
 
 export function collectChecks(scenario: ScenarioModel): Check[] {
   const { setup, timeline, eventually } = scenario;
-  const ofStep = (step: Step) => (step.verb === 'steps' ? watchedChecks(step) : checksOf(step));
+  const ofStep = (step: Step) => (step.verb === 'steps' ? monitoredChecks(step) : checksOf(step));
   const steps = allSteps([...setup, ...timeline, ...eventually.flatMap((goal) => goal.steps)]);
-  return [...steps.flatMap(ofStep), ...watchedChecks(scenario)];
+  return [...steps.flatMap(ofStep), ...monitoredChecks(scenario)];
 }
 
 /** The checks that an `expect` or a `wait` judges. */

@@ -19,22 +19,22 @@ import { failingLevel, STRICT_LEVELS } from '../../scenario/strict-levels.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import { UnknownHolders } from '../view/holders.ts';
-import type { ProbeWatcher, WatchedProbe } from '../view/probe-monitor.ts';
+import type { MonitoredProbe, ProbeMonitor } from '../view/probe-monitor.ts';
 import type { Reads } from '../view/reads.ts';
 import { SelectionError } from '../view/selection.ts';
-import type { StepWorld } from '../view/step-view.ts';
+import type { StepView } from '../view/step-view.ts';
 import { askServers, properVerdict } from './answers.ts';
 import { eventKindsReadByChecks, hasChangingSelector, pluginPartOf } from './check-needs.ts';
 import type { DoubtfulCheck } from './notes.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
-  readonly world: StepWorld;
+  readonly world: StepView;
   /** The options, with placeholders filled in when the step began. */
   readonly options: BoundValues<Options>;
   probes: readonly Probe[];
   /** Those of `probes`, and then those of `furtherProbes`. */
-  questions: readonly WatchedProbe[];
+  openProbes: readonly MonitoredProbe[];
   furtherProbes?: readonly Probe[];
   /** Set while a selector of a check that follows the cluster finds nothing. */
   unselected?: Verdict<Truth> | undefined;
@@ -49,7 +49,7 @@ export interface CheckRunOptions {
   /** If set, the queries leave the trace as it is, and the checks get no notes. */
   readonly onQuietAnswer?: () => void;
   /** The checks are judged over a time, so a host that the seed picks cannot stand for the others. */
-  readonly isWatched?: boolean;
+  readonly isMonitored?: boolean;
   /** Selectors such as `leader Role` follow the cluster, instead of keeping their first hosts. */
   readonly follows?: boolean;
 }
@@ -61,7 +61,7 @@ const COMBINATORS = {
 };
 
 type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes' | 'clientEvidence'> & {
-  readonly questions: Pick<ProbeWatcher, 'ask' | 'forget'>;
+  readonly probes: Pick<ProbeMonitor, 'ask' | 'forget'>;
 };
 
 export class CheckRun {
@@ -80,7 +80,7 @@ export class CheckRun {
   constructor(
     private readonly context: CheckContext,
     readonly checks: readonly Check[],
-    readonly world: StepWorld,
+    readonly world: StepView,
     private readonly settings: CheckRunOptions = {},
   ) {
     const { registry } = context;
@@ -106,7 +106,7 @@ export class CheckRun {
         world: own,
         options,
         probes: [],
-        questions: [],
+        openProbes: [],
         reads,
       });
     }
@@ -154,34 +154,34 @@ export class CheckRun {
   }
 
   get asksHosts(): boolean {
-    return [...this.prepared.values()].some(({ questions }) => questions.length > 0);
+    return [...this.prepared.values()].some(({ openProbes }) => openProbes.length > 0);
   }
 
   /** Whether every query sent to a host has been answered at least once. */
   get ready(): boolean {
-    this.isReady ??= [...this.prepared.values()].every(({ questions }) =>
-      questions.every(({ answered }) => answered),
+    this.isReady ??= [...this.prepared.values()].every(({ openProbes }) =>
+      openProbes.every(({ answered }) => answered),
     );
     return this.isReady;
   }
 
   /** Sends the queries that follow from the latest answers, in place of those that followed from earlier ones. */
   askFurther(): void {
-    const { questions } = this.context;
+    const { probes: probeMonitor } = this.context;
     for (const check of this.prepared.values()) {
       const { definition, options, world, reads, furtherProbes = [] } = check;
       if (!definition.furtherProbes || check.unselected) continue;
       if (reads.further.areCurrent) continue;
-      const first = check.questions.slice(0, check.probes.length);
+      const first = check.openProbes.slice(0, check.probes.length);
       if (!first.every(({ answered }) => answered)) continue;
       const answers = first.map(({ answer }) => answer);
       const probes = reads.further.track(() =>
         definition.furtherProbes!(options, world, answers, check.probes),
       );
       if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
-      for (const question of check.questions.slice(first.length)) questions.forget(question);
+      for (const probe of check.openProbes.slice(first.length)) probeMonitor.forget(probe);
       check.furtherProbes = probes;
-      check.questions = [...first, ...this.send(check, probes)];
+      check.openProbes = [...first, ...this.send(check, probes)];
     }
   }
 
@@ -218,11 +218,11 @@ export class CheckRun {
   evaluateFirstAnswers(powered: readonly string[]): Truth {
     const truthOf = (check: Check): Truth => {
       if (check.kind !== 'check') return COMBINATORS[check.kind](check.checks.map(truthOf));
-      const { definition, options, world, questions, probes } = this.prepared.get(check)!;
+      const { definition, options, world, openProbes, probes } = this.prepared.get(check)!;
       const earlier = Object.create(world, {
         isPowered: { value: (host: string) => powered.includes(host) },
       });
-      const answers = questions.map(({ firstAnswer = null }) => firstAnswer);
+      const answers = openProbes.map(({ firstAnswer = null }) => firstAnswer);
       return verdictFrom(check, () => definition.check(options, earlier, answers, probes)).holds;
     };
     return every(this.checks.map(truthOf));
@@ -263,15 +263,15 @@ export class CheckRun {
   close(): void {
     this.endJudging();
     this.selectionReads.close();
-    for (const { questions, reads } of this.prepared.values()) {
-      for (const question of questions) this.context.questions.forget(question);
+    for (const { openProbes, reads } of this.prepared.values()) {
+      for (const probe of openProbes) this.context.probes.forget(probe);
       reads.verdict.close();
       reads.further.close();
     }
   }
 
   private ask(): void {
-    const { questions } = this.context;
+    const { probes: probeMonitor } = this.context;
     const asked = [...this.prepared.values()].map((check) => {
       const { definition, options, world } = check;
       check.unselected = undefined;
@@ -286,18 +286,18 @@ export class CheckRun {
     });
     for (const { check, probes } of asked) {
       if (JSON.stringify(probes) === JSON.stringify(check.probes)) continue;
-      for (const question of check.questions) questions.forget(question);
+      for (const probe of check.openProbes) probeMonitor.forget(probe);
       check.probes = probes;
       check.furtherProbes = [];
-      check.questions = this.send(check, probes);
+      check.openProbes = this.send(check, probes);
     }
   }
 
-  private send(check: PreparedCheck, probes: readonly Probe[]): WatchedProbe[] {
+  private send(check: PreparedCheck, probes: readonly Probe[]): MonitoredProbe[] {
     const { onQuietAnswer } = this.settings;
     const onChange = () => this.invalidate(check);
     onChange();
-    return probes.map((probe) => this.context.questions.ask(probe, onQuietAnswer, onChange));
+    return probes.map((probe) => this.context.probes.ask(probe, onQuietAnswer, onChange));
   }
 
   /** The selectors, the queries or the answers of a check have changed. */
@@ -314,8 +314,8 @@ export class CheckRun {
   }
 
   private noteUnclear(leaf: Leaf, code: WarningCode, facts: Facts): void {
-    const { onQuietAnswer, isWatched } = this.settings;
-    const matters = code === 'check/random-hosts' ? isWatched : !this.follows;
+    const { onQuietAnswer, isMonitored } = this.settings;
+    const matters = code === 'check/random-hosts' ? isMonitored : !this.follows;
     if (matters && !onQuietAnswer) this.context.notes.add(code, facts, leaf, [leaf]);
   }
 
@@ -337,10 +337,10 @@ export class CheckRun {
   }
 
   private evaluateLeaf(leaf: Leaf, check: PreparedCheck): void {
-    const { definition, world, options, questions, probes, reads } = check;
+    const { definition, world, options, openProbes, probes, reads } = check;
     const evaluate = () =>
       check.unselected ??
-      askServers(questions, this.context.view, (answers) =>
+      askServers(openProbes, this.context.view, (answers) =>
         verdictFrom(leaf, () => definition.check(options, world, answers, probes)),
       );
     this.last = undefined;

@@ -32,7 +32,7 @@ export class FaultEffectChecker {
     const { step, path, options, beganAt } = fault;
     const { registry, timeline } = this.context;
     const { plugin, definition } = registry.faults.get(step.fault)!;
-    const trace = this.context.world(this.context, id).forPlugin(plugin, beganAt);
+    const trace = this.context.stepView(this.context, id).forPlugin(plugin, beganAt);
     if (definition.tookEffect!(trace, options)) return;
     const why = msg`[nothing-change-happened] nothing that it is to change happened before it ended`;
     if (step.orSkip) {

@@ -20,7 +20,7 @@ import { isAction, StepOrder } from './step-order.ts';
 
 const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];
 /** More checks after one action are not watched, since each costs time at every event. */
-const MOST_WATCHED = 20;
+const MAX_MONITORED = 20;
 const INFORMS: Severity = { isMinor: true };
 const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-lists' };
 
@@ -34,7 +34,7 @@ interface Earlier {
   readonly names: string;
 }
 
-interface Watched {
+interface MonitoredAction {
   readonly checks: readonly Check[];
   readonly names: BoundNames;
   /** Events from before the recording do not count. */
@@ -53,7 +53,7 @@ export class EmptyChecks {
   private readonly afterFault = new Set<Step | string>();
   private isLastActionFault = false;
   private readonly earlier = new Map<Owner, Earlier>();
-  private readonly rules = new Map<Owner, Watched>();
+  private readonly rules = new Map<Owner, MonitoredAction>();
   /** When the last action began. Actions that follow each other count as one, but harm after none begins anew. */
   private actionAt: number | undefined;
   private readonly actionAtOf = new Map<string, number | undefined>();
@@ -91,7 +91,7 @@ export class EmptyChecks {
       this.context.scenario.exercise &&
       step === timeline[findFixStep(timeline.map(({ as }) => as))]
     )
-      this.watchGoals(names);
+      this.monitorGoals(names);
     if ('steps' in step) this.outerNames.set(step, names);
     if (this.isLastActionFault) this.afterFault.add(step);
     if (!this.order.has(step) || !isAction(step)) return;
@@ -102,9 +102,9 @@ export class EmptyChecks {
     for (const next of this.waitingAfter(step)) {
       const checks = checksOf(next);
       const known = scopes.find((one) => this.namesIn(checks, one));
-      if (known) this.watch(next, { checks, names: known, isFromNow: !!next.within?.since });
+      if (known) this.monitor(next, { checks, names: known, isFromNow: !!next.within?.since });
     }
-    for (const [rule, watched] of this.rules) this.watch(rule, watched);
+    for (const [rule, monitored] of this.rules) this.monitor(rule, monitored);
   }
 
   ends(step: Step, beganAt: number): void {
@@ -126,7 +126,7 @@ export class EmptyChecks {
   }
 
   /** Watches the `then` of a rule anew at each action, until `forget`. */
-  watchRule(rule: Owner, checks: readonly Check[], names: BoundNames): void {
+  monitorRule(rule: Owner, checks: readonly Check[], names: BoundNames): void {
     this.rules.set(rule, { checks, names, isFromNow: true, follows: true });
   }
 
@@ -176,22 +176,22 @@ export class EmptyChecks {
     return this.order
       .checksAfter(action)
       .filter((step) => step.within !== undefined || earlyChecks.includes(step))
-      .slice(0, MOST_WATCHED);
+      .slice(0, MAX_MONITORED);
   }
 
   /** Keeps a recording that is still true, since it covers the later start too. */
-  private watch(owner: Owner, watched: Watched): void {
+  private monitor(owner: Owner, monitored: MonitoredAction): void {
     const known = this.earlier.get(owner)?.recording;
     if (known && !known.hasFailed && known.samples.every(({ truth }) => truth === true)) return;
     known?.close();
-    const recording = this.record(watched, (holds) => !holds);
-    const names = this.namesIn(watched.checks, watched.names)!;
+    const recording = this.record(monitored, (holds) => !holds);
+    const names = this.namesIn(monitored.checks, monitored.names)!;
     if (recording)
       this.earlier.set(owner, { recording, names, openedAt: this.context.timeline.now });
   }
 
   /** A goal that holds before the fix gives points to an empty answer. */
-  private watchGoals(names: BoundNames): void {
+  private monitorGoals(names: BoundNames): void {
     for (const { points, steps } of this.context.scenario.eventually) {
       const checks = steps.flatMap(checksOf);
       const isOfChecks = steps.every((step) => checksOf(step).length > 0);
@@ -205,12 +205,12 @@ export class EmptyChecks {
 
   /** Returns undefined if a selector finds nothing yet. The step itself reports that, if it is still so then. */
   private record(
-    watched: Watched,
+    monitored: MonitoredAction,
     isOver: (holds: boolean) => boolean,
   ): SignalRecording | undefined {
     const { context } = this;
-    const { checks, names, isFromNow, follows = false } = watched;
-    const world = context.world({ names: names.branch() }, 'earlier', context.startedAt);
+    const { checks, names, isFromNow, follows = false } = monitored;
+    const world = context.stepView({ names: names.branch() }, 'earlier', context.startedAt);
     world.isQuiet = true;
     if (isFromNow) world.windowStart = context.timeline.now;
     try {

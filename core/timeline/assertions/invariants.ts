@@ -9,7 +9,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RunContext } from '../run-context.ts';
 
 /** Starts checking invariants. Returns a function that lists those that held only because they saw no events, or excused a loss. */
-export function watchInvariants(context: RunContext): () => readonly VacuousCheck[] {
+export function monitorInvariants(context: RunContext): () => readonly VacuousCheck[] {
   const { registry, scenario, timeline, view } = context;
   const disabled = new Set(scenario.without.map(({ invariant }) => invariant));
   const silent = new Map<string, string>();

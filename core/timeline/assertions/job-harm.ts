@@ -89,9 +89,9 @@ export class JobHarm {
   }
 
   private failOnDisruption(): void {
-    const { timeline, view, scenario, worldSources } = this.context;
+    const { timeline, view, scenario, viewSources } = this.context;
     const isDaemon = (lane: number, program: string) =>
-      worldSources.members.daemonsOn(scenario.cluster.hosts[lane - 1]!).includes(program);
+      viewSources.members.daemonsOn(scenario.cluster.hosts[lane - 1]!).includes(program);
     timeline.on(SHUTDOWN_ASKED, ({ lane, data }) => {
       if (data.action !== 'cancel')
         this.fail(msg`[job-shuts-down] ${view.hostOf(lane)} shuts down`);

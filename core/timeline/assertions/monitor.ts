@@ -3,7 +3,11 @@
 import { concat, messageAt, msg, render, type Text, term } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
-import { type MonitoredChecks, WATCH_WORDS, type WatchWord } from '../../scenario/monitors.ts';
+import {
+  MONITOR_KEYWORDS,
+  type MonitoredChecks,
+  type MonitorKeyword,
+} from '../../scenario/monitors.ts';
 import type { Sighting } from '../../scenario/result.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
@@ -14,14 +18,14 @@ import type { BoundNames } from '../view/names.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { SignalRecording } from './recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
-import { type WatchContext, WheneverWatch } from './whenever.ts';
+import { type MonitorContext, WheneverMonitor } from './whenever.ts';
 
-type Word = Exclude<WatchWord, 'whenever'>;
+type Word = Exclude<MonitorKeyword, 'whenever'>;
 
-const WORDS = WATCH_WORDS.filter((word) => word !== 'whenever');
+const WORDS = MONITOR_KEYWORDS.filter((word) => word !== 'whenever');
 const JUDGES = { always, never };
 
-interface Watch {
+interface MonitoredCheck {
   readonly word: Word;
   readonly check: Check;
   readonly recording: SignalRecording;
@@ -35,33 +39,33 @@ interface Watch {
 }
 
 export class Monitor {
-  private readonly watches: readonly Watch[];
-  private readonly rules: readonly WheneverWatch[];
+  private readonly checks: readonly MonitoredCheck[];
+  private readonly rules: readonly WheneverMonitor[];
 
   /** Resolves the selectors, and takes the first samples. `group` is the path of the group. @throws SelectionError */
   constructor(
-    private readonly context: WatchContext,
-    watched: MonitoredChecks,
+    private readonly context: MonitorContext,
+    monitored: MonitoredChecks,
     names: BoundNames,
     private readonly group?: string,
   ) {
     // A later `let` must not change what is watched.
     const own = names.branch();
-    this.watches = WORDS.flatMap((word) =>
-      (watched[word] ?? []).map((check) => this.open(word, check, own)),
+    this.checks = WORDS.flatMap((word) =>
+      (monitored[word] ?? []).map((check) => this.open(word, check, own)),
     );
-    for (const { recording } of this.watches) recording.sample();
-    this.rules = (watched.whenever ?? []).map(
-      (rule) => new WheneverWatch(context, rule, own, group),
+    for (const { recording } of this.checks) recording.sample();
+    this.rules = (monitored.whenever ?? []).map(
+      (rule) => new WheneverMonitor(context, rule, own, group),
     );
   }
 
   /** Waits for the answers that are due, and judges each whole signal, but for those of measures. */
   async close(): Promise<void> {
     const { timeline } = this.context;
-    const { rules, watches } = this;
+    const { rules, checks } = this;
     const recordings = [
-      ...watches.map(({ recording }) => recording),
+      ...checks.map(({ recording }) => recording),
       ...rules.map(({ condition }) => condition),
     ];
     // A host reports a changed file or view right after the event that ended the last step.
@@ -70,23 +74,23 @@ export class Monitor {
     // Windows that open during this wait get their answer too. Later ones could go on for ever.
     await Promise.all(rules.map((rule) => rule.answered()));
     await Promise.all(rules.map((rule) => rule.close()));
-    for (const watch of watches) if (!watch.recording.run.readsMeasure) this.finish(watch);
+    for (const entry of checks) if (!entry.recording.run.readsMeasure) this.finish(entry);
   }
 
   /** Judges the watched measures. Call it after the workloads have stopped, since only then some have their value. */
   closeMeasures(): void {
-    for (const watch of this.watches) {
-      const { word, recording } = watch;
+    for (const entry of this.checks) {
+      const { word, recording } = entry;
       if (!recording.run.readsMeasure) continue;
       recording.sampleLast();
       if (word !== 'sometimes' && recording.truth === 'unknown')
-        this.report(watch, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
-      this.finish(watch);
+        this.report(entry, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
+      this.finish(entry);
     }
   }
 
   get sightings(): Sighting[] {
-    return this.watches
+    return this.checks
       .filter(({ word }) => word === 'sometimes')
       .map(({ check, recording, saw }) => {
         const seenAt = sometimes(recording.signal);
@@ -95,49 +99,60 @@ export class Monitor {
       });
   }
 
-  private open(word: Word, check: Check, names: BoundNames): Watch {
+  private open(word: Word, check: Check, names: BoundNames): MonitoredCheck {
     const { context } = this;
-    const world = context.world({ names }, 'monitor', context.timeline.now);
+    const world = context.stepView({ names }, 'monitor', context.timeline.now);
     if (word !== 'sometimes') world.measuring = 'so far';
-    const run = new CheckRun(context, [check], world, { isWatched: true });
+    const run = new CheckRun(context, [check], world, { isMonitored: true });
     const recording = new SignalRecording(context.timeline, run, {
-      onSample: (verdict, record) => this.onSample(watch, verdict, record),
+      onSample: (verdict, record) => this.onSample(entry, verdict, record),
       onError: (error) => context.failed(error, check.at, undefined),
     });
     const powered = world.hostNames.filter((host) => world.isPowered(host));
-    const watch: Watch = { word, check, recording, powered, absent: 'nothing happened', saw: '' };
-    return watch;
+    const entry: MonitoredCheck = {
+      word,
+      check,
+      recording,
+      powered,
+      absent: 'nothing happened',
+      saw: '',
+    };
+    return entry;
   }
 
-  private onSample(watch: Watch, verdict: Verdict<Truth>, about: EventRef | undefined): void {
-    const { word, recording } = watch;
-    const isNew = verdict !== watch.verdict;
-    watch.verdict = verdict;
-    if (isNew && watch.absent !== undefined) watch.absent = verdict.absent;
+  private onSample(
+    entry: MonitoredCheck,
+    verdict: Verdict<Truth>,
+    about: EventRef | undefined,
+  ): void {
+    const { word, recording } = entry;
+    const isNew = verdict !== entry.verdict;
+    entry.verdict = verdict;
+    if (isNew && entry.absent !== undefined) entry.absent = verdict.absent;
     if (word === 'sometimes') {
-      if (isNew) watch.saw = messageAt(verdict, 'saw');
+      if (isNew) entry.saw = messageAt(verdict, 'saw');
       if (verdict.holds === true) recording.stop();
       return;
     }
     // Only this value can break the signal, and judging all of it after each event would be slow.
     if (verdict.holds === (word === 'never'))
-      this.report(watch, JUDGES[word](recording.signal), about);
+      this.report(entry, JUDGES[word](recording.signal), about);
   }
 
-  private finish(watch: Watch): void {
-    const { word, recording } = watch;
+  private finish(entry: MonitoredCheck): void {
+    const { word, recording } = entry;
     recording.sample();
     if (word === 'sometimes') {
       const seenAt = sometimes(recording.signal);
       if (seenAt !== undefined) this.context.notes.addDoubt(recording.doubtIn(seenAt, seenAt));
     } else {
-      this.report(watch, JUDGES[word](signalOf(watch)));
-      if (this.context.timeline.endedAt === undefined) this.addNotes(watch);
+      this.report(entry, JUDGES[word](signalOf(entry)));
+      if (this.context.timeline.endedAt === undefined) this.addNotes(entry);
     }
     recording.close();
   }
 
-  private addNotes({ word, check, recording, absent }: Watch): void {
+  private addNotes({ word, check, recording, absent }: MonitoredCheck): void {
     const { notes, scenario } = this.context;
     const noted = { title: `${word}: ${check.title}`, at: check.at };
     notes.addUnknown(recording, noted, [check]);
@@ -150,7 +165,11 @@ export class Monitor {
     });
   }
 
-  private report({ word, check, recording }: Watch, result: Throughout, about?: EventRef): void {
+  private report(
+    { word, check, recording }: MonitoredCheck,
+    result: Throughout,
+    about?: EventRef,
+  ): void {
     const { context } = this;
     if (result.kind === 'held') return;
     const verdict = recording.run.evaluate();
@@ -168,7 +187,7 @@ export class Monitor {
 }
 
 /** If the first step cuts the power of a host, its first answer is already out of date when it arrives. */
-function signalOf({ recording, powered }: Watch): TruthSignal {
+function signalOf({ recording, powered }: MonitoredCheck): TruthSignal {
   const { signal, run } = recording;
   const [first] = signal.samples;
   if (first?.truth !== 'unknown' || !run.readsOnlyDisks) return signal;

@@ -33,7 +33,7 @@ export class SignalRecording {
   private error: unknown;
   private isStopped = false;
   private isTickDue = false;
-  private readonly unwatch: () => void;
+  private readonly unmonitor: () => void;
 
   /** Takes no sample yet, so that the callbacks can refer to the recording. Call `sample` next. */
   constructor(
@@ -41,7 +41,7 @@ export class SignalRecording {
     readonly run: CheckRun,
     private readonly options: RecordingOptions = {},
   ) {
-    this.unwatch = timeline.watch((record) => {
+    this.unmonitor = timeline.subscribe((record) => {
       this.sample(record);
       // The events of a leader's death must still be judged with that leader.
       if (run.follows && !run.isSelectionCurrent)
@@ -127,7 +127,7 @@ export class SignalRecording {
   stop(): void {
     this.isStopped = true;
     this.run.endJudging();
-    this.unwatch();
+    this.unmonitor();
   }
 
   /** Also ends the queries to hosts. */

@@ -8,7 +8,7 @@ import {
 } from '../../plugin/matchers/selector.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
-import type { StepWorld } from '../view/step-view.ts';
+import type { StepView } from '../view/step-view.ts';
 import type { CheckNotes, Noted } from './notes.ts';
 
 interface StepOnHosts {
@@ -19,14 +19,14 @@ interface StepOnHosts {
 
 /** Resolves the `host` of a step, and notes the members that it skips. @throws SelectionError */
 export function selectHosts({ context, step, scope }: StepOnHosts): readonly string[] {
-  const world = context.world(scope, scope.path);
+  const world = context.stepView(scope, scope.path);
   const hosts = world.hosts(step.host);
   if (!scope.setup) noteSkippedMembers(context.notes, world, step);
   return hosts;
 }
 
 /** Examines the selectors that `world` has just resolved to hosts. */
-export function noteSkippedMembers(notes: CheckNotes, world: StepWorld, noted: Noted): void {
+export function noteSkippedMembers(notes: CheckNotes, world: StepView, noted: Noted): void {
   const selected = new Set([...world.selectedHosts.values()].flat());
   for (const selector of roleSelectorsIn([...world.selectedHosts.keys()]).filter(mayIncludeDead)) {
     const skipped = world.membersOf(selector).filter((host) => !selected.has(host));

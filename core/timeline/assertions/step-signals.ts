@@ -98,10 +98,10 @@ export class StepSignals {
     const checks = checksOf(step);
     const lasts = step.verb === 'expect' ? step.throughout : undefined;
     // Events from before the timeline never count, so that an election during the setup cannot satisfy a check.
-    const world = context.world({ names }, label, context.startedAt);
+    const world = context.stepView({ names }, label, context.startedAt);
     if (lasts !== undefined) world.measuring = 'so far';
     world.windowStart = this.firstEventTime(step, names, since);
-    const run = new CheckRun(context, checks, world, { isWatched: lasts !== undefined });
+    const run = new CheckRun(context, checks, world, { isMonitored: lasts !== undefined });
     const attempts = new Attempts('looked');
     // The effect of the step that `since` names becomes visible after one round trip.
     const isFromStart = since !== undefined && timeline.now <= since + timeline.roundTripUs;

@@ -2,7 +2,7 @@
 
 import { unqualifiedName } from '../../plugin/loading/registry.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { isWatchWord } from '../../scenario/monitors.ts';
+import { isMonitorKeyword } from '../../scenario/monitors.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
 
 /** Whether a step or a workload of the scenario names the subject of the check too, as a whole word. */
@@ -20,6 +20,6 @@ function wordsIn(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   // A watched check must not vouch for itself.
   return Object.entries(value).flatMap(([key, item]) =>
-    isWatchWord(key) || key === 'title' ? [] : wordsIn(item),
+    isMonitorKeyword(key) || key === 'title' ? [] : wordsIn(item),
   );
 }

@@ -9,19 +9,19 @@ import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import { windowFrom } from '../temporal/within.ts';
 import type { BoundNames } from '../view/names.ts';
-import type { StepWorld } from '../view/step-view.ts';
+import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import type { EmptyChecks } from './empty-checks.ts';
 import { describeMiss } from './missed-window.ts';
 import { SignalRecording } from './recording.ts';
 
-export type WatchContext = RunContext & { readonly emptyChecks: EmptyChecks };
+export type MonitorContext = RunContext & { readonly emptyChecks: EmptyChecks };
 
-const FOLLOWING = { isWatched: true, follows: true };
+const FOLLOWING = { isMonitored: true, follows: true };
 
-export class WheneverWatch {
+export class WheneverMonitor {
   readonly condition: SignalRecording;
-  private readonly world: StepWorld;
+  private readonly world: StepView;
   private readonly answers: Promise<void>[] = [];
   /** Undefined while the condition does not hold. */
   private holdsOn: readonly string[] | undefined;
@@ -29,13 +29,13 @@ export class WheneverWatch {
 
   /** `group` is the path of the group that has the rule. @throws SelectionError */
   constructor(
-    private readonly context: WatchContext,
+    private readonly context: MonitorContext,
     private readonly rule: Whenever,
     private readonly names: BoundNames,
     private readonly group: string | undefined,
   ) {
     const { timeline } = context;
-    this.world = context.world({ names }, 'whenever', timeline.now);
+    this.world = context.stepView({ names }, 'whenever', timeline.now);
     this.world.measuring = 'so far';
     const run = new CheckRun(context, rule.when, this.world, FOLLOWING);
     this.condition = new SignalRecording(timeline, run, {
@@ -44,7 +44,7 @@ export class WheneverWatch {
       onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
       onError: (error) => context.failed(error, rule.at, undefined),
     });
-    context.emptyChecks.watchRule(this, rule.answer, names);
+    context.emptyChecks.monitorRule(this, rule.answer, names);
     this.condition.sample();
   }
 
@@ -84,7 +84,7 @@ export class WheneverWatch {
   private async answer(time: number): Promise<void> {
     const { context, rule } = this;
     const { timeline } = context;
-    const world = context.world({ names: this.names }, `whenever/${this.answers.length}`, time);
+    const world = context.stepView({ names: this.names }, `whenever/${this.answers.length}`, time);
     // Hosts that change at the same instant report one after another. An answer must hold after all of them.
     await timeline.sleepUntil(timeline.now + 1);
     const run = new CheckRun(context, rule.answer, world, FOLLOWING);

@@ -9,7 +9,7 @@ const ENDING_US = 5_000_000;
 
 export async function runAcceptLoss({ context, step, scope }: RunningStep<'accept-loss'>) {
   const { timeline } = context;
-  const world = context.world(scope, scope.path);
+  const world = context.stepView(scope, scope.path);
   const losers = step.losers.map((selector) => {
     const named = world.hostsOfLoop(selector);
     // An ensemble or a nameservice has one history, so it cannot begin again in part.

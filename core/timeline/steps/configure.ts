@@ -80,9 +80,9 @@ function applyChange(
 
 /** Reads a file from a host. Returns an empty string if the file is missing. */
 async function readFile(context: StepContext, host: string, path: string): Promise<string> {
-  const question = context.questions.ask({ kind: 'file', host, path });
-  await context.timeline.until(() => question.answered || undefined);
-  context.questions.forget(question);
-  const content = (question.answer as { content?: string | Uint8Array } | null)?.content ?? '';
+  const probe = context.probes.ask({ kind: 'file', host, path });
+  await context.timeline.until(() => probe.answered || undefined);
+  context.probes.forget(probe);
+  const content = (probe.answer as { content?: string | Uint8Array } | null)?.content ?? '';
   return typeof content === 'string' ? content : new TextDecoder().decode(content);
 }

@@ -48,14 +48,13 @@ function addNotes(
   const doubtful = recording.doubtIn(at, at + window.lasts);
   notes.addDoubt(doubtful);
   // One note is enough, provided that it fails every strict level.
-  if (!doubtful || failingLevel(doubtful.doubt) > 1)
-    noteIfVacuous(running, recording, held, window);
+  if (!doubtful || failingLevel(doubtful.doubt) > 1) noteIfEmpty(running, recording, held, window);
   if (unknownUs === 0) return;
   const isMinor = 2 * unknownUs < step.within!.min;
   notes.add('check/unknown', { time: formatSeconds(unknownUs) }, step, step.checks, { isMinor });
 }
 
-function noteIfVacuous(
+function noteIfEmpty(
   { context, step, scope }: RunningStep<'expect'>,
   recording: SignalRecording,
   { at }: Held,

@@ -28,7 +28,7 @@ export async function runFault(running: RunningStep<'fault'>): Promise<StepOutco
   try {
     const id = context.nextFaultId(step.as ?? step.fault);
     const hosts = await inject(running, id);
-    return { hosts, hit: unique(affectedHosts(id, context.worldSources)) };
+    return { hosts, hit: unique(affectedHosts(id, context.viewSources)) };
   } catch (error) {
     const hasNoEffect = error instanceof StepFailure || error instanceof SelectionError;
     if (!step.orSkip || !hasNoEffect) throw error;
@@ -46,7 +46,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   const { definition, plugin } = context.registry.faults.get(step.fault)!;
   const { timeline } = context;
   const send = (host: string, control: HostCommand) => timeline.send(host, control);
-  const injector = new FaultInjector(context.worldSources, scope.names, id, send).forPlugin(plugin);
+  const injector = new FaultInjector(context.viewSources, scope.names, id, send).forPlugin(plugin);
   const options = boundOptions(step, definition, injector);
   const noEffectReason = definition.noEffect?.(injector, options);
   if (noEffectReason !== undefined) {
@@ -60,7 +60,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     handle.heal = () => {
       if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
       handle.endedAt = timeline.now;
-      context.alterations.active.delete(id);
+      context.faultState.active.delete(id);
       timeline.lane.emit('timeline/healed', { id, fault: step.fault });
       // A fault that has not fired has nothing to undo, except that a call must no longer be awaited.
       if (handle.beganAt !== undefined || step.armed?.isAtCall) end();
@@ -126,19 +126,19 @@ function boundOptions(step: Step<'fault'>, definition: FaultDefinition, world: F
 
 /** Ends an instantaneous fault now. Marks a lasting fault as active, and schedules its end if it has `for`. */
 function trackFault({ context, step }: RunningStep<'fault'>, id: string, handle: StepHandle): void {
-  const { timeline, alterations } = context;
+  const { timeline, faultState } = context;
   if (!handle.heal) {
     handle.endedAt = timeline.now;
     return;
   }
-  alterations.active.set(id, { title: faultTitle(step), beganAt: timeline.now });
+  faultState.active.set(id, { title: faultTitle(step), beganAt: timeline.now });
   if (step.lasts !== undefined) timeline.lane.at(timeline.now + step.lasts, handle.heal);
 }
 
 function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {
   // A fault of processes could not have hit a dead one.
   if (injector.targetPrograms().length === 0) noteSkippedMembers(context.notes, injector, step);
-  context.alterations.record(injector.id, {
+  context.faultState.record(injector.id, {
     name: step.fault,
     title: faultTitle(step),
     path: scope.path,
@@ -163,14 +163,14 @@ function arm(
   const { when, subject, nth, fields, isAtCall } = step.armed!;
   const { plugin } = context.registry.faults.get(step.fault)!;
   const planned: { host: string; control: HostCommand }[] = [];
-  const planner = new FaultInjector(context.worldSources, scope.names, id, (host, control) =>
+  const planner = new FaultInjector(context.viewSources, scope.names, id, (host, control) =>
     planned.push({ host, control }),
   ).forPlugin(plugin);
   const options = boundOptions(step, definition, planner);
   const matchers = fields && mapValues(fields, (matcher) => withHostsResolved(matcher, planner));
   definition.begin(planner, options);
   // Checks and other faults must not see its changes before the trigger has fired.
-  const restoreChanges = context.alterations.suspend(id);
+  const restoreChanges = context.faultState.suspend(id);
   const [place] = planner.touched;
   if (place === undefined)
     throw new StepFailure(msg`[touches-no-host] it touches no host where it could be armed`);

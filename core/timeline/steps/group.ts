@@ -19,11 +19,11 @@ export async function runGroup({ context, step, scope }: RunningStep<'steps'>): 
 
 /** Returns the steps that a group runs this time, and the names that they see. */
 export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
-  const hosts = step.over && context.world(scope, scope.path).hostsOfLoop(step.over);
+  const hosts = step.over && context.stepView(scope, scope.path).hostsOfLoop(step.over);
   const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
   const steps = hosts
     ? roundsFor(hosts, step)
-    : chosen(step, new RandomStream(context.worldSources.seed, `timeline/${scope.path}`));
+    : chosen(step, new RandomStream(context.viewSources.seed, `timeline/${scope.path}`));
   context.emptyChecks.selects(step, steps);
   return { steps, names };
 }

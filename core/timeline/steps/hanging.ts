@@ -67,11 +67,11 @@ function patienceUs({ step, scope }: CommandStep): number {
 }
 
 async function askWaiting(context: StepContext, { host, terminal }: TypedCommand) {
-  const { questions, timeline } = context;
-  const question = questions.ask({ kind: 'waiting', host, terminal });
-  await timeline.until(() => question.answered || undefined);
-  questions.forget(question);
-  return (question.firstAnswer ?? []) as readonly WaitingProgram[];
+  const { probes, timeline } = context;
+  const probe = probes.ask({ kind: 'waiting', host, terminal });
+  await timeline.until(() => probe.answered || undefined);
+  probes.forget(probe);
+  return (probe.firstAnswer ?? []) as readonly WaitingProgram[];
 }
 
 function describeWaiting({ command, isPaused, peers, keys }: WaitingProgram): Text {

@@ -16,7 +16,7 @@ import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
-import type { WorldSources } from '../view/step-view.ts';
+import type { ViewSources } from '../view/step-view.ts';
 
 export interface RunningStep<V extends Step['verb'] = Step['verb']> {
   readonly context: StepContext;
@@ -38,7 +38,7 @@ export interface StepContext extends RunContext {
   readonly edits: FileEdits;
   readonly supervisor: Supervisor;
   readonly shutdowns: Shutdowns;
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   readonly signals: StepSignals;
   readonly emptyChecks: EmptyChecks;
   readonly effects: FaultEffectChecker;
@@ -46,7 +46,7 @@ export interface StepContext extends RunContext {
   readonly monitors: Monitor[];
   readonly steps: readonly StepResult[];
   readonly otherFailures: OtherFailure[];
-  readonly worldSources: WorldSources;
+  readonly viewSources: ViewSources;
   readonly armed: Map<string, ArmedStep>;
   /** Called when a final check with these names has failed. If `fails` names it, the run goes on. */
   setAsideIfKnown(labels: readonly string[]): boolean;

@@ -175,7 +175,7 @@ function finish(
 }
 
 function openTerminal({ context, step, scope }: RunningStep<'run' | 'type'>, name: string) {
-  return context.terminals.at(name, () => context.world(scope, scope.path).hosts(step.host));
+  return context.terminals.at(name, () => context.stepView(scope, scope.path).hosts(step.host));
 }
 
 function withCommands(error: unknown, commands: readonly CommandResult[]): unknown {

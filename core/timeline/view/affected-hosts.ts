@@ -6,14 +6,14 @@ import type { FaultState } from './fault-state.ts';
 /** For a link fault, returns the side with fewer servers. */
 export function affectedHosts(
   id: string,
-  { alterations, cluster }: { readonly alterations: FaultState; readonly cluster: ClusterPlan },
+  { faultState, cluster }: { readonly faultState: FaultState; readonly cluster: ClusterPlan },
 ): readonly string[] {
   const servers = (names: readonly string[]) =>
     cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
-  const sides = alterations.linksOf.get(id)?.flatMap(({ from, to }) => {
+  const sides = faultState.linksOf.get(id)?.flatMap(({ from, to }) => {
     const more = servers(from) - servers(to);
     return [...(more <= 0 ? from : []), ...(more >= 0 ? to : [])];
   });
-  const { hosts } = alterations.injected.get(id)!;
-  return sides ?? (hosts.length > 0 ? hosts : [...(alterations.touchedBy.get(id) ?? [])]);
+  const { hosts } = faultState.injected.get(id)!;
+  return sides ?? (hosts.length > 0 ? hosts : [...(faultState.touchedBy.get(id) ?? [])]);
 }

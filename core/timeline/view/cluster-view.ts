@@ -27,7 +27,7 @@ export const PROCESS_KINDS: readonly string[] = [
 
 const NOTHING_PUBLISHED: Published = {};
 
-export class WorldView {
+export class ObservedCluster {
   private readonly living: LivingProcesses;
   private readonly powered = new Set<string>();
   private readonly history = new Map<string, TraceEvent[]>();

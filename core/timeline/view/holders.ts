@@ -4,7 +4,7 @@ import { msg } from '../../base/errors/message.ts';
 import type { CheckWorld, Probe } from '../../plugin/declarations/define.ts';
 import { roleSelectorsIn, type Selector } from '../../plugin/matchers/selector.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { ProbeWatcher, WatchedProbe } from './probe-monitor.ts';
+import type { MonitoredProbe, ProbeMonitor } from './probe-monitor.ts';
 import type { TrackedPart } from './reads.ts';
 import { SelectionError } from './selection.ts';
 
@@ -14,17 +14,17 @@ export class UnknownHolders extends SelectionError {}
 interface Followed {
   wasHeld: boolean;
   readonly probes: readonly Probe[];
-  readonly questions: readonly WatchedProbe[];
+  readonly openProbes: readonly MonitoredProbe[];
 }
 
-export class HolderWatcher {
+export class HolderMonitor {
   /** By role and subject. */
   private readonly followed = new Map<string, Followed>();
 
   constructor(
     private readonly timeline: TimelineHost,
     private readonly part: TrackedPart,
-    private readonly questions: ProbeWatcher,
+    private readonly probeMonitor: ProbeMonitor,
   ) {}
 
   /** Follows the subjects of the selectors in a part of a scenario. Returns a promise if it must ask hosts first. */
@@ -41,10 +41,10 @@ export class HolderWatcher {
     this.part.read(key);
     const followed = this.followed.get(key);
     if (!followed) return [];
-    const { probes, questions, wasHeld } = followed;
+    const { probes, openProbes, wasHeld } = followed;
     const holders = world.roles.get(role)!.holders!;
     const isHeard = probes.map((probe) => canAnswer(probe, role, world));
-    const answers = questions.map(({ answer }, at) => (isHeard[at] ? answer : null));
+    const answers = openProbes.map(({ answer }, at) => (isHeard[at] ? answer : null));
     const why = holders.whyUnknown?.(subject, world, { answers, probes, wasHeld });
     if (why !== undefined) throw new UnknownHolders(why);
     if (probes.length > 0 && !isHeard.includes(true))
@@ -60,7 +60,7 @@ export class HolderWatcher {
     const holders = world.roles.get(selector.role)!.holders!;
     const probes = holders.probes(subject, world);
     const hasHolder = () => {
-      const answers = questions.map(({ answer }) => answer);
+      const answers = openProbes.map(({ answer }) => answer);
       return holders.hosts(subject, world, answers, probes).length > 0;
     };
     const onAnswer = () => {
@@ -68,8 +68,10 @@ export class HolderWatcher {
       this.part.changed(key);
       this.timeline.changed();
     };
-    const questions: WatchedProbe[] = probes.map((probe) => this.questions.ask(probe, onAnswer));
-    const followed: Followed = { probes, questions, wasHeld: false };
+    const openProbes: MonitoredProbe[] = probes.map((probe) =>
+      this.probeMonitor.ask(probe, onAnswer),
+    );
+    const followed: Followed = { probes, openProbes, wasHeld: false };
     this.followed.set(key, followed);
     this.part.changed(key);
   }

@@ -13,7 +13,7 @@ import type { RoleGroup } from '../../plugin/matchers/observed.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { WorldView } from './cluster-view.ts';
+import type { ObservedCluster } from './cluster-view.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
 
@@ -32,7 +32,7 @@ export class Members {
 
   constructor(
     timeline: TimelineHost,
-    private readonly view: WorldView,
+    private readonly view: ObservedCluster,
     private readonly cluster: ClusterPlan,
     private readonly roles: ReadonlyMap<string, RoleDefinition>,
   ) {

@@ -12,7 +12,7 @@ import type { TraceValue } from '../../simulator/host/system.ts';
 import { withSplice } from '../../simulator/host/view-answers.ts';
 import type { TimelineHost } from '../timeline.ts';
 
-export interface WatchedProbe {
+export interface MonitoredProbe {
   readonly id: number;
   readonly host: string;
   readonly probe: HostProbe;
@@ -25,8 +25,8 @@ export interface WatchedProbe {
   readonly onChange?: (() => void) | undefined;
 }
 
-export class ProbeWatcher {
-  private readonly open = new Map<number, WatchedProbe>();
+export class ProbeMonitor {
+  private readonly open = new Map<number, MonitoredProbe>();
   private nextId = 1;
   private nextQuietId = -1;
 
@@ -43,11 +43,11 @@ export class ProbeWatcher {
     { host, ...probe }: Probe | (HostProbe & { readonly host: string }),
     onQuietAnswer?: () => void,
     onChange?: () => void,
-  ): WatchedProbe {
+  ): MonitoredProbe {
     const isQuiet = onQuietAnswer !== undefined;
     // Ids are part of the trace, so quiet queries have their own.
     const id = isQuiet ? this.nextQuietId-- : this.nextId++;
-    const question: WatchedProbe = {
+    const monitored: MonitoredProbe = {
       id,
       host,
       probe,
@@ -56,22 +56,22 @@ export class ProbeWatcher {
       onQuietAnswer,
       onChange,
     };
-    this.open.set(id, question);
+    this.open.set(id, monitored);
     this.timeline.send(host, { verb: 'probe', id, probe, watch: true, isQuiet });
-    return question;
+    return monitored;
   }
 
   private store(id: number, answer: TraceValue): void {
-    const question = this.open.get(id);
-    if (!question) return;
-    if (question.firstAnswer === undefined) question.firstAnswer = answer;
-    question.answered = true;
-    question.answer = isGrowth(question.probe, answer)
-      ? withGrowth(question.answer as AnsweredFile, answer)
-      : (withSplice(question.answer, answer) as TraceValue);
-    question.onChange?.();
+    const probe = this.open.get(id);
+    if (!probe) return;
+    if (probe.firstAnswer === undefined) probe.firstAnswer = answer;
+    probe.answered = true;
+    probe.answer = isGrowth(probe.probe, answer)
+      ? withGrowth(probe.answer as AnsweredFile, answer)
+      : (withSplice(probe.answer, answer) as TraceValue);
+    probe.onChange?.();
     // A real host sends quiet answers as events too.
-    question.onQuietAnswer?.();
+    probe.onQuietAnswer?.();
   }
 
   /** A host reports its changed answers just after it has booted. Until then, those without power are stale. */
@@ -82,9 +82,9 @@ export class ProbeWatcher {
     );
     if (stale.length === 0) return;
     const mark = (answered: boolean) => {
-      for (const question of stale) {
-        question.answered = answered;
-        question.onChange?.();
+      for (const probe of stale) {
+        probe.answered = answered;
+        probe.onChange?.();
       }
     };
     mark(false);
@@ -94,9 +94,9 @@ export class ProbeWatcher {
     });
   }
 
-  forget(question: WatchedProbe): void {
-    if (!this.open.delete(question.id)) return;
-    this.timeline.send(question.host, { verb: 'unprobe', id: question.id });
+  forget(probe: MonitoredProbe): void {
+    if (!this.open.delete(probe.id)) return;
+    this.timeline.send(probe.host, { verb: 'unprobe', id: probe.id });
   }
 }
 

@@ -31,9 +31,9 @@ import { isCut, type LinkRule } from '../../simulator/host/network/links.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
 import { RandomStream } from '../../simulator/kernel/random.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { WorldView } from './cluster-view.ts';
+import type { ObservedCluster } from './cluster-view.ts';
 import type { FaultState } from './fault-state.ts';
-import type { HolderWatcher } from './holders.ts';
+import type { HolderMonitor } from './holders.ts';
 import type { Members } from './members.ts';
 import type { BoundNames } from './names.ts';
 import { hostsInText } from './printed-hosts.ts';
@@ -68,17 +68,17 @@ export interface MeasureReading {
   readonly changesWithTime: boolean;
 }
 
-export interface WorldSources {
+export interface ViewSources {
   readonly timeline: TimelineHost;
-  readonly view: WorldView;
+  readonly view: ObservedCluster;
   readonly members: Members;
-  readonly alterations: FaultState;
+  readonly faultState: FaultState;
   readonly cluster: ClusterPlan;
   readonly roles: ReadonlyMap<string, RoleDefinition>;
   /** The roles of the user's plugins. Their functions may read anything. */
   readonly userRoles: ReadonlySet<string>;
   readonly systems: readonly RunningSystem[];
-  readonly holders: HolderWatcher;
+  readonly holders: HolderMonitor;
   readonly seed: number;
   /** The kinds of events that every run records, whatever its checks read. */
   readonly recordedKinds: ReadonlySet<string>;
@@ -105,7 +105,7 @@ type Which = (event: TraceEvent) => boolean;
 
 const EVERY: Which = () => true;
 
-export class StepWorld implements CheckWorld, SelectorContext {
+export class StepView implements CheckWorld, SelectorContext {
   private readonly caller: Caller = { plugin: '', from: 0 };
   readonly captured: Record<string, string> = {};
   measuring: Measuring = 'once';
@@ -123,7 +123,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
    * that occurred before `since`.
    */
   constructor(
-    protected readonly sources: WorldSources,
+    protected readonly sources: ViewSources,
     readonly names: BoundNames,
     private readonly label: string,
     private readonly since = 0,
@@ -209,7 +209,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   linkRules(): readonly LinkRule[] {
-    return this.sources.alterations.rules;
+    return this.sources.faultState.rules;
   }
 
   reaches(from: string, to: string, port = 0): boolean {
@@ -235,23 +235,23 @@ export class StepWorld implements CheckWorld, SelectorContext {
   }
 
   isResolvable(host: string): boolean {
-    return this.sources.alterations.addresses.isResolvable(host);
+    return this.sources.faultState.addresses.isResolvable(host);
   }
 
   diskFault(host: string, directory?: string): DiskFault | undefined {
-    return this.sources.alterations.diskFault(host, directory);
+    return this.sources.faultState.diskFault(host, directory);
   }
 
   diskFaults(host: string): readonly DiskFault[] {
-    return this.sources.alterations.diskFaults(host);
+    return this.sources.faultState.diskFaults(host);
   }
 
   addressOf(host: string): string {
-    return this.sources.alterations.addresses.current(this.cluster, host);
+    return this.sources.faultState.addresses.current(this.cluster, host);
   }
 
   clockOf(host: string) {
-    return this.sources.alterations.clockOf(host);
+    return this.sources.faultState.clockOf(host);
   }
 
   eventsOfRun(kind: string): readonly TraceEvent[] {
@@ -308,7 +308,7 @@ export class StepWorld implements CheckWorld, SelectorContext {
     return {
       hostsOf: (selector) => this.hostsOfRole(selector),
       lastHit: () => {
-        const hosts = [...this.sources.alterations.injected.values()].at(-1)?.hosts ?? [];
+        const hosts = [...this.sources.faultState.injected.values()].at(-1)?.hosts ?? [];
         if (hosts.length === 0) check.onUnclear('check/rest-without-fault', {});
         return hosts;
       },

@@ -113,7 +113,7 @@ export class WorkloadHistories {
     try {
       const result = checkLinearizable(withWatchdog(model, progress), [...operations.values()]);
       const { linearizable, counterexample, vacuous } = result;
-      if (vacuous) return { ...vacuousFailure(name, vacuous), at, exit: 1, time: endTime };
+      if (vacuous) return { ...missingEvidenceFailure(name, vacuous), at, exit: 1, time: endTime };
       this.results.set(name, { operations: operations.size, linearizable });
       if (counterexample) return { ...linearizabilityFailure(name, counterexample), at };
       if (linearizable) return undefined;
@@ -176,7 +176,7 @@ function linearizabilityFailure(
   };
 }
 
-function vacuousFailure(
+function missingEvidenceFailure(
   workload: string,
   missing: MissingEvidence,
 ): Pick<FailureDraft, 'kind' | 'message' | 'hint'> {

@@ -53,8 +53,8 @@ export class Measures {
       const role = registry.roles.get(String(data.program));
       if (role) this.activePlugins.add(role.plugin);
     });
-    const world = context.world(context, 'measures');
-    const watching = [...registry.measures]
+    const world = context.stepView(context, 'measures');
+    const monitoring = [...registry.measures]
       .filter(([, { definition }]) => definition.onChange)
       .map(([name, { definition }]) => ({
         definition,
@@ -64,11 +64,11 @@ export class Measures {
     let time = 0;
     const isOfDaemon = ({ kind, data }: TraceRecord) =>
       PROCESS_KINDS.includes(kind) && registry.roles.has(String(data.program ?? data.role));
-    timeline.watch((record) => {
+    timeline.subscribe((record) => {
       if (record && !isOfDaemon(record)) return;
       // An event that was still on its way must not seem to precede a fault.
       time = Math.max(time, record?.time ?? timeline.now);
-      for (const { definition, state, reads } of watching) {
+      for (const { definition, state, reads } of monitoring) {
         if (!reads) definition.onChange!(state, world, time);
         else if (!reads.areCurrent) reads.track(() => definition.onChange!(state, world, time));
       }
@@ -118,21 +118,21 @@ export class Measures {
     const { context } = this;
     const { now } = context.timeline;
     const periods = this.periodsIn(filter);
-    const isWatched = measuring !== 'once';
+    const isMonitored = measuring !== 'once';
     const isLast = measuring === 'last';
-    if (periods.length === 0 && !isWatched)
+    if (periods.length === 0 && !isMonitored)
       return render({ missing: msg`[part-run-took] that part of the run took no time` });
     const own = context.registry.measures.get(name)?.definition;
     if (!own) {
-      const found = this.workloads.checked(...splitName(name), filter, isWatched);
-      if (!isWatched || 'missing' in found) return found;
+      const found = this.workloads.checked(...splitName(name), filter, isMonitored);
+      if (!isMonitored || 'missing' in found) return found;
       // A workload that still runs nearly always has an operation in flight.
       const isOpen = isLast && found.isOpen === true && found.value >= MIN_OUTAGE_US;
       return { ...found, isOpen, isIdle: isLast && found.isIdle === true };
     }
     const value = own.value(this.states.get(name), periods, now);
     const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
-    if (isWatched)
+    if (isMonitored)
       return {
         ...toMeasurement(value ?? 0, own.unit),
         ...(!isLast && { isOpen: false }),

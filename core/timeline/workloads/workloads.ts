@@ -105,7 +105,7 @@ export class Workloads {
     const { timeline, names, scenario } = context;
     const suffixes = new KeySuffixes(scenario.cluster);
     for (const model of scenario.workloads) {
-      const hosts = context.world({ names }, `workload/${model.name}`).hosts(model.hosts);
+      const hosts = context.stepView({ names }, `workload/${model.name}`).hosts(model.hosts);
       const running: RunningWorkload = {
         model,
         log: new OperationLog(this.ownMeasures(model)),

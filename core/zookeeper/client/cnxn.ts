@@ -4,7 +4,7 @@
  * were tried, 100 ms for clean-up. Requests fail with ConnectionLoss if the connection breaks.
  */
 
-import { SESSION_TIME_OUT } from '../../simulator/host/capped.ts';
+import { SESSION_TIMEOUT } from '../../simulator/host/capped.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
 import { JuteError, JuteReader } from '../protocol/jute.ts';
@@ -176,7 +176,7 @@ export class ClientCnxn {
     const { requestedTimeoutMs: askedMs, timeoutMs: grantedMs } = this.session;
     if (askedMs === grantedMs) return;
     this.#sys.reportCapped({
-      what: SESSION_TIME_OUT,
+      what: SESSION_TIMEOUT,
       askedMs,
       grantedMs,
       limitKey: askedMs > grantedMs ? 'maxSessionTimeout' : 'minSessionTimeout',

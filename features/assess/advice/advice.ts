@@ -102,7 +102,7 @@ async function search(
   trials: readonly RowTrial[],
   baseline: Baseline,
   isAllowed: (mode: ResolvedFailureMode) => boolean,
-  folder: string,
+  directory: string,
   { accepted, onPhase }: AdviceOptions,
 ): Promise<Proposal> {
   const modes = baseline.modes.filter((mode) => mode.set && isAllowed(mode));
@@ -113,7 +113,7 @@ async function search(
   if (rows.length > 0) onPhase('searches for changes');
   const plan = await new KeyChangeSearch(baseline, rows).find();
   const edits = keyChangesOfPlan(plan);
-  const changed = edits.length > 0 && (await baselineWithCheckedEdits(baseline, edits, folder));
+  const changed = edits.length > 0 && (await baselineWithCheckedEdits(baseline, edits, directory));
   return changed ? { plan, rows, changed } : { plan: [], rows, changed: baseline };
 }
 

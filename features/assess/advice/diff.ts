@@ -40,7 +40,7 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
   // `git apply` and `patch` refuse symlinks, so resolve them and list each real file once.
   const changed = new Map(files.map((file) => [followLinks(file.path), file]));
   const paths = [...changed.keys()];
-  const hasAll = (folder: string) => paths.every((path) => isInside(folder, path));
+  const hasAll = (directory: string) => paths.every((path) => isInside(directory, path));
   let folder = followLinks(cwd);
   if (!hasAll(folder)) folder = dirname(paths[0]!);
   while (!hasAll(folder) && dirname(folder) !== folder) folder = dirname(folder);
@@ -97,8 +97,8 @@ function readBytes(path: string): Buffer {
   return existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
 }
 
-function isInside(folder: string, path: string): boolean {
-  const relativePath = relative(folder, path);
+function isInside(directory: string, path: string): boolean {
+  const relativePath = relative(directory, path);
   return !isAbsolute(relativePath) && !relativePath.startsWith(`..${sep}`);
 }
 

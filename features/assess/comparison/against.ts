@@ -335,7 +335,7 @@ function measurementOf(
       minMs: cell.range?.minMs,
       limitMs: cell.limitMs ?? assessment.limitMs,
       isOpen: cell.needsOperator,
-      timeOutsMs: timeOutsOf(cell),
+      timeOutsMs: timeoutsOf(cell),
     })),
     harms,
     problems: compact([
@@ -351,7 +351,7 @@ function measurementOf(
 }
 
 /** None if the outage has a cause that no time-out ends. A time-out of 0 has no limit. */
-function timeOutsOf({ outage, singlePoints, stoppedBy }: Cell): Record<string, number> {
+function timeoutsOf({ outage, singlePoints, stoppedBy }: Cell): Record<string, number> {
   const spent = singlePoints || stoppedBy ? [] : (outage?.spent ?? []);
   const longestLast = spent
     .flatMap(({ key, limitMs }) => (key ? [[key, limitMs || Infinity] as const] : []))

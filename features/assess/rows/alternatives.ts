@@ -118,7 +118,7 @@ async function startWith(
     context,
     draft,
     { ...setting, assumed: [] },
-    { folder: 'alternative/', without },
+    { directory: 'alternative/', without },
   );
 }
 

@@ -50,7 +50,7 @@ export async function findBaseline(
   context: VariantContext,
   draft: ClusterDraft,
   options: BaselineOptions,
-  where?: { folder: string; without: readonly string[] },
+  where?: { directory: string; without: readonly string[] },
 ): Promise<BaselineResult> {
   const clients = { ...options, command: 'assess' } as const;
   const { working, broken, files } = await findWorkingServices(context, draft, clients, where);
@@ -85,11 +85,14 @@ export async function baselineWithEdits(
 export async function baselineWithCheckedEdits(
   { variant: { context, draft }, setting }: Baseline,
   edits: readonly ConfEdit[],
-  folder: string,
+  directory: string,
 ): Promise<Baseline | undefined> {
   const without = idlePlugins(setting);
   const changed = { ...draft, edits: [...draft.edits, ...edits] };
-  const { baseline, broken } = await findBaseline(context, changed, setting, { folder, without });
+  const { baseline, broken } = await findBaseline(context, changed, setting, {
+    directory,
+    without,
+  });
   return broken.length === 0 ? baseline : undefined;
 }
 

@@ -18,7 +18,7 @@ import {
   attemptSeed,
   configForAttempt,
   faultScenario,
-  isArranged,
+  hasSetupSteps,
   isTemporaryFault,
   REPAIR_AFTER_MS,
   type RowAttempt,
@@ -110,7 +110,7 @@ async function runArranged(
   const { failure } = run.result;
   const isEarly = failure?.exit === 1 && faultTimeMs(run.result) === undefined;
   // Only an arrangement that fails gets another try. Harm, or clients that do not work, are results.
-  if (isEarly && !run.harms.some(isSevere) && isArranged(attempt, setting, leaders)) {
+  if (isEarly && !run.harms.some(isSevere) && hasSetupSteps(attempt, setting, leaders)) {
     const { skipped = 0 } = attempt;
     if (skipped < MAX_SKIPPED_SEEDS)
       return runArranged({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);

@@ -235,7 +235,11 @@ export function worstMoments(
 }
 
 /** Whether the scenario arranges leaders or a moment, which can fail although the cluster works. */
-export function isArranged(attempt: RowAttempt, setting: TrialConfig, leaders: Leaders): boolean {
+export function hasSetupSteps(
+  attempt: RowAttempt,
+  setting: TrialConfig,
+  leaders: Leaders,
+): boolean {
   const { stage = [], moment } = untilFault(attempt, configForAttempt(attempt, setting), leaders);
   return stage.length + moment.length > 0;
 }

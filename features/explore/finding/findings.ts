@@ -87,7 +87,7 @@ export class FindingCollector {
   }
 
   private fileOf(name: string): string {
-    return toPosixPath(join(this.trials.runner.folder, `${name.replaceAll('/', '-')}.yaml`));
+    return toPosixPath(join(this.trials.runner.directory, `${name.replaceAll('/', '-')}.yaml`));
   }
 
   private groupOf({ trial, cause }: StormDiagnosis): FindingGroup | undefined {

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
-import { reduceForPage } from '../../../core/redaction/sources.ts';
+import { redactForPage } from '../../../core/redaction/sources.ts';
 import {
   type Block,
   type DocumentCheck,
@@ -134,7 +134,7 @@ async function replaysOf(
   );
   const loaded = texts.size > 0 && (await loadProject([...texts.keys()], { texts }));
   if (!loaded || loaded.scenarios.length === 0) return undefined;
-  const { files, isChanged } = reduceForPage(
+  const { files, isChanged } = redactForPage(
     loaded,
     new SecretMask(loaded.sources, loaded.scenarios, mask),
   );

@@ -87,8 +87,8 @@ export class StormGenerator {
     const { own, seed } = this.subject;
     const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
     if (!own) return base;
-    const watch = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
-    return { ...base, actions: [...warmedUp(base, own).actions, watch], paced: { repair: '1s' } };
+    const monitor = createWaitAction(Math.round(Math.max(CALM_MS, own.pace.failoverMs)));
+    return { ...base, actions: [...warmedUp(base, own).actions, monitor], paced: { repair: '1s' } };
   }
 
   /** False if the rules allow only faults at calls, and no run has shown a call. */

@@ -5,7 +5,7 @@ import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { DaemonReport, PublishedKey } from '../../../core/plugin/declarations/published.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
-import { ConfFileReducer } from '../../../core/redaction/redacted-files.ts';
+import { ConfFileRedactor } from '../../../core/redaction/redacted-files.ts';
 import { Secrets } from '../../../core/redaction/secrets.ts';
 import { shortName } from '../hosts.ts';
 import type { ConfFile } from '../reading.ts';
@@ -246,14 +246,14 @@ function filesOf(
     const { name, keys } = first!;
     return systems.parseUnchecked([{ name, text: systems.formatFile(name, keys) }]);
   });
-  const reducer = new ConfFileReducer(
+  const reducer = new ConfFileRedactor(
     [{ registry: systems.registry, model: { hosts, plugins: [] } }],
     new Secrets(),
     '',
   );
   return versions.map((version, at) => {
     const { name } = version[0]!;
-    const text = reducer.reducePlan(name, hosts[at]!.conf[name]);
+    const text = reducer.redactPlan(name, hosts[at]!.conf[name]);
     return { name, text, hosts: version.map(({ host }) => host), edit: () => CANNOT_PATCH };
   });
 }

@@ -12,14 +12,14 @@ import type {
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { ImportInput } from '../input.ts';
 import type { SourceContents, SourceHost } from '../reading.ts';
-import { readFolder } from '../sources/directory.ts';
+import { readDirectory } from '../sources/directory.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { formatAddress, type GivenAddress, parseConnectTo } from './address.ts';
 import { crawl, type FoundDaemon, reportOf, type Survey } from './crawl.ts';
 import { describeFailure, isDown, supplyFor } from './failures.ts';
 import { CANNOT_PATCH, hostFiles } from './host-files.ts';
 import { askOverNetwork } from './network.ts';
-import { askSavedFiles, PAGES_FOLDER, saveCommand, savedAddresses } from './saved.ts';
+import { askSavedFiles, PAGES_DIRECTORY, saveCommand, savedAddresses } from './saved.ts';
 import { WEB_QUESTIONS } from './web-daemon.ts';
 
 const MAX_NAMES = 6;
@@ -44,7 +44,7 @@ export async function readSavedPages(
 ): Promise<SourceContents | undefined> {
   const saved = savedAddresses(input);
   if (saved.length === 0) return undefined;
-  const { copies: beside, assumptions = [] } = readFolder(input, systems, input.folderFiles);
+  const { copies: beside, assumptions = [] } = readDirectory(input, systems, input.directoryFiles);
   const replaced = beside.map(({ name }) => name);
   const documents = new Set<string>();
   const reading = await readDaemons(saved, askSavedFiles(input, documents), systems, replaced);
@@ -250,7 +250,7 @@ function elections(peers: readonly FoundDaemon[], all: readonly FoundDaemon[]): 
 }
 
 function orSavedPages(failure: NoAnswer, commands: readonly string[]): string {
-  return `${supplyFor(failure)}; or the folder \`${PAGES_FOLDER}\` with the pages of all daemons; for these: \`${commands.join('; ')}\``;
+  return `${supplyFor(failure)}; or the folder \`${PAGES_DIRECTORY}\` with the pages of all daemons; for these: \`${commands.join('; ')}\``;
 }
 
 /** The commands that save the answers of these addresses. By default of all, but only if one is missing. */

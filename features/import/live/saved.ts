@@ -6,20 +6,20 @@ import type { ImportInput } from '../input.ts';
 import { argvToShellLine } from '../sources/probe-command.ts';
 import { formatAddress } from './address.ts';
 
-export const PAGES_FOLDER = 'pages';
+export const PAGES_DIRECTORY = 'pages';
 /** Every web daemon is asked for `/jmx`, and every server of ZooKeeper for `srvr`. */
 const FIRST_ANSWER = /^(https_)?([^+]+)_(\d+)(\+.*)?\.(jmx|srvr)$/;
 
 export function savedAddresses(input: ImportInput): DaemonAddress[] {
-  return input.folderFiles.flatMap((path) => {
-    const [, secure, host, port, folder, kind] = FIRST_ANSWER.exec(basename(path)) ?? [];
+  return input.directoryFiles.flatMap((path) => {
+    const [, secure, host, port, directory, kind] = FIRST_ANSWER.exec(basename(path)) ?? [];
     // `nc` leaves an empty file if it cannot connect.
     if (!host || !input.text(path)?.trim()) return [];
     return {
       scheme: kind === 'srvr' ? 'zk' : secure ? 'https' : 'http',
       host,
       port: Number(port),
-      path: folder?.replaceAll('+', '/'),
+      path: directory?.replaceAll('+', '/'),
     } as const;
   });
 }
@@ -30,7 +30,7 @@ export function askSavedFiles(input: ImportInput, used: Set<string>): Ask {
     const names = [address, { ...address, scheme: 'http' } as const].map((at) =>
       fileName(at, question),
     );
-    const path = input.folderFiles.find((other) => names.includes(basename(other)));
+    const path = input.directoryFiles.find((other) => names.includes(basename(other)));
     if (path !== undefined) used.add(path);
     const text = path === undefined ? undefined : input.text(path);
     return text?.trim() ? text : { failure: 'not-saved' };
@@ -42,7 +42,7 @@ export function saveCommand(address: DaemonAddress, question: Question): string 
   // One file has all beans.
   const text = isJson ? question.text : question.text.replace(/\?.*/, '');
   const { host, port } = address;
-  const file = `${PAGES_FOLDER}/${fileName(address, question)}`;
+  const file = `${PAGES_DIRECTORY}/${fileName(address, question)}`;
   if (kind === 'page')
     return argvToShellLine([
       'curl',
@@ -66,7 +66,7 @@ export function saveCommand(address: DaemonAddress, question: Question): string 
           kind === 'data' ? 'get' : 'ls',
           text,
         ]);
-  return `mkdir -p ${PAGES_FOLDER} && ${read} > ${argvToShellLine([file])}`;
+  return `mkdir -p ${PAGES_DIRECTORY} && ${read} > ${argvToShellLine([file])}`;
 }
 
 /** The name keeps the scheme and the path, so that the commands for further pages have them too. */

@@ -16,7 +16,7 @@ const IF_MISSING =
   /^([ \t]*)if \[\[? ! -[ef] "?([^\s"]+)"? \]\]?; *then *\n(?:\1[ \t].*\n|[ \t]*\n)*(?=\1(?:fi|else|elif)\b)/gm;
 
 /** Returns the doubt if one of them can change what is simulated. */
-export function scriptsOfFolder(
+export function scriptsOfDirectory(
   input: ImportInput,
   systems: PluginCatalog,
   { machines = [] }: SourceContents,
@@ -32,7 +32,7 @@ export function scriptsOfFolder(
     daemons.every((host) => mountedPaths(host).some((path) => matches(path, host)));
   const isMounted = (file: string) => isEverywhere((path) => posix.basename(path) === file);
   const builds = daemons.some(({ kind }) => kind?.startsWith('./'));
-  const all = (builds ? input.paths : input.folderFiles).filter((path) =>
+  const all = (builds ? input.paths : input.directoryFiles).filter((path) =>
     isScriptName(basename(path)),
   );
   const dockerfiles = all.filter(isDockerfile).map((path) => plainScript(input.text(path) ?? ''));
@@ -106,15 +106,15 @@ function copiesFile(
 ): boolean {
   const [verb = '', ...words] = command.split(/\s+/).filter((word) => !word.startsWith('--'));
   const target = words.pop() ?? '';
-  const isConfFolder = /(conf|etc\/hadoop|CONF_DIR\}?|CFGDIR\}?)\/?$/.test(
+  const isConfDirectory = /(conf|etc\/hadoop|CONF_DIR\}?|CFGDIR\}?)\/?$/.test(
     target.replace(`/${file}`, ''),
   );
-  if (!/^(COPY|ADD)$/.test(verb) || command.includes('--from') || !isConfFolder) return false;
+  if (!/^(COPY|ADD)$/.test(verb) || command.includes('--from') || !isConfDirectory) return false;
   return words.some((word) => {
-    const folder =
+    const directory =
       /(^|\/)\*(\.\w+)?$/.test(word) || word.endsWith(file) ? posix.dirname(word) : word;
-    const isNamed = folder === word || file.endsWith(posix.basename(word).replace('*', ''));
-    const contexts = [dirname(dockerfile), input.folder];
-    return isNamed && contexts.some((root) => input.paths.includes(resolve(root, folder, file)));
+    const isNamed = directory === word || file.endsWith(posix.basename(word).replace('*', ''));
+    const contexts = [dirname(dockerfile), input.directory];
+    return isNamed && contexts.some((root) => input.paths.includes(resolve(root, directory, file)));
   });
 }

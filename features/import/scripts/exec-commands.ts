@@ -30,7 +30,7 @@ export function withExecutedDaemons(
   const exact = machines.filter(({ start, isExact }) => start && isExact);
   if (exact.length === 0) return reading;
   const shown = new Set(machines.flatMap(({ roles }) => roles));
-  const added = input.folderFiles
+  const added = input.directoryFiles
     .filter((path) => isScriptName(basename(path)) || basename(path) === 'Makefile')
     .flatMap((path) => daemonsIn(input.nameOf(path), plainScript(input.text(path) ?? ''), systems))
     .filter((daemon) => !shown.has(daemon.role) && exact.some((host) => runsOn(daemon, host)));
@@ -45,7 +45,7 @@ export function withExecutedDaemons(
   return {
     ...reading,
     machines: machines.map(withAdded),
-    documents: [...documents, ...added.map(({ script }) => resolve(input.folder, script))],
+    documents: [...documents, ...added.map(({ script }) => resolve(input.directory, script))],
     assumptions: [...assumptions, stated(why)],
   };
 }

@@ -53,6 +53,6 @@ export function supervisedDaemons(
 
 /** Files beside a named Compose file or manifest count only if an image may be built from them. */
 function projectFiles(input: ImportInput, { machines = [] }: SourceContents): readonly string[] {
-  if (machines.length === 0) return input.folderFiles;
+  if (machines.length === 0) return input.directoryFiles;
   return machines.some(({ start, isExact }) => start && !isExact) ? input.paths : [];
 }

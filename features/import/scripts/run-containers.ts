@@ -187,7 +187,7 @@ function sandboxOf(
     variables,
     files,
     // The folders of an image are not known, so those that the script names are taken to exist.
-    folders: [
+    directories: [
       ...shared,
       ...(layout?.folders ?? []),
       ...paths
@@ -195,7 +195,9 @@ function sandboxOf(
         .map((path) =>
           /(conf\w*|data\w*|logs?)$/.test(path) && !path.includes('.') ? path : posix.dirname(path),
         ),
-    ].filter((folder) => ![...files.keys()].some((path) => `${folder}/`.startsWith(`${path}/`))),
+    ].filter(
+      (directory) => ![...files.keys()].some((path) => `${directory}/`.startsWith(`${path}/`)),
+    ),
     launchers: [
       ...systems.launchers.map((name) => `${SANDBOX_BIN}/${name}`),
       // The sandbox starts in `/`, which stands for the working directory of the image.
@@ -204,7 +206,7 @@ function sandboxOf(
         .map((name) => `/bin/${name}`),
       ...paths.filter(isLauncher),
     ],
-    keep: { folders: container.isInit ? shared : [], names: [...keyed, '*.cfg', '*.dynamic*'] },
+    keep: { directories: container.isInit ? shared : [], names: [...keyed, '*.cfg', '*.dynamic*'] },
   };
 }
 
@@ -246,7 +248,7 @@ function mountedFiles(mounts: StartedContainer['mounts']): Map<string, string> {
   );
 }
 
-function filesBelow(files: ReadonlyMap<string, string>, folder: string): Map<string, string> {
-  const below = [...files].filter(([path]) => path.startsWith(`${folder}/`));
-  return new Map(below.map(([path, text]) => [path.slice(folder.length + 1), text]));
+function filesBelow(files: ReadonlyMap<string, string>, directory: string): Map<string, string> {
+  const below = [...files].filter(([path]) => path.startsWith(`${directory}/`));
+  return new Map(below.map(([path, text]) => [path.slice(directory.length + 1), text]));
 }

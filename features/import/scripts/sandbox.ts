@@ -15,11 +15,11 @@ export interface Sandbox {
   readonly variables: ReadonlyMap<string, string>;
   /** Absolute path -> text. */
   readonly files: ReadonlyMap<string, string>;
-  readonly folders: readonly string[];
+  readonly directories: readonly string[];
   /** Paths of programs that start the daemon. Each is replaced by one that records how it was called. */
   readonly launchers: readonly string[];
   /** The files to return: those below these folders, and those whose names match these patterns of `find`. */
-  readonly keep: { readonly folders: readonly string[]; readonly names: readonly string[] };
+  readonly keep: { readonly directories: readonly string[]; readonly names: readonly string[] };
 }
 
 export interface SandboxOutcome {
@@ -112,7 +112,7 @@ function startLine({
   command,
   variables,
   files,
-  folders,
+  directories,
   launchers,
 }: Sandbox): string {
   const full = domain ? `${hostName}.${domain}` : hostName;
@@ -142,7 +142,7 @@ function startLine({
   );
   const parents = [...all.keys()].map((path) => posix.dirname(path));
   const setup = [
-    argvToShellLine(['mkdir', '-p', ...new Set([...folders, ...parents])]),
+    argvToShellLine(['mkdir', '-p', ...new Set([...directories, ...parents])]),
     ...[...all].map(
       ([path, text]) => `echo '${toBase64(text)}' | base64 -d > ${argvToShellLine([path])}`,
     ),
@@ -154,7 +154,7 @@ function startLine({
 
 function listingLine({ keep }: Sandbox): string {
   const finds = [
-    argvToShellLine(['find', OWN, ...keep.folders, '-type', 'f']),
+    argvToShellLine(['find', OWN, ...keep.directories, '-type', 'f']),
     ...keep.names.map((name) => argvToShellLine(['find', '/', '-type', 'f', '-name', name])),
   ];
   return `{ ${finds.join('; ')}; } | while read -r path; do echo "$path:$(base64 -w0 "$path")"; done`;
@@ -180,7 +180,7 @@ async function play(timeline: readonly object[]): Promise<ScenarioResult> {
   const { result } = await runScenario(scenarios[0], {
     seed: 1,
     executor: 'inline',
-    watch: ProgressBoard.forLanes(2).shared,
+    progressMemory: ProgressBoard.forLanes(2).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},

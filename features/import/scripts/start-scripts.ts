@@ -10,7 +10,7 @@ import { formatList } from '../../../core/plugin/values/problem.ts';
 import type { ImportInput } from '../input.ts';
 import type { ConfFile, SourceContents, SourceHost, StartedContainer } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
-import { scriptsOfFolder } from './directory-scripts.ts';
+import { scriptsOfDirectory } from './directory-scripts.ts';
 import { withExecutedDaemons } from './exec-commands.ts';
 import { supervisedDaemons } from './project-scripts.ts';
 import { runContainers, scriptOf, writtenFile } from './run-containers.ts';
@@ -31,7 +31,7 @@ export async function withStartScripts(
   const texts = new Map(reading.texts);
   // The report names what to supply for the first assumption, and that for a script settles the others too.
   const assumptions = [
-    ...scriptsOfFolder(input, systems, reading),
+    ...scriptsOfDirectory(input, systems, reading),
     ...(reading.assumptions ?? []),
     ...supervisedDaemons(input, systems, reading),
   ];

@@ -31,9 +31,9 @@ export async function runTopologyScript(
     command: ['bash', '-c', [argvToShellLine(['cd', posix.dirname(path)]), ...calls].join('\n')],
     variables: new Map(Object.entries(variables)),
     files,
-    folders: [ANSWERS],
+    directories: [ANSWERS],
     launchers: [],
-    keep: { folders: [ANSWERS], names: [] },
+    keep: { directories: [ANSWERS], names: [] },
   });
   if ('obstacle' in outcome) return outcome;
   if (outcome.exit === undefined) return { obstacle: 'it does not end' };
@@ -49,11 +49,11 @@ export function isShellScript(path: string, text: string): boolean {
 /** The paths at which a script may look for a file: beside itself, and in each folder that it names. */
 export function likelyPaths(name: string, scriptPath: string, script: string): string[] {
   const paths = [...script.matchAll(ABSOLUTE_PATH)].map(([path]) => path);
-  const folders = paths.filter((path) => !/\/(s?bin|dev)(\/|$)|\.[a-z]+$|\/hosts$/.test(path));
+  const directories = paths.filter((path) => !/\/(s?bin|dev)(\/|$)|\.[a-z]+$|\/hosts$/.test(path));
   return [
-    ...folders,
+    ...directories,
     ...[scriptPath, ...paths.filter((path) => path.endsWith(`/${name}`))].map(posix.dirname),
   ]
-    .filter((folder) => posix.basename(folder) !== name && folder !== scriptPath)
-    .map((folder) => posix.join(folder, name));
+    .filter((directory) => posix.basename(directory) !== name && directory !== scriptPath)
+    .map((directory) => posix.join(directory, name));
 }

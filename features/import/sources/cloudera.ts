@@ -4,7 +4,7 @@ import { basename, dirname } from 'node:path';
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { stated } from '../../../core/plugin/declarations/assumption.ts';
 import { type ConfFile, confFileFromKeys, readConfFile, type SourceReader } from '../reading.ts';
-import { readFolder } from './directory.ts';
+import { readDirectory } from './directory.ts';
 
 /** Matches a process folder such as `1546-hdfs-NAMENODE`. The number increases with each start. */
 const PROCESS = /^(\d+)-([\w-]+?-[A-Z][A-Za-z_]+)$/;
@@ -13,7 +13,7 @@ export const CANNOT_PATCH_CLOUDERA =
 
 /** Merges the files of all process folders, since each folder has only the keys that its daemon needs. */
 export const readClouderaProcesses: SourceReader = (input, systems) => {
-  const known = systems.confFilesAmong(input.folderFiles);
+  const known = systems.confFilesAmong(input.directoryFiles);
   const all = known.flatMap((path) => {
     const [, number, daemon] = PROCESS.exec(basename(dirname(path))) ?? [];
     return daemon ? [{ path, daemon, number: Number(number) }] : [];
@@ -46,7 +46,7 @@ export const readClouderaProcesses: SourceReader = (input, systems) => {
     (path) =>
       !PROCESS.test(basename(dirname(path))) && !joined.some(({ name }) => name === basename(path)),
   );
-  const beside = readFolder(input, systems, otherPaths);
+  const beside = readDirectory(input, systems, otherPaths);
   return {
     source: 'the process folders of Cloudera Manager',
     documents: latest.map(({ path }) => path),

@@ -105,7 +105,7 @@ export class ComposeContainer {
       : parts;
     if (target === undefined) return { target: source };
     const isBind = volume.isMap ? volume.get('type').text === 'bind' : /^([./~]|.:)/.test(source);
-    const bound = resolve(volume.scope.folder, source.replaceAll('\\', '/'));
+    const bound = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
     if (isBind) return this.#bound(bound, target, volume);
     const options = this.model.root.get('volumes', source, 'driver_opts');
     if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
@@ -117,8 +117,8 @@ export class ComposeContainer {
   /** Returns the mount for an item of `configs` or `secrets`. */
   #granted(kind: string, grant: ComposeField): Mount {
     const source = grant.text ?? grant.get('source').text ?? '';
-    const folder = kind === 'secrets' ? '/run/secrets' : '/';
-    const target = posix.resolve(folder, grant.get('target').text ?? source);
+    const directory = kind === 'secrets' ? '/run/secrets' : '/';
+    const target = posix.resolve(directory, grant.get('target').text ?? source);
     const name = this.systems.declaredName(basename(target));
     const declared = this.model.root.get(kind, source);
     if (declared.get('file').exists)
@@ -158,7 +158,7 @@ export class ComposeContainer {
     const isOfProject = !input.isOutside(path) || (kind === 'file' && named.text?.startsWith('..'));
     if (kind && isOfProject)
       for (const file of kind === 'file' ? [path] : input.below(path)) input.mounted.add(file);
-    if (kind !== 'folder') {
+    if (kind !== 'directory') {
       const name = [target, path]
         .map((file) => systems.declaredName(basename(file)))
         .find((candidate) => systems.files.has(candidate));

@@ -13,7 +13,7 @@ const REMOTE = /^([a-z]+:\/\/|git@)/;
 /** The context in which paths and variables of a file are resolved. An included file has its own. */
 export interface ComposeScope {
   /** The folder that relative paths are resolved against. */
-  readonly folder: string;
+  readonly directory: string;
   readonly lookup: VariableLookup;
 }
 
@@ -94,7 +94,7 @@ export class ComposeField {
   }
 
   get path(): string {
-    return resolve(this.scope.folder, this.text ?? '');
+    return resolve(this.scope.directory, this.text ?? '');
   }
 
   at(): Span {
@@ -117,22 +117,22 @@ export class ComposeModel {
   /** True if a missing file may define more services. */
   isIncomplete = false;
 
-  /** @param workingFolder the working directory of `docker compose` */
+  /** @param workingDirectory the working directory of `docker compose` */
   constructor(
     readonly input: ImportInput,
     files: readonly string[],
-    workingFolder: string,
+    workingDirectory: string,
   ) {
-    const folder = dirname(files[0]!);
+    const directory = dirname(files[0]!);
     // Ignores the environment of this process, so that the same files give the same cluster everywhere.
-    const shell: VariableLookup = (name) => (name === 'PWD' ? workingFolder : undefined);
-    const dotEnvs = [folder, workingFolder].map((parent) => resolve(parent, '.env'));
+    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
+    const dotEnvs = [directory, workingDirectory].map((parent) => resolve(parent, '.env'));
     const outer = this.#withEnvFiles(shell, dotEnvs);
     const names = files
       .flatMap((file) => DocumentNode.allIn(input, file, false))
-      .map((value) => new ComposeField(this, [{ value, scope: { folder, lookup: outer } }]))
+      .map((value) => new ComposeField(this, [{ value, scope: { directory, lookup: outer } }]))
       .flatMap((document) => document.get('name').text || []);
-    const name = outer('COMPOSE_PROJECT_NAME') || (names.at(-1) ?? basename(folder));
+    const name = outer('COMPOSE_PROJECT_NAME') || (names.at(-1) ?? basename(directory));
     this.name = name
       .toLowerCase()
       .replace(/[^\w-]/g, '')
@@ -140,7 +140,7 @@ export class ComposeModel {
     const lookup: VariableLookup = (key) =>
       key === 'COMPOSE_PROJECT_NAME' ? this.name : outer(key);
     this.profiles = (lookup('COMPOSE_PROFILES') ?? '').split(',').map((text) => text.trim());
-    const documents = files.flatMap((file) => this.#load(file, { folder, lookup }, []));
+    const documents = files.flatMap((file) => this.#load(file, { directory, lookup }, []));
     this.root = new ComposeField(this, documents);
     for (const [service, { definitions }] of servicesOf(this.root).entries) {
       const extended = definitions.flatMap((definition) => this.#extended(definition, []));
@@ -178,12 +178,12 @@ export class ComposeModel {
       return [];
     }
     const directory = include.get('project_directory');
-    const folder = directory.exists ? directory.path : dirname(paths[0]!);
+    const base = directory.exists ? directory.path : dirname(paths[0]!);
     const envFiles = include.get('env_file').exists
       ? include.get('env_file').items.flatMap((field) => this.#fileOf(field, 'env_file') ?? [])
-      : [resolve(folder, '.env')];
+      : [resolve(base, '.env')];
     const lookup = this.#withEnvFiles(include.scope.lookup, envFiles);
-    return paths.flatMap((path) => this.#load(path, { folder, lookup }, chain));
+    return paths.flatMap((path) => this.#load(path, { directory: base, lookup }, chain));
   }
 
   #extended(definition: FieldDefinition, chain: readonly string[]): FieldDefinition[] {
@@ -194,7 +194,9 @@ export class ComposeModel {
     const file = isElsewhere ? this.#fileOf(base.get('file'), 'extends') : definition.value.file;
     if (file === undefined) return [definition];
     this.files.add(file);
-    const scope = isElsewhere ? { ...definition.scope, folder: dirname(file) } : definition.scope;
+    const scope = isElsewhere
+      ? { ...definition.scope, directory: dirname(file) }
+      : definition.scope;
     const roots = DocumentNode.allIn(this.input, file, true).map((value) => ({ value, scope }));
     const found = servicesOf(new ComposeField(this, roots)).get(name);
     const id = `${file} ${name}`;

@@ -23,7 +23,7 @@ import {
   detectContainerDaemons,
   unreadFileNote,
 } from './container.ts';
-import { readFolder } from './directory.ts';
+import { readDirectory } from './directory.ts';
 
 /** Variables for accounts, passwords, memory and the time zone, none of which is simulated. */
 const HARMLESS_VARIABLE = /(^|_)(TZ|UID|GID|USER|PASSWORD|SECRET|HEAP\w*|MEMORY|REGISTRY)$/;
@@ -181,7 +181,7 @@ function bakedFiles(
 ) {
   const specs = all.map(({ container }) => container.spec);
   const mounted = specs.flatMap((spec) => [...spec.mounted, ...(spec.unread ?? [])]);
-  const top = dirname(root.definitions.at(-1)?.value.file ?? input.folder) + sep;
+  const top = dirname(root.definitions.at(-1)?.value.file ?? input.directory) + sep;
   const known = systems.confFilesAmong(input.paths);
   const near = known.filter((path) => path.startsWith(top));
   // A folder with another version of a mounted file is an alternative to the mounted folder, such as `dev` to `prod`.
@@ -191,7 +191,7 @@ function bakedFiles(
   const alternatives = known
     .filter((path) => mounted.some(({ name }) => name === systems.declaredName(basename(path))))
     .map((path) => dirname(path))
-    .filter((folder) => inUse.length > 0 && !inUse.includes(folder));
+    .filter((directory) => inUse.length > 0 && !inUse.includes(directory));
   const isStock = all.filter(hasDaemon).every(({ daemons }) => daemons.isExact);
   const rest = (near.length > 0 ? near : known).filter(
     (path) =>
@@ -200,7 +200,7 @@ function bakedFiles(
       ) && !(isStock && alternatives.includes(dirname(path))),
   );
   const hosts = specs.flatMap(({ names }) => names);
-  return readFolder(input, systems, rest, hosts);
+  return readDirectory(input, systems, rest, hosts);
 }
 
 /** @param written the texts of all configuration files */

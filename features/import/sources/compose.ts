@@ -24,7 +24,7 @@ const OVERRIDE = /\.override\.ya?ml$/;
 interface Project {
   readonly files: readonly string[];
   /** The working directory of `docker compose`. */
-  readonly folder: string;
+  readonly directory: string;
   /** True if `docker compose` finds these files in `folder` without `-f`. */
   readonly isDefault: boolean;
 }
@@ -35,7 +35,7 @@ export const readCompose: SourceReader = (input, systems) => {
     .filter((path) => isCompose(path, input.text(path) ?? ''));
   const all = projectsOf(input, paths).map((project) => {
     const before = input.problems.length;
-    const model = new ComposeModel(input, project.files, project.folder);
+    const model = new ComposeModel(input, project.files, project.directory);
     const reading = readComposeProject(model, systems);
     return { ...project, model, reading, problems: input.problems.splice(before) };
   });
@@ -43,15 +43,15 @@ export const readCompose: SourceReader = (input, systems) => {
   const includes = (a: (typeof all)[number], b: Project) => a.model.files.has(b.files[0]!);
   const projects = all.filter(
     (project) =>
-      (project.isDefault && project.folder === input.folder) ||
+      (project.isDefault && project.directory === input.directory) ||
       !all.some((other) => includes(other, project) && !includes(project, other)),
   );
   // Prefers a project with a default name at the top, then the one with the most daemons.
-  const weight = ({ reading, isDefault, folder }: (typeof projects)[number]) => {
+  const weight = ({ reading, isDefault, directory }: (typeof projects)[number]) => {
     const daemons =
       (reading.machines ?? []).filter(({ roles, likely = [] }) => roles.length + likely.length > 0)
         .length + new Set(reading.copies.flatMap(({ hosts = [] }) => hosts)).size;
-    const isUsual = isDefault && folder === input.folder;
+    const isUsual = isDefault && directory === input.directory;
     return daemons > 0 && isUsual ? Number.MAX_SAFE_INTEGER : daemons;
   };
   const named = systems
@@ -112,13 +112,13 @@ interface ProjectContents {
 
 /** Whether two projects form one cluster: one uses hosts of the other, or each describes a single host. */
 function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginCatalog): boolean {
-  const folderOf = ({ files }: ProjectContents) => dirname(files[0]!);
+  const directoryOf = ({ files }: ProjectContents) => dirname(files[0]!);
   const hasAny = ({ reading }: ProjectContents, names: readonly string[]) =>
     hostNames(reading).some((name) => names.includes(name));
-  if (folderOf(a) === folderOf(b) || hasAny(a, hostNames(b.reading))) return false;
+  if (directoryOf(a) === directoryOf(b) || hasAny(a, hostNames(b.reading))) return false;
   const uses = (a: ProjectContents, b: ProjectContents) =>
     hasAny(b, systems.hostNamesIn(a.reading.copies));
-  const stem = (read: ProjectContents) => folderOf(read).replace(/\d+$/, '');
+  const stem = (read: ProjectContents) => directoryOf(read).replace(/\d+$/, '');
   return uses(a, b) || uses(b, a) || stem(a) === stem(b);
 }
 
@@ -128,12 +128,16 @@ function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginC
  */
 function projectsOf(input: ImportInput, paths: readonly string[]): Project[] {
   if (input.file)
-    return paths.map((path) => ({ files: [path], folder: input.folder, isDefault: false }));
-  const folders = new Set(
-    paths.length > 0 ? [input.folder, ...paths.map((path) => dirname(path))] : [],
+    return paths.map((path) => ({ files: [path], directory: input.directory, isDefault: false }));
+  const directories = new Set(
+    paths.length > 0 ? [input.directory, ...paths.map((path) => dirname(path))] : [],
   );
-  const defaults = [...folders]
-    .map((folder) => ({ files: defaultFiles(input, folder, paths), folder, isDefault: true }))
+  const defaults = [...directories]
+    .map((directory) => ({
+      files: defaultFiles(input, directory, paths),
+      directory,
+      isDefault: true,
+    }))
     .filter(({ files }) => files.length > 0);
   const namesIn = (path: string) =>
     DocumentNode.allIn(input, path, false).flatMap((root) =>
@@ -156,25 +160,27 @@ function projectsOf(input: ImportInput, paths: readonly string[]): Project[] {
   }
   return [
     ...defaults,
-    ...others.map((files) => ({ files, folder: dirname(files[0]!), isDefault: false })),
+    ...others.map((files) => ({ files, directory: dirname(files[0]!), isDefault: false })),
   ];
 }
 
-function defaultFiles(input: ImportInput, folder: string, paths: readonly string[]): string[] {
-  const dotEnv = readEnvFile(input, join(folder, '.env'), () => undefined);
+function defaultFiles(input: ImportInput, directory: string, paths: readonly string[]): string[] {
+  const dotEnv = readEnvFile(input, join(directory, '.env'), () => undefined);
   const listed = dotEnv.get('COMPOSE_FILE');
   if (listed?.value) {
     return listed.value
       .split(dotEnv.get('COMPOSE_PATH_SEPARATOR')?.value || /[:;]/)
       .flatMap((path) => {
-        if (DISK_FILES.kindOf(resolve(folder, path)) === 'file') return resolve(folder, path);
+        if (DISK_FILES.kindOf(resolve(directory, path)) === 'file') return resolve(directory, path);
         return (
           input.report('import/missing-file', { field: 'COMPOSE_FILE', path }, listed.at!()) ?? []
         );
       });
   }
-  const base = DEFAULT_NAMES.map((name) => join(folder, name)).find((path) => paths.includes(path));
-  const override = OVERRIDES.map((name) => join(folder, name)).find((path) =>
+  const base = DEFAULT_NAMES.map((name) => join(directory, name)).find((path) =>
+    paths.includes(path),
+  );
+  const override = OVERRIDES.map((name) => join(directory, name)).find((path) =>
     DISK_FILES.kindOf(path),
   );
   return base === undefined ? [] : [base, override ?? []].flat();

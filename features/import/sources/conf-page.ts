@@ -8,7 +8,7 @@ import { formatList } from '../../../core/plugin/values/problem.ts';
 import { DocumentNode } from '../document.ts';
 import type { ImportInput } from '../input.ts';
 import { confFileFromKeys, type LocatedValue, type SourceReader } from '../reading.ts';
-import { readFolder } from './directory.ts';
+import { readDirectory } from './directory.ts';
 
 interface PageKey extends LocatedValue {
   readonly key: string;
@@ -44,7 +44,7 @@ export const readConfPage: SourceReader = (input, systems) => {
     }
   }
   // Also read files saved next to the `/conf` page, such as `workers`. They take precedence over the page.
-  const beside = readFolder(input, systems, input.folderFiles);
+  const beside = readDirectory(input, systems, input.directoryFiles);
   const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
   if (lacking.length === 0) return undefined;
   return {

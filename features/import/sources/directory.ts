@@ -17,11 +17,11 @@ import {
 } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 
-export const readPlainFolder: SourceReader = (input, systems) => {
+export const readPlainDirectory: SourceReader = (input, systems) => {
   const paths = input.candidates(/./);
   // The folders of several hosts can be links to the same one.
-  const linked = input.aliases.flatMap((folder) => input.below(folder));
-  const reading = readFolder(input, systems, [...paths, ...linked]);
+  const linked = input.aliases.flatMap((directory) => input.below(directory));
+  const reading = readDirectory(input, systems, [...paths, ...linked]);
   return reading.copies.length > 0 ? reading : readNumberedFiles(input, systems, paths);
 };
 
@@ -49,7 +49,7 @@ function readNumberedFiles(
 }
 
 /** @param hosts host names that another source has found */
-export function readFolder(
+export function readDirectory(
   input: ImportInput,
   systems: PluginCatalog,
   paths: readonly string[],
@@ -82,11 +82,11 @@ export function readFolder(
   return {
     source: `a folder of configuration files${own.length > 0 ? ' for each host' : ''}`,
     copies: [...copies, ...own],
-    folders: [...new Set([...owners.values()].flat())],
+    directories: [...new Set([...owners.values()].flat())],
     assumptions,
     foreign,
     editNew: (name) =>
-      keySetterFor(systems, name, [join(dirname(first?.path ?? input.folder), name)]),
+      keySetterFor(systems, name, [join(dirname(first?.path ?? input.directory), name)]),
   };
 }
 
@@ -105,9 +105,13 @@ function isClientProduct(name: string, { hints }: PluginCatalog): boolean {
   return hints.some(({ clientFolders }) => clientFolders?.test(name));
 }
 
-function isInClientFolder(input: ImportInput, systems: PluginCatalog, { path }: ConfFile): boolean {
-  const folders = input.nameOf(dirname(path!)).split('/');
-  return folders.some((folder) => isClientProduct(folder, systems));
+function isInClientDirectory(
+  input: ImportInput,
+  systems: PluginCatalog,
+  { path }: ConfFile,
+): boolean {
+  const directories = input.nameOf(dirname(path!)).split('/');
+  return directories.some((directory) => isClientProduct(directory, systems));
 }
 
 /** Whether a file lists another product's hosts, as `spark/workers` does, or a `workers` next to `spark-env.sh`. */
@@ -121,9 +125,9 @@ function isForeignHostList(
   const directory = dirname(list.path!);
   const isBeside = (path: string) => dirname(path) === directory;
   const siteFiles = all.filter(({ name, path }) => systems.hasKeys(name) && isBeside(path!));
-  if (isInClientFolder(input, systems, list)) {
+  if (isInClientDirectory(input, systems, list)) {
     // A directory with the only copy of a site file belongs to the cluster, whatever its name.
-    const ofDaemons = all.filter((copy) => !isInClientFolder(input, systems, copy));
+    const ofDaemons = all.filter((copy) => !isInClientDirectory(input, systems, copy));
     return siteFiles.every(({ name }) => ofDaemons.some((copy) => copy.name === name));
   }
   const isProductFile = (path: string) => isClientProduct(basename(path).split('-')[0]!, systems);
@@ -136,7 +140,7 @@ function withoutCopiesOfClients(
   systems: PluginCatalog,
   copies: readonly ConfFile[],
 ): ConfFile[] {
-  const ofDaemons = copies.filter((copy) => !isInClientFolder(input, systems, copy));
+  const ofDaemons = copies.filter((copy) => !isInClientDirectory(input, systems, copy));
   // An equal copy stays, so that a patch changes it too.
   return copies.filter((copy) => {
     if (ofDaemons.includes(copy)) return true;
@@ -148,8 +152,8 @@ function withoutCopiesOfClients(
 }
 
 function namedIn(copies: readonly ConfFile[], systems: PluginCatalog): string[] {
-  const folders = groupBy(copies, ({ path }) => dirname(path!));
-  return [...new Set(folders.flatMap((files) => systems.hostNamesIn(files)))];
+  const directories = groupBy(copies, ({ path }) => dirname(path!));
+  return [...new Set(directories.flatMap((files) => systems.hostNamesIn(files)))];
 }
 
 /** Assigns files to hosts by folder name: `m1/` to `m1`, and `worker/` to `worker1`, `worker2` and so on. */
@@ -196,13 +200,14 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
   for (const [{ path }, count] of keyCounts)
     weights.set(dirname(path!), (weights.get(dirname(path!)) ?? 0) + count);
   const [main = ''] = [...weights].sort(([, a], [, b]) => b - a)[0] ?? [];
-  const inFolder = (directory: string) => found.filter(({ path }) => dirname(path!) === directory);
-  const hostsOf = (directory: string) => namedIn(inFolder(directory), systems).map(shortName);
+  const inDirectory = (directory: string) =>
+    found.filter(({ path }) => dirname(path!) === directory);
+  const hostsOf = (directory: string) => namedIn(inDirectory(directory), systems).map(shortName);
   const ours = hostsOf(main);
   // A folder belongs to another cluster if it shares file names with the main folder, but no hosts.
   const foreign = [...weights.keys()].filter((key) => {
-    const isRival = inFolder(key).some(({ name }) =>
-      inFolder(main).some((copy) => copy.name === name),
+    const isRival = inDirectory(key).some(({ name }) =>
+      inDirectory(main).some((copy) => copy.name === name),
     );
     const theirs = isRival && ours.length > 0 ? hostsOf(key) : [];
     return theirs.length > 0 && !theirs.some((host) => ours.includes(host));
@@ -218,7 +223,7 @@ function chooseVersions(input: ImportInput, systems: PluginCatalog, found: reado
   const hasKeys = (copy: ConfFile) => Math.sign(keyCounts.get(copy)!);
   // A lone file in a subfolder of the main folder ranks lower, since it may belong to an embedded HBase, for example.
   const isAside = ({ path }: ConfFile) =>
-    Number(dirname(path!).startsWith(main + sep) && inFolder(dirname(path!)).length === 1);
+    Number(dirname(path!).startsWith(main + sep) && inDirectory(dirname(path!)).length === 1);
   const ranked = all.toSorted(
     (a, b) =>
       hasKeys(b) - hasKeys(a) ||

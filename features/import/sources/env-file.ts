@@ -4,7 +4,7 @@ import { detectLineEnding, replaceRange } from '../../../core/stdlib/formats/edi
 import type { ImportInput } from '../input.ts';
 import type { SourceReader } from '../reading.ts';
 import { containerFiles, createEnvironmentKeySetter, type Variable } from './container.ts';
-import { readFolder } from './directory.ts';
+import { readDirectory } from './directory.ts';
 
 export type VariableLookup = (name: string) => string | undefined;
 
@@ -109,7 +109,7 @@ export const readEnvFiles: SourceReader = (input, systems) => {
   const variables = new Map(
     paths.flatMap((path) => [...readEnvFile(input, path, () => undefined)]),
   );
-  const beside = readFolder(input, systems, input.folderFiles);
+  const beside = readDirectory(input, systems, input.directoryFiles);
   const mounted = beside.copies.filter(({ hosts }) => !hosts);
   const spec = { names: [], image: '', command: [], variables, mounted, setVariable: () => {} };
   const copies = containerFiles(spec, [], systems);

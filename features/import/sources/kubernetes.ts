@@ -23,7 +23,7 @@ import {
   hasExplicitCommand,
   unreadFileNote,
 } from './container.ts';
-import { readFolder } from './directory.ts';
+import { readDirectory } from './directory.ts';
 import {
   confFileOfEntry,
   type MissingConfigMapOrSecret,
@@ -93,11 +93,11 @@ export const readKubernetes: SourceReader = (input, systems) => {
   const ofKind = (...kinds: readonly string[]) =>
     objects.filter((value) => kinds.includes(value.get('kind').text ?? ''));
   const { owners, remarks } = ownersOf(ofKind);
-  const nextTo = input.folderFiles.filter(
+  const nextTo = input.directoryFiles.filter(
     (path) => !charts.some((chart) => path.startsWith(chart + sep)),
   );
-  const inFolder = () => readFolder(input, systems, nextTo).copies;
-  const workloads = owners.map((owner) => workloadOf(owner, ofKind, systems, inFolder));
+  const inDirectory = () => readDirectory(input, systems, nextTo).copies;
+  const workloads = owners.map((owner) => workloadOf(owner, ofKind, systems, inDirectory));
   const ours = workloads.filter(
     ({ machines: [first], copies }) =>
       copies.length > 0 || first?.roles.length || first?.likely?.length,
@@ -122,7 +122,7 @@ export const readKubernetes: SourceReader = (input, systems) => {
   if (copies.length === 0 && !ours.some(({ machines }) => machines[0]?.roles.length))
     return undefined;
   const otherPaths = nextTo.filter((path) => !copies.some(({ name }) => name === basename(path)));
-  const beside = readFolder(input, systems, otherPaths);
+  const beside = readDirectory(input, systems, otherPaths);
   checkKustomizations(input);
   const missing = ours.flatMap((workload) => workload.missing);
   // Ignore a missing ConfigMap if configuration files are next to the manifests, since it is often built from them.
@@ -170,9 +170,9 @@ export const readKubernetes: SourceReader = (input, systems) => {
       ...remarks,
       otherVersions.length > 0 &&
         outside(
-          `These subfolders define workloads of the folder again, so their manifests are not read: ${formatList(otherVersions.map((folder) => input.nameOf(folder)))}.`,
+          `These subfolders define workloads of the folder again, so their manifests are not read: ${formatList(otherVersions.map((directory) => input.nameOf(directory)))}.`,
         ),
-      ...otherVersions.map((folder) => doubtAboutSubfolder(input, folder, defined)),
+      ...otherVersions.map((directory) => doubtAboutSubdirectory(input, directory, defined)),
       ...ours.map(({ owner }) => doubtAboutVersion(input, owner, ofKind)),
       unreadFileNote(specs),
       machines.length > 0 &&
@@ -195,27 +195,27 @@ const NO_CONTAINER = { names: [], image: '', command: [], mounted: [], setVariab
 /** Drops a subfolder such as `old/` if it repeats a workload of the folder that the user has named. */
 function withoutOtherVersions(input: ImportInput, defined: readonly DocumentNode[]) {
   const workloads = defined.filter((object) => WORKLOADS.includes(object.get('kind').text ?? ''));
-  const own = workloads.filter(({ file }) => dirname(file) === input.folder);
+  const own = workloads.filter(({ file }) => dirname(file) === input.directory);
   const repeated = workloads.filter((other) => own.some((owner) => isOtherVersion(owner, other)));
   const otherVersions = unique(repeated.map(({ file }) => dirname(file)));
   const objects = defined.filter(({ file }) => !otherVersions.includes(dirname(file)));
   return { objects, otherVersions };
 }
 
-const BACKUP_FOLDER =
+const BACKUP_DIRECTORY =
   /(?<![a-z])(old|backups?|bak|before|previous|orig(inal)?|archived?)(?![a-z])/i;
 
 /** A dropped subfolder may be the one that is deployed, unless it is named as a backup or has only copies. */
-function doubtAboutSubfolder(
+function doubtAboutSubdirectory(
   input: ImportInput,
-  folder: string,
+  directory: string,
   defined: readonly DocumentNode[],
 ): Assumption | undefined {
-  if (BACKUP_FOLDER.test(input.nameOf(folder))) return undefined;
+  if (BACKUP_DIRECTORY.test(input.nameOf(directory))) return undefined;
   const filesIn = (place: string) =>
     unique(defined.map(({ file }) => file)).filter((file) => dirname(file) === place);
-  const texts = filesIn(input.folder).map((file) => input.text(file));
-  const unread = filesIn(folder).find((file) => !texts.includes(input.text(file)));
+  const texts = filesIn(input.directory).map((file) => input.text(file));
+  const unread = filesIn(directory).find((file) => !texts.includes(input.text(file)));
   if (unread === undefined) return undefined;
   return {
     why: `\`${input.nameOf(unread)}\` is not read, since its folder defines a workload again, but it may be deployed.`,
@@ -284,12 +284,12 @@ function isMissingConfiguration({ kind, isConfiguration }: MissingConfigMapOrSec
   return kind === 'ConfigMap' && isConfiguration;
 }
 
-/** @param inFolder reads the configuration files next to the manifests */
+/** @param inDirectory reads the configuration files next to the manifests */
 function workloadOf(
   owner: DocumentNode,
   ofKind: OfKind,
   systems: PluginCatalog,
-  inFolder: () => readonly ConfFile[],
+  inDirectory: () => readonly ConfFile[],
 ): Workload {
   const kind = owner.get('kind').text;
   const template = kind === 'Pod' ? owner : owner.get('spec', 'template');
@@ -299,7 +299,7 @@ function workloadOf(
     new PodReader(systems, ofKind('ConfigMap', 'Secret'), owner, template, name);
   const first = podOf(names[0]);
   // Without them, an image would seem to write its own defaults.
-  const standIns = first.missing.some(isMissingConfiguration) ? inFolder() : [];
+  const standIns = first.missing.some(isMissingConfiguration) ? inDirectory() : [];
   const pods = first.usesOwnName
     ? names.map((name) => ({ hosts: [name], pod: podOf(name) }))
     : [{ hosts: names, pod: first }];

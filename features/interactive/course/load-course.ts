@@ -76,14 +76,14 @@ export async function loadCourse(
 
 /** Returns the file name and text if the path refers to a course. */
 function courseAt(path: string, sources: Sources): [string, string][] {
-  const isFolder = DISK_FILES.kindOf(resolve(sources.cwd, path)) === 'folder';
-  const name = sources.nameOf(isFolder ? join(path, 'course.yaml') : path);
+  const isDirectory = DISK_FILES.kindOf(resolve(sources.cwd, path)) === 'directory';
+  const name = sources.nameOf(isDirectory ? join(path, 'course.yaml') : path);
   const read = sources.read(name);
   if (!read || !('text' in read)) return [];
   const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
   if (has('timeline|hosts|cluster|extends|steps')) return [];
   // A `course.yaml` given by its path is a course. Other files need `chapters`, as they may belong to another tool.
-  const isCourse = has('chapters') || (!isFolder && basename(name) === 'course.yaml');
+  const isCourse = has('chapters') || (!isDirectory && basename(name) === 'course.yaml');
   return isCourse ? [[name, read.text]] : [];
 }
 
@@ -95,9 +95,9 @@ function resolveLessonFile(
   const name = sources.resolveFrom(at.file, toPosixPath(text));
   const path = resolve(sources.cwd, name);
   if (DISK_FILES.kindOf(path) === 'file') return name;
-  const home = sources.folderOf(at.file);
-  const searchFolder = DISK_FILES.kindOf(dirname(path)) === 'folder' ? dirname(path) : home;
-  const { files } = DISK_FILES.listRecursively(searchFolder);
+  const home = sources.directoryOf(at.file);
+  const searchDirectory = DISK_FILES.kindOf(dirname(path)) === 'directory' ? dirname(path) : home;
+  const { files } = DISK_FILES.listRecursively(searchDirectory);
   const others = files.filter((file) => /\.ya?ml$/.test(file));
   const names = others.map((file) => toPosixPath(relative(home, file)));
   return report(reporter, 'course/no-such-lesson', { path: text }, at, didYouMean(text, names));

@@ -1,6 +1,6 @@
 /** Finds the innermost errors of a log entry. The messages around them say only what failed because of them. */
 
-import { ERROR_OF_PEER, FRAME, LIST_OF_PEERS, type LogLine } from './log-entries.ts';
+import { ERROR_OF_PEER, FRAME, type LogLine, QUORUM_ERROR_HEADER } from './log-entries.ts';
 
 export interface InnerError {
   /** Its first line, and the further lines of its message. */
@@ -16,7 +16,7 @@ const SUPPRESSED = /^\s*Suppressed: /;
 
 /** Returns the last exception of a chain, or the error of each peer. Empty if the entry has no exception. */
 export function innermostErrors(entry: readonly LogLine[]): InnerError[] {
-  const list = entry.findIndex(({ text }) => LIST_OF_PEERS.test(text));
+  const list = entry.findIndex(({ text }) => QUORUM_ERROR_HEADER.test(text));
   const ofPeers = (list < 0 ? [] : entry.slice(list + 1)).flatMap((line): InnerError[] => {
     const column = ERROR_OF_PEER.exec(line.text)?.[0].length;
     return column === undefined ? [] : [{ lines: [line], column }];

@@ -25,7 +25,7 @@ const HEAD = /^.{0,120}?\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\]? +(?:- +)?(?:\
 const STACK_TRACE = /^(?:\s+\S|Caused by: )/;
 export const FRAME = /^\s*(?:at \S+\(|\.\.\. \d+ (?:more|common))/;
 /** A call to the JournalNodes fails with a list that has a line for each of them. */
-export const LIST_OF_PEERS = /\d+ exceptions thrown:\s*$/;
+export const QUORUM_ERROR_HEADER = /\d+ exceptions thrown:\s*$/;
 export const ERROR_OF_PEER = /^\s*[\w.-]+:\d+: (?=\S)/;
 
 /** Whether the line starts a log entry, with a level and a thread or logger. */
@@ -65,7 +65,7 @@ export class LogEntryReader {
 /** Whether the line goes on with the entry of these lines, although it is not indented. */
 function continuesError(earlier: readonly LogLine[], text: string): boolean {
   if (FRAME.test(text)) return true;
-  return ERROR_OF_PEER.test(text) && earlier.some((line) => LIST_OF_PEERS.test(line.text));
+  return ERROR_OF_PEER.test(text) && earlier.some((line) => QUORUM_ERROR_HEADER.test(line.text));
 }
 
 function timeIn(line: string): string | undefined {

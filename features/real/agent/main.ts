@@ -11,7 +11,7 @@ import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { changeHostsFile, installFiles } from './files.ts';
 import { LogFile } from './log-file.ts';
 import { AgentProbes } from './probes.ts';
-import { DaemonWatcher } from './processes.ts';
+import { DaemonMonitor } from './processes.ts';
 import { type AgentRequest, SANDBOX_PATHS, type SendReport } from './protocol.ts';
 import { Shell, type ShellSnapshot } from './shell.ts';
 import { AgentWorkloads } from './workloads.ts';
@@ -19,7 +19,7 @@ import { AgentWorkloads } from './workloads.ts';
 const POLL_INTERVAL_MS = 100;
 
 const sendReport: SendReport = (report) => process.stdout.write(`${JSON.stringify(report)}\n`);
-const processes = new DaemonWatcher(sendReport);
+const processes = new DaemonMonitor(sendReport);
 const probes = new AgentProbes(sendReport, (program) => processes.find(program));
 const shells = new Map<string, Shell>();
 const snapshots = new Map<number, ShellSnapshot | undefined>();
@@ -115,8 +115,8 @@ function edit({ id, path, content, append }: Extract<AgentRequest, { verb: 'edit
   sendReport({ kind: EVENT_KIND.edited, data: { id, path, error }, pid: 0 });
 }
 
-for (const folder of ['exits', 'views'])
-  mkdirSync(`${SANDBOX_PATHS.run}/${folder}`, { recursive: true });
+for (const directory of ['exits', 'views'])
+  mkdirSync(`${SANDBOX_PATHS.run}/${directory}`, { recursive: true });
 // Rename the process, so that `pkill node` in a scenario does not kill the agent.
 process.title = 'quorate-agent';
 process.on('SIGUSR2', reportChanges);

@@ -9,13 +9,13 @@ import type { HostProbe } from '../../../core/simulator/host/control.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import { readTextIfExists } from './files.ts';
-import type { DaemonWatcher } from './processes.ts';
+import type { DaemonMonitor } from './processes.ts';
 import { SANDBOX_PATHS, type SendReport } from './protocol.ts';
 
 /** If a paused or starting JVM has not answered within this time, the answer is null. */
 const ANSWER_TIMEOUT_MS = 1_000;
 
-interface Watch {
+interface OpenProbe {
   readonly probe: HostProbe;
   readonly askedAtMs: number;
   readonly onAnswer: () => void;
@@ -25,27 +25,27 @@ interface Watch {
 }
 
 export class AgentProbes {
-  private readonly watched = new Map<number, Watch>();
+  private readonly monitored = new Map<number, OpenProbe>();
   private orders = 0;
 
   constructor(
     private readonly sendReport: SendReport,
-    private readonly find: DaemonWatcher['find'],
+    private readonly find: DaemonMonitor['find'],
   ) {}
 
   /** Resolves when the first answer has been sent. */
   ask(id: number, probe: HostProbe): Promise<void> {
     return new Promise((onAnswer) => {
-      this.watched.set(id, { probe, askedAtMs: Date.now(), onAnswer });
+      this.monitored.set(id, { probe, askedAtMs: Date.now(), onAnswer });
       this.poll();
     });
   }
 
   forget(id: number): void {
-    const { question, onAnswer } = this.watched.get(id) ?? {};
+    const { question, onAnswer } = this.monitored.get(id) ?? {};
     onAnswer?.();
     if (question) rmSync(`${question}.ask`, { force: true });
-    this.watched.delete(id);
+    this.monitored.delete(id);
   }
 
   /** Does not wait for the JVM, which may be paused. */
@@ -54,31 +54,31 @@ export class AgentProbes {
   }
 
   poll(): void {
-    for (const [id, watch] of this.watched) {
-      const answer = this.answer(id, watch);
+    for (const [id, monitor] of this.monitored) {
+      const answer = this.answer(id, monitor);
       const text = JSON.stringify(answer);
-      if (answer === undefined || text === watch.last) continue;
-      watch.last = text;
+      if (answer === undefined || text === monitor.last) continue;
+      monitor.last = text;
       this.sendReport({ kind: EVENT_KIND.answered, data: { id, answer }, pid: 0 });
-      watch.onAnswer();
+      monitor.onAnswer();
     }
   }
 
-  private answer(id: number, watch: Watch): PlainValue | undefined {
-    const { probe } = watch;
+  private answer(id: number, monitor: OpenProbe): PlainValue | undefined {
+    const { probe } = monitor;
     if (probe.kind === 'file') return fileAnswer(probe.path);
     if (!('program' in probe)) return null;
     const { pid, log } = this.find(probe.program);
     if (probe.kind !== 'view') return log === undefined ? null : fileAnswer(log);
     if (pid === undefined) return null;
     const question = `${SANDBOX_PATHS.run}/views/${pid}/${id}`;
-    if (watch.question !== question) {
-      watch.question = question;
+    if (monitor.question !== question) {
+      monitor.question = question;
       handOver(question, 'ask', `${probe.view}\n${probe.argument}`);
     }
     const answer = readTextIfExists(`${question}.answer`);
     if (answer !== undefined) return JSON.parse(answer);
-    return Date.now() - watch.askedAtMs < ANSWER_TIMEOUT_MS ? undefined : null;
+    return Date.now() - monitor.askedAtMs < ANSWER_TIMEOUT_MS ? undefined : null;
   }
 }
 

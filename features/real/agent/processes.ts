@@ -28,7 +28,7 @@ interface Daemon {
   goneAtMs?: number;
 }
 
-export class DaemonWatcher {
+export class DaemonMonitor {
   roles: readonly string[] = [];
   private readonly living = new Map<number, Daemon>();
   /** Open log files, keyed by path so that a restarted daemon's log is not read from the beginning again. */

@@ -31,7 +31,7 @@ export function observablePart(scenario: ScenarioModel, needsOf: NeedsOf): Obser
   const remover = new CheckRemover(needsOf);
   const eventually = scenario.eventually.flatMap((goal) => remover.fromGoal(goal));
   const timeline = remover.fromSteps(scenario.timeline, eventually.length > 0).steps;
-  const rest = { ...scenario, ...remover.fromWatches(scenario), timeline, eventually };
+  const rest = { ...scenario, ...remover.fromMonitors(scenario), timeline, eventually };
   const leftOut = uniqueBy(remover.leftOut, ({ check, line }) => `${line} ${check}`);
   if (leftOut.length === 0) return { scenario, leftOut };
   return { scenario: rest, leftOut: leftOut.toSorted((a, b) => a.line - b.line) };
@@ -57,7 +57,7 @@ class CheckRemover {
     return goesOn ? [{ ...goal, steps }] : [];
   }
 
-  fromWatches({ always, never, whenever, sometimes }: MonitoredChecks) {
+  fromMonitors({ always, never, whenever, sometimes }: MonitoredChecks) {
     const rules = whenever?.filter(({ when, answer }) => {
       const checks = [...when, ...answer];
       const needs = checks.flatMap((check) => this.needsOf(check));
@@ -88,7 +88,7 @@ class CheckRemover {
     if (step.skip !== undefined) return { steps: [step], goesOn: false };
     if (step.verb === 'steps') {
       const { steps, goesOn } = this.fromSteps(step.steps, isFollowed);
-      return { steps: [{ ...step, ...this.fromWatches(step), steps }], goesOn };
+      return { steps: [{ ...step, ...this.fromMonitors(step), steps }], goesOn };
     }
     if (step.verb === 'parallel') {
       const branches = step.steps.map((branch) => this.fromStep(branch, isFollowed));

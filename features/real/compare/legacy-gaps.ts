@@ -1,7 +1,7 @@
 /** The parts of a scenario that a legacy fingerprint ignores, and that may therefore be newer than the real run. */
 
 import type { ScenarioModel, Step } from '../../../core/scenario/model.ts';
-import { watchedChecks } from '../../../core/scenario/monitors.ts';
+import { monitoredChecks } from '../../../core/scenario/monitors.ts';
 import { checksOf } from '../../../core/timeline/assertions/check-needs.ts';
 import { writtenText } from './left-out.ts';
 import type { ComparedOutcome } from './outcome.ts';
@@ -12,12 +12,12 @@ export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): Unconfi
   const finalSteps = eventually.flatMap((goal) => goal.steps);
   const steps = unskippedSteps(scenario);
   const ignored = [
-    ...steps.flatMap((step) => (step.verb === 'steps' ? watchedChecks(step) : [])),
+    ...steps.flatMap((step) => (step.verb === 'steps' ? monitoredChecks(step) : [])),
     ...whenever.flatMap(({ answer }) => answer),
     ...sometimes,
   ];
   // These were hashed by their titles, which end after one line or 100 columns.
-  const byTitle = [...steps.flatMap(checksOf), ...watchedChecks(scenario), ...finalSteps];
+  const byTitle = [...steps.flatMap(checksOf), ...monitoredChecks(scenario), ...finalSteps];
   const truncated = byTitle.filter((part) => writtenText(part).includes('…'));
   return listUnconfirmed([...ignored, ...truncated]);
 }

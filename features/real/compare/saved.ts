@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { readText } from '../../../core/base/input/text.ts';
-import { createParentFolder, replaceFile } from '../../../core/base/output/write-file.ts';
+import { createParentDirectory, replaceFile } from '../../../core/base/output/write-file.ts';
 import { SecretMask } from '../../../core/redaction/secret-mask.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
@@ -112,7 +112,7 @@ export function saveOutcome(
       (!fingerprints.includes(other.fingerprint) || !isOfReleases(other, scenario)),
   );
   const scenarios = [...others, saved].sort((a, b) => (a.name < b.name ? -1 : 1));
-  createParentFolder(file);
+  createParentDirectory(file);
   replaceFile(file, `${JSON.stringify({ format: FORMAT, scenarios }, undefined, 1)}\n`);
   return file;
 }

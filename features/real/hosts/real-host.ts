@@ -141,7 +141,7 @@ export class RealHost {
     await isolation.configure(['bash'], EPHEMERAL_PORTS_SCRIPT, pid);
     const scripts = (image ? ['install.sh', 'boot.sh'] : ['boot.sh']).flatMap((script) =>
       plugins
-        .filter(({ folder }) => existsSync(join(folder, script)))
+        .filter(({ directory }) => existsSync(join(directory, script)))
         .map(({ plugin }) => `${SANDBOX_PATHS.plugins}/${plugin}/${script}`),
     );
     const roles = plugins.flatMap((real) => Object.keys(real.roles ?? {}));

@@ -6,32 +6,32 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 
-export function cacheFolder(name: string, inputs: unknown): string {
+export function cacheDirectory(name: string, inputs: unknown): string {
   const hash = createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 12);
   const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
   return join(cache, 'quorate', 'real', `${name}-${hash}`);
 }
 
 /** Creates a folder unless it exists. It appears atomically, even if two runs create it at once. */
-export async function createFolderOnce(
-  folder: string,
+export async function createDirectoryOnce(
+  directory: string,
   make: (draft: string) => Promise<void>,
 ): Promise<void> {
-  if (existsSync(folder)) return;
-  const draft = createTempFolder(folder);
+  if (existsSync(directory)) return;
+  const draft = createTempDirectory(directory);
   try {
     await make(draft);
-    if (!existsSync(folder)) renameSync(draft, folder);
+    if (!existsSync(directory)) renameSync(draft, directory);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
 }
 
-function createTempFolder(folder: string): string {
-  const cache = join(folder, '..');
+function createTempDirectory(directory: string): string {
+  const cache = join(directory, '..');
   try {
     mkdirSync(cache, { recursive: true });
-    return mkdtempSync(`${folder}.draft-`);
+    return mkdtempSync(`${directory}.draft-`);
   } catch (error) {
     throw new QuorateError('real/no-cache', { cache, why: (error as Error).message });
   }

@@ -18,7 +18,7 @@ const RESIZE_ATTEMPTS = 20;
 
 const MOUNT_DISK =
   'mkdir -p "$1" "$2" && mount -t tmpfs -o "size=$3,mode=755" disk "$1" && mount --bind "$1" "$2"';
-const MOUNT_FOLDER = 'mkdir -p "$1" "$2" && mount --bind "$1" "$2"';
+const MOUNT_DIRECTORY = 'mkdir -p "$1" "$2" && mount --bind "$1" "$2"';
 
 interface FullDisk {
   readonly id: string | undefined;
@@ -52,7 +52,7 @@ export class Disks {
       await isolation.mount(MOUNT_DISK, [device, root + directory, `${capacityBytes}`]);
       if (directory === '/') makeRoot(isolation.seenFromOutside(root));
     }
-    await isolation.mount(MOUNT_FOLDER, [`${root}-logs`, root + SPARED_LOGS]);
+    await isolation.mount(MOUNT_DIRECTORY, [`${root}-logs`, root + SPARED_LOGS]);
     return new Disks(isolation, devices, capacityBytes);
   }
 

@@ -9,7 +9,7 @@ import type { Software } from '../../../core/plugin/real.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import type { RealPlugin } from '../plugins.ts';
-import { cacheFolder, createFolderOnce } from './cache.ts';
+import { cacheDirectory, createDirectoryOnce } from './cache.ts';
 import { IsolatedNetwork } from './isolated-network.ts';
 import { fetchJars } from './maven.ts';
 import { findJdk, missingSandboxTools, missingSoftware } from './programs.ts';
@@ -47,7 +47,7 @@ export async function install(options: InstallOptions): Promise<Installation> {
   for (const [product, version] of plugins.flatMap((real) => Object.entries(real.versions ?? {})))
     versions[product] = options.versions[product] ?? version;
   const software = softwareOf(plugins, versions);
-  const needsMaven = software.some(({ folder }) => !existsSync(folder));
+  const needsMaven = software.some(({ directory }) => !existsSync(directory));
   const onHosts = Object.assign({}, ...plugins.map((real) => real.needs), programs);
   const isolation = await openCheckedIsolation(missingSoftware(onHosts, needsMaven));
   const jdk = findJdk()!;
@@ -62,17 +62,17 @@ export async function install(options: InstallOptions): Promise<Installation> {
     if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
   };
   try {
-    for (const { name, folder, ...jars } of software) {
+    for (const { name, directory, ...jars } of software) {
       const inside = `${SANDBOX_PATHS.software}/${name}`;
-      await createFolderOnce(folder, (draft) => {
-        onProgress(`Fetching ${name} with Maven, once, into ${folder}`);
+      await createDirectoryOnce(directory, (draft) => {
+        onProgress(`Fetching ${name} with Maven, once, into ${directory}`);
         return fetchJars(name, jars, draft, onProgress);
       });
-      mounts[inside] = folder;
+      mounts[inside] = directory;
       if (!jars.archived) continue;
       const packages = jars.archived.join('|').replaceAll('.', '/');
-      const archive = cacheFolder(`${name}-classes`, [folder, jdk, packages]);
-      await createFolderOnce(archive, (draft) => {
+      const archive = cacheDirectory(`${name}-classes`, [directory, jdk, packages]);
+      await createDirectoryOnce(archive, (draft) => {
         onProgress(`Archiving the classes of ${name}, once, so that JVMs start sooner`);
         // If this JDK cannot make an archive, JVMs start without one.
         writeFileSync(join(draft, 'classes.jsa'), '');
@@ -80,15 +80,16 @@ export async function install(options: InstallOptions): Promise<Installation> {
       });
       mounts[`${inside}.jsa`] = join(archive, 'classes.jsa');
     }
-    for (const { plugin, folder } of plugins) mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = folder;
-    for (const real of plugins.filter(({ folder }) => existsSync(join(folder, 'build.sh')))) {
+    for (const { plugin, directory } of plugins)
+      mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = directory;
+    for (const real of plugins.filter(({ directory }) => existsSync(join(directory, 'build.sh')))) {
       const { plugin } = real;
       const pluginsSoFar = plugins.slice(0, plugins.indexOf(real) + 1);
-      const before = softwareOf(pluginsSoFar, versions).at(-1)?.folder;
+      const before = softwareOf(pluginsSoFar, versions).at(-1)?.directory;
       // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
       const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
-      const built = cacheFolder(`${plugin}-built`, inputs);
-      await createFolderOnce(built, (draft) => {
+      const built = cacheDirectory(`${plugin}-built`, inputs);
+      await createDirectoryOnce(built, (draft) => {
         onProgress(`Building the helpers of ${plugin}, once`);
         return build(plugin, draft, ['bash', '-e', `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`]);
       });
@@ -122,19 +123,19 @@ async function openCheckedIsolation(others: readonly string[]): Promise<Isolated
 function softwareOf(
   plugins: readonly RealPlugin[],
   versions: Readonly<Record<string, string>>,
-): (Software & { readonly name: string; readonly folder: string })[] {
+): (Software & { readonly name: string; readonly directory: string })[] {
   return plugins.flatMap((real) =>
     Object.entries(real.software ?? {}).map(([name, software]) => {
       const artifacts = software.artifacts.map((artifact) =>
         artifact.replace(/\{(.*?)\}/, (_, product) => versions[product]!),
       );
-      const folder = cacheFolder(name, [artifacts, software.without]);
-      return { ...software, artifacts, name, folder };
+      const directory = cacheDirectory(name, [artifacts, software.without]);
+      return { ...software, artifacts, name, directory };
     }),
   );
 }
 
-function sourcesOf({ folder }: RealPlugin): string[] {
-  const files = globSync(['build.sh', 'java/**'], { cwd: folder, absolute: true });
+function sourcesOf({ directory }: RealPlugin): string[] {
+  const files = globSync(['build.sh', 'java/**'], { cwd: directory, absolute: true });
   return files.sort().map((file) => readFileSync(file, 'utf8'));
 }

@@ -41,18 +41,22 @@ export class IsolatedNetwork {
 
   private constructor(
     private readonly holder: ChildProcess,
-    private readonly folder: string,
+    private readonly directory: string,
   ) {}
 
   /** @throws QuorateError real/no-isolation */
   static async open(): Promise<IsolatedNetwork> {
-    const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-real-')));
+    const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-real-')));
     const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
-    const holder = start('unshare', [...namespaces, 'bash', '-c', HOLDER_SCRIPT, folder], 'pipe');
+    const holder = start(
+      'unshare',
+      [...namespaces, 'bash', '-c', HOLDER_SCRIPT, directory],
+      'pipe',
+    );
     const ready = once(holder.stdout!, 'data').then(() => undefined);
     const why = await Promise.race([ready, waitForExitError(holder)]);
-    if (why === undefined) return new IsolatedNetwork(holder, folder);
-    rmSync(folder, { recursive: true, force: true });
+    if (why === undefined) return new IsolatedNetwork(holder, directory);
+    rmSync(directory, { recursive: true, force: true });
     throw new QuorateError('real/no-isolation', { why });
   }
 
@@ -107,7 +111,7 @@ export class IsolatedNetwork {
 
   /** The scratch folder that is `/` in the sandbox of this name. */
   rootOf(name: string): string {
-    const root = this.roots.get(name) ?? join(this.folder, `${this.roots.size + 1}`);
+    const root = this.roots.get(name) ?? join(this.directory, `${this.roots.size + 1}`);
     if (!this.roots.has(name)) makeRoot(root);
     this.roots.set(name, root);
     return root;

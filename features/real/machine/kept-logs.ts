@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import {
-  createParentFolder,
+  createParentDirectory,
   replaceFile,
   withWriteErrors,
 } from '../../../core/base/output/write-file.ts';
@@ -15,8 +15,8 @@ const LOG_NAME = /\.(log|out)$|^(syslog|stdout|stderr)$/;
  * Creates `FOLDER/NAME` for the scenario file `NAME.yaml`, or `NAME-2` and so on, so that no earlier run is replaced.
  * @throws QuorateError command-line/unwritable
  */
-export function createLogFolder(folder: string, scenarioFile: string): string {
-  const first = join(folder, parse(scenarioFile).name);
+export function createLogDirectory(directory: string, scenarioFile: string): string {
+  const first = join(directory, parse(scenarioFile).name);
   let path = first;
   for (let number = 2; existsSync(path); number++) path = `${first}-${number}`;
   withWriteErrors(path, () => mkdirSync(path, { recursive: true }));
@@ -27,21 +27,23 @@ export function createLogFolder(folder: string, scenarioFile: string): string {
  * Call only when all processes of the host have ended, so that none can put a link in the place of a log.
  * @throws QuorateError command-line/unwritable
  */
-export function copyLogs(root: string, folder: string): void {
+export function copyLogs(root: string, directory: string): void {
   for (const path of logsBelow(root, '')) {
     const content = unlessUnreadable(() => readFileSync(join(root, path)));
     if (!content?.length) continue;
-    const copy = join(folder, path);
-    createParentFolder(copy);
+    const copy = join(directory, path);
+    createParentDirectory(copy);
     replaceFile(copy, content);
   }
 }
 
 /** Follows no link, since outside its host a link leads to the files of this machine. */
-function logsBelow(root: string, folder: string): string[] {
-  const entries = unlessUnreadable(() => readdirSync(join(root, folder), { withFileTypes: true }));
+function logsBelow(root: string, directory: string): string[] {
+  const entries = unlessUnreadable(() =>
+    readdirSync(join(root, directory), { withFileTypes: true }),
+  );
   return (entries ?? []).flatMap((entry) => {
-    const path = join(folder, entry.name);
+    const path = join(directory, entry.name);
     if (entry.isDirectory()) return logsBelow(root, path);
     return entry.isFile() && LOG_NAME.test(entry.name) ? path : [];
   });

@@ -15,13 +15,13 @@ const FILES_PER_PROGRESS_LINE = 50;
 export async function fetchJars(
   name: string,
   software: Software,
-  folder: string,
+  directory: string,
   onProgress: (text: string) => void,
 ): Promise<void> {
-  const pom = join(folder, 'pom.xml');
+  const pom = join(directory, 'pom.xml');
   writeFileSync(pom, pomOf(software));
-  const args = ['-B', '-f', pom, GOAL, '-DincludeScope=runtime', `-DoutputDirectory=${folder}`];
-  const maven = spawn('mvn', args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  const args = ['-B', '-f', pom, GOAL, '-DincludeScope=runtime', `-DoutputDirectory=${directory}`];
+  const maven = spawn('mvn', args, { cwd: directory, stdio: ['ignore', 'pipe', 'pipe'] });
   let files = 0;
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
@@ -32,7 +32,7 @@ export async function fetchJars(
   const why = await waitForExitError(maven);
   if (why !== undefined) throw new QuorateError('real/fetch-failed', { name, why: error ?? why });
   rmSync(pom);
-  rmSync(join(folder, 'target'), { recursive: true, force: true });
+  rmSync(join(directory, 'target'), { recursive: true, force: true });
 }
 
 function pomOf({ artifacts, without = [] }: Software): string {

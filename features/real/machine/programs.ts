@@ -11,9 +11,9 @@ const SANDBOX_PROGRAMS = {
   nft: 'nftables',
   bwrap: 'bubblewrap',
 };
-const SBIN_FOLDERS = ['/usr/sbin', '/sbin'];
+const SBIN_DIRECTORIES = ['/usr/sbin', '/sbin'];
 /** The folders on this machine whose programs the sandboxed hosts can run. */
-const HOST_PATH = ['/usr/bin', '/bin', ...SBIN_FOLDERS];
+const HOST_PATH = ['/usr/bin', '/bin', ...SBIN_DIRECTORIES];
 /** Hadoop 3.3 uses APIs that no longer work in Java 23. */
 const JAVA = { oldest: 11, newest: 22 };
 
@@ -24,11 +24,14 @@ export interface Jdk {
 
 /** Returns the user's PATH plus the sbin folders, since PATH often lacks them and `ip` and `nft` are there. */
 export function searchPath(): string {
-  return [process.env.PATH ?? '', ...SBIN_FOLDERS].join(delimiter);
+  return [process.env.PATH ?? '', ...SBIN_DIRECTORIES].join(delimiter);
 }
 
-function findProgram(name: string, folders = searchPath().split(delimiter)): string | undefined {
-  return folders.map((folder) => join(folder, name)).find(isExecutable);
+function findProgram(
+  name: string,
+  directories = searchPath().split(delimiter),
+): string | undefined {
+  return directories.map((directory) => join(directory, name)).find(isExecutable);
 }
 
 /** Finds the JDK through `JAVA_HOME`, or else `javac` on the PATH. Undefined if its version is unsupported. */
@@ -61,8 +64,11 @@ export function missingSoftware(
   ];
 }
 
-function describeMissing(packages: Readonly<Record<string, string>>, folders?: string[]): string[] {
-  const missing = Object.entries(packages).filter(([name]) => !findProgram(name, folders));
+function describeMissing(
+  packages: Readonly<Record<string, string>>,
+  directories?: string[],
+): string[] {
+  const missing = Object.entries(packages).filter(([name]) => !findProgram(name, directories));
   return missing.map(([name, from]) => `\`${name}\` (${from})`);
 }
 

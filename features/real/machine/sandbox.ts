@@ -24,7 +24,7 @@ export type Mounts = Readonly<Record<string, string>>;
  */
 export const ROOT_ID = 1000;
 
-const TOP_FOLDERS = ['/bin', '/sbin', '/lib', '/lib64'];
+const TOP_DIRECTORIES = ['/bin', '/sbin', '/lib', '/lib64'];
 const PROGRAMS = ['/usr/bin', '/usr/sbin', '/usr/lib64', '/usr/libexec', '/usr/share'];
 /** The entries of /etc that programs and JDKs need. */
 const IN_ETC = /^(alternatives|ld\.so\.cache|crypto-policies|protocols|services|java(-.*)?)$/;
@@ -37,12 +37,15 @@ const MOUNT_PARENTS = ['/usr', '/usr/lib', '/etc', '/etc/ssl', '/etc/ssl/certs',
 export function makeRoot(root: string): void {
   for (const path of [...MOUNT_PARENTS, '/tmp']) mkdirSync(join(root, path), { recursive: true });
   writeFileSync(join(root, 'etc/passwd'), `root:x:${ROOT_ID}:${ROOT_ID}:root:/root:/bin/bash\n`);
-  for (const path of TOP_FOLDERS.filter(isLink)) symlinkSync(readlinkSync(path), join(root, path));
+  for (const path of TOP_DIRECTORIES.filter(isLink))
+    symlinkSync(readlinkSync(path), join(root, path));
 }
 
 /** Whether the path is mounted read-only from this machine, in which case a host image cannot put a file there. */
 export function isReadOnly(path: string): boolean {
-  return [...TOP_FOLDERS, ...PROGRAMS].some((folder) => `${path}/`.startsWith(`${folder}/`));
+  return [...TOP_DIRECTORIES, ...PROGRAMS].some((directory) =>
+    `${path}/`.startsWith(`${directory}/`),
+  );
 }
 
 export function sandboxArguments(
@@ -51,9 +54,10 @@ export function sandboxArguments(
   readable: Mounts,
   writable: Mounts = {},
 ): string[] {
-  const within = (folder: string) => readdirSync(folder).map((entry) => join(folder, entry));
+  const within = (directory: string) =>
+    readdirSync(directory).map((entry) => join(directory, entry));
   const exposed = [
-    ...TOP_FOLDERS.filter((path) => !isLink(path)),
+    ...TOP_DIRECTORIES.filter((path) => !isLink(path)),
     ...PROGRAMS,
     // Leave out /usr/lib/jvm, because clusters put their own files there.
     ...within('/usr/lib').filter((path) => path !== '/usr/lib/jvm'),

@@ -83,11 +83,11 @@ export function makePlan(
   planner.restartClients();
   const plan = { steps: planner.steps, initial, notReadBack };
   const ways = subject.next ? listWays({ subject, roles }, plan) : [];
-  const waysBack = uniqueBy(
+  const rollbacks = uniqueBy(
     ways.flatMap(({ back }) => back),
     stepId,
   );
-  return { ...plan, ways, ...prepare(subject, roles, planner, waysBack) };
+  return { ...plan, ways, ...prepare(subject, roles, planner, rollbacks) };
 }
 
 /** Plans the addition of a daemon. If a daemon that is being removed has the same id, plans a move instead. */

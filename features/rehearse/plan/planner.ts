@@ -69,7 +69,7 @@ export class Planner implements Rollout {
     public state: ClusterState,
     readonly target: ClusterPlan,
     /** Set for a rollback. It keeps its fault handles apart from those of the plan and of other ways. */
-    private readonly wayBack?: string,
+    private readonly rollback?: string,
   ) {
     this.editor = new FileEditor(subject, roles);
   }
@@ -238,7 +238,7 @@ export class Planner implements Rollout {
 
   update(...roles: readonly string[]): void {
     // A rollback has its own order of restarts.
-    if (this.wayBack !== undefined) return;
+    if (this.rollback !== undefined) return;
     this.updateAll(this.state.daemons.filter(({ role }) => roles.includes(role)));
   }
 
@@ -401,7 +401,7 @@ export class Planner implements Rollout {
       stops: each(own.toReversed(), (...daemon) => this.stop(...daemon)),
       starts,
       checks: this.commandsOf(checks),
-      handle: `${this.wayBack ?? ''}${this.steps.length}`,
+      handle: `${this.rollback ?? ''}${this.steps.length}`,
       patienceMs: this.roles.patienceMs,
     });
     const losses = this.lossesOf(own);

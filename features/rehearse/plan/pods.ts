@@ -157,11 +157,11 @@ export function podEditCommands(
 export function podPreparation({ pods, next, old }: RolloutClusters): string {
   const tools = 'The checks need `bash`, `nc` and `curl` in the images.';
   if ([...pods.values()].some(({ kind }) => kind === 'pod')) {
-    const folders =
+    const directories =
       'Export the folders of the manifests as `OLD` and `NEW`. OLD is the backup, so it must be what runs now.';
     return compact([
       'Paste each block into bash where `kubectl` reaches the cluster.',
-      next && folders,
+      next && directories,
       'If a daemon is not in the default container of its pod, add `-c` and the name of its container to `kubectl exec`.',
       tools,
     ]).join(' ');

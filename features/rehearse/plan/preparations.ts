@@ -15,26 +15,26 @@ import { podPreparation } from './pods.ts';
 import type { RoleCatalog } from './roles.ts';
 
 /** The folder on each simulated host that holds the new configuration files. */
-const NEW_FOLDER = '/root/new';
-const OLD_FOLDER = '/root/old';
+const NEW_DIRECTORY = '/root/new';
+const OLD_DIRECTORY = '/root/old';
 
 export function prepare(
   subject: RolloutClusters,
   roles: RoleCatalog,
   { editor, steps, state }: Planner,
-  waysBack: readonly StepCommands[],
+  rollbacks: readonly StepCommands[],
 ): Pick<Plan, 'setup' | 'preparations' | 'helpers'> {
   const { prerequisites, pods, staged, cluster } = subject;
-  const { folders, copied, compared } = editor;
+  const { directories, copied, compared } = editor;
   const variables = [
-    ...folders,
-    ...(copied.size > 0 ? [['NEW', NEW_FOLDER] as const] : []),
-    ...(compared.length > 0 ? [['OLD', OLD_FOLDER] as const] : []),
+    ...directories,
+    ...(copied.size > 0 ? [['NEW', NEW_DIRECTORY] as const] : []),
+    ...(compared.length > 0 ? [['OLD', OLD_DIRECTORY] as const] : []),
     ...prerequisites.flatMap(({ variables = {} }) => Object.entries(variables)),
   ];
   const typed = steps.flatMap((step) => step.typed);
   const loop = typed.find((command) => command.loop?.isOnEach)?.loop;
-  const scripts = [...steps, ...waysBack].flatMap((step) => scriptBlocks(step.typed));
+  const scripts = [...steps, ...rollbacks].flatMap((step) => scriptBlocks(step.typed));
   const all = roles.helpers;
   const called = new Set(scripts.flatMap((lines) => helpersFor(lines.join('\n'), all)));
   const helpers = helperBlock(
@@ -56,8 +56,8 @@ export function prepare(
     pods.size === 0 &&
       state.history.some(({ isLive }) => !isLive) &&
       'An edit calls `sudo` if you may not write the file or its folder.',
-    folders.size > 0 &&
-      `In each shell, export the folder of the configuration files as ${names(folders.keys())}.`,
+    directories.size > 0 &&
+      `In each shell, export the folder of the configuration files as ${names(directories.keys())}.`,
     copied.size > 0 &&
       `Put NEW's ${names(copied)} into a folder on each host that gets ${copied.size > 1 ? 'them' : 'it'}, and export that folder as \`NEW\`.`,
     compared.length > 0 &&
@@ -70,7 +70,7 @@ export function prepare(
     ...byHosts(
       compared.map(({ host, path }) => ({
         host,
-        run: `mkdir -p ${OLD_FOLDER} && cat ${quoted(path)} > ${OLD_FOLDER}/${quoted(posix.basename(path))} || true`,
+        run: `mkdir -p ${OLD_DIRECTORY} && cat ${quoted(path)} > ${OLD_DIRECTORY}/${quoted(posix.basename(path))} || true`,
       })),
     ),
     ...(exports.length > 0 ? [{ host: 'all', run: `export ${exports.join(' ')}` }] : []),
@@ -103,12 +103,12 @@ export function stagingSteps(hosts: readonly HostPlan[], only?: ReadonlySet<stri
     );
     return [...(only ?? texts.keys())].map((name) => ({
       host,
-      write: `${NEW_FOLDER}/${name}`,
+      write: `${NEW_DIRECTORY}/${name}`,
       content: texts.get(name) || '\n',
     }));
   });
   return [
-    { host: hosts.map(({ name }) => name), run: `mkdir -p ${NEW_FOLDER}` },
+    { host: hosts.map(({ name }) => name), run: `mkdir -p ${NEW_DIRECTORY}` },
     ...byHosts(writes),
   ];
 }

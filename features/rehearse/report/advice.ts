@@ -15,7 +15,7 @@ export function adviceTexts(
   const cures = listFailureModes(registry, model)
     .map((mode) => ({
       ...mode,
-      set: (mode.set ?? []).filter((cure) => settings.some((change) => follows(change, cure))),
+      set: (mode.set ?? []).filter((hint) => settings.some((change) => follows(change, hint))),
     }))
     .filter(({ set }) => set.length > 0);
   return groupBy(cures, ({ set }) => String(set.map(({ key }) => key))).map((same) => {
@@ -30,9 +30,9 @@ export function adviceTexts(
 }
 
 /** For a limit, `assess` may propose any value below the present one. */
-function follows({ key, after }: SettingChange, cure: KeyChange): boolean {
-  if (key !== cure.key || after === undefined) return false;
+function follows({ key, after }: SettingChange, hint: KeyChange): boolean {
+  if (key !== hint.key || after === undefined) return false;
   const isLowered =
-    cure.floor !== undefined && Number(after) > 0 && Number(after) < cure.floor.present;
-  return isLowered || after.trim() === cure.value;
+    hint.floor !== undefined && Number(after) > 0 && Number(after) < hint.floor.present;
+  return isLowered || after.trim() === hint.value;
 }

@@ -36,11 +36,11 @@ import type {
 } from '../rehearsal.ts';
 import { checkOverview, rollbackOverview, stepOverview } from '../runbook/overview.ts';
 import {
-  describeWaysBack,
+  describeRollbacks,
   preparationBlocks,
+  rollbackBlocks,
   runbookBlocks,
   stepPanels,
-  waysBackBlocks,
 } from '../runbook/runbook.ts';
 import { longestOutagePerService } from '../runs/outcome.ts';
 import { adviceTexts } from './advice.ts';
@@ -84,7 +84,7 @@ export function rehearsalDocument(
   ];
   const risks = section('One more failure', riskBlocks(rehearsal));
   const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
-  const back = wayBackSections(rehearsal);
+  const back = rollbackSections(rehearsal);
   const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
   const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
   const failedOver = failovers.filter(({ problem }) => !problem).length;
@@ -297,11 +297,11 @@ function failoverTable(rehearsal: Rehearsal): Table[] {
   return rows.length > 0 ? [{ head: ['', ...rehearsal.services], rows }] : [];
 }
 
-function wayBackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Section[]> {
+function rollbackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Section[]> {
   const { wayBack, waysBack } = rehearsal;
   if (waysBack) {
-    const summary = describeWaysBack(waysBack, wayBack);
-    const panels = waysBackBlocks(rehearsal, waysBack);
+    const summary = describeRollbacks(waysBack, wayBack);
+    const panels = rollbackBlocks(rehearsal, waysBack);
     return {
       full: section('The rollback', [...summary, ...panels], 'details'),
       brief: section('The rollback', summary),

@@ -51,7 +51,7 @@ export function deployCommands(
 function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deployment<string> {
   const path = quoted(oldName ?? newName!);
   if (oldName === undefined) {
-    const added = inFolder('NEW', newName!);
+    const added = inDirectory('NEW', newName!);
     return {
       change: [
         `test -e ${path} || { mkdir -p "$(dirname ${path})" && cp ${added} ${path}; }`,
@@ -60,7 +60,7 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
       undo: [`test ! -e ${path} || { diff ${added} ${path} && rm ${path}; }`],
     };
   }
-  const old = inFolder('OLD', oldName);
+  const old = inDirectory('OLD', oldName);
   if (newName === undefined) {
     const backup = `${path}.before-${backupId}`;
     return {
@@ -68,7 +68,7 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
       undo: [`test -e ${path} || mv ${backup} ${path}`],
     };
   }
-  const filter = singleQuoted(`take_file ${old} ${inFolder('NEW', newName)}`);
+  const filter = singleQuoted(`take_file ${old} ${inDirectory('NEW', newName)}`);
   return {
     change: [`edit_file ${path} ${backupId} ${filter}`],
     undo: [`restore_file ${path} ${backupId}`],
@@ -94,7 +94,7 @@ function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters):
     return [
       { hosts: [], note: `Build what is made from ${name} again, with the file of ${side}.` },
     ];
-  const path = inFolder(side, name);
+  const path = inDirectory(side, name);
   // What `kubectl get` has printed names a version of each object, and is refused once the object has changed.
   if (!/\bresourceVersion"?:/.test(source.sourceTexts().get(name) ?? ''))
     return [{ hosts: [], run: `kubectl apply -f ${path}` }];
@@ -104,6 +104,6 @@ function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters):
   return [{ hosts: [], note, run: `${objects} && echo "$objects" | kubectl apply -f -` }];
 }
 
-function inFolder(side: Side, name: string): string {
+function inDirectory(side: Side, name: string): string {
   return `"\${${side}:?}"/${quoted(name)}`;
 }

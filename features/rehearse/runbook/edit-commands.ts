@@ -31,7 +31,7 @@ interface FileCommands {
 
 export class FileEditor {
   /** The variables that the commands use, each with its value in the simulation. */
-  readonly folders = new Map<string, string>();
+  readonly directories = new Map<string, string>();
   /** The files that the commands copy from NEW. */
   readonly copied = new Set<string>();
   /** The simulated files that a command compares with OLD's before it replaces them. */
@@ -141,8 +141,8 @@ export class FileEditor {
       const name = posix.basename(file);
       this.copied.add(name);
       if (isAsInOld) this.compared.push({ host, path: files[file]!.path });
-      const inFolder = (side: string) => `"\${${side}:?}"/${quoted(name)}`;
-      return `take_file ${isAsInOld ? inFolder('OLD') : ANY} ${inFolder('NEW')}`;
+      const inDirectory = (side: string) => `"\${${side}:?}"/${quoted(name)}`;
+      return `take_file ${isAsInOld ? inDirectory('OLD') : ANY} ${inDirectory('NEW')}`;
     };
     if (key === undefined) {
       if (this.subject.opaqueFiles.has(file) || after === staged[file]?.text) return [copy()];
@@ -226,14 +226,14 @@ export class FileEditor {
   /** Returns a word for the file on the real host, whose configuration is not where the simulated host has it. */
   private realPath(host: string, path: string): string {
     const plan = hostNamed(this.subject.cluster.model.hosts, host)!;
-    const folder = this.roles.order
+    const directory = this.roles.order
       .flatMap((role): ConfFolder | [] => this.roles.procedureOf(role)?.confFolder?.(plan) ?? [])
       .find(({ simulated }) => path.startsWith(`${simulated}/`));
-    if (!folder) return quoted(path);
-    const rest = path.slice(folder.simulated.length);
-    if (folder.named !== undefined) return quoted(folder.named + rest);
-    this.folders.set(folder.variable, folder.simulated);
-    return `"\${${folder.variable}:?}"${quoted(rest)}`;
+    if (!directory) return quoted(path);
+    const rest = path.slice(directory.simulated.length);
+    if (directory.named !== undefined) return quoted(directory.named + rest);
+    this.directories.set(directory.variable, directory.simulated);
+    return `"\${${directory.variable}:?}"${quoted(rest)}`;
   }
 
   /** Hosts with the same commands share a block, and several workers a loop. */

@@ -25,7 +25,7 @@ let builtIn: Helpers | undefined;
 
 export function builtInHelpers(): Helpers {
   if (builtIn) return builtIn;
-  const names = new Set([HELPERS_FILE, ...readdirSync(templateFolder()).sort()]);
+  const names = new Set([HELPERS_FILE, ...readdirSync(templateDirectory()).sort()]);
   const definitions = [...names].map(readTemplate).join('\n').matchAll(DEFINITION);
   builtIn = Object.fromEntries([...definitions].map(([text, name]) => [name!, text]));
   return builtIn;
@@ -69,10 +69,10 @@ function calls(code: string, name: string): boolean {
   );
 }
 
-function templateFolder(): string {
+function templateDirectory(): string {
   return join(packageRoot(), 'templates/runbook');
 }
 
 function readTemplate(name: string): string {
-  return readFileSync(join(templateFolder(), name), 'utf8').replaceAll('\r\n', '\n');
+  return readFileSync(join(templateDirectory(), name), 'utf8').replaceAll('\r\n', '\n');
 }

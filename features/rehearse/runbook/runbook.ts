@@ -7,7 +7,7 @@ import { capitalized, joinNames, singleLineValue } from '../../../core/report/do
 import { humanDuration } from '../../../core/report/units.ts';
 import { isRedactedValue } from '../../changes/settings.ts';
 import { type Plain, yamlLines } from '../../trials/yaml-text.ts';
-import type { Rehearsal, RollbackResult, StepReport, WayBack, WaysBack } from '../rehearsal.ts';
+import type { Rehearsal, Rollback, RollbackResult, Rollbacks, StepReport } from '../rehearsal.ts';
 import { describeRisks, stepsText } from '../report/risks.ts';
 import { HELPERS_FILE } from './helpers.ts';
 import { COLUMNS, scriptBlocks } from './script.ts';
@@ -29,7 +29,7 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
   const panels = groupsOf(steps).map((group) =>
     stepPanel(group, '', [
       ...describeRisks(faults.filter(({ step }) => group.some(({ number }) => number === step))),
-      ...wayBackTexts(compact(group.map(({ number }) => waysBack?.from[number - 1]))),
+      ...rollbackTexts(compact(group.map(({ number }) => waysBack?.from[number - 1]))),
     ]),
   );
   const text =
@@ -45,10 +45,10 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
 }
 
 /** Formats the rollbacks as one list, in which each step says when it is taken. */
-export function waysBackBlocks(rehearsal: Rehearsal, { steps, from }: WaysBack): Block[] {
+export function rollbackBlocks(rehearsal: Rehearsal, { steps, from }: Rollbacks): Block[] {
   const panels = groupsOf(steps).map((group) => {
     const takes = (way: readonly number[] = []) => group.some(({ number }) => way.includes(number));
-    const numbers = (test: (way: WayBack) => unknown) =>
+    const numbers = (test: (way: Rollback) => unknown) =>
       from.flatMap((way, at) => (test(way) ? at + 1 : []));
     const [after, ifDown] = [
       numbers((way) => takes(way.after)),
@@ -137,11 +137,11 @@ export function headingOf(group: Group, prefix: string): string {
 }
 
 /** The ways of a loop are told as one, since the steps of the rollback say for which hosts they are. */
-function wayBackTexts(ways: readonly WayBack[]): string[] {
+function rollbackTexts(ways: readonly Rollback[]): string[] {
   if (ways.length === 0) return [];
   const { blocked, ifDown } = ways.find((way) => way.blocked) ?? ways[0]!;
   if (blocked && !ifDown) return [`This step cannot be undone: ${blocked}.`];
-  const path = (pick: (way: WayBack) => readonly number[] | undefined) => {
+  const path = (pick: (way: Rollback) => readonly number[] | undefined) => {
     const numbers = ways.flatMap((way) => pick(way) ?? []).sort((a, b) => a - b);
     return numbers.length > 0 ? stepsText(numbers, 'B') : 'nothing to do';
   };
@@ -175,7 +175,7 @@ export function withShortLines(markdown: string): string {
 }
 
 /** Says what was simulated, and which steps cannot be undone. `last` has the outages. */
-export function describeWaysBack({ from }: WaysBack, last: RollbackResult | undefined): Block[] {
+export function describeRollbacks({ from }: Rollbacks, last: RollbackResult | undefined): Block[] {
   const numbered = from.map((way, at) => ({ ...way, step: at + 1 }));
   const run = numbered.flatMap(({ blocked, step }) => (blocked ? [] : step));
   const waits = (last?.outages ?? []).map(

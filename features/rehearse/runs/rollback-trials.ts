@@ -20,10 +20,10 @@ import {
 import { mergeWays } from '../plan/rollback-list.ts';
 import type {
   RehearsalProblem,
+  Rollback,
   RollbackResult,
+  Rollbacks,
   ServiceOutage,
-  WayBack,
-  WaysBack,
 } from '../rehearsal.ts';
 import { commandStoppedAt } from '../runbook/script.ts';
 import { pasted } from '../runbook/shell-commands.ts';
@@ -48,9 +48,9 @@ import {
 const NO_COMMAND = 'no command rolls it back; rehearse the change from NEW to OLD instead';
 
 /** What is known of one way. `blocked` says why it does not lead back. */
-type Outcome = Pick<WayBack, 'blocked' | 'scenario'>;
+type Outcome = Pick<Rollback, 'blocked' | 'scenario'>;
 
-export class WayBackTrials {
+export class RollbackTrials {
   private readonly ways: readonly Way[];
   private first: { readonly trip: RoundTrip; readonly trial: Promise<RehearsalTrial> } | undefined;
 
@@ -106,7 +106,7 @@ export class WayBackTrials {
       const companions = alone.has(way) ? [] : others.filter((other) => !alone.has(other));
       const trip = first?.trip ?? planRoundTrip(context, plan, [way, ...companions]);
       const trial = await (first?.trial ?? this.run(trip, seed));
-      const [problem] = problemsOfWayBack(context, trial);
+      const [problem] = problemsOfRollback(context, trial);
       const failed = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
       if (problem && trip.ways.length > 1) {
         for (const suspect of this.waysLike(failed?.way ?? way)) alone.add(suspect);
@@ -154,7 +154,7 @@ export class WayBackTrials {
 }
 
 /** Numbers the steps of the ways in one list, without the ways from a step that cannot be undone. */
-export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outcome>): WaysBack {
+export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outcome>): Rollbacks {
   const failed = plan.ways.filter((way) => !way.stopped && outcomes.get(way)!.blocked);
   const ways = plan.ways
     .filter((way) => !failed.some(({ step }) => step === way.step))
@@ -164,7 +164,7 @@ export function reportWays(plan: GeneratedPlan, outcomes: ReadonlyMap<Way, Outco
     stepId,
   );
   const numbersOf = (way: Way) => positions[ways.indexOf(way)]!.map((at) => at + 1);
-  const from = plan.steps.map((_, at): WayBack => {
+  const from = plan.steps.map((_, at): Rollback => {
     const [after, ifDown] = plan.ways.filter(({ step }) => step === at + 1);
     const { blocked, scenario } = after
       ? outcomes.get(after)!
@@ -260,7 +260,7 @@ function cutShort(
 }
 
 /** A long outage does not keep a way from leading back. The report gives its length. */
-function problemsOfWayBack(
+function problemsOfRollback(
   { limitMs }: RehearsalContext,
   trial: RehearsalTrial,
 ): RehearsalProblem[] {
@@ -278,7 +278,7 @@ function resultOf(
   return {
     steps: stepReports(all, [trial]).filter((_, at) => back.includes(all[at]!)),
     outages: longestOutagePerService(outagesByStep(trial)),
-    problems: problemsOfWayBack(context, trial),
+    problems: problemsOfRollback(context, trial),
     scenario: trial.save(),
   };
 }

@@ -53,10 +53,10 @@ export function writePrivatePemFiles(
   files: Readonly<Record<string, string>>,
 ): Record<string, string> {
   if (Object.keys(files).length === 0) return {};
-  const folder = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-tls-'));
   return Object.fromEntries(
     Object.entries(files).map(([name, text]) => {
-      const path = join(folder, `${name}.pem`);
+      const path = join(directory, `${name}.pem`);
       writeFileSync(path, text, { mode: 0o600 });
       return [name, path];
     }),

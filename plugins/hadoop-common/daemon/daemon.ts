@@ -6,8 +6,8 @@ import {
   JavaException,
   javaStartError,
   launchOptions,
+  monitorPauses,
   reportSmallHeap,
-  watchPauses,
 } from '../../../core/stdlib/java/index.ts';
 import { checkNumbers, type NumberChecks } from '../conf/check-numbers.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
@@ -136,7 +136,7 @@ function logPauses(process: DaemonProcess): void {
     infoMs: process.conf.read(commonKeys['jvm.pause.info-threshold.ms']),
     warnMs: process.conf.read(commonKeys['jvm.pause.warn-threshold.ms']),
   });
-  watchPauses(process.sys, limits, (level, text) => {
+  monitorPauses(process.sys, limits, (level, text) => {
     process.log[level]('util.JvmPauseMonitor', `${text}ms\nNo GCs detected`);
   });
 }

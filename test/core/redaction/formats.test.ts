@@ -1,11 +1,11 @@
 /** What each file format keeps and loses. The reducers here hide every value whose key is not `read`. */
 
 import { describe, expect, test } from 'vitest';
-import { reduceJaas, reduceKerberos } from '../../../core/redaction/login-files.ts';
+import { redactJaas, redactKerberos } from '../../../core/redaction/login-files.ts';
 import { createQuotableLineTest } from '../../../core/redaction/quotable.ts';
 import { Secrets } from '../../../core/redaction/secrets.ts';
 import { applyEdits } from '../../../core/redaction/text-edits.ts';
-import { reduceXml } from '../../../core/redaction/xml.ts';
+import { redactXml } from '../../../core/redaction/xml.ts';
 import { YamlFile } from '../../../core/redaction/yaml.ts';
 
 const reduceValue = (key: string, value: string) => (key === 'read' ? value : '?');
@@ -35,7 +35,7 @@ test.each([
   ['a=true b="FALSE" c=untrue d=trueish', 'a=true b="FALSE" c=hidden-1 d=hidden-2'],
   ['a="x//y" // b=c\n/* d\ne */ f=true /* g', 'a="hidden-1" \n\n f=true '],
 ])('JAAS: %j', (text, reduced) => {
-  expect(reduceJaas(text, new Secrets())).toBe(reduced);
+  expect(redactJaas(text, new Secrets())).toBe(reduced);
 });
 
 test.each([
@@ -54,7 +54,7 @@ test.each([
     'max_renewable_life*',
   ].map((key) => [`${key}=a`, `${key}=a`]),
 ])('Kerberos: %j', (text, reduced) => {
-  expect(reduceKerberos(text)).toBe(reduced);
+  expect(redactKerberos(text)).toBe(reduced);
 });
 
 test.each([
@@ -93,8 +93,8 @@ describe('XML', () => {
     `<property><name>${name}</name><value>${value}</value>${more}</property>`;
   const file = (inside: string) => `<configuration>${inside}</configuration>`;
   const reduced = (text: string) =>
-    reduceXml(text, {
-      reduceValue,
+    redactXml(text, {
+      redactValue: reduceValue,
       keeps: (written) => written.includes('quoted'),
       include: () => undefined,
     });
@@ -142,9 +142,9 @@ describe('XML', () => {
 
 describe('YAML', () => {
   const reduced = (text: string) =>
-    new YamlFile(text).reduce({
-      reduceText: (file, lines) => lines.replaceAll('lemon', file).replace(/^#.*/gm, ''),
-      reduceValue: (file, key, value) => (key === 'read' ? value : `${file}/${key}`),
+    new YamlFile(text).redact({
+      redactText: (file, lines) => lines.replaceAll('lemon', file).replace(/^#.*/gm, ''),
+      redactValue: (file, key, value) => (key === 'read' ? value : `${file}/${key}`),
     });
 
   test.each([

@@ -1,7 +1,7 @@
 /** Hiding secrets must not change whether Java starts, or how ssh logs in. */
 
 import { expect, test } from 'vitest';
-import { ScriptReducer } from '../../../core/redaction/script.ts';
+import { ScriptRedactor } from '../../../core/redaction/script.ts';
 import { Secrets } from '../../../core/redaction/secrets.ts';
 import groups from '../../../core/stdlib/java/flags.json' with { type: 'json' };
 
@@ -12,7 +12,7 @@ function reduced(script: string): string {
     readsProperty: () => false,
     readsArguments: () => true,
   };
-  return secrets.inText(new ScriptReducer({ secrets, ...rules }).reduce(script, true));
+  return secrets.inText(new ScriptRedactor({ secrets, ...rules }).redact(script, true));
 }
 
 test('no flag of a recorded JDK is taken for a secret', () => {

@@ -3,20 +3,20 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ScriptReducer } from '../../../core/redaction/script.ts';
+import { ScriptRedactor } from '../../../core/redaction/script.ts';
 import { Secrets } from '../../../core/redaction/secrets.ts';
 import { shellTokens } from '../../../core/redaction/shell-words.ts';
 
 /** The second pass knows which variables the first found to be used. */
 function reduced(script: string, isOutputUsed: boolean): string {
-  const reducer = new ScriptReducer({
+  const reducer = new ScriptRedactor({
     secrets: new Secrets(),
     readsVariable: (name) => name === 'OPTS',
     readsProperty: (name) => name === 'read',
     readsArguments: (command) => command === 'ls',
   });
-  reducer.reduce(script, isOutputUsed);
-  return reducer.reduce(script, isOutputUsed).replace(/hidden-\d+/g, '?');
+  reducer.redact(script, isOutputUsed);
+  return reducer.redact(script, isOutputUsed).replace(/hidden-\d+/g, '?');
 }
 
 test.each([

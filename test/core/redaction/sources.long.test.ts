@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { reduceSources } from '../../../core/redaction/sources.ts';
+import { redactSources } from '../../../core/redaction/sources.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { MARKER, markedValue, plantedIn } from '../../features/assess/planted.ts';
 import { project } from '../../features/assess/project.ts';
@@ -41,7 +41,7 @@ test('reduced files are valid and keep their lines, whatever signs the values ha
     const { folder: cwd } = plantedProject(planted, [{ wait: '1s' }]);
     const loaded = await loadScenarios(['.'], { cwd });
     expect(loaded.problems).toEqual([]);
-    const { files } = reduceSources(loaded, { cwd });
+    const { files } = redactSources(loaded, { cwd });
     expect([...files.values()].flatMap(linesWithMarker)).toEqual([]);
     expect(files.get('etc/more.xml')).toContain('billing.customer');
     for (const [name, text] of files)

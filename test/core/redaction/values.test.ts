@@ -2,9 +2,9 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Hadoop and the shell
 
 import { describe, expect, test } from 'vitest';
-import { ConfFileReducer } from '../../../core/redaction/redacted-files.ts';
+import { ConfFileRedactor } from '../../../core/redaction/redacted-files.ts';
 import { Secrets, secretNamesIn } from '../../../core/redaction/secrets.ts';
-import { reduceSources } from '../../../core/redaction/sources.ts';
+import { redactSources } from '../../../core/redaction/sources.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
 import { project } from '../../features/assess/project.ts';
@@ -32,7 +32,7 @@ const lab = (conf: unknown, more: object = {}, plugins = ['zookeeper']) =>
   });
 
 describe('a single value or file', () => {
-  let clusters: ConstructorParameters<typeof ConfFileReducer>[0] | undefined;
+  let clusters: ConstructorParameters<typeof ConfFileRedactor>[0] | undefined;
   async function reducer(steps = '') {
     if (!clusters) {
       const conf = {
@@ -49,7 +49,7 @@ describe('a single value or file', () => {
       });
       clusters = loaded.loaded.map((item) => ('cluster' in item ? item.cluster : item));
     }
-    return new ConfFileReducer(clusters, new Secrets(), steps);
+    return new ConfFileRedactor(clusters, new Secrets(), steps);
   }
 
   /** Adds a second cluster, which differs by `model`. */
@@ -57,7 +57,7 @@ describe('a single value or file', () => {
     await reducer();
     const [first] = clusters!;
     const second = { ...first!, model: { ...first!.model, ...model } };
-    return new ConfFileReducer([first!, second], new Secrets(), '');
+    return new ConfFileRedactor([first!, second], new Secrets(), '');
   }
 
   test.each([
@@ -75,7 +75,7 @@ describe('a single value or file', () => {
     ['dfs.site.size', '+1.25e-10kb , 0xFF,3'],
     ['site.mentioned', '12'],
   ])('%s keeps %j', async (key, value) => {
-    expect((await reducer()).reduceValue('core-site.xml', key, value)).toBe(value);
+    expect((await reducer()).redactValue('core-site.xml', key, value)).toBe(value);
   });
 
   test.each([
@@ -104,16 +104,16 @@ describe('a single value or file', () => {
       'sshfence\n shell(pdu ?) \npowershell(pdu ?)',
     ],
   ])('%s loses %j', async (key, value, reduced) => {
-    expect(plain((await reducer()).reduceValue('core-site.xml', key, value))).toBe(reduced);
+    expect(plain((await reducer()).redactValue('core-site.xml', key, value))).toBe(reduced);
   });
 
   test('a key or variable that a step uses is read', async () => {
     const files = await reducer('hdfs getconf -confKey "site.a"; echo ${site.b} $ONE ${TWO}');
     const values = ['a', 'b', 'c'].map((key) =>
-      files.reduceValue('core-site.xml', `site.${key}`, 'x'),
+      files.redactValue('core-site.xml', `site.${key}`, 'x'),
     );
     expect(values).toEqual(['x', 'x', 'not-read']);
-    expect(plain(files.reduceText('hadoop-env.sh', 'ONE=a TWO=b THREE=c'))).toBe(
+    expect(plain(files.redactText('hadoop-env.sh', 'ONE=a TWO=b THREE=c'))).toBe(
       'ONE=a TWO=b THREE=?',
     );
   });
@@ -147,7 +147,7 @@ describe('a single value or file', () => {
     ['krb5.conf', 'kdc = m1\nsite = lemon', 'kdc = m1\nsite = not-read'],
     ['jaas.conf', 'a.B required site="lemon";', 'a.B required site="?";'],
   ])('%s: %j', async (name, text, reduced) => {
-    expect(plain((await reducer()).reduceText(name, text))).toBe(reduced);
+    expect(plain((await reducer()).redactText(name, text))).toBe(reduced);
   });
 
   test.each([
@@ -160,14 +160,14 @@ describe('a single value or file', () => {
     ['workers', '# the lemon tree\nm1', '\nm1'],
     ['zoo.cfg', 'dataDir = /a\\b\r\n', 'dataDir = /a\\b\r\n'],
   ])('%s is read as its name or first line says: %j', async (name, text, reduced) => {
-    expect(plain((await reducer()).reduceText(name, text))).toBe(reduced);
+    expect(plain((await reducer()).redactText(name, text))).toBe(reduced);
   });
 
   test('a script makes a key read by asking for it', async () => {
     const files = await reducer();
-    files.reduceText('a.sh', 'hdfs getconf -confKey site.a\nhdfs getconf -confKey site.b');
+    files.redactText('a.sh', 'hdfs getconf -confKey site.a\nhdfs getconf -confKey site.b');
     const values = ['a', 'b', 'c'].map((key) =>
-      files.reduceValue('core-site.xml', `site.${key}`, 'x'),
+      files.redactValue('core-site.xml', `site.${key}`, 'x'),
     );
     expect(values).toEqual(['x', 'x', 'not-read']);
   });
@@ -175,14 +175,14 @@ describe('a single value or file', () => {
   test('a value makes what it refers to read, unless it is secret or not read itself', async () => {
     const files = await reducer();
     const value = (key: string, text: string) =>
-      plain(files.reduceValue('core-site.xml', key, text));
+      plain(files.redactValue('core-site.xml', key, text));
     value('fs.defaultFS', 'hdfs://${env.CLUSTER:-a}');
     value('hadoop.tmp.dir', '${site.read}');
     value('hadoop.security.credstore.password', '${site.secretly}');
     value('site.a', '${site.unread}');
     const keys = ['site.read', 'site.secretly', 'site.unread'];
     expect(keys.map((key) => value(key, 'lemon'))).toEqual(['lemon', '?', 'not-read']);
-    expect(files.reduceText('hadoop-env.sh', 'CLUSTER=a')).toBe('CLUSTER=a');
+    expect(files.redactText('hadoop-env.sh', 'CLUSTER=a')).toBe('CLUSTER=a');
   });
 
   test.each([
@@ -192,7 +192,7 @@ describe('a single value or file', () => {
     ['other() { :; }', false],
   ])('a function gets its arguments: %j', async (text, isRead) => {
     const files = await withModel({ hosts: [{ conf: { a: { name: 'a', path: '/a', text } } }] });
-    expect(files.reduceText('a.sh', 'pdu lemon').includes('lemon')).toBe(isRead);
+    expect(files.redactText('a.sh', 'pdu lemon').includes('lemon')).toBe(isRead);
   });
 
   test.each([
@@ -203,14 +203,14 @@ describe('a single value or file', () => {
     ['/opt/other', 'echo $1', false],
   ])('the script %s with %j gets the arguments of `pdu`: %s', async (path, text, isRead) => {
     const files = await withModel({ hosts: [{ conf: { a: { name: 'a', path, text } } }] });
-    expect(files.reduceText('a.sh', './pdu lemon').includes('lemon')).toBe(isRead);
+    expect(files.redactText('a.sh', './pdu lemon').includes('lemon')).toBe(isRead);
   });
 
   test.each([{ programs: {} }, { plugins: ['linux', './mine.ts'] }])(
     'code of the user in one of the clusters may read any variable: %j',
     async (model) => {
       const files = await withModel(model);
-      expect(plain(files.reduceText('hadoop-env.sh', 'X=a PASSWORD=b'))).toBe('X=a PASSWORD=?');
+      expect(plain(files.redactText('hadoop-env.sh', 'X=a PASSWORD=b'))).toBe('X=a PASSWORD=?');
     },
   );
 
@@ -225,11 +225,11 @@ describe('a single value or file', () => {
   test('the file of a host is compact, and keeps which keys are final', async () => {
     const files = await reducer();
     const text = '# a\n# b\ntickTime=9\n# c\n# d\n# e\ninitLimit=5\n';
-    expect(files.reducePlan('zoo.cfg', { text })).toBe('tickTime=9\n\ninitLimit=5\n');
-    expect(files.reducePlan('zoo.cfg', { text: 'tickTime=9\n\n\ninitLimit=5' })).toBe(
+    expect(files.redactPlan('zoo.cfg', { text })).toBe('tickTime=9\n\ninitLimit=5\n');
+    expect(files.redactPlan('zoo.cfg', { text: 'tickTime=9\n\n\ninitLimit=5' })).toBe(
       'tickTime=9\n\ninitLimit=5',
     );
-    const site = files.reducePlan('core-site.xml', {
+    const site = files.redactPlan('core-site.xml', {
       text: xml({ 'site.a': 'lemon', 'site.b': 'lemon' }, '<final>true</final>'),
       keys: { 'site.a': 'lemon', 'fs.defaultFS': 'hdfs://a' },
     });
@@ -247,7 +247,7 @@ describe('the files of a page', () => {
     '# note\n#initLimit=7\n#site.b=lemon\ndataDir=/d\nsite.a=lemon tree\ntickTme=3000\n';
   async function reduce(files: Readonly<Record<string, string>>, only?: string[], path?: string) {
     const { loaded, cwd } = await load(files, path);
-    return reduceSources(loaded, { cwd, ...(only && { only }) });
+    return redactSources(loaded, { cwd, ...(only && { only }) });
   }
 
   test('keep a harmless setting in a comment, and results lose what the files lose', async () => {

@@ -36,7 +36,7 @@ async function run(scenario: ScenarioModel): Promise<ScenarioResult> {
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    watch: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenario.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { Change } from '../../../core/diagnosis/changes.ts';
+import type { RecordedChange } from '../../../core/diagnosis/changes.ts';
 import { lastError, placeInStack } from '../../../core/diagnosis/error-text.ts';
 import { MENTION, mentionOf } from '../../../core/diagnosis/mentions.ts';
 
-const CHANGE: Change = { lane: 1, time: 0, path: '/etc/a.cfg', action: 'written' };
+const CHANGE: RecordedChange = { lane: 1, time: 0, path: '/etc/a.cfg', action: 'written' };
 
-test.each<[Partial<Change>, string, string]>([
+test.each<[Partial<RecordedChange>, string, string]>([
   [{ path: '/data/nn' }, 'cannot open /data/nn/VERSION', 'cannot open /data/nn2 or /x/data/nn'],
   [{ path: '/zk/conf/a' }, 'bad /zk/bin/../conf/a', 'bad /zk/bin/conf/a'],
   [{ path: '/data/myid' }, 'myid file is missing', 'myid is 3'],

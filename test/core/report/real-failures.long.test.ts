@@ -28,7 +28,7 @@ async function drawn(name: string): Promise<{ short: string; whole: string }> {
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    watch: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},

@@ -40,7 +40,7 @@ async function explained({
     executor: 'inline',
     perThread: 1,
     windows: 'reach',
-    watch: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
+    progressMemory: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep: () => {},
     onProgress: () => {},

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ConfFileReducer } from '../../../core/redaction/redacted-files.ts';
+import { ConfFileRedactor } from '../../../core/redaction/redacted-files.ts';
 import { Secrets } from '../../../core/redaction/secrets.ts';
 import { readHadoopXml } from '../../../core/stdlib/formats/hadoop-xml.ts';
 import { clusterFiles } from '../../../features/trials/cluster-files.ts';
@@ -78,9 +78,9 @@ test('keys keep their values if they are read, referred to, or say nothing', asy
   });
   const target = await readUserCluster(join(here.folder, 'etc'));
   if ('problems' in target) throw new Error(JSON.stringify(target.problems));
-  const files = new ConfFileReducer([target.cluster], new Secrets(), '');
+  const files = new ConfFileRedactor([target.cluster], new Secrets(), '');
   const textOf = (name: string) =>
-    files.reducePlan(name, target.cluster.model.hosts[0]!.conf[name]);
+    files.redactPlan(name, target.cluster.model.hosts[0]!.conf[name]);
   expect(readHadoopXml(textOf('core-site.xml'))).toMatchObject({
     properties: [
       ...Object.entries(kept).map(([name, value]) => ({ name, value })),

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { readSourceArgument } from '../../../cli/source-argument.ts';
-import { reduceSources } from '../../../core/redaction/sources.ts';
+import { redactSources } from '../../../core/redaction/sources.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { listCorrectionChanges } from '../../../features/changes/corrections.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
@@ -81,7 +81,7 @@ test('a warning about an extracted file points into the source', async () => {
 
 test('a page has what it needs to load the project without an import, and not the source', async () => {
   const cwd = folderWith({ 'etc/compose.yaml': COMPOSE, 'cluster.yaml': 'source: ./etc' });
-  const { files } = reduceSources(await loadProject([], { cwd }), { cwd });
+  const { files } = redactSources(await loadProject([], { cwd }), { cwd });
   expect([...files.values()].join()).not.toContain('Zq9');
   const inPage = await loadScenarios(['cluster.yaml'], { cwd: folderWith({}), texts: files });
   expect(inPage.clusters[0]!.hosts).toHaveLength(3);

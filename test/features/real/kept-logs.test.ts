@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { afterAll, expect, it } from 'vitest';
-import { copyLogs, createLogFolder } from '../../../features/real/machine/kept-logs.ts';
+import { copyLogs, createLogDirectory } from '../../../features/real/machine/kept-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,6 +31,6 @@ it.runIf(process.platform === 'linux')('copies logs, but no data and nothing beh
 });
 
 it('each run gets a new folder', () => {
-  const names = [1, 2].map(() => basename(createLogFolder(join(folder, 'runs'), 'a/cut.yaml')));
+  const names = [1, 2].map(() => basename(createLogDirectory(join(folder, 'runs'), 'a/cut.yaml')));
   expect(names).toEqual(['cut', 'cut-2']);
 });

@@ -59,9 +59,9 @@ test('TLS with a generated keystore is rejected, unless a step may have replaced
 
 test('`accepts` lists exactly the words that each launcher handles', async () => {
   const compared: string[] = [];
-  for (const { folder, accepts = {} } of await loadRealPlugins()) {
+  for (const { directory, accepts = {} } of await loadRealPlugins()) {
     for (const [name, { subcommands }] of Object.entries(accepts)) {
-      const script = readFileSync(join(folder, 'bin', name), 'utf8');
+      const script = readFileSync(join(directory, 'bin', name), 'utf8');
       const labels = script.match(/(?<=^ {2})\w[\w. |-]*(?=\))/gm);
       if (!labels) continue;
       const words = labels.flatMap((label) => label.split(' | '));

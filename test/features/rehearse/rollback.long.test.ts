@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { PlanStep } from '../../../features/rehearse/plan/plan.ts';
-import { reportWays, WayBackTrials } from '../../../features/rehearse/runs/rollback-trials.ts';
+import { RollbackTrials, reportWays } from '../../../features/rehearse/runs/rollback-trials.ts';
 import { HA, HA_HDFS, zooCfg } from '../assess/project.ts';
 import { planned } from './planned.ts';
 
@@ -107,7 +107,7 @@ test('a rollback that fails only with the second seed is not offered', async () 
     const text = isUnlucky ? scenario.text.replace(MARK, 'ls /missing') : scenario.text;
     return run({ ...scenario, text }, options);
   };
-  const { waysBack } = await new WayBackTrials(context, { ...plan, ways }, 1).runAll([], [2]);
+  const { waysBack } = await new RollbackTrials(context, { ...plan, ways }, 1).runAll([], [2]);
   const reasons = waysBack.from.flatMap(({ blocked }) => blocked ?? []);
   expect(reasons).toEqual([expect.stringMatching(/^if its daemon stays down: .*seed 2/)]);
 });

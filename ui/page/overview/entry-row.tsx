@@ -1,7 +1,7 @@
 /** One scenario of the overview: its result, its name, and why it failed. */
 
 import { humanDuration } from '../../../core/report/units.ts';
-import { isWatchWord } from '../../../core/scenario/monitors.ts';
+import { isMonitorKeyword } from '../../../core/scenario/monitors.ts';
 import { toFragment } from '../address.ts';
 import { loadWork } from '../lab/saved-work.ts';
 import { type PageText, t, translateField } from '../language/language.ts';
@@ -56,7 +56,7 @@ function Reason({ entry }: { entry: OverviewEntry }) {
   const message = translateField(failure, 'message');
   const actual = translateField(failure, 'actual');
   // For these failure kinds the message already quotes the check, so omit the expected value.
-  const isQuoted = isWatchWord(failure.kind);
+  const isQuoted = isMonitorKeyword(failure.kind);
   const expected = isQuoted ? '' : translateField(failure, 'expected');
   const values = [!message.includes(expected) && expected, actual && t('saw {actual}', { actual })]
     .filter(Boolean)

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { hostNames } from '../../../core/base/util/host-names.ts';
 import { setupEndOf } from '../../../core/report/chart-bars.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../core/report/host-groups.ts';
-import { runningTimeOuts } from '../../../core/report/later.ts';
+import { runningTimeouts } from '../../../core/report/later.ts';
 import { humanDuration } from '../../../core/report/units.ts';
 import type { ChartPeriod, EventQuery } from '../../../core/scenario/chart.ts';
 import type { CauseLink } from '../../../core/scenario/result.ts';
@@ -170,7 +170,7 @@ function RunPanels({ workspace, run }: RunViewProps) {
             failure={failure}
             timeOuts={
               failure.later?.timeOuts ??
-              (extended ? runningTimeOuts(failure, extended.run.result) : [])
+              (extended ? runningTimeouts(failure, extended.run.result) : [])
             }
             source={workspace.files.value[failure.at.file]}
             onMoment={goTo}

@@ -17,7 +17,7 @@ export class WatchedFiles {
   private files: ReadonlySet<string> = new Set();
   private readonly roots: readonly string[];
   private code: readonly string[] = [];
-  private codeFolders: readonly string[] = [];
+  private codeDirectories: readonly string[] = [];
   private timer: NodeJS.Timeout | undefined;
 
   /** `paths` are the command line's path arguments. New scenario files in those folders also count as changes. */
@@ -38,16 +38,16 @@ export class WatchedFiles {
     );
   }
 
-  setFiles({ files, code, codeFolders }: WatchList): void {
-    const fresh = [...files, ...codeFolders].filter((file) => !this.files.has(file));
-    this.files = new Set([...files, ...codeFolders]);
+  setFiles({ files, code, codeDirectories }: WatchList): void {
+    const fresh = [...files, ...codeDirectories].filter((file) => !this.files.has(file));
+    this.files = new Set([...files, ...codeDirectories]);
     this.code = code;
-    this.codeFolders = codeFolders;
+    this.codeDirectories = codeDirectories;
     this.watcher.add(fresh);
   }
 
   get count(): number {
-    return this.files.size - this.codeFolders.length;
+    return this.files.size - this.codeDirectories.length;
   }
 
   ready(): Promise<void> {
@@ -61,14 +61,18 @@ export class WatchedFiles {
 
   isCode(path: string): boolean {
     if (this.code.includes(path)) return true;
-    return /\.[cm]?[jt]s$/.test(path) && this.codeFolders.some((folder) => isInside(path, folder));
+    return (
+      /\.[cm]?[jt]s$/.test(path) &&
+      this.codeDirectories.some((directory) => isInside(path, directory))
+    );
   }
 
   private isWatched(path: string): boolean {
     if ([...this.roots, ...this.files].some((wanted) => isInside(wanted, path))) return true;
     // Only the part below a folder counts, so that a hidden folder above it does not exclude it.
-    return [...this.roots, ...this.codeFolders].some(
-      (folder) => isInside(path, folder) && !path.slice(folder.length).split(sep).some(isSkipped),
+    return [...this.roots, ...this.codeDirectories].some(
+      (directory) =>
+        isInside(path, directory) && !path.slice(directory.length).split(sep).some(isSkipped),
     );
   }
 
@@ -97,8 +101,10 @@ function nearestExisting(path: string): string {
   return existsSync(path) || dirname(path) === path ? path : nearestExisting(dirname(path));
 }
 
-function isInside(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+function isInside(path: string, directory: string): boolean {
+  return (
+    path === directory || path.startsWith(directory.endsWith(sep) ? directory : directory + sep)
+  );
 }
 
 function isSkipped(name: string): boolean {

@@ -9,7 +9,7 @@ export interface WatchList {
   /** Those of them that are plugins or programs. */
   readonly code: readonly string[];
   /** Plugin folders, in which any code change counts. */
-  readonly codeFolders: readonly string[];
+  readonly codeDirectories: readonly string[];
 }
 
 type RoundMessage = { readonly list: WatchList } | { readonly verdicts: Verdicts };

@@ -137,12 +137,12 @@ export class DirectoryTree {
 
   /** Searches the whole tree for a name of `node`. */
   pathOf(node: Directory | File): string | undefined {
-    const folders = new Map([[this.root, '']]);
-    for (const [folder, path] of folders) {
-      for (const [name, entry] of folder.entries) {
+    const directories = new Map([[this.root, '']]);
+    for (const [directory, path] of directories) {
+      for (const [name, entry] of directory.entries) {
         if (entry === node) return `${path}/${name}`;
-        if (entry instanceof Directory && !folders.has(entry))
-          folders.set(entry, `${path}/${name}`);
+        if (entry instanceof Directory && !directories.has(entry))
+          directories.set(entry, `${path}/${name}`);
       }
     }
     return undefined;

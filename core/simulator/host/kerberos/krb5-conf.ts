@@ -81,9 +81,9 @@ const INCLUDED = /^([\w-]+|[^.].*\.conf)$/;
 function filesAt(disk: Disk, path: string): string[] {
   if (!disk.exists(path)) return [];
   if (disk.stat(path).kind === 'file') return [path];
-  const folder = path.replace(/\/$/, '');
-  const names = disk.list(folder).filter((name) => INCLUDED.test(name));
-  return names.map((name) => `${folder}/${name}`);
+  const directory = path.replace(/\/$/, '');
+  const names = disk.list(directory).filter((name) => INCLUDED.test(name));
+  return names.map((name) => `${directory}/${name}`);
 }
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };

@@ -26,7 +26,7 @@ const DEFAULT_TTL_SECONDS = 30;
 /** The only cache setting in a JDK's stock `java.security` file. */
 const STOCK_SECURITY_FILE = 'networkaddress.cache.negative.ttl=10';
 /** Where `java.security` is under `JAVA_HOME` in Java 9 and later, JDK 8, and JRE 8, respectively. */
-const SECURITY_FOLDERS = ['conf', 'jre/lib', 'lib'];
+const SECURITY_DIRECTORIES = ['conf', 'jre/lib', 'lib'];
 
 export class JavaDnsCache {
   private readonly entries = new Map<string, { address: string | undefined; expiresMs: number }>();
@@ -81,8 +81,8 @@ function securityProperties(
   { javaHome, readText }: JvmSettings,
   extraFile: string | undefined,
 ): ReadonlyMap<string, string> {
-  const installed = (javaHome === undefined ? [] : SECURITY_FOLDERS)
-    .map((folder) => readText(`${javaHome}/${folder}/security/java.security`))
+  const installed = (javaHome === undefined ? [] : SECURITY_DIRECTORIES)
+    .map((directory) => readText(`${javaHome}/${directory}/security/java.security`))
     .find((text) => text !== undefined);
   const extra = extraFile && readText(extraFile.replace(/^=?(file:)?/, ''));
   const base = extraFile?.startsWith('=') ? '' : (installed ?? STOCK_SECURITY_FILE);

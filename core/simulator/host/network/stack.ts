@@ -15,7 +15,7 @@ import {
   type SocketConnectOptions,
   SystemError,
 } from '../system.ts';
-import { emitTimeOut } from '../timeout.ts';
+import { emitTimeout } from '../timeout.ts';
 import { Datagrams } from './datagrams.ts';
 import { LinkTable } from './links.ts';
 import { Listeners } from './listeners.ts';
@@ -234,7 +234,7 @@ export class NetworkStack implements LocalNetwork {
     const { host, port } = socket.remote;
     socket.connectTimer = this.lane.at(this.lane.now + millisToMicros(ms), () => {
       const label = msg`[connect] connect to ${host}:${port}`;
-      emitTimeOut(this.lane, { label, awaits: socket, ...(key && { key }) }, ms, owner.pid);
+      emitTimeout(this.lane, { label, awaits: socket, ...(key && { key }) }, ms, owner.pid);
       socket.fail('ETIMEDOUT');
     });
   }

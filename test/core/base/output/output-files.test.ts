@@ -17,7 +17,10 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { checkOutputFolder, writeOutputFolder } from '../../../../core/base/output/directory.ts';
+import {
+  checkOutputDirectory,
+  writeOutputDirectory,
+} from '../../../../core/base/output/directory.ts';
 import { commitOutputs, discardOutputs, openOutput } from '../../../../core/base/output/outputs.ts';
 import { ImportInput } from '../../../../features/import/input.ts';
 import { quorate } from '../../../support/cli.ts';
@@ -114,8 +117,8 @@ describe('an output', () => {
 
 describe('an output folder', () => {
   const write = (files: Record<string, string>) => {
-    checkOutputFolder(at('rows'));
-    writeOutputFolder(at('rows'), new Map(Object.entries(files)));
+    checkOutputDirectory(at('rows'));
+    writeOutputDirectory(at('rows'), new Map(Object.entries(files)));
   };
 
   test('drops the files of the earlier run, keeps those of the user, and is not imported', () => {

@@ -1,14 +1,14 @@
 /** The picture and the web pages of a failover of HDFS. */
 
 import { expect, test } from 'vitest';
-import { PageFolder } from '../../../../cli/commands/ui/page-files.ts';
+import { PageDirectory } from '../../../../cli/commands/ui/page-files.ts';
 import { openEngine } from '../../../../ui/engine/engine.ts';
 import { hostsAt, messagesAt } from '../../../../ui/page/picture/scene.ts';
 
 test('the lock outlives its host, fencing calls are lost, and the NameNode has its pages', async () => {
   const engine = openEngine();
   const file = 'clusters/ha-hdfs/fencing-in-order.yaml';
-  const { scenarios } = await engine.open((await new PageFolder(file).read()).files, '/', {}, [
+  const { scenarios } = await engine.open((await new PageDirectory(file).read()).files, '/', {}, [
     file,
   ]);
   const { chart } = await engine.run({ scenario: 0 });
