@@ -9,8 +9,8 @@ import type { CheckNotes } from './assertions/notes.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { TimelineHost } from './timeline.ts';
 import type { TimelineMode } from './timeline-mode.ts';
-import type { ObservedCluster } from './view/cluster-view.ts';
 import type { BoundNames } from './view/names.ts';
+import type { ObservedCluster } from './view/observed-cluster.ts';
 import type { ProbeMonitor } from './view/probe-monitor.ts';
 import type { StepView } from './view/step-view.ts';
 

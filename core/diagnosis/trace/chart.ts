@@ -14,8 +14,8 @@ import type {
 import type { ScreenPart } from '../../scenario/result.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
-import { PROCESS_KINDS } from '../../timeline/view/cluster-view.ts';
 import type { FaultState } from '../../timeline/view/fault-state.ts';
+import { PROCESS_KINDS } from '../../timeline/view/observed-cluster.ts';
 import { buildMessagesAndLocks, type DiagramSources, endedSessionField } from './chart-picture.ts';
 
 export interface ChartSources extends DiagramSources {

@@ -11,7 +11,7 @@ import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure
 import { monitorInvariants } from '../../timeline/assertions/invariants.ts';
 import { TimelineHost } from '../../timeline/timeline.ts';
 import { TimelineRunner } from '../../timeline/timeline-runner.ts';
-import { ObservedCluster } from '../../timeline/view/cluster-view.ts';
+import { ObservedCluster } from '../../timeline/view/observed-cluster.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
 import type { ClientProbe } from '../clients/client-probe.ts';
 import type { Collector } from '../collectors/collector.ts';

@@ -5,7 +5,7 @@ import { QuorateError } from '../../base/errors/quorate-error.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
-import type { ObservedCluster } from '../view/cluster-view.ts';
+import type { ObservedCluster } from '../view/observed-cluster.ts';
 import type { MonitoredProbe } from '../view/probe-monitor.ts';
 
 /** Calls `check` without the answers of paused processes. If those were the only ones, nobody can tell. */

@@ -15,7 +15,7 @@ import type { BoundNames } from '../view/names.ts';
 import { checksOf, namesUsedBy } from './check-needs.ts';
 import { CheckRun } from './check-run.ts';
 import type { Severity } from './notes.ts';
-import { SignalRecording } from './recording.ts';
+import { SignalRecording } from './signal-recording.ts';
 import { isAction, StepOrder } from './step-order.ts';
 
 const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];

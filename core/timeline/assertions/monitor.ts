@@ -16,7 +16,7 @@ import type { TruthSignal } from '../temporal/signal.ts';
 import { always, never, sometimes, type Throughout } from '../temporal/throughout.ts';
 import type { BoundNames } from '../view/names.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
-import { SignalRecording } from './recording.ts';
+import { SignalRecording } from './signal-recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
 import { type MonitorContext, WheneverMonitor } from './whenever.ts';
 

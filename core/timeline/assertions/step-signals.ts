@@ -17,7 +17,7 @@ import type { BoundNames } from '../view/names.ts';
 import { Attempts } from './attempts.ts';
 import { checksOf, namesUsedBy } from './check-needs.ts';
 import { CheckRun } from './check-run.ts';
-import { SignalRecording } from './recording.ts';
+import { SignalRecording } from './signal-recording.ts';
 
 type CheckingStep = Step<'expect' | 'wait'>;
 

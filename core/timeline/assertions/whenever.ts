@@ -13,7 +13,7 @@ import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import type { EmptyChecks } from './empty-checks.ts';
 import { describeMiss } from './missed-window.ts';
-import { SignalRecording } from './recording.ts';
+import { SignalRecording } from './signal-recording.ts';
 
 export type MonitorContext = RunContext & { readonly emptyChecks: EmptyChecks };
 

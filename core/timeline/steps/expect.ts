@@ -5,7 +5,7 @@ import { failingLevel } from '../../scenario/strict-levels.ts';
 import { formatSeconds } from '../../simulator/kernel/time.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
-import type { SignalRecording } from '../assertions/recording.ts';
+import type { SignalRecording } from '../assertions/signal-recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { type Window, type WindowDecision, within } from '../temporal/within.ts';

@@ -13,7 +13,7 @@ import type { RoleGroup } from '../../plugin/matchers/observed.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { ObservedCluster } from './cluster-view.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
 

@@ -31,11 +31,11 @@ import { isCut, type LinkRule } from '../../simulator/host/network/links.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
 import { RandomStream } from '../../simulator/kernel/random.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { ObservedCluster } from './cluster-view.ts';
 import type { FaultState } from './fault-state.ts';
 import type { HolderMonitor } from './holders.ts';
 import type { Members } from './members.ts';
 import type { BoundNames } from './names.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
 import { hostsInText } from './printed-hosts.ts';
 import type { ReadTracker } from './reads.ts';
 import {

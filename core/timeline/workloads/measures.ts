@@ -10,8 +10,8 @@ import type { CheckedMeasure, MeasureResult, TakeoverResult } from '../../scenar
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
-import { PROCESS_KINDS } from '../view/cluster-view.ts';
 import type { BoundNames } from '../view/names.ts';
+import { PROCESS_KINDS } from '../view/observed-cluster.ts';
 import type { ReadTracker } from '../view/reads.ts';
 import type { MeasureReading, MeasureWindow } from '../view/step-view.ts';
 import { MIN_OUTAGE_US } from './subject.ts';
