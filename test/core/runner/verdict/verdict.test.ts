@@ -1,0 +1,267 @@
+/** Each stage of the verdict on its own, without running a scenario. */
+
+import { describe, expect, test } from 'vitest';
+import type { ScenarioReport } from '../../../../core/report/reporter.ts';
+import type { Replay } from '../../../../core/runner/replay/replay.ts';
+import type { ExecutionEvidence } from '../../../../core/runner/verdict/execution-stages.ts';
+import {
+  conclude,
+  judgeExecution,
+  judgeRun,
+  preparedForLevel,
+  type RunPlace,
+  SuiteJudge,
+  selectFailure,
+  skippedResult,
+} from '../../../../core/runner/verdict/verdict.ts';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import type { ScenarioModel } from '../../../../core/scenario/model.ts';
+import type { Sighting, VacuousCheck } from '../../../../core/scenario/result.ts';
+import { noteKey } from '../../../../core/scenario/strict.ts';
+import { NO_STEPS } from '../../../../core/timeline/assertions/expected-failure.ts';
+import type { FailureDraft } from '../../../../core/timeline/outcome.ts';
+import { failure, scenario as report } from '../../../support/results.ts';
+
+const AT = { file: 'a.yaml', line: 3, column: 5, length: 1 };
+const NEVER_HELD: Sighting = { check: 'c', at: AT, seenMs: undefined, saw: 'nothing' };
+const HELD: Sighting = { ...NEVER_HELD, seenMs: 5 };
+
+const note = (code: string): VacuousCheck => ({ check: 'c', why: 'w', code, at: AT });
+
+async function modelOf(text: string): Promise<ScenarioModel> {
+  const texts = new Map([['a.yaml', `cluster: { plugins: [zookeeper], hosts: [m1] }\n${text}\n`]]);
+  const { scenarios, problems } = await loadScenarios(['a.yaml'], { texts });
+  expect(problems).toEqual([]);
+  return scenarios[0]!;
+}
+
+describe('conclude', () => {
+  test.each([
+    ['neither a failure nor an interruption', {}, true],
+    ['a failure', { failure: failure({}) }, false],
+    ['an interruption', { interrupted: true }, false],
+  ])('with %s', (_, changes, passed) => {
+    expect(conclude(report({ passed: !passed }), changes).passed).toBe(passed);
+  });
+
+  test('keeps a failure when an interruption is withdrawn', () => {
+    const stopped = report({ interrupted: true, failure: failure({}) });
+    expect(conclude(stopped, { interrupted: false }).passed).toBe(false);
+  });
+
+  test('passes a skipped scenario, and keeps the reason', async () => {
+    const model = await modelOf('skip: later\ntimeline: []');
+    const result = skippedResult(model, { seed: 1, executor: 'inline' });
+    expect(result).toMatchObject({ passed: true, skipped: 'later' });
+  });
+});
+
+describe('selectFailure', () => {
+  const draft = (kind: string, exit: 1 | 3 = 1): FailureDraft => {
+    return { kind, message: kind, at: AT, exit, time: 1 };
+  };
+  const located = (kind: string, exit?: 1 | 3) => ({
+    failure: draft(kind, exit),
+    failedIn: { ...NO_STEPS, own: ['step'] },
+  });
+  const NOTHING: ExecutionEvidence = {
+    endUs: 9,
+    wasInterrupted: false,
+    isSweep: false,
+    timelineFailure: undefined,
+    stalledStep: undefined,
+    sightings: [HELD],
+    historyFailure: undefined,
+    knownFailure: undefined,
+  };
+  const timelineFailure = located('never');
+  const stalledStep = { title: 'wait', at: AT };
+  const sightings = [HELD, NEVER_HELD];
+  const violation = draft('invariant');
+  const undecided = draft('history/undecided', 3);
+  const knownFailure = located('known');
+
+  test.each<[string, Partial<ExecutionEvidence>, string | undefined]>([
+    ['nothing has failed', {}, undefined],
+    ['the timeline has failed', { timelineFailure }, 'never'],
+    ['a step is stalled', { stalledStep }, 'expectation'],
+    ['a step is stalled after a failure', { stalledStep, timelineFailure }, 'never'],
+    ['a `sometimes` never held', { sightings }, 'sometimes'],
+    ['a `sometimes` never held in a stalled run', { sightings, stalledStep }, 'expectation'],
+    ['a `sometimes` never held in a sweep', { sightings, isSweep: true }, undefined],
+    ['a `sometimes` had not held by Ctrl-C', { sightings, wasInterrupted: true }, undefined],
+    ['a history is undecided', { historyFailure: undecided }, 'history/undecided'],
+    [
+      'a history is undecided after a failure',
+      { historyFailure: undecided, timelineFailure },
+      'never',
+    ],
+    [
+      'a history is violated before a failure',
+      { historyFailure: violation, timelineFailure },
+      'invariant',
+    ],
+    [
+      'a history is violated, and a host has crashed',
+      { historyFailure: violation, timelineFailure: located('crash', 3) },
+      'crash',
+    ],
+    ['only the expected check has failed', { knownFailure }, 'known'],
+    ['the expected check and a `sometimes` have failed', { knownFailure, sightings }, 'sometimes'],
+    [
+      'the expected check and a history have failed',
+      { knownFailure, historyFailure: undecided },
+      'history/undecided',
+    ],
+  ])('when %s', (_, evidence, kind) => {
+    expect(selectFailure({ ...NOTHING, ...evidence })?.failure.kind).toBe(kind);
+  });
+
+  test('does not attribute a violated history to the step whose failure it replaces', () => {
+    const selected = selectFailure({ ...NOTHING, historyFailure: violation, timelineFailure });
+    expect(selected?.failedIn).toEqual(NO_STEPS);
+  });
+});
+
+describe('judgeExecution', () => {
+  const fails = { by: 'never', step: undefined, at: AT };
+  const expected = failure({ kind: 'never', by: 'never' });
+
+  test('fails with the selected failure', () => {
+    const result = judgeExecution(report({}), undefined, expected);
+    expect(result).toMatchObject({ passed: false, failure: expected });
+  });
+
+  test('passes with the failure that `fails` names', () => {
+    const result = judgeExecution(report({ passed: false }), fails, expected);
+    expect(result).toMatchObject({
+      passed: true,
+      expectedFailure: expected,
+      brokeAsTold: expected,
+    });
+  });
+
+  test.each([
+    ['no failure', undefined],
+    ['another failure', failure({})],
+  ])('fails if `fails` meets %s', (_, selected) => {
+    const result = judgeExecution(report({}), fails, selected);
+    expect(result).toMatchObject({ passed: false, failure: { kind: 'fails' } });
+  });
+
+  test('does not apply `fails` to an interrupted run', () => {
+    const result = judgeExecution(report({ interrupted: true }), fails, undefined);
+    expect(result).toMatchObject({ passed: false, failure: undefined });
+  });
+});
+
+describe('judgeRun', () => {
+  const CHECKED = 'timeline: [{ host: m1, run: uname }]';
+
+  /** Judges a run with one note, and answers each replay with `replayed`. */
+  async function judge(code: string, strictLevel: 1 | 2 | undefined, replayed: ScenarioReport) {
+    const replays: Replay['next'][] = [];
+    const { vacuous } = await judgeRun(report({ vacuous: [note(code)] }), await modelOf(CHECKED), {
+      strictLevel,
+      replay: async ({ next }) => {
+        replays.push(next);
+        return replayed;
+      },
+    });
+    return { replays, notes: vacuous.map((one) => `${one.code}${one.isMinor ? ' (minor)' : ''}`) };
+  }
+
+  const passes = report({});
+  const fails = report({ failure: failure({}) });
+
+  test.each([
+    ['check/too-soon', undefined, fails, [], ['check/too-soon']],
+    ['check/too-soon', 1, passes, ['watch'], ['check/too-soon (minor)']],
+    ['check/too-soon', 1, fails, ['watch'], ['check/too-soon']],
+    ['check/job-running', 1, fails, [], ['check/job-running']],
+    ['check/job-running', 2, passes, ['await-jobs'], []],
+    ['check/job-running', 2, fails, ['await-jobs'], ['check/harm-pending']],
+    ['check/unknown', 2, passes, [], ['check/unknown']],
+  ] as const)('settles %s at level %s, case %#', async (code, level, replayed, replays, notes) => {
+    expect(await judge(code, level, replayed)).toEqual({ replays, notes });
+  });
+
+  test('keeps the notes of a run that cannot be replayed', async () => {
+    const noted = report({ vacuous: [note('check/too-soon')] });
+    expect(await judgeRun(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
+  });
+
+  const OVER_SEEDS = `${CHECKED}\nover-seeds: { measure: zookeeper.without-leader, most: at most 1s }`;
+  const UNCHECKED = 'timeline: [{ fault: power-off, host: m1 }]';
+
+  test.each([
+    ['`over-seeds` with one seed', OVER_SEEDS, {}, ['check/one-seed']],
+    ['`over-seeds` in a sweep', OVER_SEEDS, { isSweep: true }, []],
+    ['a strict run without checks', UNCHECKED, { strictLevel: 1 }, ['check/no-checks']],
+    ['an ordinary run without checks', UNCHECKED, {}, []],
+    ['a strict run of a part of the timeline', UNCHECKED, { strictLevel: 1, isPartial: true }, []],
+  ] as const)('notes how the scenario is run: %s', async (_, text, circumstances, codes) => {
+    const { vacuous } = await judgeRun(report({}), await modelOf(text), circumstances);
+    expect(vacuous.map(({ code }) => code)).toEqual(codes);
+  });
+
+  test('has clients try every moment only from level 2', async () => {
+    const model = await modelOf(CHECKED);
+    const tries = ([undefined, 1, 2] as const).map((level) => preparedForLevel(model, level));
+    expect(tries.map(({ triesAllMoments }) => triesAllMoments)).toEqual([
+      undefined,
+      undefined,
+      true,
+    ]);
+  });
+});
+
+describe('SuiteJudge', () => {
+  /** Judges the runs as the seeds of one scenario. Returns what failed each of them. */
+  function failuresOf(runs: ScenarioReport[], strictLevel?: 1 | 2, isShard = false) {
+    const judge = new SuiteJudge(isShard);
+    const seeds = runs.map((_, index) => index + 1);
+    return runs.map((run) => {
+      const isLast = run === runs.at(-1);
+      const place: RunPlace = { strictLevel, seeds, isLastSeed: isLast, isLastOfFile: isLast };
+      const judged = judge.judge(run, place);
+      expect(judged.passed).toBe(judged.failure === undefined);
+      return judged.failure?.by;
+    });
+  }
+
+  const noted = (code: string) => report({ vacuous: [note(code)] });
+  const EMPTY = 'check/never-triggered';
+
+  test.each([
+    ['check/unknown', undefined, false],
+    ['check/unknown', 1, true],
+    ['check/harm-pending', 1, false],
+    ['check/harm-pending', 2, true],
+    ['check/job-running', 2, false],
+  ] as const)('applies the strict rules: %s at level %s', (code, level, isFailure) => {
+    for (const isShard of [false, true])
+      expect(failuresOf([noted(code)], level, isShard)).toEqual([isFailure ? code : undefined]);
+  });
+
+  test('fails the last seed for a check that was empty with every seed', () => {
+    expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1)).toEqual([undefined, EMPTY]);
+  });
+
+  test('drops that note before the strict rules if another seed refutes it', () => {
+    const refuting = report({ exercised: [noteKey(note(EMPTY))] });
+    expect(failuresOf([refuting, noted(EMPTY)], 1)).toEqual([undefined, undefined]);
+  });
+
+  const unseen = () => report({ sightings: [NEVER_HELD] });
+
+  test('fails the last seed for a `sometimes` that held with no seed', () => {
+    expect(failuresOf([unseen(), unseen()])).toEqual([undefined, 'sometimes']);
+    expect(failuresOf([report({ sightings: [HELD] }), unseen()])).toEqual([undefined, undefined]);
+  });
+
+  test('leaves what depends on all seeds to the merge if it judges a shard', () => {
+    expect(failuresOf([unseen(), unseen()], 1, true)).toEqual([undefined, undefined]);
+    expect(failuresOf([noted(EMPTY), noted(EMPTY)], 1, true)).toEqual([undefined, undefined]);
+  });
+});
