@@ -12,7 +12,7 @@ const PROSE = /^(?:[^\s\d=:@_]*|\W*\d{1,3}\W*)$/;
 const ABOUT_SECRETS = /pass|pwd|secret|token|key\b|login|credential/i;
 
 /**
- * Returns a test for quotable lines. A line passes if its values are in `reducedText` and its comments are prose.
+ * Returns a test for quotable lines. A line passes if its values are in `redactedText` and its comments are prose.
  * @param redactedText the cluster's files without their unread values. Reports show this text anyway
  */
 export function createQuotableLineTest(redactedText: string): (line: string) => boolean {

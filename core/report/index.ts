@@ -8,8 +8,22 @@ import { transcript } from './transcript.ts';
 import { prepareWidths } from './width.ts';
 
 export type { Problem, Span } from '../plugin/values/source.ts';
-export type * from '../scenario/chart.ts';
-export type { ChartPeriod as Period } from '../scenario/chart.ts';
+export type {
+  Band,
+  ChainLink,
+  ChartEvent,
+  ChartPeriod as Period,
+  EventQuery,
+  FaultBar,
+  Flight,
+  Hold,
+  HostChart,
+  LinkChange,
+  OutageBar,
+  RunChart,
+  StateSpan,
+  TimedScreen,
+} from '../scenario/chart.ts';
 export type * from '../scenario/result.ts';
 export type * from './reporter.ts';
 

@@ -9,6 +9,7 @@ import { placeInUsersFile } from '../scenario/set-up-place.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
 import { idleStep } from '../timeline/steps/idle.ts';
 import type { LanePosition, ProgressBoard } from '../workers/progress-board.ts';
+import { conclude } from './verdict/verdict.ts';
 
 export interface AbortedRun {
   readonly scenario: ScenarioModel;
@@ -21,13 +22,13 @@ export interface AbortedRun {
 
 export function abortedResult(run: AbortedRun): ScenarioResult {
   const { scenario, error, steps, timeMs } = run;
-  return {
+  return conclude({
     ...blankResult(scenario, run.options),
     steps,
     failure: abortedFailure(scenario, error, { steps, seed: run.options.seed }, timeMs),
     virtualTimeMs: timeMs,
     wallTimeMs: run.wallTimeMs,
-  };
+  });
 }
 
 export function abortedFailure(

@@ -64,7 +64,7 @@ async function createExecutor(
   spec: RunSpecification,
   { executor, perThread = 1, fenced, abort }: RunOptions,
   plugins: PluginSource,
-  watch: ProgressBoard,
+  progressBoard: ProgressBoard,
 ): Promise<Executor> {
   if (executor === 'threads') {
     const count = spec.cluster.hosts.length;
@@ -73,12 +73,12 @@ async function createExecutor(
       specification: spec,
       hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
       perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,
-      progressMemory: watch,
+      progressBoard,
       abort,
       stateless: areBuiltIn(spec.cluster.plugins),
     });
   }
-  const hosts = await createInlineExecutor(spec, plugins, watch);
+  const hosts = await createInlineExecutor(spec, plugins, progressBoard);
   setHostsOfThread(hosts);
   if (fenced) setCurrentExecutor(hosts);
   else ignoreExitRejections();

@@ -41,7 +41,7 @@ export interface ScenarioResult {
   readonly without: readonly { readonly invariant: string; readonly because: string }[];
   /** The scenario's `sometimes` checks, and whether each held in this run. */
   readonly sightings: readonly Sighting[];
-  /** Checks that held vacuously, because there was no process, event or operation output to check. */
+  /** The notes of the run, such as a check that held only because there was no process or event to check. */
   readonly vacuous: readonly VacuousCheck[];
   /** In a matrix or a sweep: the notes that this run refutes for all runs of its file, as `CODE FILE:LINE:COLUMN`. */
   readonly exercised?: readonly string[];

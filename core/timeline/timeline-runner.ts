@@ -247,6 +247,7 @@ export class TimelineRunner implements StepContext {
     if (scope.path === '') await this.hooks.afterLastStep?.(scope, nextPath);
   }
 
+  /** Hands the step to the implementation of its verb (`dispatchStep`), and records its result. */
   async runStep(step: Step, scope: StepScope): Promise<StepOutcome> {
     const { timeline } = this;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);

@@ -84,7 +84,7 @@ export class TimelineHost implements Timeline {
   }
 
   /**
-   * Calls `watcher` after the listeners of each observed event, and after each change without an event.
+   * Calls `subscriber` after the listeners of each observed event, and after each change without an event.
    * Returns a function that ends this.
    */
   subscribe(subscriber: Subscriber): () => void {
@@ -152,7 +152,7 @@ export class TimelineHost implements Timeline {
     });
   }
 
-  /** Notifies watchers and pending `until` calls. Omit `record` after a change that had no event, such as a partition. */
+  /** Notifies subscribers and pending `until` calls. Omit `record` after a change that had no event, such as a partition. */
   changed(record?: TraceRecord): void {
     for (const subscriber of this.subscribers) subscriber(record);
     this.pollWaiters(record);

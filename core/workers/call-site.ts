@@ -13,7 +13,7 @@ interface CallSite {
 /** Enough frames to get through the layers of a package, back to the user's code. */
 const MAX_FRAMES = 100;
 
-/** The callers of `called`, innermost first, without those of Node, of the module loader and of `ownFolder`. */
+/** The callers of `called`, innermost first, without those of Node, of the module loader and of `ownDirectory`. */
 export function callSitesOf(
   called: (...all: never[]) => unknown,
   ownDirectory: string,

@@ -1,4 +1,4 @@
-/** Runs all hosts in this thread. Used by sweeps, tests and `--executor inline`. */
+/** Runs hosts in this thread: all of them in an inline run, or the share of one host thread. */
 
 import type { HostProbe } from '../simulator/host/control.ts';
 import type { Machine } from '../simulator/host/machine.ts';

@@ -18,7 +18,7 @@ export interface ThreadsOptions {
   readonly hosts: ReadonlyMap<number, string>;
   /** Hosts per thread. */
   readonly perThread: number;
-  readonly progressMemory: ProgressBoard;
+  readonly progressBoard: ProgressBoard;
   readonly abort?: AbortSignal | undefined;
   /** True if the hosts' code keeps no state, so that threads can be reused by later runs. */
   readonly stateless: boolean;
@@ -127,12 +127,12 @@ class HostThread {
   }
 
   async start(pool: Piscina, options: ThreadsOptions): Promise<WindowResult[]> {
-    const { hostFactoryUrl, specification, progressMemory, abort = null } = options;
+    const { hostFactoryUrl, specification, progressBoard, abort = null } = options;
     const task: HostThreadTask = {
       ...this.task,
       hostFactoryUrl,
       specification,
-      progressMemory: progressMemory.shared,
+      progressMemory: progressBoard.shared,
     };
     const running = pool.run(task, { transferList: [task.mailbox.port], signal: abort });
     this.ended = running.then(

@@ -6,7 +6,7 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { abortedResult, threadDiedError } from '../../core/runner/aborted-run.ts';
 import type { StepAnswer } from '../../core/runner/modes/served-controller.ts';
 import { Watchdog } from '../../core/runner/pool/watchdog.ts';
-import { judgeRun } from '../../core/runner/verdict/verdict.ts';
+import { settleNotes } from '../../core/runner/verdict/verdict.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import type { ScenarioResult, StepResult } from '../../core/scenario/result.ts';
 import type { Endpoints, WebEndpoint } from './endpoints.ts';
@@ -96,7 +96,7 @@ export class ServedRun {
     let error: QuorateError;
     try {
       const end = await this.thread.run(task, watchdog.abort.signal);
-      if ('result' in end) return this.end(await judgeRun(end.result, scenario));
+      if ('result' in end) return this.end(await settleNotes(end.result, scenario));
       error = fromPlainError(end.error);
     } catch (reason) {
       error = watchdog.error ?? threadDiedError(scenario, watchdog.board, reason);

@@ -19,9 +19,9 @@ import { type Replayer, replayOptions } from '../../core/runner/replay/replay.ts
 import type { RunReport } from '../../core/runner/run.ts';
 import { runScenario } from '../../core/runner/run.ts';
 import {
-  judgeRun,
   preparedForLevel,
   SuiteJudge,
+  settleNotes,
   skippedResult,
 } from '../../core/runner/verdict/verdict.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
@@ -234,7 +234,7 @@ async function runOne<P extends readonly PluginDefinition[]>(
     plugins,
     collect: { trace: true },
   });
-  const result = judge(await judgeRun(played, scenario, { strictLevel, replay }));
+  const result = judge(await settleNotes(played, scenario, { strictLevel, replay }));
   await prepareWidths(JSON.stringify(result), ...sources.values());
   const events = registries.get(scenario.cluster)?.events.keys() ?? [];
   const failure = result.failure && { ...result.failure, replay: `play(…, { seed: ${seed} })` };

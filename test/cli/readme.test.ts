@@ -31,8 +31,8 @@ test('the failure in the README is reported as shown', async () => {
   );
 });
 
-test('the changelog begins with this release, which earlier plugin packages accept', () => {
-  const [, latest] = /^## (.+)$/m.exec(readFileSync('CHANGELOG.md', 'utf8'))!;
+test('the latest release in the changelog is this one, which earlier plugin packages accept', () => {
+  const [, latest] = /^## (\d.+)$/m.exec(readFileSync('CHANGELOG.md', 'utf8'))!;
   expect(latest).toBe(packageVersion());
   expect(satisfies(packageVersion(), '^0.1.0')).toBe(true);
 });

@@ -57,7 +57,10 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'core/scenario/strict-levels.ts',
       'core/runner/verdict/*.ts',
     ],
-    tests: ['test/core/runner/verdict/strict.test.ts', 'test/core/scenario/strict-levels.test.ts'],
+    tests: [
+      'test/core/runner/verdict/{strict,verdict,over-seeds-limits}.test.ts',
+      'test/core/scenario/strict-levels.test.ts',
+    ],
   },
   keys: {
     sources: [

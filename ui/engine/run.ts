@@ -3,7 +3,7 @@
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { TraceReader } from '../../core/diagnosis/trace/trace-reader.ts';
 import type { Replay } from '../../core/runner/replay/replay.ts';
-import { judgeRun } from '../../core/runner/verdict/verdict.ts';
+import { settleNotes } from '../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../core/scenario/result.ts';
 import { isScenario, type LoadedModel } from './open-files.ts';
@@ -58,7 +58,7 @@ export async function runAndCollect(
       watch.progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
     },
   });
-  const report = await renderRunReport(files.loaded, scenario, await judgeRun(result, scenario));
+  const report = await renderRunReport(files.loaded, scenario, await settleNotes(result, scenario));
   return { ...report, reader, chart: reader.chart() };
 }
 

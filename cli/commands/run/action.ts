@@ -33,11 +33,11 @@ export async function runCommand(
   if (flags.watch)
     return (await import('./watch/loop.ts')).watchCommand(words, flags, config?.file);
   const given = { targets, flags, settings, config, uptime: uptimeSetting(command) };
-  return flags.list ? listRuns(given) : runScenarios(given);
+  return flags.list ? listRuns(given) : runFiles(given);
 }
 
 /** Returns the exit code. */
-async function runScenarios(given: RunArguments): Promise<number> {
+async function runFiles(given: RunArguments): Promise<number> {
   const invocation = await openInvocation(given);
   const plan = await planRuns(invocation);
   await invocation.reporter.reportProblems(plan.selection.problems);

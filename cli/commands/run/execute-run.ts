@@ -1,4 +1,4 @@
-/** Takes one planned run to its own verdict. What depends on other runs is judged afterwards, in order. */
+/** Executes one planned run, with its replays. `SuiteJudge` gives the final verdict afterwards, in the order of the runs. */
 
 import type { ScenarioReport } from '../../../core/report/reporter.ts';
 import type { TaskHooks } from '../../../core/runner/pool/ordered-scheduler.ts';
@@ -11,7 +11,11 @@ import {
 import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { HARM_PENDING } from '../../../core/runner/verdict/pending-jobs.ts';
-import { judgeRun, preparedForLevel, skippedResult } from '../../../core/runner/verdict/verdict.ts';
+import {
+  preparedForLevel,
+  settleNotes,
+  skippedResult,
+} from '../../../core/runner/verdict/verdict.ts';
 import type { RunChart } from '../../../core/scenario/chart.ts';
 import type { ScenarioResult } from '../../../core/scenario/result.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
@@ -59,7 +63,7 @@ export async function executeRun(
   const onRepeat = () => onFailure(withCommands(verified, planned, session));
   const explained =
     isReplayable && !isSweep ? await withLaterOutcome(verified, request, pool, onRepeat) : verified;
-  const judged = await judgeRun(explained, scenario, {
+  const judged = await settleNotes(explained, scenario, {
     strictLevel: settings.strictLevel,
     isSweep,
     isPartial: cut !== undefined,

@@ -25,6 +25,7 @@ export async function simulateConfirmed(
     tryClients(scenario, options, confirmation.changes, atUs),
   );
   let reportedSteps = 0;
+  // A client that contradicts the run adds a change, and the whole run is repeated with it.
   for (;;) {
     let evidence!: ClientEvidence;
     const run = await simulate(scenario, {

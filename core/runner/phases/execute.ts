@@ -20,6 +20,7 @@ export async function execute(run: PreparedRun): Promise<Execution> {
   const histories = new WorkloadHistories(runner);
   await histories.open();
 
+  // The first event calls `TimelineRunner.run`, which runs the steps.
   const outcome = await coordinator.run();
 
   const { reason, end, log } = outcome;

@@ -24,7 +24,7 @@ import { adaptScenario } from '../replay/adapt-scenario.ts';
 import { scheduleReplays } from '../replay/schedule-replays.ts';
 import { createRunSpecification, type RunSpecification } from '../specification.ts';
 
-interface RunPlan {
+interface Blueprint {
   readonly scenario: ScenarioModel;
   readonly options: SimulationOptions;
   readonly mode: RunMode;
@@ -36,7 +36,7 @@ interface RunPlan {
   readonly startedAtMs: number;
 }
 
-export interface PreparedRun extends RunPlan {
+export interface PreparedRun extends Blueprint {
   readonly executor: Executor;
   readonly runner: TimelineRunner;
   readonly coordinator: Coordinator;
@@ -54,28 +54,28 @@ export async function prepare(
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<PreparedRun> {
-  const plan = planRun(scenario, options);
-  const { mode, spec, names } = plan;
+  const blueprint = createBlueprint(scenario, options);
+  const { mode, spec, names } = blueprint;
   const registry = await loadClusterRegistry(spec, options.plugins);
   const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
 
-  const runner = createRunner(plan, registry);
+  const runner = createRunner(blueprint, registry);
   options.onRunnerCreated?.(runner);
   const clients = scheduleReplays(runner, options.replays ?? []);
   const invariantNotes = mode.checksInvariants ? monitorInvariants(runner) : () => [];
-  for (const collector of plan.collectors) collector.attach?.(runner);
+  for (const collector of blueprint.collectors) collector.attach?.(runner);
   endOnFailure(runner, names);
   if (mode.endsWithTimeline) endAtLimit(runner);
   scheduleStart(runner);
 
-  const coordinator = createCoordinator(plan, executor, runner, clients);
+  const coordinator = createCoordinator(blueprint, executor, runner, clients);
   const readTrace = traceReaders(runner, coordinator, names);
   const hooks = mode.attach({ runner, executor, coordinator, readTrace });
   runner.hooks = hooks;
-  return { ...plan, executor, runner, coordinator, hooks, clients, invariantNotes, readTrace };
+  return { ...blueprint, executor, runner, coordinator, hooks, clients, invariantNotes, readTrace };
 }
 
-function planRun(original: ScenarioModel, options: SimulationOptions): RunPlan {
+function createBlueprint(original: ScenarioModel, options: SimulationOptions): Blueprint {
   const startedAtMs = performance.now();
   const scenario = (options.replays ?? []).reduce(adaptScenario, original);
   const mode = selectMode(options);
@@ -90,7 +90,7 @@ function planRun(original: ScenarioModel, options: SimulationOptions): RunPlan {
 }
 
 function createRunner(
-  { scenario, options, mode, spec, names }: RunPlan,
+  { scenario, options, mode, spec, names }: Blueprint,
   registry: Registry,
 ): TimelineRunner {
   const { hosts } = scenario.cluster;
@@ -132,6 +132,7 @@ function endAtLimit(runner: TimelineRunner): void {
   );
 }
 
+/** The timeline is the first event of lane 0, so its steps begin once the coordinator runs. */
 function scheduleStart(runner: TimelineRunner): void {
   const { lane } = runner.timeline;
   lane.at(0, () => {
@@ -141,7 +142,7 @@ function scheduleStart(runner: TimelineRunner): void {
 }
 
 function createCoordinator(
-  { options, mode, collectors, spec, names }: RunPlan,
+  { options, mode, collectors, spec, names }: Blueprint,
   executor: Executor,
   runner: TimelineRunner,
   clients: ClientProbe | undefined,

@@ -2,10 +2,12 @@
  * Decides every verdict, in this order:
  *
  * 1. `selectFailure` and `judgeExecution` judge one execution of a timeline.
- * 2. `judgeRun` settles the run's notes, with replays if they are needed.
- * 3. `SuiteJudge` applies what depends on the other cells and seeds, and on `--strict`.
+ * 2. Callers report to `conclude` what only they can see: Ctrl-C, `--timeout`, a thread that died, or a trace
+ *    that differs under `--replay` or `--verify-determinism`.
+ * 3. `settleNotes` confirms or dismisses the run's notes, with replays if they are needed.
+ * 4. `SuiteJudge` applies `--strict` to those notes, and whatever depends on the other cells and seeds.
  *
- * It does no I/O and reads no clock. Only `conclude` sets `passed`.
+ * It does no I/O and reads no clock. Only `conclude` lets a run pass.
  */
 
 import type { ScenarioReport } from '../../report/reporter.ts';
@@ -99,7 +101,8 @@ export interface RunCircumstances {
   readonly replay?: Replayer | undefined;
 }
 
-export async function judgeRun(
+/** Changes only the notes. Whether they fail the run is up to `SuiteJudge`. */
+export async function settleNotes(
   executed: ScenarioResult,
   scenario: ScenarioModel,
   { strictLevel, isSweep = false, isPartial = false, replay }: RunCircumstances = {},

@@ -8,7 +8,7 @@ import { runExpect } from './expect.ts';
 import { runFault } from './fault.ts';
 import { runGroup, runParallel } from './group.ts';
 import { runHeal } from './heal.ts';
-import { runCommand } from './run.ts';
+import { runCommandStep } from './run.ts';
 import type { RunningStep } from './step-context.ts';
 import { runExpectScreen, runInTerminal, runType } from './terminal.ts';
 import { runTranscript } from './transcript.ts';
@@ -19,7 +19,7 @@ import { runWrite } from './write.ts';
 type StepRunner<V extends Step['verb']> = (running: RunningStep<V>) => Promise<StepOutcome | void>;
 
 const RUNNERS: { readonly [V in Step['verb']]: StepRunner<V> } = {
-  run: (run) => (run.step.terminal === undefined ? runCommand : runInTerminal)(run),
+  run: (run) => (run.step.terminal === undefined ? runCommandStep : runInTerminal)(run),
   transcript: runTranscript,
   type: runType,
   write: runWrite,

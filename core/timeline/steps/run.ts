@@ -19,7 +19,7 @@ interface HostRun {
   readonly retries: Retries;
 }
 
-export async function runCommand(running: RunningStep<'run'>): Promise<StepOutcome> {
+export async function runCommandStep(running: RunningStep<'run'>): Promise<StepOutcome> {
   const { context, step } = running;
   const window = windowOf(running);
   const runs = selectHosts(running).map((host) => ({

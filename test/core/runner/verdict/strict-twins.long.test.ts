@@ -63,8 +63,8 @@ const TWINS: Partial<Record<StrictRule, Twins>> = {
 const TESTED_ELSEWHERE: readonly StrictRule[] = [
   'check/job-failed', // plugins/yarn-ha/application-check.test.ts
   'check/shared-memory', // core/plugin/process-memory.test.ts
-  'cluster/added-voter', // check/roles.test.ts
-  'cluster/no-daemon', // check/roles.test.ts
+  'cluster/added-voter', // validate/roles.test.ts
+  'cluster/no-daemon', // validate/roles.test.ts
 ];
 
 beforeAll(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}));

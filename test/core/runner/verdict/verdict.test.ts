@@ -7,11 +7,11 @@ import type { ExecutionEvidence } from '../../../../core/runner/verdict/executio
 import {
   conclude,
   judgeExecution,
-  judgeRun,
   preparedForLevel,
   type RunPlace,
   SuiteJudge,
   selectFailure,
+  settleNotes,
   skippedResult,
 } from '../../../../core/runner/verdict/verdict.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
@@ -155,19 +155,23 @@ describe('judgeExecution', () => {
   });
 });
 
-describe('judgeRun', () => {
+describe('settleNotes', () => {
   const CHECKED = 'timeline: [{ host: m1, run: uname }]';
 
   /** Judges a run with one note, and answers each replay with `replayed`. */
   async function judge(code: string, strictLevel: 1 | 2 | undefined, replayed: ScenarioReport) {
     const replays: Replay['next'][] = [];
-    const { vacuous } = await judgeRun(report({ vacuous: [note(code)] }), await modelOf(CHECKED), {
-      strictLevel,
-      replay: async ({ next }) => {
-        replays.push(next);
-        return replayed;
+    const { vacuous } = await settleNotes(
+      report({ vacuous: [note(code)] }),
+      await modelOf(CHECKED),
+      {
+        strictLevel,
+        replay: async ({ next }) => {
+          replays.push(next);
+          return replayed;
+        },
       },
-    });
+    );
     return { replays, notes: vacuous.map((one) => `${one.code}${one.isMinor ? ' (minor)' : ''}`) };
   }
 
@@ -188,7 +192,7 @@ describe('judgeRun', () => {
 
   test('keeps the notes of a run that cannot be replayed', async () => {
     const noted = report({ vacuous: [note('check/too-soon')] });
-    expect(await judgeRun(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
+    expect(await settleNotes(noted, await modelOf(CHECKED), { strictLevel: 2 })).toEqual(noted);
   });
 
   const OVER_SEEDS = `${CHECKED}\nover-seeds: { measure: zookeeper.without-leader, most: at most 1s }`;
@@ -201,7 +205,7 @@ describe('judgeRun', () => {
     ['an ordinary run without checks', UNCHECKED, {}, []],
     ['a strict run of a part of the timeline', UNCHECKED, { strictLevel: 1, isPartial: true }, []],
   ] as const)('notes how the scenario is run: %s', async (_, text, circumstances, codes) => {
-    const { vacuous } = await judgeRun(report({}), await modelOf(text), circumstances);
+    const { vacuous } = await settleNotes(report({}), await modelOf(text), circumstances);
     expect(vacuous.map(({ code }) => code)).toEqual(codes);
   });
 
