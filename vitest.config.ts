@@ -1,41 +1,22 @@
 /**
  * Tests, in two projects: files that end with `.long.test.ts` run in `npm run test:long`, all others in
- * `npm test`. Threads need the compiled code, which is built first.
+ * `npm test`. `dist` is built first, if one of the selected files uses it.
  */
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { SHORT_RUN_FLAGS } from './core/workers/short-runs.ts';
+import { builtEntryFor } from './test/support/dist-usage.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
 
 const LONG = 'test/**/*.long.test.ts';
 
-const BUILT_ENTRIES = [
-  'core/plugin/index',
-  'core/plugin/zookeeper',
-  'core/runner/run',
-  'core/scenario/load-scenarios',
-  'features/import/index',
-  'features/real/compare/compare',
-  'features/test-api/index',
-];
-const ENTRY = new RegExp(`^(?:\\.\\./)+(${BUILT_ENTRIES.join('|')})\\.ts$`);
-
-/**
- * Tests run scenarios with the code in `dist`, which loads faster than the sources. Tests of
- * the language do not: their plugins throw the sources' error classes, which `dist` would not recognise.
- */
 const built: Plugin = {
   name: 'built',
   enforce: 'pre',
-  resolveId(name, importer = '') {
-    const isTest =
-      /\/(test|tools)\//.test(importer) && !importer.includes('/test/core/scenario/validate/');
-    const entry = isTest ? ENTRY.exec(name)?.[1] : undefined;
-    return entry && resolve(`dist/${entry}.js`);
-  },
+  resolveId: (name, importer = '') => builtEntryFor(name, importer),
 };
 
 /** Coverage is measured on the sources, as Vitest transforms them. */

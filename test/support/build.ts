@@ -1,35 +1,18 @@
 /**
- * Bundles `dist` before the tests, if a source is newer: worker threads and the command line start
- * from it. It holds no declarations; `npm run check` finds errors of types.
+ * Vitest's global setup: builds `dist` if a selected test file uses it. Otherwise it removes a stale `dist`,
+ * so a use that `usesDist` has missed fails instead of testing old code.
  */
 
-import { spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import type { TestProject } from 'vitest/node';
+import { buildIfChanged, CODE, removeStaleBuild } from '../../tools/build/stages.mjs';
+import { usesDist } from './dist-usage.ts';
 
-/** Written last by each build. */
-const BUILT = 'dist/cli/main.js';
-
-export default function build(): void {
-  if (isCurrent()) return;
-  for (const script of ['tools/build/bundle.mjs', 'tools/build/bundle-ui.mjs']) {
-    const { status, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8' });
-    if (status !== 0) throw new Error(`the build has errors:\n${stderr}`);
-  }
+export default function setup(project: TestProject): void {
+  prepareDist(project.vitest.state.getPaths());
+  project.onTestsRerun((files) => prepareDist(files.map(({ moduleId }) => moduleId)));
 }
 
-/** Folders count too: a file that was deleted changes them. */
-function isCurrent(): boolean {
-  const built = timeOf(BUILT);
-  const sources = globSync(
-    ['{core,features,cli,plugins,ui,bench}/**', 'tools/build/*', 'package-lock.json'],
-    {
-      onlyFiles: false,
-    },
-  );
-  return sources.every((source) => timeOf(source) < built);
-}
-
-function timeOf(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+function prepareDist(testFiles: readonly string[]): void {
+  if (usesDist(testFiles)) buildIfChanged(CODE);
+  else removeStaleBuild();
 }

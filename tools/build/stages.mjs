@@ -1,15 +1,18 @@
 /**
- * The stages of the build. Each remembers the files that it read and wrote, so that `npm ci`, `npm pack`
- * and `npx quorate` build only once between them, and again after a change.
+ * The stages of the build. Each remembers the files that it read and wrote, so that `npm ci`, `npm pack`,
+ * `npx quorate` and the tests build only once between them, and again after a change.
  */
 
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { withLock } from './lock.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+/** Held by the one process that may change `dist`. */
+const LOCK = join(ROOT, '.cache', 'building');
 
 const SOURCES = [
   ...['core', 'features', 'cli', 'plugins', 'ui', 'bench', 'tools/build'],
@@ -38,21 +41,47 @@ export const DECLARATIONS = {
 
 /** Ends the process if a script fails. All output goes to stderr, since stdout may carry a report. */
 export function build(stage) {
+  withLock(LOCK, () => runScripts(stage));
+}
+
+export function buildIfChanged(stage) {
+  ifStale(stage, () => {
+    process.stderr.write(`Building Quorate's ${stage.name} from the sources in ${ROOT}\n`);
+    runScripts(stage);
+  });
+}
+
+/** For a caller that needs no build: whatever uses `dist` anyway then fails, instead of running old code. */
+export function removeStaleBuild() {
+  const dist = join(ROOT, 'dist');
+  if (!existsSync(dist)) return;
+  ifStale(CODE, () => {
+    process.stderr.write('Removing dist/, which is out of date. `npm run build` restores it.\n');
+    rmSync(dist, { recursive: true, force: true });
+  });
+}
+
+function ifStale(stage, action) {
+  if (isCurrent(stage)) return;
+  withLock(LOCK, () => {
+    // The previous holder of the lock may have built it.
+    if (!isCurrent(stage)) action();
+  });
+}
+
+function isCurrent(stage) {
+  const record = existsSync(recordOf(stage)) && readFileSync(recordOf(stage), 'utf8');
+  return record === sourceState() + outputState(stage);
+}
+
+function runScripts(stage) {
   // Taken first, so that an edit during the build counts as a change.
   const sources = sourceState();
   for (const script of stage.scripts) {
     const { status } = spawnSync(process.execPath, script, { cwd: ROOT, stdio: ['ignore', 2, 2] });
     if (status !== 0) process.exit(status ?? 1);
   }
-  mkdirSync(dirname(recordOf(stage)), { recursive: true });
   writeFileSync(recordOf(stage), sources + outputState(stage));
-}
-
-export function buildIfChanged(stage) {
-  const record = existsSync(recordOf(stage)) && readFileSync(recordOf(stage), 'utf8');
-  if (record === sourceState() + outputState(stage)) return;
-  process.stderr.write(`Building Quorate's ${stage.name} from the sources in ${ROOT}\n`);
-  build(stage);
 }
 
 function recordOf({ name }) {
