@@ -13,6 +13,7 @@ export const TSC = resolve('node_modules/typescript-7/bin/tsc');
 
 export interface Packed {
   readonly filename: string;
+  readonly version: string;
   readonly size: number;
   readonly files: readonly { readonly path: string }[];
 }
@@ -22,13 +23,6 @@ const run = promisify(execFile);
 /** A folder for everything of one test file. */
 export function makeRoot(): string {
   return mkdtempSync(join(tmpdir(), 'quorate-package-'));
-}
-
-/** Whoever bundles by hand leaves the declarations out. */
-export async function addDeclarations(): Promise<void> {
-  if (existsSync('dist/features/test-api/index.d.ts')) return;
-  await run(process.execPath, [TSC, '-p', 'tsconfig.build.json']);
-  await run(process.execPath, ['tools/build/declarations.mjs']);
 }
 
 /** What `npm pack --json` said, below what its scripts did. */

@@ -17,9 +17,9 @@ import {
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { buildIfChanged, DECLARATIONS } from '../../tools/build/stages.mjs';
 import { brokenLinksIn, brokenMentionsIn } from '../docs/links.ts';
 import {
-  addDeclarations,
   configureYarn,
   emptyProject,
   install,
@@ -29,9 +29,10 @@ import {
   TSC,
   type,
 } from './install.ts';
+import { readLastRelease } from './last-release.ts';
 
-/** Catches what is packed by accident. It is no reason to leave out a page. */
-const MAX_PACKED_BYTES = 3_500_000;
+/** Since the last release. It catches what is packed by accident, and is no reason to leave out a page. */
+const MAX_GROWTH = 0.1;
 const MAIN = resolve('dist/cli/main.js');
 /** For runs that need no threads: the first run in a new project tests those. */
 const INLINE = ['--executor', 'inline'];
@@ -57,12 +58,12 @@ function typeLines(cwd: string, lines: readonly string[]): Promise<string> {
   return type(cwd, 'bash', '-c', `${settings}; ${script}`);
 }
 
-let packed: Omit<Packed, 'filename'>;
+let packed: Pick<Packed, 'size' | 'files'>;
 let tarball: string;
 let project: string;
 
 beforeAll(async () => {
-  await addDeclarations();
+  buildIfChanged(DECLARATIONS);
   await typeLines('.', PRINTED.slice(0, -1));
   tarball = join(own, `quorate-${JSON.parse(readFileSync('package.json', 'utf8')).version}.tgz`);
   const listed = (await type(own, 'tar', '-tzf', tarball)).trim().split('\n');
@@ -73,8 +74,19 @@ beforeAll(async () => {
   await type(project, 'npm', 'pkg', 'set', 'type=module');
 }, PATIENCE_MS);
 
-test('it is small, and contains only files that are used', () => {
-  expect(packed.size).toBeLessThan(MAX_PACKED_BYTES);
+test('it has grown little since the last release', () => {
+  const { version, packedBytes } = readLastRelease();
+  const sizes = `${packed.size} bytes, and ${version} had ${packedBytes}`;
+  expect(packed.size / packedBytes - 1, sizes).toBeLessThan(MAX_GROWTH);
+});
+
+test('it contains the entry files of the last release', () => {
+  const paths = packed.files.map(({ path }) => path);
+  const entries = [...Object.keys(readLastRelease().entries), 'core/play/index.d.ts'];
+  expect(entries.filter((entry) => !paths.includes(`dist/${entry}`))).toEqual([]);
+});
+
+test('it contains only files that are used', () => {
   const paths = packed.files.map(({ path }) => path);
   expect(
     paths.filter((path) => /^(test|tools|bench|dist\/bench)\/|\/bench-|\.map$|\.ts$/.test(path)),
