@@ -84,6 +84,7 @@ test.each([
   { fault: 'power-off', host: 'm1' },
   { steps: [{ wait: '1s' }], always: file('/a') },
   { expect: file('/a'), within: '1s', since: 'made' },
+  { each: { h: 'each sshd' }, batch: 2, steps: [{ expect: file('/a') }] },
 ])('%j is rejected in `eventually`', async (step) => {
   await expect(playEnd({ steps: [step] })).rejects.toThrow('cannot be used with `eventually`');
 });

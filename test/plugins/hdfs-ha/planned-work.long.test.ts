@@ -223,6 +223,16 @@ describe('decommissioning', () => {
     ]);
   });
 
+  test('is announced by the active NameNode only', async () => {
+    const run = await passes(PAIR, {}, [
+      on('m2', `echo '[${W1}]' > /hosts.json`),
+      list(`[${W1}]`),
+      sees('w1', 'decommissioned'),
+      { wait: '10s' },
+    ]);
+    expect(run.events('hdfs-ha/decommissioned')).toHaveLength(1);
+  });
+
   test('with a trailing comma in the list does not start, and gets a note', async () => {
     const run = await passes(SINGLE, {}, [
       list(`[${W1},]`),

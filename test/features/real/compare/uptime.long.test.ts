@@ -9,8 +9,18 @@ import { play } from '../../../support/ways.ts';
 import { project } from '../../assess/project.ts';
 
 /** The scenario passes only in one minute of the run. A simulation in that minute stands in for the real side. */
-async function compareInMinute(minute: number, savedUptimeMs?: number, ...flags: string[]) {
-  const timeline = [{ host: 'm1', run: `date +%M | grep -q 0${minute}` }];
+function compareInMinute(minute: number, savedUptimeMs?: number, ...flags: string[]) {
+  return compareTimeline([onlyInMinute(minute)], minute, savedUptimeMs, flags);
+}
+
+const onlyInMinute = (minute: number) => ({ host: 'm1', run: `date +%M | grep -q 0${minute}` });
+
+async function compareTimeline(
+  timeline: readonly object[],
+  minute: number,
+  savedUptimeMs?: number,
+  flags: readonly string[] = [],
+) {
   const here = project({ 's.yaml': JSON.stringify({ cluster: { hosts: ['m1'] }, timeline }) });
   const scenario = (await loadScenarios([join(here.folder, 's.yaml')])).scenarios[0]!;
   const uptime = { min: minute * 60e6, max: minute * 60e6 };
@@ -28,6 +38,13 @@ test('a result that needs a longer uptime is the same, and the report says so', 
 
 test('a result that no uptime explains differs', async () => {
   const { code, stdout } = await compareInMinute(9);
+  expect(stdout).toContain('also differs at 5 longer uptimes');
+  expect(code).toBe(1);
+});
+
+test('a broken run at a longer uptime does not agree with a real failure of the same step', async () => {
+  const breaks = [{ let: { x: 'm1' } }, { host: 'm1', write: `/\${{ x.host }}`, from: 'conf' }];
+  const { code, stdout } = await compareTimeline([onlyInMinute(1), ...breaks], 1);
   expect(stdout).toContain('also differs at 5 longer uptimes');
   expect(code).toBe(1);
 });
