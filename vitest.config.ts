@@ -1,6 +1,6 @@
 /**
- * Tests, in two projects: files that end with `.long.test.ts` run in `npm run test:long`, all others in
- * `npm test`. `dist` is built first, if one of the selected files uses it.
+ * Tests, in three projects: `*.long.test.ts` run in `npm run test:long`, `*.meta.test.ts` in `npm run test:meta`,
+ * and all others in `npm test`. `dist` is built first, if one of the selected files uses it.
  */
 
 import { availableParallelism } from 'node:os';
@@ -10,8 +10,11 @@ import { SHORT_RUN_FLAGS } from './core/workers/short-runs.ts';
 import { builtEntryFor } from './test/support/dist-usage.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
+import { SlowestFiles } from './test/support/slowest-files.ts';
 
 const LONG = 'test/**/*.long.test.ts';
+/** Tests of the tests, which run before a release. */
+const META = 'test/**/*.meta.test.ts';
 
 const built: Plugin = {
   name: 'built',
@@ -25,15 +28,25 @@ const isCoverage = process.argv.includes('--coverage');
 /** Node imports the sources itself: through Vitest, each use of an imported name would call a getter. */
 const SOURCES = new RegExp(`${resolve().replace(/\W/g, '.')}/(core|features|cli|plugins)/.*\\.ts$`);
 
+const { FORBID_SKIPS, SLOWEST_FILES } = process.env;
+const ownReporters = [
+  ...(FORBID_SKIPS ? [new NoSkips()] : []),
+  ...(SLOWEST_FILES ? [new SlowestFiles(Number(SLOWEST_FILES))] : []),
+];
+
 export default defineConfig({
   plugins: isCoverage ? [] : [built],
   test: {
     projects: [
-      { extends: true, test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG] } },
+      {
+        extends: true,
+        test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG, META] },
+      },
       { extends: true, test: { name: 'long', include: [LONG] } },
+      { extends: true, test: { name: 'meta', include: [META] } },
     ],
     globalSetup: ['test/support/build.ts'],
-    ...(process.env.FORBID_SKIPS && { reporters: ['default', new NoSkips()] }),
+    ...(ownReporters.length > 0 && { reporters: [...ownReporters, 'default'] }),
     coverage: {
       include: ['{core,features,cli,plugins,ui}/**/*.ts'],
       exclude: ['**/*_pb.ts'],

@@ -55,7 +55,7 @@ const testsOf = (name: string) => values.tests ?? MUTATION_TARGETS[name]!.tests;
 
 /** Long tests count only where the pattern names them. */
 function findTests(pattern: string): string[] {
-  const ignore = pattern.includes('.long') ? [] : ['**/*.long.test.ts'];
+  const ignore = pattern.includes('.long') ? [] : ['**/*.{long,meta}.test.ts'];
   return globSync(pattern, { absolute: true, ignore });
 }
 

@@ -1,20 +1,17 @@
-/** A few generated scenarios keep their laws, and each law fails for a scenario with a planted defect. */
+/** A few generated scenarios keep their laws. `laws.meta.test.ts` shows that each law can fail. */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { play } from '../../../features/test-api/index.ts';
 import {
   type Combination,
   drawCombination,
-  drawTwin,
-  hasRollingChange,
-  type Scenario,
   type TwinKind,
 } from '../../../tools/combinations/draw/combination.ts';
-import type { YamlMap } from '../../../tools/combinations/draw/model.ts';
 import { tryCombination } from '../../../tools/combinations/try-combination.ts';
+import { small, smallTwin } from './small-combination.ts';
 
 const SEED = 1;
 const folder = mkdtempSync(join(tmpdir(), 'quorate-combinations-'));
@@ -29,84 +26,17 @@ test.each(Array.from({ length: 10 }, (_, index) => index + 1))(
   },
 );
 
-/** The first combination that is cheap to run, and has a workload, data of its own and a rolling change. */
-function findSmall(): number {
-  for (let index = 1; ; index++) {
-    const { kind, scenario } = drawCombination(SEED, index);
-    const hasCounters = JSON.stringify(scenario.eventually ?? []).includes('counters.lost');
-    const storesData = scenario.timeline.some(({ name }) => name === 'checks hold at first');
-    if (kind === 'zookeeper' && hasCounters && storesData && hasRollingChange(scenario))
-      return index;
-  }
-}
-
-const index = findSmall();
-const small = { ...drawCombination(SEED, index), twin: undefined };
-
-function withStep(scenario: Scenario, before: string, planted: YamlMap): Scenario {
-  const at = scenario.timeline.findIndex(({ name }) => name === before);
-  return { ...scenario, timeline: scenario.timeline.toSpliced(at, 0, planted) };
-}
-
-function zkCli(command: string): YamlMap {
-  const { run, host } = small.scenario.timeline.find(({ name }) => name === 'works again')!;
-  return { host, run: String(run).replace(/create .*/, command), within: '1m' };
-}
-
-describe('`recovers` fails', () => {
-  const crash = 'echo "QuorumPeerMain: no such state" >> $ZK_HOME/logs/zookeeper.out';
-  test.each([
-    ['whole', { fault: 'pause', process: 'any QuorumPeerMain' }],
-    ['data kept', zkCli('set /kept coffee')],
-    ['works again', zkCli('setAcl / world:anyone:r')],
-    ['nothing uncaught', { host: 'any QuorumPeerMain', run: crash }],
-  ])('at the step "%s"', async (name, defect) => {
-    const before = name === 'data kept' ? 'checks hold at first' : name;
-    const isEarly = before !== name;
-    const timeline = withStep(small.scenario, before, defect)
-      .timeline.filter((step) => !(isEarly && step.name === before))
-      // This step fails only when its time is over, which costs CPU.
-      .map((step) => (isEarly && step.name === name ? { ...step, within: '3m' } : step));
-    const broken = await brokenLawOf({ ...small, scenario: { ...small.scenario, timeline } });
-    expect(broken).toMatchObject({ law: 'recovers', text: expect.stringMatching(`^${name}: `) });
-  });
-
-  test('if a workload loses writes', async () => {
-    const scenario = withStep(small.scenario, 'nothing uncaught', zkCli('set /counters/1 0'));
-    const broken = await brokenLawOf({ ...small, scenario });
-    expect(broken).toMatchObject({ law: 'recovers', text: expect.stringContaining('counters.') });
-  });
-});
-
-describe('the law of a twin', () => {
-  const fails = (twin: Scenario) => ({
-    ...twin,
-    timeline: [...twin.timeline, { expect: { znode: '/missing', exists: true } }],
-  });
-  const hasOtherSeed = (twin: Scenario) => ({ ...twin, seed: Number(twin.seed) + 1 });
-  const alwaysHolds = (twin: Scenario) => ({
-    ...twin,
-    timeline: twin.timeline.toSpliced(-2, 2, { heal: 'everything' }),
-  });
-  const defects: [TwinKind, (twin: Scenario) => Scenario, string][] = [
-    ['renamed', fails, '/missing'],
-    ['reordered', fails, '/missing'],
-    ['unrolled', fails, '/missing'],
-    ['included', fails, '/missing'],
-    ['substituted', hasOtherSeed, 'the trace differs'],
-    ['threads', hasOtherSeed, 'the trace differs'],
-    ['negated', alwaysHolds, 'both hold'],
-  ];
-
-  test.each(defects)('`%s` holds, and fails with a defect', async (law, plant, text) => {
-    const twin = drawTwin(SEED, index, law);
-    if (law !== 'threads')
-      expect(JSON.stringify(twin.scenario)).not.toBe(JSON.stringify(small.scenario));
-    expect(await brokenLawOf({ ...small, twin })).toBeUndefined();
-    const broken = await brokenLawOf({
-      ...small,
-      twin: { ...twin, scenario: plant(twin.scenario) },
-    });
-    expect(broken).toMatchObject({ law, text: expect.stringContaining(text) });
-  });
+test.each<TwinKind>([
+  'renamed',
+  'reordered',
+  'unrolled',
+  'included',
+  'substituted',
+  'threads',
+  'negated',
+])('the law `%s` holds for a twin', async (law) => {
+  const twin = smallTwin(law);
+  if (law !== 'threads')
+    expect(JSON.stringify(twin.scenario)).not.toBe(JSON.stringify(small.scenario));
+  expect(await brokenLawOf({ ...small, twin })).toBeUndefined();
 });
