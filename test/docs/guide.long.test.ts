@@ -14,6 +14,6 @@ test.each(['docs/guide.md', 'docs/writing-a-plugin.md', 'docs/examples.md'])(
     expect(blocksOf(page).length).toBeGreaterThan(5);
     expect(blocksOf(page).map(({ kind }) => kind)).toContain('command');
     const environment = { QUORATE_EXECUTOR: 'inline' };
-    expect(await playPage(page, folder, { environment })).toEqual([]);
+    expect(await playPage(page, folder, { environment, runsInProcess: true })).toEqual([]);
   },
 );

@@ -106,7 +106,7 @@ async function inProcess(
     ...environment,
   });
   const spies = [
-    shareThreads(),
+    shareThreads(parameters[0]),
     vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as never),
     vi.spyOn(process, 'stdout', 'get').mockReturnValue(stdout as never),
     vi.spyOn(process, 'stderr', 'get').mockReturnValue(stderr as never),
