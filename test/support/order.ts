@@ -13,7 +13,6 @@ const LONGEST = [
   'assess/verdicts.long',
   'docs/your-cluster.long',
   'package/package.long',
-  'clusters/mutants.long',
   'report/findings.long',
   'assess/hadoop.long',
   'explore/explore.long',
@@ -25,8 +24,15 @@ const LONGEST = [
   'hdfs-ha/observers.long',
   'rehearse/printed.long',
   'assess/account.long',
-  'combinations/laws.long',
   'rehearse/pasted.long',
+  'docs/guide.long',
+  'nemesis/seeds.long',
+  'determinism/seeds.long',
+  'zookeeper/nemesis-reconfig.long',
+  'explore/own-service.long',
+  'cli/misbehaving.long',
+  'real/isolation.long',
+  'bad-values/tools.long',
 ];
 
 /**
