@@ -6,11 +6,11 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
-import { SHORT_RUN_FLAGS } from './core/workers/short-runs.ts';
 import { builtEntryFor } from './test/support/dist-usage.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
 import { SlowestFiles } from './test/support/slowest-files.ts';
+import { V8_FLAGS } from './test/support/v8-flags.ts';
 
 const LONG = 'test/**/*.long.test.ts';
 /** Tests of the tests, which run before a release. */
@@ -54,7 +54,7 @@ export default defineConfig({
       reportOnFailure: true,
     },
     pool: 'forks',
-    execArgv: [...SHORT_RUN_FLAGS],
+    execArgv: V8_FLAGS,
     // One process for many files: loading the sources for each file would take half of the time.
     isolate: false,
     sequence: { sequencer: LongestFirst },

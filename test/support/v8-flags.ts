@@ -1,0 +1,21 @@
+/** V8 flags of the test processes, which last for minutes and run many different simulations. */
+
+import { SHORT_RUN_FLAGS } from '../../core/workers/short-runs.ts';
+
+/**
+ * Fewer collections, no second compilation of code that was idle for a while, and less inlining.
+ * Together they save 5 to 10 % of the CPU time.
+ */
+const NODE_26_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1024',
+  '--no-flush-bytecode',
+  '--max-inlined-bytecode-size=100',
+  '--max-inlined-bytecode-size-cumulative=200',
+];
+
+/** Node refuses flags that its V8 does not know, so each list is for the versions on which it was measured. */
+export const V8_FLAGS = process.versions.node.startsWith('26.')
+  ? NODE_26_FLAGS
+  : [...SHORT_RUN_FLAGS];
