@@ -5,6 +5,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { buildIfChanged, CODE } from '../build/stages.mjs';
 import { schemaPages } from '../schemas/schema-pages.ts';
 import { claimsPage } from './claims-page.ts';
 import { commandLinePage } from './command-line-page.ts';
@@ -27,6 +28,9 @@ import { rolePages } from './role-pages.ts';
 import { startRefusalsFile, valueRefusalsFile } from './start-refusals.ts';
 import { troublesPages } from './troubles-pages.ts';
 import { znodesPage } from './znodes.ts';
+
+// docs/real.md is made from the built plugins.
+buildIfChanged(CODE);
 
 /** The generator of each file. */
 const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
