@@ -20,7 +20,10 @@ const CHECKS: readonly Check[] = [
     // With declarations, since the build writes them and they can fail where types do not.
     command: `${TSC} -p tsconfig.json --declaration --incremental --tsBuildInfoFile .cache/types-7.tsbuildinfo`,
   },
-  { name: 'directions', command: 'depcruise core plugins ui --config .dependency-cruiser.cjs' },
+  {
+    name: 'directions',
+    command: 'depcruise core features cli plugins ui --config .dependency-cruiser.cjs',
+  },
   { name: 'unused', command: 'knip --no-progress --cache --cache-location .cache/knip' },
   { name: 'lint', command: 'biome check --error-on-warnings .' },
   { name: 'tidy', command: 'vitest run --config tools/check/vitest.config.ts' },
