@@ -10,3 +10,6 @@ export const hostFactory: MachineFactory = {
     return buildMachines(specification as RunSpecification, lanes, IMPORT_SOURCE);
   },
 };
+
+/** The name under which earlier releases export it from this entry file. */
+export { hostFactory as world };
