@@ -75,7 +75,7 @@ export async function findWorkingServices(
   context: VariantContext,
   first: ClusterDraft,
   options: Omit<TrialClients, 'services'>,
-  { folder = '', without = [] as readonly string[] } = {},
+  { directory = '', without = [] as readonly string[] } = {},
 ): Promise<ServiceCheck> {
   const broken: BrokenService[] = [];
   const files = new Map<string, string>();
@@ -83,7 +83,7 @@ export async function findWorkingServices(
   const unstarted = new Set<string>();
   let whole: LoadedCluster | undefined;
   for (let draft = first; ; ) {
-    const variant = new ClusterVariant(context, draft, folder);
+    const variant = new ClusterVariant(context, draft, directory);
     const cluster = await variant.cluster();
     whole ??= cluster;
     const { model, registry } = cluster;
@@ -102,7 +102,7 @@ export async function findWorkingServices(
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
     const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
-    const keptDirectory = `${folder}broken-${plugin?.name ?? 'cluster'}`;
+    const keptDirectory = `${directory}broken-${plugin?.name ?? 'cluster'}`;
     for (const [path, text] of new ClusterVariant(context, draft, keptDirectory).files)
       files.set(path, text);
     const scenario = `${keptDirectory}/without-a-fault.yaml`;
@@ -110,7 +110,7 @@ export async function findWorkingServices(
     const service = plugin ? nameOf(plugin, registry) : 'The cluster';
     // Changes that are only tried need no cause.
     const findCauses = async () =>
-      folder === '' ? searchCauses(variant, setting, run, unserved) : [];
+      directory === '' ? searchCauses(variant, setting, run, unserved) : [];
     const failed = {
       service,
       plugin,
