@@ -2,11 +2,10 @@
 
 import type { Text } from '../base/errors/message.ts';
 import type { PluginSource } from '../plugin/loading/plugin-source.ts';
-import type { StepResult } from '../scenario/result.ts';
 import type { WindowMode } from '../simulator/kernel/coordinator.ts';
 import type { Executor } from '../simulator/kernel/executor.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
-import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import type { TimelineOptions, TimelineRunner } from '../timeline/timeline-runner.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
 import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
@@ -15,12 +14,9 @@ import type { ExternalPeers } from './modes/served-controller.ts';
 import type { Replay } from './replay/replay.ts';
 import type { RunSpecification } from './specification.ts';
 
-export interface RunOptions {
-  readonly seed: number;
+export interface RunOptions extends TimelineOptions {
   /** True in a sweep of many seeds. An unmet `sometimes` then does not fail the run, as another seed may meet it. */
   readonly ofSweep?: boolean;
-  /** If a transcript's expected output differs, report an update for the file instead of a failure. */
-  readonly update?: boolean;
   readonly executor: 'threads' | 'inline' | 'real';
   /** Hosts per thread. Default: 1. */
   readonly perThread?: number;
@@ -43,7 +39,6 @@ export interface RunOptions {
   readonly interrupted: () => boolean;
   /** Terminates the host threads, even if a program hangs. The run then throws. */
   readonly abort?: AbortSignal;
-  readonly onStep: (step: StepResult) => void;
   /** Called periodically with the virtual time in microseconds and the title of the current step. */
   readonly onProgress: (time: number, title: Text) => void;
   /** An interactive client, such as a shell. Virtual time stops while the run waits for it. */
