@@ -28,7 +28,7 @@ export interface RunOptions extends TimelineOptions {
   readonly fenced?: boolean;
   /** The data to gather beside the verdict. */
   readonly collect?: CollectorRequests | undefined;
-  /** Makes this a replay of the run with the same seed. It has several if it is the replay of a replay. */
+  /** Makes this a replay of the run with the same seed. A replay of a replay lists both, in order. */
   readonly replays?: readonly Replay[] | undefined;
   /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
   readonly budget?: { readonly fromUs: number; readonly events: number };

@@ -4,7 +4,7 @@ import { SHORT_RUN_FLAGS } from '../../core/workers/short-runs.ts';
 
 /**
  * Fewer collections, no second compilation of code that was idle for a while, and less inlining.
- * Together they save 5 to 10 % of the CPU time.
+ * The saving is small: about 10 % of the CPU time, which is also the noise of the measurement.
  */
 const NODE_26_FLAGS = [
   '--min-semi-space-size=64',

@@ -43,7 +43,7 @@ export interface PreparedRun extends Blueprint {
   readonly hooks: RunHooks;
   /** Set in a replay that runs clients. */
   readonly clients: ClientProbe | undefined;
-  /** Returns the notes about invariants that have had nothing to check. */
+  /** Returns the notes about invariants that had nothing to check. */
   invariantNotes(): readonly VacuousCheck[];
   /** Returns a reader of the given events. `endUs` defaults to the current time. */
   readTrace(read: TraceReaderSources['read'], endUs?: number): TraceReader;
