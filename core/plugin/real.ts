@@ -92,6 +92,8 @@ export interface RealRole {
   readonly first?: string;
   /** State -> the log line that marks entering the state. */
   readonly states?: Readonly<Record<string, RegExp>>;
+  /** Log lines that a state waits for, because the daemon logs the state before it is true. */
+  readonly confirmations?: readonly StateConfirmation[];
   /** A state that occurs only during start-up. Its log line is ignored if it appears again later. */
   readonly early?: string;
   /** The log line that shows a failed start. States that are logged after it are ignored. */
@@ -105,6 +107,14 @@ export interface RealRole {
   publishedByLine?(line: string, before: Published): Published | undefined;
   /** The `defect` that the simulated daemon would publish, and the log lines with which it begins and ends. */
   readonly defect?: { readonly text: string; readonly begins: RegExp; readonly ends: RegExp };
+}
+
+/** A process does not enter the state until it has logged the line once. */
+export interface StateConfirmation {
+  readonly state: string;
+  readonly line: RegExp;
+  /** Limits the rule to processes that have logged this line. */
+  readonly onlyAfter?: RegExp;
 }
 
 /** An event of the plugin, and the log line from which it is derived. */

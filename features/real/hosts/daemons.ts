@@ -1,6 +1,6 @@
 /** Derives states and events from the logs of the daemons on a real host. */
 
-import type { RealEvent, RealRole } from '../../../core/plugin/real.ts';
+import type { RealEvent, RealRole, StateConfirmation } from '../../../core/plugin/real.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { Published } from '../../../core/simulator/host/published.ts';
 import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
@@ -13,6 +13,10 @@ interface Daemon {
   hasFailed?: boolean;
   published?: Published;
   state?: string;
+  /** The last state in the log. It is ahead of `state` while a confirmation is missing. */
+  loggedState?: string;
+  /** The patterns of the role's confirmations that the log has matched. */
+  readonly matched: Set<RegExp>;
   rank?: number;
 }
 
@@ -48,7 +52,8 @@ export class DaemonStates {
     if (kind !== EVENT_KIND.started) return [event];
     const program = String(data.program);
     const { up, first } = this.roles.get(program) ?? {};
-    const daemon = { program, startedAtMs: performance.now(), isUp: up === undefined };
+    const isUp = up === undefined;
+    const daemon = { program, startedAtMs: performance.now(), isUp, matched: new Set<RegExp>() };
     this.living.set(pid, daemon);
     return [event, ...this.changeState(pid, daemon, first)];
   }
@@ -63,11 +68,8 @@ export class DaemonStates {
     learnPublished(daemon, role, line);
     const rank = role.rank?.exec(line)?.[1];
     if (rank !== undefined) daemon.rank = Number(rank);
-    const [state] =
-      Object.entries(role.states ?? {}).find(([, pattern]) => pattern.test(line)) ?? [];
     const events = (role.events ?? []).flatMap((pattern) => eventIn(line, pattern, pid));
-    const isPast = state === role.early && daemon.state !== role.first;
-    return isPast ? events : [...events, ...this.changeState(pid, daemon, state)];
+    return [...events, ...this.changeState(pid, daemon, stateAfter(line, daemon, role))];
   }
 
   powerOff(): HostEvent[] {
@@ -83,6 +85,22 @@ export class DaemonStates {
     const rank = this.roles.get(daemon.program)?.rank ? (daemon.rank ?? 0) : this.nextRank();
     return [{ kind: EVENT_KIND.state, data: { role: daemon.program, state, rank }, pid }];
   }
+}
+
+/** The state that the log proves with this line, if any. */
+function stateAfter(line: string, daemon: Daemon, role: RealRole): string | undefined {
+  const { confirmations = [], states = {} } = role;
+  for (const pattern of confirmations.flatMap(({ line, onlyAfter }) => [line, onlyAfter]))
+    if (pattern?.test(line)) daemon.matched.add(pattern);
+  const [state] = Object.entries(states).find(([, pattern]) => pattern.test(line)) ?? [];
+  if (state !== undefined && state === role.early)
+    return daemon.state === role.first ? state : undefined;
+  if (state !== undefined) daemon.loggedState = state;
+  const isMissing = ({ state, line, onlyAfter }: StateConfirmation) =>
+    state === daemon.loggedState &&
+    !daemon.matched.has(line) &&
+    (onlyAfter === undefined || daemon.matched.has(onlyAfter));
+  return confirmations.some(isMissing) ? undefined : daemon.loggedState;
 }
 
 function learnPublished(daemon: Daemon, role: RealRole, line: string): void {

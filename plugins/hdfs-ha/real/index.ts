@@ -102,6 +102,11 @@ export default {
         registered: /successfully registered with NN/,
         serving: /Acknowledging ACTIVE Namenode|updating state of namenode \S+ to active/,
       },
+      // It acknowledges the active NameNode during the handshake, before it loads its storage. Until it has
+      // registered, the NameNode counts the block report of the previous process. A delayed report is not awaited.
+      confirmations: [
+        { state: 'serving', line: /Successfully sent block report|Initial delay: [1-9]/ },
+      ],
       // A DataNode registers with each NameNode in turn, and may serve the active before it reaches the standby.
       early: 'registered',
     },

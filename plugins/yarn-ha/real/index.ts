@@ -35,6 +35,15 @@ export default {
         standby: /Transitioned to standby state/,
         active: /Transitioned to active state/,
       },
+      // It logs `standby` first, and only then starts its web server, its admin server and its elector.
+      confirmations: [
+        { state: 'standby', line: /IPC Server listener on \d+: starting/ },
+        {
+          state: 'standby',
+          line: /Already in standby state|Transitioned to active state/,
+          onlyAfter: /ActiveStandbyElector: Session connected/,
+        },
+      ],
       events: [
         // `Applications.java` writes this line.
         {

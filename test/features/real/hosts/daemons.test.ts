@@ -6,22 +6,55 @@ import { EVENT_KIND } from '../../../../core/simulator/host/kinds.ts';
 import { DaemonStates } from '../../../../features/real/hosts/daemons.ts';
 import hbase from '../../../../plugins/hbase/real/index.ts';
 import hdfs from '../../../../plugins/hdfs-ha/real/index.ts';
+import yarn from '../../../../plugins/yarn-ha/real/index.ts';
 import zookeeper from '../../../../plugins/zookeeper/real/index.ts';
 
 const registered = (host: string) =>
   `Block pool BP-1 (Datanode Uuid 7) service to ${host}:9000 successfully registered with NN`;
 const ACTIVE = 'Acknowledging ACTIVE Namenode Block pool BP-1 (Datanode Uuid 7) service to m1:9000';
 
+const HANDSHAKE = 'Acknowledging ACTIVE Namenode during handshakeBlock pool <registering>';
+const REPORTED = 'Successfully sent block report 0x5c with lease ID 0x3e to namenode: m1:9000';
+
+/** The state that each line leads to, or `-` if it changes nothing. */
+function statesOf(role: RealRole, lines: readonly string[]): string {
+  const daemons = new DaemonStates(new Map([['role', { ...role, events: [] }]]), () => 0);
+  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'role' } });
+  return lines.map((line) => daemons.handleLogLine(1, line)[0]?.data.state ?? '-').join(' ');
+}
+
 test.each([
-  ['before', [registered('m1'), registered('m2'), ACTIVE]],
-  ['after', [registered('m1'), ACTIVE, registered('m2')]],
-])('a DataNode serves if it registers with the standby %s it has found the active', (_, lines) => {
-  const daemons = new DaemonStates(new Map([['DataNode', hdfs.roles.DataNode]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'DataNode' } });
-  const states = lines
-    .flatMap((line) => daemons.handleLogLine(1, line))
-    .map(({ data }) => data.state);
-  expect(states).toEqual(['registered', 'serving']);
+  ['before', [registered('m1'), registered('m2'), REPORTED, ACTIVE], 'registered - - serving'],
+  ['after', [registered('m1'), ACTIVE, REPORTED, registered('m2')], 'registered - serving -'],
+])(
+  'a DataNode serves if it registers with the standby %s it has found the active',
+  (_, lines, states) => expect(statesOf(hdfs.roles.DataNode, lines)).toBe(states),
+);
+
+test.each([
+  [0, '- registered - serving'],
+  [120_000, '- registered serving -'],
+])('a DataNode with a report delay of %d ms does not serve during its handshake', (ms, states) => {
+  const offers = `For namenode m1:9000 using BLOCKREPORT_INTERVAL of 21600000msecs Initial delay: ${ms}msecs`;
+  expect(statesOf(hdfs.roles.DataNode, [HANDSHAKE, registered('m1'), offers, REPORTED])).toBe(
+    states,
+  );
+});
+
+const CONNECTED = 'ha.ActiveStandbyElector: Session connected.';
+const STANDBY = 'Transitioned to standby state';
+const LISTENS = 'IPC Server listener on 8033: starting';
+
+test.each([
+  ['loses its election', [CONNECTED, STANDBY, LISTENS, 'Already in standby state'], '- - - standby'],
+  [
+    'wins its election and steps down',
+    [CONNECTED, STANDBY, LISTENS, 'Transitioned to active state', STANDBY],
+    '- - - active standby',
+  ],
+  ['has no elector', [STANDBY, LISTENS], '- standby'],
+])('a ResourceManager that %s is a standby only once it can take over', (_, lines, states) => {
+  expect(statesOf(yarn.roles.ResourceManager, lines)).toBe(states);
 });
 
 test('a controller is back in the election although its call to the restarted NameNode has failed', () => {
