@@ -9,7 +9,8 @@ import type { Software } from '../../../core/plugin/real.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { SANDBOX_PATHS } from '../agent/protocol.ts';
 import type { RealPlugin } from '../plugins.ts';
-import { cacheDirectory, createDirectoryOnce } from './cache.ts';
+import { cacheDirectory } from './cache.ts';
+import { type InstallStep, runInstallSteps } from './install-steps.ts';
 import { IsolatedNetwork } from './isolated-network.ts';
 import { fetchJars } from './maven.ts';
 import { findJdk, missingSandboxTools, missingSoftware } from './programs.ts';
@@ -28,6 +29,18 @@ export interface InstallOptions {
   /** Maps each local program that the scenarios run to the package that provides it. */
   readonly programs: Readonly<Record<string, string>>;
   readonly onProgress: (text: string) => void;
+}
+
+interface CachedSoftware extends Software {
+  readonly name: string;
+  readonly directory: string;
+}
+
+interface BuildTools {
+  readonly jdk: ReturnType<typeof findJdk>;
+  /** Runs a command in a sandbox, where `draft` is `/quorate/draft`. */
+  build(name: string, draft: string, command: readonly string[]): Promise<void>;
+  onProgress(text: string): void;
 }
 
 /** Creates a class data sharing archive of the JDK's common modules and of the given packages. */
@@ -61,44 +74,65 @@ export async function install(options: InstallOptions): Promise<Installation> {
     const why = await isolation.run({ name: 'build', readable: mounts, writable, command });
     if (why !== undefined) throw new QuorateError('real/build-failed', { name, why });
   };
+  const steps = [
+    ...software.flatMap((one) => softwareSteps(one, { jdk, build, onProgress })),
+    ...helperSteps(plugins, versions, { jdk, build, onProgress }),
+  ];
+  for (const { plugin, directory } of plugins)
+    mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = directory;
   try {
-    for (const { name, directory, ...jars } of software) {
-      const inside = `${SANDBOX_PATHS.software}/${name}`;
-      await createDirectoryOnce(directory, (draft) => {
-        onProgress(`Fetching ${name} with Maven, once, into ${directory}`);
-        return fetchJars(name, jars, draft, onProgress);
-      });
-      mounts[inside] = directory;
-      if (!jars.archived) continue;
-      const packages = jars.archived.join('|').replaceAll('.', '/');
-      const archive = cacheDirectory(`${name}-classes`, [directory, jdk, packages]);
-      await createDirectoryOnce(archive, (draft) => {
-        onProgress(`Archiving the classes of ${name}, once, so that JVMs start sooner`);
-        // If this JDK cannot make an archive, JVMs start without one.
-        writeFileSync(join(draft, 'classes.jsa'), '');
-        return build(name, draft, ['bash', '-c', ARCHIVE_SCRIPT, inside, packages]);
-      });
-      mounts[`${inside}.jsa`] = join(archive, 'classes.jsa');
-    }
-    for (const { plugin, directory } of plugins)
-      mounts[`${SANDBOX_PATHS.plugins}/${plugin}`] = directory;
-    for (const real of plugins.filter(({ directory }) => existsSync(join(directory, 'build.sh')))) {
-      const { plugin } = real;
-      const pluginsSoFar = plugins.slice(0, plugins.indexOf(real) + 1);
-      const before = softwareOf(pluginsSoFar, versions).at(-1)?.directory;
-      // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
-      const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
-      const built = cacheDirectory(`${plugin}-built`, inputs);
-      await createDirectoryOnce(built, (draft) => {
-        onProgress(`Building the helpers of ${plugin}, once`);
-        return build(plugin, draft, ['bash', '-e', `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`]);
-      });
-      mounts[`${SANDBOX_PATHS.built}/${plugin}`] = built;
-    }
+    await runInstallSteps(steps, mounts, onProgress);
   } finally {
     await isolation.close();
   }
   return { mounts, versions: { ...versions, java: jdk.version } };
+}
+
+function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep[] {
+  const { name, directory, ...jars } = software;
+  const inside = `${SANDBOX_PATHS.software}/${name}`;
+  const fetch: InstallStep = {
+    title: `fetching ${name} with Maven, into ${directory}`,
+    directory,
+    mounts: { [inside]: directory },
+    make: (draft) => fetchJars(name, jars, draft, tools.onProgress),
+  };
+  if (!jars.archived) return [fetch];
+  const packages = jars.archived.join('|').replaceAll('.', '/');
+  const classes = cacheDirectory(`${name}-classes`, [directory, tools.jdk, packages]);
+  const archive: InstallStep = {
+    title: `archiving the classes of ${name}, so that JVMs start sooner`,
+    directory: classes,
+    mounts: { [`${inside}.jsa`]: join(classes, 'classes.jsa') },
+    make(draft) {
+      // If this JDK cannot make an archive, JVMs start without one.
+      writeFileSync(join(draft, 'classes.jsa'), '');
+      return tools.build(name, draft, ['bash', '-c', ARCHIVE_SCRIPT, inside, packages]);
+    },
+  };
+  return [fetch, archive];
+}
+
+function helperSteps(
+  plugins: readonly RealPlugin[],
+  versions: Readonly<Record<string, string>>,
+  { jdk, build }: BuildTools,
+): InstallStep[] {
+  return plugins.flatMap((real, at) => {
+    if (!existsSync(join(real.directory, 'build.sh'))) return [];
+    const { plugin } = real;
+    const before = softwareOf(plugins.slice(0, at + 1), versions).at(-1)?.directory;
+    // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
+    const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
+    const directory = cacheDirectory(`${plugin}-built`, inputs);
+    const script = `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`;
+    return {
+      title: `building the helpers of ${plugin}`,
+      directory,
+      mounts: { [`${SANDBOX_PATHS.built}/${plugin}`]: directory },
+      make: (draft: string) => build(plugin, draft, ['bash', '-e', script]),
+    };
+  });
 }
 
 /** Checks that sandboxing works by trying it, because kernels and containers restrict it in many ways. */
@@ -123,7 +157,7 @@ async function openCheckedIsolation(others: readonly string[]): Promise<Isolated
 function softwareOf(
   plugins: readonly RealPlugin[],
   versions: Readonly<Record<string, string>>,
-): (Software & { readonly name: string; readonly directory: string })[] {
+): CachedSoftware[] {
   return plugins.flatMap((real) =>
     Object.entries(real.software ?? {}).map(([name, software]) => {
       const artifacts = software.artifacts.map((artifact) =>

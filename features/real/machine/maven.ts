@@ -26,7 +26,7 @@ export async function fetchJars(
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
     if (line.includes('Downloaded') && ++files % FILES_PER_PROGRESS_LINE === 0)
-      onProgress(`  ${files} files so far`);
+      onProgress(`    ${files} files so far`);
     error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
   });
   const why = await waitForExitError(maven);
