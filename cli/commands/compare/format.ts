@@ -11,6 +11,8 @@ import type { OutcomeDifference } from '../../../features/real/compare/outcome.t
 import {
   type ComparedOutcome,
   type ComparedStep,
+  haveSameResult,
+  STAGE_PATH,
   STILL_RUNNING,
   statesAfter,
 } from '../../../features/real/compare/outcome.ts';
@@ -47,7 +49,6 @@ export function formatComparison(
     `simulated in ${humanDuration(simulationMs)}, real in ${humanDuration(outcome.wallTimeMs)}`,
     formatVersions(versions),
     ...(real.uptimeMs ? [`uptime ${formatUptime(real.uptimeMs)}`] : []),
-    ...(outcome.passed || !behavesAlike ? [] : ['both fail at the same step']),
     ...(comparison.needsSlack ? ['without the slack, the simulation misses a time limit'] : []),
     ...(savedAs ? [`saved as ${savedAs}`] : []),
     ...(logs ? [`logs in ${logs}`] : []),
@@ -63,6 +64,7 @@ export function formatComparison(
   );
   const reason = [
     why,
+    describeSharedFailure(simulated, outcome),
     seeds,
     describeUptimes(comparison),
     ...leftOut,
@@ -85,6 +87,18 @@ export function formatComparison(
 /** `in result, timing`, or `only in output`. */
 function describeAspects(aspects: readonly Aspect[]): string {
   return aspects[0] === 'output' ? 'only in output' : `in ${aspects.join(', ')}`;
+}
+
+/** Also shown if the runs differ in something else, or were not compared. */
+function describeSharedFailure(
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
+): string | undefined {
+  const { failure, steps } = simulated;
+  if (!failure || failure.step === STAGE_PATH || !haveSameResult(simulated, real)) return undefined;
+  const title = steps.findLast(({ path }) => path === failure.step)?.title;
+  const step = title === undefined ? failure.step : truncate(title, TITLE_WIDTH);
+  return `both sides fail at the same step: ${step}`;
 }
 
 function formatUnconfirmed(checks: NonNullable<ScenarioComparison['unconfirmed']>): string[] {
