@@ -171,6 +171,7 @@ const node: Procedure = {
       { host: name, run: asAdmin(isListed(host), host, cluster), shows },
     ];
   },
+  restart: restartNode,
   add(host, rollout) {
     rollout.edit(`Allow ${host.name} as a ${NODE}`, (other, wanted) => [
       ...allowWorker(plannedHostList(other, INCLUDE, RESOURCEMANAGER_FILES), host, rollout),
@@ -220,6 +221,24 @@ function addManager(host: HostPlan, rollout: Rollout): void {
   );
   rollout.update(NODE);
   start(host, MANAGER, rollout);
+}
+
+/** The ResourceManager may still list the stopped process, and the new one opens its ports before it registers. */
+function restartNode(host: HostPlan, rollout: Rollout): void {
+  const { name } = host;
+  const typed = (line: ShellLine) => ({ host: name, run: asAdmin(line, host, rollout.cluster) });
+  const file = sh`~/runbook-health-${name}`;
+  rollout.step(`Restart ${NODE} on ${name}`, [
+    rollout.stop(name, NODE),
+    typed(sh`last_of_nodemanager ${name} > ${file} || true`),
+    rollout.start(name, NODE),
+    ...rollout.checks(name, NODE),
+    {
+      ...typed(sh`last_of_nodemanager ${name} | differs_from "$(cat ${file})"`),
+      isRepeated: true,
+      shows: `the new ${NODE} on ${name} has reported to the ${MANAGER}`,
+    },
+  ]);
 }
 
 /** With an exclude file, the node is decommissioned gracefully, so that its containers can finish. */

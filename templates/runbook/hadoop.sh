@@ -139,3 +139,12 @@ lists_host() {
 count_nodemanagers() {
   yarn node -list 2>&1 | grep -c RUNNING
 }
+
+# last_of_nodemanager NAME
+# Prints the time of the last health report of each running NodeManager of this host, as the ResourceManager knows it.
+last_of_nodemanager() {
+  local id
+  for id in $(yarn node -list 2>&1 | grep -oE "^ *$1(\.[^:]*)?:[0-9]+"); do
+    yarn node -status "$id" 2>&1 | grep Last-Health-Update || return
+  done
+}

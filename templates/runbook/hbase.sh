@@ -8,9 +8,9 @@ hbase_shell() {
 }
 
 # is_live_regionserver NAME
-# Whether the master lists this host as live. Backup masters and dead servers are listed in the same form.
+# Whether the master lists this host as live, with its load. Until a server has reported that, it gets no region.
 is_live_regionserver() {
-  hbase_shell "status 'simple'" | sed -n '/live servers/,/dead servers/p' | lists_host "$1"
+  hbase_shell "status 'simple'" | grep -B1 'maxHeapMB=[1-9]' | lists_host "$1"
 }
 
 # no_region_in_transition

@@ -17,10 +17,17 @@ Decommission Status : Normal
 Last contact: noon'`;
 const STATUS = `hbase() { echo '1 backup masters
     m2:16000 7
-1 live servers
+2 live servers
     w1:16020 7
+        usedHeapMB=47, maxHeapMB=400
+    w3:16020 8
+        usedHeapMB=0, maxHeapMB=0
 1 dead servers
     w2:16020 7'; }`;
+const NODES = `yarn() { case $2 in
+  -list) echo '  w1.example.org:45 RUNNING'; echo '  w10:45 RUNNING' ;;
+  *) echo "Last-Health-Update : noon on $3" ;;
+esac; }`;
 const BALANCER = `hbase() { read -r _ to; echo "Previous balancer state : $(cat is)"; echo "$to" > is; }`;
 const PAUSED_TWICE = 'pause_balancer; pause_balancer; resume_balancer; grep -q true is';
 const JOURNAL = `mkdir -p j/current; touch j/current/edits_inprogress_1 j/in_use.lock
@@ -38,7 +45,11 @@ describe.each([
   [`${JOURNAL}; has_new_segment j`, 1],
   [`yarn() { echo 'w1:45 RUNNING'; }; test "$(count_nodemanagers)" = 1`, 0],
   [`yarn() { echo 'Total Nodes:0'; }; count_nodemanagers`, 1],
+  [`${NODES}; last_of_nodemanager w1 | differs_from ''`, 0],
+  [`${NODES}; last_of_nodemanager w1 | differs_from "$(last_of_nodemanager w1)"`, 1],
+  [`${NODES}; last_of_nodemanager w | differs_from ''`, 1],
   [`${STATUS}; is_live_regionserver w1`, 0],
+  [`${STATUS}; is_live_regionserver w3`, 1],
   [`${STATUS}; is_live_regionserver w2 || is_live_regionserver m2 || is_live_regionserver w`, 1],
   [`hbase() { echo 0 regionsInTransition; }; no_region_in_transition`, 0],
   [`hbase() { echo 10 regionsInTransition; }; no_region_in_transition`, 1],
